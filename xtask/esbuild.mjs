@@ -1,11 +1,10 @@
 // Bundles and minifies scripts and styles with esbuild.
-import { createRequire } from "node:module";
 import { relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
+import esbuild from "esbuild";
 
-/** @type {typeof import("esbuild")} */
-const esbuild = createRequire(new URL("../tests/page/", import.meta.url))("esbuild");
-const PACKAGES = fileURLToPath(new URL("../tests/page/node_modules", import.meta.url));
+/** A built page, whose scripts import packages, may be anywhere. */
+const PACKAGES = fileURLToPath(new URL("../node_modules", import.meta.url));
 /** The oldest browsers in which the page runs: see docs/embedding.md. */
 const COMMON = { minify: true, target: ["chrome112", "firefox121", "safari16.5"] };
 /** wasm-bindgen's glue code has the same key for each import of a module. */

@@ -65,6 +65,6 @@ function withoutPlaces(text) {
 /** That of the repository, which npm reads when it installs from git, seen from within the package. */
 function manifest() {
   const text = readFileSync(join(repository, "package.json"), "utf8").replaceAll("./dist/npm/", "./");
-  const { files, scripts, ...rest } = JSON.parse(text);
+  const { files, scripts, devDependencies, ...rest } = JSON.parse(text);
   return `${JSON.stringify(rest, null, 2)}\n`;
 }

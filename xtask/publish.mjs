@@ -43,7 +43,7 @@ write(join(dist, "404.html"), withAddress(read(join(dist, "404.html"))));
 /** Each lesson at its first step, which gives no answer away. The page draws that without the program. */
 async function takePictures() {
   /** @type {typeof import("playwright-core")} */
-  const { chromium } = createRequire(new URL("../tests/page/", import.meta.url))("playwright-core");
+  const { chromium } = createRequire(new URL("../tests/", import.meta.url))("playwright-core");
   const browser = await chromium.launch({ executablePath: CHROMIUM, args: ["--disable-gpu", "--disable-background-networking"] });
   try {
     const page = await browser.newPage({ viewport: { width: WIDTH / ZOOM, height: HEIGHT / ZOOM }, deviceScaleFactor: ZOOM });

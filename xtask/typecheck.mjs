@@ -6,7 +6,8 @@
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 
-const PACKAGES = fileURLToPath(new URL("../tests/page/node_modules/", import.meta.url));
+/** TypeScript, and the types of Node.js and Playwright. */
+const PACKAGES = fileURLToPath(new URL("../tests/node_modules/", import.meta.url));
 /** @type {typeof import("typescript")} */
 const ts = createRequire(PACKAGES)("typescript");
 

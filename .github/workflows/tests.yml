@@ -4,19 +4,23 @@ on:
   push:
     branches: [main]
   pull_request:
+  # Every night, `cargo xtask test full` runs instead of `.ci/run`.
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: tests-${{ github.ref }}
+  group: tests-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   test:
     runs-on: ubuntu-latest
-    # About an hour on two cores, and the first run also compiles the tools.
-    timeout-minutes: 150
+    # Each takes up to half an hour on two cores. Without conda, a first run compiles the tools for another 20 minutes.
+    timeout-minutes: 75
     container:
       # xtask installs the browsers with apt-get. On Ubuntu, they are snaps.
       image: rust:1.95.0-bookworm
@@ -55,4 +59,14 @@ jobs:
             /usr/local/cargo/registry
             target
           key: tests-cargo-${{ hashFiles('rust-toolchain.toml', 'Cargo.*', 'xtask/*/Cargo.lock') }}
-      - run: .ci/run
+      - if: github.event_name == 'push' || github.event_name == 'pull_request'
+        run: .ci/run
+      - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        run: cargo xtask test full
+      - name: Keep the screenshots, consoles and states of failed tests
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: test-failures
+          path: target/test-failures
+          if-no-files-found: ignore

@@ -4,9 +4,10 @@ import { execFileSync } from "node:child_process";
 import { cp, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { after, before } from "node:test";
 import { fileURLToPath } from "node:url";
 import { DIST, launch, serveDist, serveFolder } from "./serve.mjs";
+import { test } from "./test.mjs";
 import { inShare, newPage, ready, shows } from "./visit.mjs";
 
 const REPOSITORY = fileURLToPath(new URL("../../", import.meta.url));
@@ -44,16 +45,15 @@ async function share(site) {
 test("a link to this computer is marked as local", async (t) => {
   const site = await serveDist();
   t.after(site.close);
-  const { link, dialog, close } = await share(site);
+  const { link, dialog } = await share(site);
   assert.ok(link.startsWith(`${site.url}#r1`), link);
   assert.match(dialog, /This link works only on this computer/);
-  await close();
 });
 
 test("a page that knows its address creates links to it, wherever it is opened", async (t) => {
   const site = await serveFolder(folder);
   t.after(site.close);
-  const { page, link, dialog, errors, close } = await share(site);
+  const { page, link, dialog, errors } = await share(site);
   assert.ok(link.startsWith(`${PUBLISHED}#r1`), link);
   assert.doesNotMatch(dialog, /only on this computer/);
   await (await inShare(page, "put-address")).click();
@@ -63,7 +63,6 @@ test("a page that knows its address creates links to it, wherever it is opened",
   const embedded = await page.evaluate(() => document.querySelector("raft-playground").link);
   assert.ok(embedded.startsWith(PUBLISHED), embedded);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("each page has its canonical address, a line in the sitemap, and a preview for chat programs and forums", async () => {

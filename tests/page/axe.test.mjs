@@ -1,6 +1,7 @@
 // Accessibility checks with axe.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, axeFindings, drawn, holds, inShare, look, ONLY_COLOURS, openLesson, shows, start, unfoldWorld } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -149,7 +150,7 @@ const OPEN = {
 
 for (const [viewport, views] of VIEWS) {
   test(`axe finds no problems at ${viewport.width} px, whatever is open`, async () => {
-    const { page, errors, close } = await open("?seed=1&speed=1&load=250", { viewport });
+    const { page, errors } = await open("?seed=1&speed=1&load=250", { viewport });
     await aLeader(page);
     // Wait for entries in the logs and an answer to a client.
     await holds(page, (state) => state.servers.every(({ log }) => log.length));
@@ -165,6 +166,5 @@ for (const [viewport, views] of VIEWS) {
     }
     assert.deepEqual(told, []);
     assert.deepEqual(errors, []);
-    await close();
   });
 }

@@ -1,7 +1,8 @@
 // The first lessons, for those who listen, who double-click, and who want to go on without searching.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { focused, installEars } from "./ears.mjs";
+import { test } from "./test.mjs";
 import { control, holds, look, named, newPage, onServer, pass, ready, shows, start, state } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
@@ -38,7 +39,7 @@ const wayForward = (page) => page.getByRole("button", { name: "Next", exact: tru
 const question = (page) => look(page, (root) => root.querySelector(".asks .asked")?.textContent.trim());
 
 test("who listens hears each question before the answer, then the explanation, and what there is to remember", async () => {
-  const { page, errors, close } = await visit("");
+  const { page, errors } = await visit("");
   await tabTo(page, /^Learn Raft$/);
   await page.keyboard.press("Enter");
   let heard = await settle(page);
@@ -69,12 +70,11 @@ test("who listens hears each question before the answer, then the explanation, a
   await settle(page);
   assert.equal((await state(page)).scenario.name, "basics-8-your-turn", "a task that was only watched isn't finished");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
   test(`the main button is always at the same place, and waits at a question, at ${viewport.width} px`, async () => {
-    const { page, errors, close } = await visit("?scenario=basics-2-majority", { viewport });
+    const { page, errors } = await visit("?scenario=basics-2-majority", { viewport });
     const forward = wayForward(page);
     const place = await forward.boundingBox();
     assert.ok(place.y + place.height <= viewport.height && place.height >= 44, "it is in sight");
@@ -93,12 +93,11 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
     await holds(page, ({ scenario }) => scenario.name === "basics-3-leader");
     assert.deepEqual(await forward.boundingBox(), place, "in the next lesson, too");
     assert.deepEqual(errors, []);
-    await close();
   });
 }
 
 test("a double click counts once, so that nobody skips a question, a sentence or a lesson", async () => {
-  const { page, errors, close } = await visit("?scenario=basics-1-crash");
+  const { page, errors } = await visit("?scenario=basics-1-crash");
   const place = await wayForward(page).boundingBox();
   const twice = () => page.mouse.dblclick(place.x + place.width / 2, place.y + place.height / 2);
   const read = [];
@@ -115,11 +114,10 @@ test("a double click counts once, so that nobody skips a question, a sentence or
   assert.deepEqual(read, [2, 3, 4, 5], "each sentence");
   assert.equal((await state(page)).scenario.name, "basics-1-crash");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("after a wrong answer, the visitor tries it as long as they like, and the lesson goes on where it was", async () => {
-  const { page, errors, close } = await visit("?scenario=basics-2-majority");
+  const { page, errors } = await visit("?scenario=basics-2-majority");
   const button = (name) => page.getByRole("button", { name, exact: true });
   while (!(await question(page))) {
     await button("Next").click();
@@ -141,11 +139,10 @@ test("after a wrong answer, the visitor tries it as long as they like, and the l
   await button("Back to the lesson").click();
   await holds(page, ({ digest }, there) => digest === there, there.digest);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a link that is cut by accident doesn't end a lesson", async () => {
-  const { page, errors, close } = await visit("?scenario=log-replication");
+  const { page, errors } = await visit("?scenario=log-replication");
   const showMe = page.locator('[data-control="show-answer"]');
   const next = async () => {
     if (await showMe.isVisible()) await showMe.click();
@@ -162,5 +159,4 @@ test("a link that is cut by accident doesn't end a lesson", async () => {
   assert.deepEqual([cut, scenario.over, scenario.failures], [[], true, []]);
   await page.locator(".guide", { hasText: "You predicted 0 of 1 answers." }).waitFor();
   assert.deepEqual(errors, []);
-  await close();
 });

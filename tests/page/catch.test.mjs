@@ -1,7 +1,8 @@
 // Catch the bug: a test that correct Raft passes and a broken one fails, with the keyboard alone.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { start, until } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -20,7 +21,7 @@ async function choose(page, name) {
 }
 
 test("a visitor catches a bug with the keyboard, sees both runs, and finds the test again after a reload", async () => {
-  const { page, errors, close } = await open("?seed=1&panels=all");
+  const { page, errors } = await open("?seed=1&panels=all");
   await page.getByRole("tab", { name: "Catch the bug" }).press("Enter");
   await choose(page, "The forgotten vote");
   const text = page.getByRole("textbox", { name: "Your test" });
@@ -43,11 +44,10 @@ test("a visitor catches a bug with the keyboard, sees both runs, and finds the t
   await page.getByRole("tab", { name: "Catch the bug" }).click();
   await page.getByText("1 of 25 caught").waitFor();
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("tests for all bugs in one text make a completion code that the lecturer can check", async () => {
-  const { page, errors, close } = await open("?seed=1&panels=all");
+  const { page, errors } = await open("?seed=1&panels=all");
   await page.getByRole("tab", { name: "Catch the bug" }).click();
   await choose(page, "One text for all");
   await page.getByRole("textbox", { name: "Your test" }).fill(`title Votes survive\n${TEST}`);
@@ -58,5 +58,4 @@ test("tests for all bugs in one text make a completion code that the lecturer ca
   const checked = execFileSync(process.env.BUILT_LAB, ["check-codes", "-"], { input: `${code}\n`, encoding: "utf8" });
   assert.match(checked, /\t4711\tcatch\tvalid\t25\t2\t/);
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -1,10 +1,11 @@
 // A visitor reads in Chinese, and nothing that is stored or shared depends on it.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { pathToFileURL } from "node:url";
 import { installRuler } from "./layout.mjs";
 import { DIST } from "./serve.mjs";
+import { test } from "./test.mjs";
 import { allThere, axeFindings, control, look, newPage, ready, shows, start, state, until } from "./visit.mjs";
 
 const { site, browser, open, openPage, stop } = await start();
@@ -22,7 +23,7 @@ async function switchTo(page, language) {
 }
 
 test("choosing a language keeps the place and the step, and is remembered", async () => {
-  const { page, errors, close } = await open("learn/basics-4-vote/", FIRST);
+  const { page, errors } = await open("learn/basics-4-vote/", FIRST);
   await page.evaluate(installRuler, {});
   await page.evaluate(() => window.ruler.open("log-figure-8").then(window.ruler.step));
   await says(page, "S5 is down");
@@ -45,11 +46,10 @@ test("choosing a language keeps the place and the step, and is remembered", asyn
   await page.waitForURL(`${site.url}learn/`);
   await says(page, "Learn Raft");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a choice in another tab doesn't take the run of one that is reloaded", async () => {
-  const { page, close } = await open("playground/", FIRST);
+  const { page } = await open("playground/", FIRST);
   await page.evaluate(async () => {
     await document.querySelector("raft-playground").run("crash S3");
     localStorage["raft-playground language"] = "zh-Hans";
@@ -57,7 +57,6 @@ test("a choice in another tab doesn't take the run of one that is reloaded", asy
   await page.reload();
   await ready(page);
   assert.equal(await page.evaluate(() => document.querySelector("raft-playground").holds("S3 is crashed")), true);
-  await close();
 });
 
 test("a browser that prefers Chinese is offered it, and downloads none of it", async () => {
@@ -87,17 +86,16 @@ test("each lesson has a Chinese page that can be read without scripts, linked wi
       assert.equal(/<title>[^<]*\p{sc=Han}/u.test(html), language !== "en", path);
     }
   }
-  const { page, close } = await newPage(browser, { ...FIRST, realTime: true, javaScriptEnabled: false });
+  const { page } = await newPage(browser, { ...FIRST, realFrames: true, javaScriptEnabled: false });
   await page.goto(`${site.url}zh/learn/log-figure-8/`);
   assert.match(await page.locator("#text").innerText(), /S5 已崩溃[^]*由模型生成，尚未经母语读者校对/);
   await page.locator("#text .translation a").click();
   assert.equal(pathOf(page), "manual/translating/");
-  await close();
 });
 
 test("two languages share a host page, and an element changes its language without losing its run", async () => {
   const both = ["", 'lang="zh-CN"'].map((lang) => `<raft-playground ${lang} loading="eager" scenario="basics-4-vote"></raft-playground>`);
-  const { page, errors, close } = await openPage(both.join(""));
+  const { page, errors } = await openPage(both.join(""));
   await allThere(page);
   const apps = page.locator("raft-playground .app");
   assert.deepEqual(await apps.evaluateAll((apps) => apps.map(({ lang }) => lang)), ["en", "zh-Hans"]);
@@ -109,7 +107,6 @@ test("two languages share a host page, and an element changes its language witho
   await ready(page);
   assert.equal(await page.evaluate(() => document.querySelector("raft-playground").holds("S3 is crashed")), true);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a student's variant is translated, and its code, the link, the state and the progress are the same in both languages", async () => {
@@ -137,7 +134,7 @@ test("a student's variant is translated, and its code, the link, the state and t
 });
 
 test("the search and the links to the glossary need no spaces, and the search knows the words of other books", async () => {
-  const { page, close } = await open("zh/search/", FIRST);
+  const { page } = await open("zh/search/", FIRST);
   for (const [words, lesson] of Object.entries({
     领导人宕机了怎么办: "election-leader-crash",
     拜占庭: "bug-lying-server",
@@ -152,25 +149,22 @@ test("the search and the links to the glossary need no spaces, and the search kn
   await ready(page);
   await page.locator('.word[data-word="term"]').first().focus();
   assert.match(await page.getByRole("tooltip").innerText(), /^任期（term）/);
-  await close();
 });
 
 test("Write Raft words its task and its verdict in Chinese, and leaves the learner's file as it is", async () => {
-  const { page, errors, close } = await newPage(browser, { ...FIRST, realTime: true });
+  const { page, errors } = await newPage(browser, { ...FIRST, realFrames: true });
   await page.goto(`${site.url}zh/?write=1`);
   await page.locator(".servers.there").waitFor();
   assert.match(await page.locator(".pane").innerText(), /在任期\s1 投票给 S\d/);
   assert.match(await page.locator(".servers .app").innerText(), /任期/);
   assert.doesNotMatch(await page.locator(".cm-content").innerText(), /\p{sc=Han}/u);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the single file speaks Chinese, too", async () => {
-  const { page, errors, close } = await newPage(browser, { ...FIRST, offline: true });
+  const { page, errors } = await newPage(browser, { ...FIRST, offline: true });
   await page.goto(`${pathToFileURL(`${DIST}raft-playground.html`)}?lang=zh&scenario=election-first`);
   await says(page, "第一次选举");
   assert.equal(await control(page, "language").count(), 0);
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -1,6 +1,7 @@
 // The Clients panel: requests, answers, and whether the answers are linearizable.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, axeFindings, holds, openLesson, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -16,7 +17,7 @@ async function clients(path, options) {
 }
 
 test("a request uses the selected client, and a client can give up", async () => {
-  const { page, errors, close } = await clients("?seed=1&servers=3&speed=1&load=0");
+  const { page, errors } = await clients("?seed=1&servers=3&speed=1&load=0");
   await page.locator(".transport [data-control='pause']").click();
   await page.locator(".linearizable", { hasText: "No client has sent a request yet." }).waitFor();
   await page.getByLabel("Client", { exact: true }).selectOption("C7");
@@ -32,11 +33,10 @@ test("a request uses the selected client, and a client can give up", async () =>
   await row.locator('[data-control="give-up"]').waitFor({ state: "detached" });
   assert.match(await page.locator("[data-operation]").getAttribute("aria-label"), /^Client 7 gave up: add x 1/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a bar describes its operation, leads to its moment, and the arrow keys move to its neighbours", async () => {
-  const { page, errors, close } = await clients("?seed=1&speed=1&load=100");
+  const { page, errors } = await clients("?seed=1&speed=1&load=100");
   await shows(page, (root) => 4 < root.querySelectorAll(".lane li").length);
   await page.keyboard.press("Space");
   const later = await state(page);
@@ -52,11 +52,10 @@ test("a bar describes its operation, leads to its moment, and the arrow keys mov
   await holds(page, (state, events) => state.events < events, later.events);
   assert.equal((await state(page)).playing, false);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a violation of linearizability is explained by the contradicting answers", async () => {
-  const { page, errors, close } = await open("?seed=1&paused");
+  const { page, errors } = await open("?seed=1&paused");
   await openLesson(page, "read-stale");
   await page.keyboard.press("G");
   await page.locator(".linearizable", { hasText: "No client has sent a request yet." }).waitFor();
@@ -88,5 +87,4 @@ test("a violation of linearizability is explained by the contradicting answers",
   await page.locator(".contradiction", { hasText: "Not linearizable," }).waitFor();
   assert.equal((await state(page)).digest, violation.digest);
   assert.deepEqual(errors, []);
-  await close();
 });

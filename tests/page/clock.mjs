@@ -1,7 +1,7 @@
 // The clock of the pages under test. Time passes only while a test waits for something to happen: frame by frame,
 // without waiting for the screen. So a cluster does the same on every machine, however busy it is.
 
-/** Runs in the page before its own scripts, so it refers to nothing outside itself. */
+/** Runs in the page before its own scripts and after timers.mjs, so it refers to nothing outside itself. */
 export function installClock() {
   // An iframe keeps the browser's time: a test waits in the page, and could not let the iframe's time pass.
   if (window !== window.top) return;
@@ -46,9 +46,9 @@ export function installClock() {
   // The program rests until something happens: the only timers with a length and an argument (src/platform/frames.rs).
   const rests = new Map();
   let lastRest = 0;
-  const [realTimeout, realClear] = [window.setTimeout.bind(window), window.clearTimeout.bind(window)];
+  const [realFramesout, realClear] = [window.setTimeout.bind(window), window.clearTimeout.bind(window)];
   window.setTimeout = (call, ms = 0, ...rest) => {
-    if (!ms || rest.length === 0) return realTimeout(call, ms, ...rest);
+    if (!ms || rest.length === 0) return realFramesout(call, ms, ...rest);
     // Real timers have positive numbers.
     lastRest -= 1;
     rests.set(lastRest, { call, end: now + ms });
@@ -100,6 +100,7 @@ export function installClock() {
   });
   const passFrame = async (ms) => {
     now += ms;
+    window.testTimers.pass(ms);
     wake();
     if (callbacks.size === 0) return nextTask();
     isPassing = true;
@@ -117,6 +118,8 @@ export function installClock() {
   };
 
   window.testClock = {
+    /** Whether the page has asked for a frame, now or after a rest. */
+    wantsFrames: () => 0 < callbacks.size + rests.size,
     /** Lets time pass until a condition holds. Gives up, with `false`, after `limitMs` of real time. */
     async until(condition, { limitMs, frameMs = FRAME_MS, framesPerLook = 1 }) {
       const end = performance.now() + limitMs;

@@ -1,6 +1,7 @@
 // The console: suggestions, results, errors, corrections and history, with the keyboard alone.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { holds, look, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -35,7 +36,7 @@ async function say(page, text) {
 }
 
 test("a statement is completed with Tab, runs, and shows its result", async () => {
-  const { page, errors, close } = await atTheLine();
+  const { page, errors } = await atTheLine();
   await page.keyboard.type("el");
   assert.deepEqual(await words(page), ["elect"]);
   const field = page.locator(FIELD);
@@ -58,11 +59,10 @@ test("a statement is completed with Tab, runs, and shows its result", async () =
   assert.match(await answer.innerText(), /elect S2[\s\S]*At 0\.\d+ s: /);
   assert.equal(await line(page), "");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("an invalid line is reported in place and can be corrected", async () => {
-  const { page, errors, close } = await atTheLine();
+  const { page, errors } = await atTheLine();
   const wrong = await say(page, "crahs S1");
   assert.equal(wrong.kind, "wrong");
   assert.match(wrong.text, /did you mean “crash”\?/);
@@ -86,11 +86,10 @@ test("an invalid line is reported in place and can be corrected", async () => {
   await page.keyboard.type("wait ");
   await page.getByText("such as 150ms").waitFor();
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a statement can wait for a condition, and the history brings lines back", async () => {
-  const { page, errors, close } = await atTheLine();
+  const { page, errors } = await atTheLine();
   assert.match((await say(page, "until a leader within 2s")).text, /At \d+\.\d+ s/);
   const { leader, playing } = await state(page);
   assert.ok(leader && !playing);
@@ -106,22 +105,21 @@ test("a statement can wait for a condition, and the history brings lines back", 
   await page.keyboard.press("ArrowDown");
   assert.equal(await line(page), "");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("without a suggestion Tab leaves the line, and shortcuts do not work inside it", async () => {
-  const { page, errors, close } = await atTheLine();
+  const { page, errors } = await atTheLine();
   await page.keyboard.type("c:?x");
   assert.equal(await line(page), "c:?x");
   assert.equal(await page.locator(".help").count(), 0);
   await page.keyboard.press("Tab");
   assert.equal(await look(page, (root) => root.activeElement.dataset.control), "carry-out");
   assert.deepEqual(errors, []);
-  await close();
 });
 
-test("two hundred random lines get an answer, and none becomes markup", async () => {
-  const { page, errors, close } = await atTheLine();
+// src/features/parts/library/console/line/tests.rs has a thousand.
+test("random lines get an answer, and none becomes markup", async () => {
+  const { page, errors } = await atTheLine();
   const told = await page.evaluate(async (selector) => {
     const playground = document.querySelector("raft-playground");
     const root = playground.shadowRoot;
@@ -134,7 +132,7 @@ test("two hundred random lines get an answer, and none becomes markup", async ()
       seed = (seed * 48271) % 2147483647;
       return from[seed % from.length];
     };
-    for (let lines = 0; lines < 200; lines += 1) {
+    for (let lines = 0; lines < 24; lines += 1) {
       const parts = [pick(sound), pick(odd), pick([...sound, ...odd])].slice(0, 1 + (lines % 3));
       if (lines % 2) parts.reverse();
       field.value = parts.join(" ");
@@ -150,5 +148,4 @@ test("two hundred random lines get an answer, and none becomes markup", async ()
   const answer = await say(page, "say <img src=x onerror=alert(1)> is text");
   assert.equal(answer.text, "<img src=x onerror=alert(1)> is text");
   assert.deepEqual(errors, []);
-  await close();
 });

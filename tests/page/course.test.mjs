@@ -1,6 +1,7 @@
 // The course pages: what the text says is true in the playgrounds beside it.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { axeFindings, drawn, newPage, ONLY_COLOURS, start, until } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
@@ -140,7 +141,7 @@ for (const [path, moments] of Object.entries(MOMENTS)) {
   }
 
   test(`${path}: every button and answer is tested`, async () => {
-    const { page, close } = await open(path);
+    const { page } = await open(path);
     const found = await page.evaluate(() =>
       [...document.querySelectorAll("section:has(raft-playground)")].map((section) => [
         section.querySelector("raft-playground").id,
@@ -154,7 +155,6 @@ for (const [path, moments] of Object.entries(MOMENTS)) {
       assert.deepEqual(words.filter((act) => !tried.includes(act)), [], id);
       assert.equal(moments[id][1].at(-1)[2], await page.locator(`section:has(#${id}) [data-raft-show]`).count(), id);
     }
-    await close();
   });
 }
 
@@ -185,7 +185,7 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
 }
 
 test("a lesson works with the keyboard alone", async () => {
-  const { page, errors, close } = await open("course/elections.html");
+  const { page, errors } = await open("course/elections.html");
   const focused = () =>
     page.evaluate(() => {
       const on = document.activeElement;
@@ -211,11 +211,10 @@ test("a lesson works with the keyboard alone", async () => {
   assert.match(await section(page, "waiting").innerText(), /Leader: S3\./);
   await tabTo("waiting", "Shift+Tab");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("without scripts a lesson is readable, and every playground has a link", async () => {
-  const { page, close } = await open("course/replication.html", { javaScriptEnabled: false });
+  const { page } = await open("course/replication.html", { javaScriptEnabled: false });
   const text = await page.locator("main").innerText();
   assert.match(text, /Only the leader\. The followers have the entry/);
   const links = page.locator("raft-playground a");
@@ -224,7 +223,6 @@ test("without scripts a lesson is readable, and every playground has a link", as
     assert.ok(await link.isVisible());
     assert.equal((await page.request.get(new URL(await link.getAttribute("href"), page.url()).href)).status(), 200);
   }
-  await close();
 });
 
 test("the course has no broken links", async () => {

@@ -1,6 +1,7 @@
 // What a crash loses and keeps, and what a pause does.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, holds, look, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -11,7 +12,7 @@ const another = (page, old) =>
   holds(page, (state, old) => ![old, null].includes(state.leader), old);
 
 test("a leader crashes, a new one is elected, and the first comes back and catches up", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1&load=0");
+  const { page, errors } = await open("?seed=1&speed=1&load=0");
   await aLeader(page);
   const { leader } = await state(page);
   await page.keyboard.press(String(leader));
@@ -31,12 +32,11 @@ test("a leader crashes, a new one is elected, and the first comes back and catch
     return running && role === "follower" && machine.x === 1;
   }, leader);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 for (const [control, kept] of [["crash", 0], ["crash-synced", 1]]) {
   test(`${control} leaves term ${kept} on a disk that is still writing term 1`, async () => {
-    const { page, errors, close } = await open("?seed=1&load=0&paused");
+    const { page, errors } = await open("?seed=1&load=0&paused");
     await page.keyboard.press("2");
     await page.locator(".more summary").click();
     await page.getByLabel("Disk latency").fill("80");
@@ -49,12 +49,11 @@ for (const [control, kept] of [["crash", 0], ["crash-synced", 1]]) {
     await button(page, "restart").click();
     assert.deepEqual((await state(page)).servers[1].term, kept);
     assert.deepEqual(errors, []);
-    await close();
   });
 }
 
 test("an invalid disk latency is rejected with the valid values", async () => {
-  const { page, errors, close } = await open("?seed=1&load=0&paused");
+  const { page, errors } = await open("?seed=1&load=0&paused");
   await page.keyboard.press("2");
   const height = await page.locator(".tray").evaluate((tray) => tray.clientHeight);
   await page.locator(".more summary").click();
@@ -69,11 +68,10 @@ test("an invalid disk latency is rejected with the valid values", async () => {
   await page.keyboard.press("Enter");
   await page.locator(".card").getByText("200 %", { exact: true }).waitFor();
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a value that is typed and entered in the same moment is the one that counts", async () => {
-  const { page, errors, close } = await open("?seed=1&load=0&paused");
+  const { page, errors } = await open("?seed=1&load=0&paused");
   await page.keyboard.press("2");
   await page.locator(".more summary").click();
   // On a slow phone, several events arrive before the page draws again.
@@ -84,11 +82,10 @@ test("a value that is typed and entered in the same moment is the one that count
   });
   await page.locator(".card").getByText("200 %", { exact: true }).waitFor();
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a paused leader is replaced, and notices it when it resumes", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1&load=0");
+  const { page, errors } = await open("?seed=1&speed=1&load=0");
   await aLeader(page);
   const { leader } = await state(page);
   await page.keyboard.press(String(leader));
@@ -100,11 +97,10 @@ test("a paused leader is replaced, and notices it when it resumes", async () => 
   await page.keyboard.press("p");
   await holds(page, (state, id) => state.servers[id - 1].role === "follower", leader);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("Enter moves into an open card, and Escape back to its server", async () => {
-  const { page, errors, close } = await open("?seed=1&load=0&paused");
+  const { page, errors } = await open("?seed=1&load=0&paused");
   const focused = () => look(page, (root) => {
     const { activeElement } = root;
     return activeElement?.dataset.control ?? activeElement?.dataset.server;
@@ -121,5 +117,4 @@ test("Enter moves into an open card, and Escape back to its server", async () =>
   await page.keyboard.press("Escape");
   assert.equal(await focused(), "3");
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -1,7 +1,8 @@
 // The Embed dialog: settings, preview, code, and opening the code in a page.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { openSnippet } from "./snippet.mjs";
+import { test } from "./test.mjs";
 import { control, drawn, holds, look, shows, start, state } from "./visit.mjs";
 
 const { browser, site, open, stop } = await start();
@@ -64,7 +65,7 @@ async function isAsChosen(form, snippet, digest) {
 }
 
 test("the preview shows all choices, and each of the four formats opens the same", async () => {
-  const { page, errors, close } = await openDialog("?scenario=election-leader-crash&speed=1/20", 120);
+  const { page, errors } = await openDialog("?scenario=election-leader-crash&speed=1/20", 120);
   const { digest } = await state(page);
   await preview(page, isAt, digest);
   await menu(page, "panels").selectOption("Cluster and explanations");
@@ -83,11 +84,10 @@ test("the preview shows all choices, and each of the four formats opens the same
   }
   assert.equal((await state(page)).digest, digest, "this page has not moved");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a session with manual actions is embedded as a link with its history", async () => {
-  const { page, errors, close } = await open("?seed=7&load=250&paused");
+  const { page, errors } = await open("?seed=7&load=250&paused");
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   for (let step = 0; step < 30; step += 1) await page.keyboard.press("ArrowRight");
   for (const key of ["2", "c", "Escape", "<"]) await page.keyboard.press(key);
@@ -101,11 +101,10 @@ test("a session with manual actions is embedded as a link with its history", asy
   await holds(other, (state, events) => state.events === events - 1, events);
   await closeOther();
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("it can start at another moment or line, and an invalid one is reported", async () => {
-  const { page, errors, close } = await openDialog("?scenario=election-first&speed=1", 20);
+  const { page, errors } = await openDialog("?scenario=election-first&speed=1", 20);
   const before = await state(page);
   await menu(page, "start").selectOption({ index: 2 });
   const field = page.locator('[data-field="start"]');
@@ -120,11 +119,10 @@ test("it can start at another moment or line, and an invalid one is reported", a
   await menu(page, "start").selectOption({ index: 1 });
   await preview(page, (element) => element.state.events === 0);
   assert.deepEqual([(await state(page)).digest, errors], [before.digest, []]);
-  await close();
 });
 
 test("typed text stays when the dialog is rendered again", async () => {
-  const { page, errors, close } = await openDialog("?scenario=election-first&speed=1", 20);
+  const { page, errors } = await openDialog("?scenario=election-first&speed=1", 20);
   await menu(page, "start").selectOption({ index: 2 });
   const field = page.locator('[data-field="start"]');
   await field.fill("0.");
@@ -133,11 +131,10 @@ test("typed text stays when the dialog is rendered again", async () => {
   await drawn(page);
   assert.equal(await field.inputValue(), "0.");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the dialog works with the keyboard alone, and no key reaches the page behind it", async () => {
-  const { page, errors, close } = await openDialog("?scenario=election-first&speed=1", 20);
+  const { page, errors } = await openDialog("?scenario=election-first&speed=1", 20);
   const { digest } = await state(page);
   const focused = () =>
     look(page, (root) => {
@@ -174,11 +171,10 @@ test("the dialog works with the keyboard alone, and no key reaches the page behi
   await page.keyboard.press("ArrowRight");
   await holds(page, (state, digest) => state.digest !== digest, digest);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("events of the preview do not reach the host page", async () => {
-  const { page, close } = await openDialog("?scenario=election-first&speed=1", 20);
+  const { page } = await openDialog("?scenario=election-first&speed=1", 20);
   await page.evaluate(() => {
     window.told = [];
     for (const type of ["ready", "change", "leader", "commit", "line", "error"]) {
@@ -190,12 +186,11 @@ test("events of the preview do not reach the host page", async () => {
   await page.locator('.preview [data-control="next-event"]').first().click();
   await preview(page, (element) => element.state.events === 21);
   assert.deepEqual(await page.evaluate(() => window.told), []);
-  await close();
 });
 
 for (const width of [320, 390]) {
   test(`at ${width} px only the preview is wider than the screen`, async () => {
-    const { page, errors, close } = await openDialog("?scenario=election-first&speed=1", 5, { viewport: { width, height: 640 } });
+    const { page, errors } = await openDialog("?scenario=election-first&speed=1", 5, { viewport: { width, height: 640 } });
     // The preview loads when it is near the screen.
     await page.locator(".preview").scrollIntoViewIfNeeded();
     await preview(page, (element) => element.state.events === 5);
@@ -205,6 +200,5 @@ for (const width of [320, 390]) {
     });
     assert.deepEqual(wide, []);
     assert.deepEqual(errors, []);
-    await close();
   });
 }

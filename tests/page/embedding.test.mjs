@@ -1,8 +1,9 @@
 // Playgrounds on a host page.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { PROGRAM } from "./serve.mjs";
+import { test } from "./test.mjs";
 import { allThere, control, holds, pass, ready, shows, start, state, until } from "./visit.mjs";
 
 const { open, openPage, stop } = await start();
@@ -13,7 +14,7 @@ const eager = (attributes = "", content = "") =>
   `<raft-playground loading=eager ${attributes}>${content}</raft-playground>`;
 
 test("several changed settings restart a playground once", async () => {
-  const { page, errors, close } = await open("course.html");
+  const { page, errors } = await open("course.html");
   await page.evaluate(() => {
     const element = document.querySelector("raft-playground");
     element.setAttribute("seed", "77");
@@ -21,11 +22,10 @@ test("several changed settings restart a playground once", async () => {
   });
   await holds(page, (state) => state.seed === 77 && state.servers.length === 4);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("every setting is a property, even if it was set before the script loaded", async () => {
-  const { page, errors, close } = await openPage(eager("id=one seed=5") + eager("id=two"), {
+  const { page, errors } = await openPage(eager("id=one seed=5") + eager("id=two"), {
     head: `<script>addEventListener("DOMContentLoaded", () => { document.getElementById("two").seed = 6; });</script>`,
   });
   await allThere(page);
@@ -42,11 +42,10 @@ test("every setting is a property, even if it was set before the script loaded",
   assert.deepEqual(found, expected);
   await holds(page, (state) => state.servers.length === 3);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("two playgrounds on a course page clean up when removed", async () => {
-  const { page, errors, close } = await open("course.html");
+  const { page, errors } = await open("course.html");
   await page.evaluate(() => {
     for (const one of document.querySelectorAll("raft-playground")) one.play();
   });
@@ -56,20 +55,12 @@ test("two playgrounds on a course page clean up when removed", async () => {
   );
   assert.notEqual(first.seed, second.seed);
   assert.notEqual(first.servers.length, second.servers.length);
-  const frames = await page.evaluate(async () => {
+  await until(page, () => window.testClock.wantsFrames());
+  await page.evaluate(() => {
     for (const element of document.querySelectorAll("raft-playground")) element.remove();
-    await new Promise((resolve) => setTimeout(resolve, 100));
-    let asked = 0;
-    const original = window.requestAnimationFrame;
-    window.requestAnimationFrame = (...words) => {
-      asked += 1;
-      return original.apply(window, words);
-    };
-    await new Promise((resolve) => setTimeout(resolve, 300));
-    window.requestAnimationFrame = original;
-    return asked;
   });
-  assert.equal(frames, 0, "no more frames are requested");
+  await pass(page, 100);
+  assert.equal(await page.evaluate(() => window.testClock.wantsFrames()), false, "no more frames are requested");
   await page.evaluate(() => {
     const element = document.createElement("raft-playground");
     element.setAttribute("seed", "5");
@@ -79,12 +70,11 @@ test("two playgrounds on a course page clean up when removed", async () => {
   });
   await page.waitForFunction(() => document.querySelector("raft-playground")?.state?.servers.length === 7);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("six playgrounds have separate clusters and share one program", async () => {
   const asked = [];
-  const { page, context, errors, close } = await openPage("");
+  const { page, context, errors } = await openPage("");
   context.on("request", (request) => asked.push(new URL(request.url()).pathname));
   await page.evaluate(() => {
     for (let i = 1; i <= 6; i += 1) {
@@ -101,11 +91,10 @@ test("six playgrounds have separate clusters and share one program", async () =>
   assert.equal(asked.filter((path) => path.endsWith(".wasm")).length, 1);
   assert.equal(asked.filter((path) => path.endsWith(".css")).length, 2);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a playground can be moved a hundred times and continues where it was", async () => {
-  const { page, errors, close } = await openPage(
+  const { page, errors } = await openPage(
     `<div id=a>${eager("seed=3 paused")}</div><div id=b></div><div id=c></div>`,
   );
   await allThere(page);
@@ -129,11 +118,10 @@ test("a playground can be moved a hundred times and continues where it was", asy
   });
   assert.deepEqual(found, { readies: 0, same: true, events: 0 });
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a playground can be removed and put back a hundred times", async () => {
-  const { page, errors, close } = await openPage(eager("seed=3 paused"));
+  const { page, errors } = await openPage(eager("seed=3 paused"));
   await allThere(page);
   await page.evaluate(async () => {
     const element = document.querySelector("raft-playground");
@@ -141,7 +129,7 @@ test("a playground can be removed and put back a hundred times", async () => {
       element.remove();
       await null;
       // Sometimes it is removed while it loads, sometimes after that.
-      if (i % 3 === 0) await new Promise((resolve) => setTimeout(resolve, 5));
+      if (i % 3 === 0) await new Promise((resolve) => setTimeout(resolve));
       document.body.append(element);
       if (i % 10 === 0) while (!element.state) await new Promise((resolve) => setTimeout(resolve, 1));
     }
@@ -151,11 +139,10 @@ test("a playground can be removed and put back a hundred times", async () => {
   await page.evaluate(() => document.querySelector("raft-playground").step());
   await holds(page, (state) => 0 < state.events);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a new theme only changes the style, and a playground that is put back continues", async () => {
-  const { page, errors, close } = await openPage(
+  const { page, errors } = await openPage(
     eager(`start=200ms controls=time`, `<script type="text/raft">servers 3\nseed 3\nelect S1\n</script>`),
   );
   await allThere(page);
@@ -172,7 +159,7 @@ test("a new theme only changes the style, and a playground that is put back cont
     page.evaluate(async (start) => {
       const element = document.querySelector("raft-playground");
       element.remove();
-      await new Promise((resolve) => setTimeout(resolve, 20));
+      while (element.state) await new Promise((resolve) => setTimeout(resolve));
       element.start = start;
       document.body.append(element);
     }, start);
@@ -185,11 +172,10 @@ test("a new theme only changes the style, and a playground that is put back cont
   await takeAwayAndPutBack("0ms");
   await holds(page, (state) => state.now_us === 0);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a new speed, other panels and other controls keep the cluster", async () => {
-  const { page, errors, close } = await openPage(eager(`start=200ms panels=transport scenario="servers 3; seed 3; elect S1"`));
+  const { page, errors } = await openPage(eager(`start=200ms panels=transport scenario="servers 3; seed 3; elect S1"`));
   await allThere(page);
   const before = await page.evaluate(async () => {
     const element = document.querySelector("raft-playground");
@@ -202,7 +188,6 @@ test("a new speed, other panels and other controls keep the cluster", async () =
   assert.deepEqual([digest, speed, scenario], [before.digest, "1/5", before.scenario]);
   assert.equal(await control(page, "play").isVisible(), false);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the recipe for exams shows a moment that can't be played on", async () => {
@@ -211,18 +196,17 @@ test("the recipe for exams shows a moment that can't be played on", async () => 
   const link = await author.evaluate(() => document.querySelector("raft-playground").link);
   const { digest } = await state(author);
   await leave();
-  const { page, errors, close } = await openPage(snippet.replace("…", link));
+  const { page, errors } = await openPage(snippet.replace("…", link));
   await allThere(page);
   await page.locator("[data-server]").first().click();
   for (const key of ["Space", "ArrowRight", "c", "t", "End", "PageDown"]) await page.keyboard.press(key);
   await pass(page, 1_000);
   assert.equal((await state(page)).digest, digest);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("content after a self-closing tag is given back to the page, with a warning", async () => {
-  const { page, errors, close } = await openPage(
+  const { page, errors } = await openPage(
     `<section><raft-playground id=one loading=eager /> <h2>The next section</h2>
      <raft-playground id=two loading=click /> <p><button data-raft="crash S1" data-raft-for=one>Crash it</button></p></section>`,
     { head: `<script>window.warned = []; console.warn = (text) => warned.push(text)</script>` },
@@ -235,11 +219,10 @@ test("content after a self-closing tag is given back to the page, with a warning
   assert.equal(warned.length, 2);
   assert.match(warned[0], /Write <raft-playground><\/raft-playground>\.$/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("it works inside a shadow root, and its events are heard outside, once", async () => {
-  const { page, errors, close } = await openPage("<div id=host></div>");
+  const { page, errors } = await openPage("<div id=host></div>");
   const heard = await page.evaluate(async () => {
     const root = document.getElementById("host").attachShadow({ mode: "open" });
     const heard = [];
@@ -253,11 +236,10 @@ test("it works inside a shadow root, and its events are heard outside, once", as
   await page.locator("[data-server='3']").click();
   await page.locator(".card").waitFor();
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a scenario inside the tag is opened, and so is its replacement", async () => {
-  const { page, errors, close } = await openPage(eager("", `<script type="text/raft">${TEXT}</script>`));
+  const { page, errors } = await openPage(eager("", `<script type="text/raft">${TEXT}</script>`));
   await holds(page, (state) => state.scenario?.title === "A page's own");
   await page.evaluate(() => {
     document.querySelector("raft-playground script").textContent = "title Another\nservers 2\nseed 1\n\nwait 10ms\n";
@@ -267,7 +249,6 @@ test("a scenario inside the tag is opened, and so is its replacement", async () 
     return state?.scenario?.title === "Another" && state.servers.length === 2;
   });
   assert.deepEqual(errors, []);
-  await close();
 });
 
 // ── Loading ──
@@ -275,7 +256,7 @@ test("a scenario inside the tag is opened, and so is its replacement", async () 
 const FAR = `<div style="height:4000px"></div>`;
 
 test("a playground far down the page only loads a picture until it is near", async () => {
-  const { page, context, errors, close } = await openPage(`${FAR}<raft-playground title="An election"></raft-playground>${FAR}`);
+  const { page, context, errors } = await openPage(`${FAR}<raft-playground title="An election"></raft-playground>${FAR}`);
   const asked = [];
   context.on("request", (request) => asked.push(request.url()));
   const button = page.getByRole("button", { name: "Start" });
@@ -289,22 +270,20 @@ test("a playground far down the page only loads a picture until it is near", asy
   const { width, height } = await page.locator("raft-playground").boundingBox();
   assert.deepEqual([width, height], [before.width, before.height], "and nothing around it moves");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a playground with loading=click stays a picture until it is clicked", async () => {
-  const { page, errors, close } = await openPage(`<raft-playground loading=click></raft-playground>`);
+  const { page, errors } = await openPage(`<raft-playground loading=click></raft-playground>`);
   await page.getByRole("button", { name: "Start" }).waitFor();
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await allThere(page);
   await shows(page, (root) => root.activeElement?.className === "app");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a method call loads a waiting playground and gets its reply", async () => {
-  const { page, errors, close } = await openPage(`${FAR}<raft-playground loading=click servers=3 paused></raft-playground>`);
+  const { page, errors } = await openPage(`${FAR}<raft-playground loading=click servers=3 paused></raft-playground>`);
   await page.getByRole("button").waitFor();
   const found = await page.evaluate(async () => {
     const element = document.querySelector("raft-playground");
@@ -316,13 +295,12 @@ test("a method call loads a waiting playground and gets its reply", async () => 
   const refused = await page.evaluate(() => document.createElement("raft-playground").play().catch(({ message }) => message));
   assert.equal(refused, "The playground is not on a page. Add the element to the document first.");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 // ── Missing features and failures ──
 
 test("without WebAssembly the fallback content appears with the reason", async () => {
-  const { page, errors, close } = await openPage(eager("", "<p>Here three servers elect a leader.</p>"), {
+  const { page, errors } = await openPage(eager("", "<p>Here three servers elect a leader.</p>"), {
     head: "<script>delete globalThis.WebAssembly</script>",
   });
   await page.getByText("Here three servers elect a leader.").waitFor();
@@ -330,17 +308,15 @@ test("without WebAssembly the fallback content appears with the reason", async (
   const said = await page.evaluate(() => document.querySelector("raft-playground").play().catch(({ message }) => message));
   assert.equal(said, "This browser does not support WebAssembly.");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("without JavaScript the fallback content appears", async () => {
-  const { page, close } = await openPage(eager("", "<p>Here three servers elect a leader.</p>"), { javaScriptEnabled: false });
+  const { page } = await openPage(eager("", "<p>Here three servers elect a leader.</p>"), { javaScriptEnabled: false });
   assert.ok(await page.getByText("Here three servers elect a leader.").isVisible());
-  await close();
 });
 
 test("it works without storage, clipboard and workers", async () => {
-  const { page, errors, close } = await openPage(eager("seed=2"), {
+  const { page, errors } = await openPage(eager("seed=2"), {
     head: `<script>
       for (const name of ["sessionStorage", "localStorage"]) {
         Object.defineProperty(window, name, { get() { throw new DOMException("refused", "SecurityError"); } });
@@ -353,11 +329,10 @@ test("it works without storage, clipboard and workers", async () => {
   await page.locator("raft-playground").scrollIntoViewIfNeeded();
   await holds(page, (state) => 0 < state.events);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a program that fails to load sends an error event", async () => {
-  const { page, context, close } = await openPage("");
+  const { page, context } = await openPage("");
   await context.route("**/*.wasm", (route) => route.abort());
   const message = await page.evaluate(
     () =>
@@ -368,5 +343,4 @@ test("a program that fails to load sends an error event", async () => {
   );
   assert.match(message, /\S/);
   await page.getByText("could not be loaded").waitFor();
-  await close();
 });

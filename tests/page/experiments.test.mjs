@@ -1,7 +1,8 @@
 // The Experiments panel: many runs beside the page.
 import { execFileSync } from "node:child_process";
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, control, holds, look, newPage, ready, saved, shows, start, state } from "./visit.mjs";
 
 const { open, browser, site, stop } = await start();
@@ -23,7 +24,7 @@ async function alone(page) {
 }
 
 test("the page measures the same values as the terminal", async () => {
-  const { page, errors, close } = await asking(3);
+  const { page, errors } = await asking(3);
   // It works beside the page.
   await Promise.all([page.waitForEvent("worker"), control(page, "measure").click()]);
   await measured(page);
@@ -34,11 +35,10 @@ test("the page measures the same values as the terminal", async () => {
   assert.equal((await saved(page, () => control(page, "save-curves").click())).name, "raft-commit.svg");
   await alone(page);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a measurement can be stopped and started again, and its points open their runs with the keyboard alone", async () => {
-  const { page, errors, close } = await asking(0);
+  const { page, errors } = await asking(0);
   await control(page, "measure").click();
   await shows(page, (root) => root.querySelector("progress")?.value > 0);
   await control(page, "stop-measuring").click();
@@ -54,11 +54,10 @@ test("a measurement can be stopped and started again, and its points open their 
   await page.keyboard.press("Enter");
   await holds(page, ({ scenario }) => scenario?.title === "How much randomness does an election need?");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("where the host page forbids workers, the page does the work itself", async () => {
-  const { page, close } = await newPage(browser);
+  const { page } = await newPage(browser);
   await page.route(`${site.url}worker.js`, (route) => route.abort());
   await page.goto(`${site.url}?seed=1&panels=experiments`);
   await ready(page);
@@ -67,11 +66,10 @@ test("where the host page forbids workers, the page does the work itself", async
   await shows(page, (root) => root.querySelector("progress")?.value > 20);
   await control(page, "stop-measuring").click();
   await shows(page, (root) => !root.querySelector("progress"));
-  await close();
 });
 
 test("what happened can be traced back to the event that decided it, also in the timeline", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1&panels=all+experiments");
+  const { page, errors } = await open("?seed=1&speed=1&panels=all+experiments");
   await aLeader(page);
   await page.evaluate(() => document.querySelector("raft-playground").run("wait 200ms\ncrash leader\nuntil a leader"));
   await control(page, "decide").click();
@@ -84,7 +82,6 @@ test("what happened can be traced back to the event that decided it, also in the
   await holds(page, ({ now_us }, before) => now_us < before, before);
   assert.equal(await page.locator('[data-control="open-why"]').getAttribute("aria-selected"), "true");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("every state that can be reached from here is visited, and a way to break a property is told", async () => {
@@ -105,17 +102,16 @@ test("every state that can be reached from here is visited, and a way to break a
 });
 
 test("the first click on “Try every order” finds out who can be elected from here", async () => {
-  const { page, errors, close } = await open("?seed=1&panels=experiments&paused");
+  const { page, errors } = await open("?seed=1&panels=experiments&paused");
   await control(page, "explore").click();
   const found = /^[\d,]+ states, .* no property can be broken\. S1, S2, S3, S4 and S5 can be elected\.$/;
   await page.locator("section:last-child .acts ~ p").getByText(found).waitFor();
   await shows(page, (root) => root.querySelector('[data-control="explore"]'));
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a search finds two leaders, and shows how they were elected", async () => {
-  const { page, errors, close } = await asking(0, "?seed=1&panels=all+experiments");
+  const { page, errors } = await asking(0, "?seed=1&panels=all+experiments");
   await page.locator('[data-menu="suspect"]').selectOption("vote twice");
   await control(page, "search").click();
   await control(page, "watch-found").waitFor();
@@ -125,15 +121,13 @@ test("a search finds two leaders, and shows how they were elected", async () => 
   assert.equal(await look(page, (root) => root.activeElement.closest(".evidence") !== null), true, "the keyboard goes on there");
   assert.match(await look(page, (root) => root.querySelector(".evidence h2").textContent), /both elected in term/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("without a flaw the search goes on, and ends when the playground is removed", async () => {
-  const { page, errors, close } = await asking(0);
+  const { page, errors } = await asking(0);
   await control(page, "search").click();
   await shows(page, (root) => /\d runs with [\d,]+ events, and no violation\./.test(root.querySelector("section:nth-last-child(2) .acts ~ p").textContent));
   await page.evaluate(() => document.querySelector("raft-playground").remove());
   await alone(page);
   assert.deepEqual(errors, []);
-  await close();
 });

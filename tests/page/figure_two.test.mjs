@@ -1,13 +1,14 @@
 // The Figure 2 panel: the rules of Raft, which light up and lead to where they last fired.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
 
 test("with the keyboard alone, a line leads to where it last fired and filters the reasons", async () => {
-  const { page, errors, close } = await open("?seed=1&servers=3&speed=1/2");
+  const { page, errors } = await open("?seed=1&servers=3&speed=1/2");
   await aLeader(page);
   await page.keyboard.press("Space");
   const later = await state(page);
@@ -27,13 +28,11 @@ test("with the keyboard alone, a line leads to where it last fired and filters t
   await page.locator('[data-chip="rule"]').click();
   assert.notDeepEqual(await page.locator(".sentences .source").allInnerTexts(), sources);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("Figure 2 has two columns, as in the paper", async () => {
-  const { page, close } = await open("?seed=1&servers=3");
+  const { page } = await open("?seed=1&servers=3");
   await page.keyboard.press("F");
   const columns = await page.locator(".figure-2").evaluate((box) => getComputedStyle(box).gridTemplateColumns.split(" "));
   assert.equal(columns.length, 2);
-  await close();
 });

@@ -1,6 +1,7 @@
 // A first visit: what a new visitor sees, and how invalid settings in the address are handled.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, pass, start } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -8,7 +9,7 @@ after(stop);
 
 test("a new visitor sees an election and its reason within ten seconds, at the default speed", async () => {
   // Not a random seed: with three in a hundred, the first vote is split, and the election takes longer.
-  const { page, errors, close } = await open("?seed=1");
+  const { page, errors } = await open("?seed=1");
   await pass(page, 10_000);
   await page.locator('[data-role="leader"]').waitFor();
   await page
@@ -17,16 +18,14 @@ test("a new visitor sees an election and its reason within ten seconds, at the d
     .waitFor();
   assert.match(await page.locator(".why").innerText(), /§5\.2/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("unknown and invalid settings are reported, and the page works", async () => {
-  const { page, errors, close } = await open("?speeed=1&servers=12&speed=1&seed=%ZZ");
+  const { page, errors } = await open("?speeed=1&servers=12&speed=1&seed=%ZZ");
   const notices = await page.locator("[data-notice]").allInnerTexts();
   assert.equal(notices.length, 3, notices.join("\n"));
   assert.match(notices.join("\n"), /speeed/);
   assert.match(notices.join("\n"), /12/);
   await aLeader(page);
   assert.deepEqual(errors, []);
-  await close();
 });

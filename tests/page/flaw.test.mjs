@@ -1,6 +1,7 @@
 // A rule is switched off: the violation, its evidence, and the replay without the flaw, with the keyboard alone.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, holds, look, shows, start, state, unfoldWorld } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -37,7 +38,7 @@ async function provoke(page) {
 }
 
 test("without a rule a guarantee is broken, its evidence is shown, and the replay without the flaw keeps it", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1/5&load=0");
+  const { page, errors } = await open("?seed=1&speed=1/5&load=0");
   await aLeader(page);
   await page.keyboard.press("Space");
   assert.equal(await page.locator(".stamp").count(), 0);
@@ -73,11 +74,10 @@ test("without a rule a guarantee is broken, its evidence is shown, and the repla
   await page.locator(".compare").waitFor();
   assert.match(await page.locator(".drawer .panel").innerText(), /without commit-without-quorum/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the flaw label leads to the switch, even on a phone, and a violation to its evidence", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1/5&load=0", { viewport: { width: 390, height: 844 } });
+  const { page, errors } = await open("?seed=1&speed=1/5&load=0", { viewport: { width: 390, height: 844 } });
   await aLeader(page);
   await page.keyboard.press("Space");
   await switchOn(page, "commit-without-quorum");
@@ -95,11 +95,10 @@ test("the flaw label leads to the switch, even on a phone, and a violation to it
   await page.locator(".evidence").waitFor({ state: "detached" });
   assert.equal(await look(page, (root) => root.querySelector(".app").scrollWidth <= innerWidth), true);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("an option explains what it needs, or restarts the run", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1&load=100");
+  const { page, errors } = await open("?seed=1&speed=1&load=100");
   await aLeader(page);
   await holds(page, (state) => state.servers.some((server) => 1 < server.commit_index));
   await page.keyboard.press("Space");
@@ -117,5 +116,4 @@ test("an option explains what it needs, or restarts the run", async () => {
   await page.locator('[data-option="sessions"] input:checked').waitFor();
   assert.equal((await state(page)).events, 0, "it has started over");
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -1,6 +1,7 @@
 // Keyboard focus: it follows what is opened and closed, and keys reach what the visitor sees.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, control, holds, look, shows, start, state, unfoldWorld } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -27,7 +28,7 @@ async function namesRead(page) {
 const isOpen = (page, menu) => look(page, (root, menu) => root.querySelector(menu).open, menu);
 
 test("an open dialog keeps its keys, and closing it returns the focus to where it was", async () => {
-  const { page, errors, close } = await open("?seed=1&paused");
+  const { page, errors } = await open("?seed=1&paused");
   await control(page, "help").click();
   await page.locator("dialog.help[open]").waitFor();
   for (const key of ["3", "c"]) await page.keyboard.press(key);
@@ -44,7 +45,6 @@ test("an open dialog keeps its keys, and closing it returns the focus to where i
   await page.keyboard.press("w");
   assert.equal(await focused(page), "panel");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 /** Whether Space plays and pauses, and the right arrow key goes to the next event. */
@@ -75,7 +75,7 @@ const CLICKED = {
 };
 
 test("after a click on any control, Space plays and the arrow keys step", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1&load=250");
+  const { page, errors } = await open("?seed=1&speed=1&load=250");
   await holds(page, ({ events }) => 120 < events);
   await page.keyboard.press("Space");
   for (const [place, controls] of Object.entries(CLICKED)) {
@@ -93,21 +93,19 @@ test("after a click on any control, Space plays and the arrow keys step", async 
     }
   }
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a menu that was opened with the pointer and closed without a choice leaves the keys to the page", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1&paused");
+  const { page, errors } = await open("?seed=1&speed=1&paused");
   await page.locator('[data-menu="speed"]').click();
   await page.keyboard.press("Escape");
   assert.ok(await hasKeys(page));
   assert.equal((await state(page)).speed, "1");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("who reaches a switch, a slider or a menu with the keyboard can use it, and other keys still work", async () => {
-  const { page, errors, close } = await open("?seed=1&paused");
+  const { page, errors } = await open("?seed=1&paused");
   await page.keyboard.press("W");
   await unfoldWorld(page);
   const isOn = (selector) => page.locator(selector).isChecked();
@@ -130,11 +128,10 @@ test("who reaches a switch, a slider or a menu with the keyboard can use it, and
   await page.keyboard.press("ArrowDown");
   assert.notEqual(await menu.inputValue(), "all links");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("after a click, Tab goes on from there", async () => {
-  const { page, errors, close } = await open("?seed=1&paused");
+  const { page, errors } = await open("?seed=1&paused");
   await control(page, "next-event").click();
   await page.keyboard.press("Tab");
   assert.equal(await focused(page), "end");
@@ -142,11 +139,10 @@ test("after a click, Tab goes on from there", async () => {
   await page.keyboard.press("Shift+Tab");
   assert.equal(await focused(page), "play");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a key that has to wait for an answer leads to the answers", async () => {
-  const { page, errors, close } = await open("?scenario=basics-1-crash");
+  const { page, errors } = await open("?scenario=basics-1-crash");
   while (!(await page.locator(".quiz").count())) {
     await page.keyboard.press("PageDown");
     await holds(page, ({ playing }) => !playing);
@@ -154,11 +150,10 @@ test("a key that has to wait for an answer leads to the answers", async () => {
   for (const key of ["PageDown", "Space", "Tab"]) await page.keyboard.press(key);
   assert.equal(await focused(page), "answer");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a link to the paper opens with Enter", async () => {
-  const { page, context, errors, close } = await open("?seed=1&speed=1");
+  const { page, context, errors } = await open("?seed=1&speed=1");
   await context.route(/raft.github.io/, (route) => route.fulfill({ contentType: "text/html", body: "The paper" }));
   await aLeader(page);
   await page.keyboard.press("Space");
@@ -168,11 +163,10 @@ test("a link to the paper opens with Enter", async () => {
   await page.keyboard.press("Enter");
   await opened;
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("Escape leaves a text field, and what was typed stays", async () => {
-  const { page, errors, close } = await open("?seed=1&paused");
+  const { page, errors } = await open("?seed=1&paused");
   const leaves = async (field, text) => {
     await page.keyboard.type(text);
     await page.keyboard.press("Escape");
@@ -199,7 +193,6 @@ test("Escape leaves a text field, and what was typed stays", async () => {
   assert.equal(await page.locator("#loss").inputValue(), "0 %");
   assert.ok(await hasKeys(page));
   assert.deepEqual(errors, []);
-  await close();
 });
 
 for (const [how, enter, leave] of [
@@ -219,12 +212,11 @@ for (const [how, enter, leave] of [
     await page.locator("dialog").waitFor({ state: "detached" });
     assert.ok(await hasKeys(page));
     assert.deepEqual(errors, []);
-    await visit.close();
   });
 }
 
 test("a dialog that was opened with Tab and Enter returns the focus to its button", async () => {
-  const { page, errors, close } = await open("?seed=1&paused");
+  const { page, errors } = await open("?seed=1&paused");
   for (const name of ["share", "help"]) {
     await control(page, name).focus();
     await page.keyboard.press("Enter");
@@ -234,11 +226,10 @@ test("a dialog that was opened with Tab and Enter returns the focus to its butto
     assert.equal(await focused(page), name);
   }
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a shortcut moves the focus, and Escape returns it", async () => {
-  const { page, errors, close } = await open("?seed=1&paused");
+  const { page, errors } = await open("?seed=1&paused");
   // A server that was selected by its number doesn't take the next key for itself.
   for (const key of ["2", "Escape"]) await page.keyboard.press(key);
   assert.ok(await hasKeys(page));
@@ -251,11 +242,10 @@ test("a shortcut moves the focus, and Escape returns it", async () => {
   for (const key of ["Enter", "Escape"]) await page.keyboard.press(key);
   assert.equal(await focused(page), "3");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a menu closes after a choice, on Escape and on a click elsewhere, and then Space plays", async () => {
-  const { page, errors, close } = await open("?seed=1&paused");
+  const { page, errors } = await open("?seed=1&paused");
   const playing = async () => (await state(page)).playing;
   await page.locator(".run summary").click();
   await control(page, "again").click();
@@ -278,11 +268,10 @@ test("a menu closes after a choice, on Escape and on a click elsewhere, and then
   await page.keyboard.press("Escape");
   assert.equal(await look(page, (root) => root.activeElement.localName), "summary");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("after choosing a speed with the pointer, Space plays and the arrow keys step", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1&paused");
+  const { page, errors } = await open("?seed=1&speed=1&paused");
   const speed = page.locator('[data-menu="speed"]');
   await speed.click();
   await speed.selectOption({ index: 2 });
@@ -291,22 +280,20 @@ test("after choosing a speed with the pointer, Space plays and the arrow keys st
   const { speed: now, events } = await state(page);
   assert.deepEqual([now, events], [chosen, 1]);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a screen reader finds headings, a summary, and the servers before the links", async () => {
-  const { page, errors, close } = await open("?seed=1&paused");
+  const { page, errors } = await open("?seed=1&paused");
   const headings = await page.locator("h1, h2").allInnerTexts();
   for (const name of ["Cluster", "Logs", "What happened, and why", "Playback"]) assert.ok(headings.includes(name), name);
   await page.getByText("Five servers. There is no leader. No entry is committed.").waitFor();
   const names = await namesRead(page);
   assert.equal(names.findIndex((name) => name.startsWith("Link")), 5, names.join("; "));
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("with increased contrast, links and empty log cells stand out, and no text is pale", async () => {
-  const { page, errors, close } = await open("?seed=1&paused", { contrast: "more" });
+  const { page, errors } = await open("?seed=1&paused", { contrast: "more" });
   for (const colorScheme of ["light", "dark"]) {
     await page.emulateMedia({ colorScheme, contrast: "more" });
     const found = await look(page, (root) => {
@@ -324,5 +311,4 @@ test("with increased contrast, links and empty log cells stand out, and no text 
     assert.ok(3 <= link && 3 <= cell && 7 <= words, `${colorScheme}: ${found.map((ratio) => ratio.toFixed(1))}`);
   }
   assert.deepEqual(errors, []);
-  await close();
 });

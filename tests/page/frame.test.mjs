@@ -1,8 +1,9 @@
 // The page in a frame on a host page of another origin: the messages that it sends, accepts and rejects.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, test } from "node:test";
-import { holds, newPage, ready, start, until } from "./visit.mjs";
+import { after } from "node:test";
+import { test } from "./test.mjs";
+import { elapse, holds, newPage, ready, start, until } from "./visit.mjs";
 
 const { browser, site, stop } = await start({ headers: { "access-control-allow-origin": "*" } });
 after(stop);
@@ -57,7 +58,7 @@ const hasSaidHello = (page) => until(page, () => heard.some(({ data }) => data.r
 const refused = (frame) => frame.evaluate(() => document.querySelector("raft-playground").refused);
 
 test("a page from another origin says hello, controls the playground, and receives events", async () => {
-  const { page, frame, errors, close } = await openAround();
+  const { page, frame, errors } = await openAround();
   await hasSaidHello(page);
   const { result } = await page.evaluate(() => ask("hello"));
   assert.equal(result.version, 1);
@@ -83,11 +84,10 @@ test("a page from another origin says hello, controls the playground, and receiv
   assert.deepEqual(origins, [new URL(OTHER).origin]);
   assert.equal(await refused(frame), 0);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("an invalid request gets an error message as its reply", async () => {
-  const { page, frame, errors, close } = await openAround();
+  const { page, frame, errors } = await openAround();
   await hasSaidHello(page);
   await page.evaluate(() => ask("hello"));
   await ready(frame);
@@ -112,11 +112,10 @@ test("an invalid request gets an error message as its reply", async () => {
   );
   assert.equal(old, "This playground only supports version 1 of these messages, not 2.");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("malformed messages are rejected and counted", async () => {
-  const { page, frame, errors, close } = await openAround();
+  const { page, frame, errors } = await openAround();
   await hasSaidHello(page);
   await ready(frame);
   await page.evaluate(async () => {
@@ -136,11 +135,10 @@ test("malformed messages are rejected and counted", async () => {
   const { playing, servers } = (await page.evaluate(() => ask("state"))).result;
   assert.deepEqual([playing, servers.every((one) => one.running)], [false, true]);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("only messages from the parent page are accepted, not from sibling frames or opened pages", async () => {
-  const { page, frame, errors, close } = await openAround();
+  const { page, frame, errors } = await openAround();
   await hasSaidHello(page);
   await page.evaluate(() => ask("hello"));
   await ready(frame);
@@ -153,11 +151,10 @@ test("only messages from the parent page are accepted, not from sibling frames o
   await until(frame, () => document.querySelector("raft-playground").refused === 1);
   assert.equal((await page.evaluate(() => ask("state"))).result.playing, false);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("with allowed origins in the address, a page from another origin only receives the height", async () => {
-  const { page, frame, errors, close } = await openAround({ query: `${QUERY}&origin=https://school.example,https://a.example` });
+  const { page, frame, errors } = await openAround({ query: `${QUERY}&origin=https://school.example,https://a.example` });
   await hasSaidHello(page);
   await ready(frame);
   await page.evaluate(() => {
@@ -170,18 +167,16 @@ test("with allowed origins in the address, a page from another origin only recei
   assert.deepEqual(told.sort(), ["hello", "lti.frameResize", "resize"]);
   assert.deepEqual(await frame.evaluate(() => document.querySelector("raft-playground").state.notices), []);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("with its origin in the address, the host page is accepted", async () => {
   const around = new URL(site.url).origin;
-  const { page, frame, errors, close } = await openAround({ query: `${QUERY}&origin=https://school.example&origin=${around}` });
+  const { page, frame, errors } = await openAround({ query: `${QUERY}&origin=https://school.example&origin=${around}` });
   await hasSaidHello(page);
   await ready(frame);
   assert.equal((await page.evaluate(() => ask("hello"))).result.version, 1);
   assert.equal((await page.evaluate(() => ask("state"))).result.seed, 1);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 // ── Its height ──
@@ -189,7 +184,7 @@ test("with its origin in the address, the host page is accepted", async () => {
 const heights = (page) => page.evaluate(() => heard.filter(({ data }) => data.event === "resize").map(({ data }) => data.detail.height));
 
 test("the height is sent once, as a message and for LTI, and does not grow by itself", async () => {
-  const { page, frame, errors, close } = await openAround();
+  const { page, frame, errors } = await openAround();
   await ready(frame);
   await until(page, () => heard.some(({ data }) => data.subject === "lti.frameResize"));
   const [height] = await heights(page);
@@ -204,7 +199,6 @@ test("the height is sent once, as a message and for LTI, and does not grow by it
   const lti = await page.evaluate(() => heard.filter(({ data }) => data.subject === "lti.frameResize").map(({ data }) => data.height));
   assert.deepEqual([...new Set(lti)], [height]);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 /** The behaviour of H5P's own resizer on the host page. */
@@ -226,23 +220,22 @@ const H5P = `<script>
 for (const [name, isFirst] of [["before the frame", true], ["after the frame", false]]) {
   test(`H5P's resizer adjusts the height of the frame, if it loads ${name}`, async () => {
     const script = isFirst ? `${H5P}<script>listenToH5p()</script>` : H5P;
-    const { page, frame, errors, close } = await openAround({ script });
+    const { page, frame, errors } = await openAround({ script });
     await ready(frame);
     // It asks only frames whose address contains “h5p”.
-    if (!isFirst) await page.evaluate(() => listenToH5p());
+    if (!isFirst) await page.evaluate(() => listenToH5p()).then(() => elapse(frame, 1_000));
     await until(page, () => h5p.includes("resize") && heard.some(({ data }) => data.event === "resize"));
     const [height] = await heights(page);
     await until(page, (height) => document.querySelector("iframe").clientHeight === height, height);
     assert.equal(await refused(frame), 0);
     assert.deepEqual(errors, []);
-    await close();
   });
 
   test(`host.js adjusts the height and controls the playground, if it loads ${name}`, async () => {
     const load = `import { RaftFrame } from "${OTHER}host.js"; globalThis.RaftFrame = RaftFrame;
       const iframe = document.querySelector("iframe");
       if (iframe) RaftFrame.of(iframe).addEventListener("ready", ({ detail }) => (globalThis.told = detail));`;
-    const { page, frame, errors, close } = await openAround({ script: isFirst ? `<script type=module>${load}</script>` : "" });
+    const { page, frame, errors } = await openAround({ script: isFirst ? `<script type=module>${load}</script>` : "" });
     if (isFirst) await page.reload();
     if (isFirst) {
       await page.evaluate((src) => {
@@ -266,12 +259,11 @@ for (const [name, isFirst] of [["before the frame", true], ["after the frame", f
     assert.match(await page.evaluate(() => RaftFrame.of(document.querySelector("iframe")).run("crsh S1").catch(({ message }) => message)), /crash/);
     await until(page, () => 600 < document.querySelector("iframe").clientHeight);
     assert.deepEqual(errors, []);
-    await close();
   });
 }
 
 test("it works in a sandbox without an origin", async () => {
-  const { page, frame, errors, close } = await openAround({ sandbox: "allow-scripts" });
+  const { page, frame, errors } = await openAround({ sandbox: "allow-scripts" });
   await hasSaidHello(page);
   await ready(frame);
   assert.equal(await page.evaluate(() => heard[0].origin), "null");
@@ -279,21 +271,19 @@ test("it works in a sandbox without an origin", async () => {
   await page.evaluate(() => ask("run", "elect S1"));
   assert.equal((await page.evaluate(() => ask("state"))).result.leader, 1);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a frame takes no focus and does not scroll the page", async () => {
-  const { page, frame, errors, close } = await openAround();
+  const { page, frame, errors } = await openAround();
   await page.evaluate(() => (document.body.style.height = "3000px"));
   await ready(frame);
   const found = await page.evaluate(() => [document.activeElement === document.body, scrollY]);
   assert.deepEqual(found, [true, 0]);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("locked controls stay locked for messages", async () => {
-  const { page, frame, errors, close } = await openAround({ query: `${QUERY}&controls=-crash` });
+  const { page, frame, errors } = await openAround({ query: `${QUERY}&controls=-crash` });
   await hasSaidHello(page);
   await page.evaluate(() => ask("hello"));
   await ready(frame);
@@ -301,13 +291,12 @@ test("locked controls stay locked for messages", async () => {
   assert.match(String(error), /\S/);
   assert.ok((await page.evaluate(() => ask("state"))).result.servers[0].running);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 const REFERENCE = await readFile(new URL("../../docs/embedding.md", import.meta.url), "utf8");
 
 test("a frame passes on every event of the reference", async () => {
-  const { page, frame, close } = await openAround({ query: "scenario=basics-1-crash&for=4711&answers=shown" });
+  const { page, frame } = await openAround({ query: "scenario=basics-1-crash&for=4711&answers=shown" });
   await hasSaidHello(page);
   const { result } = await page.evaluate(() => ask("hello"));
   const [table] = REFERENCE.match(/<!-- events:[^]*<!-- \/events -->/);
@@ -317,7 +306,6 @@ test("a frame passes on every event of the reference", async () => {
   await page.evaluate(() => ask("open", "basics-1-crash"));
   await frame.evaluate(() => document.querySelector("raft-playground").dispatchEvent(new CustomEvent("next", { detail: { scenario: "a" } })));
   await until(page, () => heard.some(({ data }) => data.event === "next" && data.detail.scenario === "a"));
-  await close();
 });
 
 test("the examples of the reference work when they are copied into one page", async () => {
@@ -330,7 +318,7 @@ test("the examples of the reference work when they are copied into one page", as
     .replace(/(<script type="module">[^]*?)<\/script>/g, "$1; ended += 1</script>")
     .replaceAll("https://raft.example/", OTHER)
     .replace("raft-playground/raft-playground.js", "raft-playground.js");
-  const { page, errors, close } = await newPage(browser, { realTime: true });
+  const { page, errors } = await newPage(browser, { realFrames: true });
   page.on("console", (message) => message.text().startsWith("raft-playground:") && errors.push(message.text()));
   site.pages.set("/all.html", `<!doctype html><meta charset=utf-8><title>All</title><script>var ended = 0</script>${text}`);
   await page.goto(`${site.url}all.html`);
@@ -338,5 +326,4 @@ test("the examples of the reference work when they are copied into one page", as
   for (const name of ["Crash it", "wait"]) await page.getByRole("button", { name, exact: true }).click();
   await until(page, () => /^S\d$/.test(document.querySelector("[data-raft-value]").textContent));
   assert.deepEqual([errors, await page.locator(".raft-note").allInnerTexts()], [[], []]);
-  await close();
 });

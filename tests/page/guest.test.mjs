@@ -1,12 +1,13 @@
 // How a playground behaves on a host page: it does not interfere with the rest of the page.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
-import { allThere, drawn, holds, look, shows, start, until } from "./visit.mjs";
+import { after } from "node:test";
+import { test } from "./test.mjs";
+import { allThere, drawn, elapse, holds, look, shows, start, until } from "./visit.mjs";
 
 const visit = await start();
 const { stop } = visit;
 /** In real time, because these tests check that a hidden playground uses none of it. */
-const openPage = (body, options) => visit.openPage(body, { realTime: true, ...options });
+const openPage = (body, options) => visit.openPage(body, { realFrames: true, ...options });
 after(stop);
 
 const playground = (attributes = "seed=3 servers=3 speed=1", content = "") =>
@@ -14,16 +15,15 @@ const playground = (attributes = "seed=3 servers=3 speed=1", content = "") =>
 const tall = (px) => `<div style="height:${px}px"></div>`;
 
 test("it takes no focus on load and does not scroll the page", async () => {
-  const { page, errors, close } = await openPage(`<input id=own autofocus>${tall(900)}${playground()}${playground("seed=4 paused")}`);
+  const { page, errors } = await openPage(`<input id=own autofocus>${tall(900)}${playground()}${playground("seed=4 paused")}`);
   await allThere(page);
   await drawn(page);
   assert.deepEqual(await page.evaluate(() => [document.activeElement.id, scrollX, scrollY]), ["own", 0, 0]);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("Tab moves into the playground, through it, and out at the other end; and back", async () => {
-  const { page, errors, close } = await openPage(`<button id=before>before</button>${playground("seed=3 paused")}<button id=behind>behind</button>`);
+  const { page, errors } = await openPage(`<button id=before>before</button>${playground("seed=3 paused")}<button id=behind>behind</button>`);
   await allThere(page);
   const at = () => page.evaluate(() => document.activeElement.id || document.activeElement.localName);
   for (const [key, from, to] of [["Tab", "before", "behind"], ["Shift+Tab", "behind", "before"]]) {
@@ -38,11 +38,10 @@ test("Tab moves into the playground, through it, and out at the other end; and b
     assert.deepEqual([...new Set(places.slice(0, -1))], ["raft-playground"]);
   }
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("keys that are used inside do not reach the page, and all others do", async () => {
-  const { page, errors, close } = await openPage(playground("seed=3 paused"));
+  const { page, errors } = await openPage(playground("seed=3 paused"));
   await allThere(page);
   await page.evaluate(() => {
     window.keys = [];
@@ -60,11 +59,10 @@ test("keys that are used inside do not reach the page, and all others do", async
   await page.keyboard.press("1");
   assert.equal(await page.locator(".card").count(), 0, "the playground ignores keys pressed on the host page");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("Escape first closes what is open in the playground, and then the dialog around it", async () => {
-  const { page, errors, close } = await openPage(`<dialog>${playground('seed=3 paused style="width:600px; height:400px"')}</dialog>`);
+  const { page, errors } = await openPage(`<dialog>${playground('seed=3 paused style="width:600px; height:400px"')}</dialog>`);
   await page.evaluate(() => document.querySelector("dialog").showModal());
   await allThere(page);
   await page.locator("[data-server='2']").click();
@@ -75,11 +73,10 @@ test("Escape first closes what is open in the playground, and then the dialog ar
   await page.keyboard.press("Escape");
   await until(page, () => !document.querySelector("dialog").open);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("it keeps working after a machine translation", async () => {
-  const { page, errors, close } = await openPage(playground('seed=3 servers=3 paused panels="caption transport"'));
+  const { page, errors } = await openPage(playground('seed=3 servers=3 paused panels="caption transport"'));
   await allThere(page);
   const shown = () => look(page, (root) => [".headline", ".now b"].map((part) => root.querySelector(part).textContent));
   await look(page, (root) => {
@@ -97,11 +94,10 @@ test("it keeps working after a machine translation", async () => {
   await shows(page, (root) => /^S2 crashes/.test(root.querySelector(".headline").textContent));
   assert.match((await shown())[1], /^\d+\.\d+$/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the wheel scrolls the host page until the visitor has clicked into the playground", async () => {
-  const { page, errors, close } = await openPage(`${tall(300)}${playground("seed=3 speed=1 load=250 panels=all")}${tall(3000)}`);
+  const { page, errors } = await openPage(`${tall(300)}${playground("seed=3 speed=1 load=250 panels=all")}${tall(3000)}`);
   await allThere(page);
   await page.evaluate(async () => {
     for (let i = 0; i < 6; i += 1) await document.querySelector("raft-playground").run("wait 1s");
@@ -131,11 +127,10 @@ test("the wheel scrolls the host page until the visitor has clicked into the pla
   await shows(page, (root) => [...root.querySelectorAll(".app *")].some((node) => 0 < node.scrollTop));
   assert.equal(await page.evaluate(() => scrollY), 250);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("on a right-to-left page, its text stays left-to-right", async () => {
-  const { page, errors, close } = await openPage(
+  const { page, errors } = await openPage(
     `<p>راحة</p>${playground("seed=3 paused")}<raft-playground loading=click title="An election."></raft-playground>`,
     { html: "dir=rtl lang=ar", head: "<style>* { direction: rtl }</style>" },
   );
@@ -170,11 +165,10 @@ test("on a right-to-left page, its text stays left-to-right", async () => {
   assert.ok(0 < stops.length, "there is a sentence");
   assert.deepEqual(stops.filter(([, isLast]) => !isLast), []);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("it is dark on a dark page and light on a light one", async () => {
-  const { page, errors, close } = await openPage(
+  const { page, errors } = await openPage(
     `<div style="color-scheme:dark">${playground("seed=1 paused")}</div><div style="color-scheme:light">${playground("seed=1 paused")}</div>`,
     { colorScheme: "dark", head: `<meta name=color-scheme content="light dark">` },
   );
@@ -184,11 +178,10 @@ test("it is dark on a dark page and light on a light one", async () => {
   );
   assert.deepEqual(papers, ["rgb(15, 18, 22)", "rgb(246, 244, 239)"]);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("in a narrow box stepping, speed and time are available, whatever style the page has", async () => {
-  const { page, context, errors, close } = await openPage(
+  const { page, context, errors } = await openPage(
     playground(
       'start=200ms panels="caption transport" controls=time style="width:380px; height:380px"',
       '<script type="text/raft">servers 3\nseed 3\nelect S1\n</script>',
@@ -225,7 +218,6 @@ test("in a narrow box stepping, speed and time are available, whatever style the
   await devtools.send("Page.setFontSizes", { fontSizes: { standard: 32, fixed: 26 } });
   await shows(page, (root) => getComputedStyle(root.querySelector(".app")).fontSize === "30px");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 /** Checks that virtual time stands still and that no frames are requested. */
@@ -266,7 +258,7 @@ for (const [how, hide, show] of [
   ["hidden as an element", () => (slide().firstElementChild.hidden = true), () => (slide().firstElementChild.hidden = false)],
 ]) {
   test(`${how}, it pauses and requests no frames; and it continues when it is visible again`, async () => {
-    const { page, errors, close } = await openPage(`<section id=slide>${playground()}</section>${tall(4000)}`, {
+    const { page, errors } = await openPage(`<section id=slide>${playground()}</section>${tall(4000)}`, {
       head: "<script>const slide = () => document.getElementById('slide')</script>",
     });
     await allThere(page);
@@ -283,12 +275,11 @@ for (const [how, hide, show] of [
     const after = await page.evaluate(() => document.querySelector("raft-playground").state);
     assert.deepEqual([after.branch, now < after.now_us], [branch, true]);
     assert.deepEqual(errors, []);
-    await close();
   });
 }
 
 test("a playground that is folded or hidden at first loads or continues when it is shown", async () => {
-  const { page, errors, close } = await openPage(
+  const { page, errors } = await openPage(
     `<details><summary>More</summary><raft-playground id=folded seed=1 speed=1></raft-playground></details>
      <div id=around hidden>${playground("id=hidden seed=2 speed=1")}</div>`,
   );
@@ -307,30 +298,27 @@ test("a playground that is folded or hidden at first loads or continues when it 
   await page.evaluate(() => document.getElementById("hidden").scrollIntoView());
   await until(page, (hidden) => hidden < document.getElementById("hidden").state.now_us, hidden);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a playground that fades in counts as visible", async () => {
-  const { page, errors, close } = await openPage(`<div id=fading style="opacity:0">${playground()}</div>`);
+  const { page, errors } = await openPage(`<div id=fading style="opacity:0">${playground()}</div>`);
   await allThere(page);
   await page.evaluate(() => (document.getElementById("fading").style.opacity = 1));
   await goesOn(page);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a step works while it is out of sight", async () => {
-  const { page, errors, close } = await openPage(`${tall(4000)}${playground("seed=3 servers=3 paused")}`);
+  const { page, errors } = await openPage(`${tall(4000)}${playground("seed=3 servers=3 paused")}`);
   await allThere(page);
   await isStill(page);
   await page.evaluate(() => document.querySelector("raft-playground").step());
   await holds(page, (state) => 0 < state.events);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("in print there are the stage and its link, but no buttons", async () => {
-  const { page, errors, close } = await openPage(
+  const { page, errors } = await openPage(
     `<p>As we see:</p>${playground("seed=3 servers=3 paused")}
      <raft-playground loading=click servers=3><script type="text/raft">servers 3\nelect S1\n</script></raft-playground>
      <raft-playground loading=click scenario=log-figure-8></raft-playground>`,
@@ -339,6 +327,7 @@ test("in print there are the stage and its link, but no buttons", async () => {
   const links = page.locator(".printed a");
   assert.equal(await links.nth(1).getAttribute("href"), page.url(), "a scenario inside the tag links to its host page");
   assert.equal(await links.first().isVisible(), false, "the link is only shown in print");
+  await elapse(page, 800);
   await shows(page, (root) => root.querySelector(".printed a").href.includes("#r"));
   await page.emulateMedia({ media: "print" });
   assert.ok(await links.first().isVisible());
@@ -350,5 +339,4 @@ test("in print there are the stage and its link, but no buttons", async () => {
   const text = pdf.toString("latin1");
   assert.ok(/\/URI \(http:\/\/127\.0\.0\.1:\d+\/#r1/.test(text), "the link can be clicked");
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -1,8 +1,9 @@
 // Lessons as homework: a student's link, the completion code, and its check in a terminal.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { zip } from "../../xtask/scorm.mjs";
+import { test } from "./test.mjs";
 import { axeFindings, look, newPage, shows, start } from "./visit.mjs";
 
 const { browser, site, open, stop } = await start();
@@ -41,7 +42,7 @@ async function check(page, student) {
 }
 
 test("a student answers, copies the completion code, and it is valid", async () => {
-  const { page, errors, close } = await open("?scenario=log-three-of-five&for=4711&speed=1");
+  const { page, errors } = await open("?scenario=log-three-of-five&for=4711&speed=1");
   await readOn(page);
   await reach(page, ".quiz input");
   await page.keyboard.type("5");
@@ -51,11 +52,10 @@ test("a student answers, copies the completion code, and it is valid", async () 
   assert.deepEqual(await axeFindings(page), []);
   assert.match(await check(page, "4711"), /^1,4711,4711,log-three-of-five,valid,1,0,"5: Three servers have entry 5/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("beginners get a code on a phone, too", async () => {
-  const { page, errors, close } = await open("?scenario=basics-1-crash&for=s-0042&speed=1", {
+  const { page, errors } = await open("?scenario=basics-1-crash&for=s-0042&speed=1", {
     firstVisit: true,
     viewport: { width: 390, height: 844 },
   });
@@ -67,13 +67,11 @@ test("beginners get a code on a phone, too", async () => {
   assert.deepEqual(await axeFindings(page), []);
   assert.match(await check(page, "S-0042"), /^1,S-0042,s-0042,basics-1-crash,valid,1,/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("an invalid number is reported", async () => {
-  const { page, close } = await open("?scenario=basics-1-crash&for=Ada+L");
+  const { page } = await open("?scenario=basics-1-crash&for=Ada+L");
   await page.locator(".notice", { hasText: "for=Ada L: choose a number or a user name" }).waitFor();
-  await close();
 });
 
 const TABLE = `student;code
@@ -83,7 +81,7 @@ const TABLE = `student;code
 `;
 
 test("lecturers paste a table into a page, and get the results and the wrong answers of the class", async () => {
-  const { page, errors, close } = await newPage(browser, { realTime: true });
+  const { page, errors } = await newPage(browser, { realFrames: true });
   await page.goto(`${site.url}check.html`);
   await page.getByLabel("Students and codes").fill(TABLE);
   await page.getByRole("button", { name: "Check" }).press("Enter");
@@ -96,14 +94,13 @@ test("lecturers paste a table into a page, and get the results and the wrong ans
   await page.locator("#file").setInputFiles({ name: "a.csv", mimeType: "text/csv", buffer: Buffer.from("\n") });
   await page.getByRole("status").filter({ hasText: "There are no codes in a.csv." }).waitFor();
   assert.deepEqual(errors, []);
-  await close();
 });
 
 /** The points in check.html, row by row. */
 const points = (page) => page.locator("#points tr").evaluateAll((rows) => rows.map((row) => [...row.cells].map((cell) => cell.textContent)));
 
 test("lecturers choose an Excel workbook, and download the points of each student for their spreadsheet", async () => {
-  const { page, errors, close } = await newPage(browser, { realTime: true });
+  const { page, errors } = await newPage(browser, { realFrames: true });
   await page.goto(`${site.url}check.html`);
   const codes = "raft1.log-three-of-five.4711.b3c81e78.5.191b22c7+raft1.election-one-vote.4711.976146b4.no.c77829a3";
   const cell = (place, text) => `<c r="${place}" t="inlineStr"><is><t>${text}</t></is></c>`;
@@ -128,11 +125,10 @@ test("lecturers choose an Excel workbook, and download the points of each studen
   await page.locator("#file").setInputFiles({ name: "a.xlsx", mimeType: "application/octet-stream", buffer: buffer.subarray(0, 99) });
   await page.getByRole("status").filter({ hasText: "Can't read a.xlsx: the workbook is damaged. Save it again" }).waitFor();
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("codes of a lecturer's own scenario need its file", async () => {
-  const { page, errors, close } = await newPage(browser, { realTime: true });
+  const { page, errors } = await newPage(browser, { realFrames: true });
   await page.goto(`${site.url}check.html`);
   await page.getByLabel("Students and codes").fill("4711,raft1.own-0999e84c.4711.b4fc5e8b.yes.5c23bcc9");
   await page.getByRole("button", { name: "Check" }).click();
@@ -142,5 +138,4 @@ test("codes of a lecturer's own scenario need its file", async () => {
   await page.getByRole("status").filter({ hasText: "1 code, 1 valid" }).waitFor();
   assert.deepEqual(await points(page), [["student", "own-0999e84c (of 1)", "total (of 1)", "note"], ["4711", "1", "1", ""]]);
   assert.deepEqual(errors, []);
-  await close();
 });

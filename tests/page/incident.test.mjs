@@ -1,9 +1,10 @@
 // The ordinary logs of a real cluster: opening them, the picture, and what would have prevented the incident.
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { gzipSync } from "node:zlib";
 import { installRuler } from "./layout.mjs";
+import { test } from "./test.mjs";
 import { axeFindings, chooseFile, control, holds, named, notice, ONLY_COLOURS, saved, start } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -31,7 +32,7 @@ const bring = (page, what) =>
   );
 
 test("dropped logs, some of them compressed, get a headline, and nothing leaves the browser", async () => {
-  const { page, errors, close } = await open("", { firstVisit: true });
+  const { page, errors } = await open("", { firstVisit: true });
   const requests = [];
   await control(page, "for-operators").click();
   page.on("request", (request) => requests.push(`${request.method()} ${request.url()}`));
@@ -42,11 +43,10 @@ test("dropped logs, some of them compressed, get a headline, and nothing leaves 
   assert.equal(await page.locator("[data-verdict], table").count(), 0);
   const isOfProgram = (request) => /^GET [^?]*\/app-\w+\/(playground-[\w.-]+|lessons\/[\w-]+\.raft)$/.test(request);
   assert.deepEqual([requests.filter((request) => !isOfProgram(request)), errors], [[], []]);
-  await close();
 });
 
 test("I run a cluster leads to Open logs, where one file says which others to add", async () => {
-  const { page, close } = await open("", { firstVisit: true });
+  const { page } = await open("", { firstVisit: true });
   const [one, two, three] = filesOf("etcd-json-quorum-lost");
   await control(page, "for-operators").click();
   await named(page, "Open logs").click();
@@ -54,31 +54,28 @@ test("I run a cluster leads to Open logs, where one file says which others to ad
   await page.getByText("Add the logs of node-1 and node-3").waitFor();
   await chooseFile(page, [one, three], () => page.getByRole("button", { name: "Add logs" }).click());
   await headline(page, QUORUM_LOST);
-  await close();
 });
 
 test("lines can be pasted onto the page, or into the field for them", async () => {
-  const { page, close } = await open("?seed=1");
+  const { page } = await open("?seed=1");
   await bring(page, filesOf("form-text-3.1")[0].buffer.toString());
   await headline(page, "No leader for 13.6 s: 264a9568 reached no majority.");
   await control(page, "incident-close").click();
   await page.getByLabel("Lines of a log").fill(filesOf("form-kubectl")[0].buffer.toString());
   await headline(page, "etcd-cp-3 became leader at 05:03:35");
-  await close();
 });
 
 test("a click on a failed election shows its refusals, its lines, and the cluster at that moment", async () => {
-  const { page, close } = await open("?seed=1");
+  const { page } = await open("?seed=1");
   await bring(page, filesOf("consul-killed"));
   await page.locator("[data-episode]", { hasText: "At 05:04:00, server-a asked" }).click();
   const proof = await page.locator(".incident-proof").innerText();
   assert.match(proof, /server-c refused: it still had a leader\.[^]*server-c\.log:\d+\s[^]*rejecting vote request since we have a leader/);
   await page.getByRole("img", { name: "05:04:00.702; no leader; server-a: asks for votes; server-b: stopped" }).waitFor();
-  await close();
 });
 
 test("with the keyboard alone, a visitor goes through the events, watches a remedy, and comes back", async () => {
-  const { page, errors, close } = await open("", { firstVisit: true });
+  const { page, errors } = await open("", { firstVisit: true });
   const press = (name) => page.getByRole("button", { name }).or(page.getByRole("link", { name })).press("Enter");
   for (const name of ["I run a cluster", "See an incident", "Show the next event", "Show the next event"]) await press(name);
   assert.match(await page.locator(".incident-proof p").innerText(), /^etcd-1 became leader in term 3 at 05:04:18/);
@@ -89,11 +86,10 @@ test("with the keyboard alone, a visitor goes through the events, watches a reme
   await press("Your logs");
   await headline(page, "No leader for 13.6 s");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the saved picture has the headline and the lanes, with invented names if the visitor wants", async () => {
-  const { page, close } = await open("?seed=1");
+  const { page } = await open("?seed=1");
   await bring(page, filesOf("etcd-json-quorum-lost"));
   const picture = async () => (await saved(page, () => control(page, "incident-save").click())).bytes.toString();
   assert.ok((await picture()).includes(QUORUM_LOST));
@@ -101,11 +97,10 @@ test("the saved picture has the headline and the lanes, with invented names if t
   const invented = await picture();
   assert.ok(invented.includes("server-1 and server-3 had stopped") && !invented.includes("node-"));
   assert.equal(await page.evaluate((text) => new DOMParser().parseFromString(text, "image/svg+xml").querySelector("parsererror"), invented), null);
-  await close();
 });
 
 test("the empty view has commands to copy, and the summary has the other errors, with invented names if wanted", async () => {
-  const { page, close } = await open("", { firstVisit: true });
+  const { page } = await open("", { firstVisit: true });
   await page.evaluate(() => {
     navigator.clipboard.writeText = async (text) => {
       window.copied = text;
@@ -124,19 +119,17 @@ test("the empty view has commands to copy, and the summary has the other errors,
   assert.match(await copied(control(page, "incident-copy")), /^### No leader for 1.1 s: node-1 exited[^]*node-1.log:\d+/);
   await control(page, "incident-names").click();
   assert.doesNotMatch(await copied(control(page, "incident-copy")), /node-|127\.0/);
-  await close();
 });
 
 test("one error line without a time gets its answer, and no picture", async () => {
-  const { page, errors, close } = await open("?seed=1");
+  const { page, errors } = await open("?seed=1");
   await bring(page, "Error: etcdserver: mvcc: database space exceeded");
   await headline(page, "its database exceeded the quota");
   assert.deepEqual([await page.locator(".incident-lanes").count(), errors], [0, []]);
-  await close();
 });
 
 test("TiKV has a menu of regions, and CockroachDB and a damaged zip archive get advice", async () => {
-  const { page, close } = await open("?seed=1");
+  const { page } = await open("?seed=1");
   await bring(page, "I261223 05:00:00.000000 14 1@cli/start.go:1 ⋮ [T1,n1] 23  CockroachDB node starting at 2026-12-23\n");
   await notice(page, "--vmodule=raft=2").waitFor();
   await bring(page, [{ name: "logs.zip", buffer: Buffer.from("PK\x03\x04") }]);
@@ -144,12 +137,11 @@ test("TiKV has a menu of regions, and CockroachDB and a damaged zip archive get 
   await bring(page, filesOf("form-tikv-regions"));
   await page.getByLabel("Raft group").selectOption("TiKV, region 44");
   await page.locator(".incident-proof", { hasText: "region_id=44" }).waitFor();
-  await close();
 });
 
 for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
   test(`the picture of each recording fits ${viewport.width} pixels, and axe finds nothing in light and dark`, async () => {
-    const { page, close } = await open("?seed=1", { viewport });
+    const { page } = await open("?seed=1", { viewport });
     await page.evaluate(installRuler, { letters: 12, target: 24 });
     for (const folder of readdirSync(LOGS).filter((name) => !name.endsWith(".txt"))) {
       await bring(page, filesOf(folder));
@@ -167,22 +159,19 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
     assert.deepEqual(await axeFindings(page), []);
     await page.emulateMedia({ colorScheme: "dark" });
     assert.deepEqual(await axeFindings(page, ONLY_COLOURS), []);
-    await close();
   });
 }
 
 test("a gzip file that is cut off is named, and isn't taken for a folder", async () => {
-  const { page, close } = await open("cluster/", { firstVisit: true });
+  const { page } = await open("cluster/", { firstVisit: true });
   const [first, second] = filesOf("etcd-json-quorum-lost");
   await bring(page, [{ name: "cut.gz", buffer: gzipSync(first.buffer).subarray(0, 500) }, second]);
   await page.getByText("can't unpack cut.gz").first().waitFor();
-  await close();
 });
 
 test("several logs that are too large together are refused before they are read", async () => {
-  const { page, close } = await open("cluster/", { firstVisit: true });
+  const { page } = await open("cluster/", { firstVisit: true });
   await page.evaluate(() => Object.defineProperty(Blob.prototype, "size", { get: () => 300e6 }));
   await bring(page, filesOf("etcd-json-quorum-lost"));
   await page.getByText("together, the files are larger than 500 MB").first().waitFor();
-  await close();
 });

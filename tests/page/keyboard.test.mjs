@@ -1,13 +1,14 @@
 // Everything that can be done, with the keyboard alone.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, holds, look, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
 
 test("everything works with the keyboard alone", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1&load=0");
+  const { page, errors } = await open("?seed=1&speed=1&load=0");
   await aLeader(page);
   const { leader } = await state(page);
   await page.keyboard.press(String(leader));
@@ -43,17 +44,15 @@ test("everything works with the keyboard alone", async () => {
   await page.keyboard.press("Escape");
   await page.locator(".card").waitFor({ state: "detached" });
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("letters work on a Russian keyboard", async () => {
-  const { page, errors, close } = await open("?seed=1&paused");
+  const { page, errors } = await open("?seed=1&paused");
   await page.keyboard.press("1");
   // The key that writes “c” on an English keyboard.
   await page.locator(".app").dispatchEvent("keydown", { key: "с", code: "KeyC", bubbles: true });
   await holds(page, (state) => !state.servers[0].running);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 /** Steps event by event until a condition holds. */
@@ -74,7 +73,7 @@ async function press(page, keys, what, condition, argument) {
 }
 
 test("every shortcut in the help works", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1&load=250");
+  const { page, errors } = await open("?seed=1&speed=1&load=250");
   const shows = (selector) => page.locator(selector).first().waitFor();
   await aLeader(page);
   await press(page, [" "], "time is paused", (now) => !now.playing);
@@ -165,11 +164,10 @@ test("every shortcut in the help works", async () => {
   await page.keyboard.press("Escape");
   await page.locator("dialog").waitFor({ state: "detached" });
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the focus is always visible, and never trapped", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1&load=250&paused");
+  const { page, errors } = await open("?seed=1&speed=1&load=250&paused");
   await page.keyboard.press("1");
   const places = new Set();
   for (let step = 0; step < 120; step += 1) {
@@ -188,11 +186,10 @@ test("the focus is always visible, and never trapped", async () => {
   }
   for (const name of ["play", "crash", "open-why", "routine"]) assert.ok(places.has(name), `${name} of ${[...places].join(", ")}`);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a button that is unavailable can have the focus, and gives the reason", async () => {
-  const { page, errors, close } = await open("?seed=1");
+  const { page, errors } = await open("?seed=1");
   await page.locator("[data-server]").first().focus();
   await page.keyboard.press("Enter");
   await page.keyboard.press("c");
@@ -202,5 +199,4 @@ test("a button that is unavailable can have the focus, and gives the reason", as
   await page.keyboard.press("c");
   await holds(page, (state) => state.servers[0].running);
   assert.deepEqual(errors, []);
-  await close();
 });

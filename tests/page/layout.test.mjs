@@ -1,16 +1,17 @@
 // Every step of every lesson fits a phone, a laptop, a course page and a projector. layout.mjs has the rules.
 import assert from "node:assert/strict";
-import { readdir } from "node:fs/promises";
-import { after, test } from "node:test";
+import { createHash } from "node:crypto";
+import { after } from "node:test";
+import { IS_WHOLE, LESSONS } from "../sweep.mjs";
 import { installRuler } from "./layout.mjs";
+import { test } from "./test.mjs";
 import { control, drawn, inHeader, ready, shows, start } from "./visit.mjs";
 
 const { open, openPage, stop } = await start();
 after(stop);
 
-const files = (await readdir("scenarios")).filter((file) => file.endsWith(".raft"));
-/** `LESSONS=log-figure` measures only the lessons with these letters in their name. */
-const LESSONS = files.map((file) => file.slice(0, -5)).filter((name) => name.match(process.env.LESSONS ?? ""));
+/** The sample has these on every screen: the longest logs, a task with seven servers, and long sentences. */
+const CROWDED = ["log-figure-7", "basics-8-your-turn", "membership-dead-majority"];
 
 /** At 200 % zoom, a pixel is two. */
 const SCREENS = [
@@ -32,14 +33,22 @@ const SCREENS = [
   { name: "a phone in Chinese", viewport: { width: 390, height: 844 }, letters: 12, drawn: 11, target: 44, folder: "zh/" },
   { name: "a low laptop in Chinese", viewport: { width: 1366, height: 650 }, letters: 12, target: 24, folder: "zh/" },
   { name: "a projector", viewport: { width: 1920, height: 1080 }, letters: 20, target: 24, presents: true },
-].filter(({ name }) => name.match(process.env.SCREENS ?? ""));
+];
+/** `SCREENS=phone` measures only the screens whose names match. */
+const CHOSEN = SCREENS.filter(({ name }) => name.match(process.env.SCREENS ?? ""));
+
+/** The sample has each lesson on one screen, which its name decides. */
+function lessonsOn(screen) {
+  const screenOf = (lesson) => SCREENS[createHash("sha256").update(lesson).digest().readUInt16BE() % SCREENS.length].name;
+  return LESSONS.filter((lesson) => IS_WHOLE || CROWDED.includes(lesson) || screenOf(lesson) === screen);
+}
 
 const EMBEDDED = `<style>body { margin: 0 }</style><raft-playground scenario="basics-1-crash" style="height: 100vh"></raft-playground>`;
 
-for (const { name, viewport, presents = false, isEmbedded, hasTools, folder = "", ...least } of SCREENS) {
-  test(`every step of every lesson fits ${name}`, async (t) => {
+for (const { name, viewport, presents = false, isEmbedded, hasTools, folder = "", ...least } of CHOSEN) {
+  test(`every step of the lessons fits ${name}`, async (t) => {
     const how = { viewport, firstVisit: true };
-    const { page, errors, close } = await (isEmbedded ? openPage(EMBEDDED, how) : open(`${folder}learn/basics-1-crash/`, how));
+    const { page, errors } = await (isEmbedded ? openPage(EMBEDDED, how) : open(`${folder}learn/basics-1-crash/`, how));
     await ready(page);
     await page.evaluate(installRuler, least);
     if (hasTools) await control(page, "all-tools").click();
@@ -47,18 +56,17 @@ for (const { name, viewport, presents = false, isEmbedded, hasTools, folder = ""
     await page.mouse.move(0, 0);
     if (presents) await page.keyboard.press("P");
     const read = [];
-    for (const lesson of LESSONS) read.push(await page.evaluate((how) => window.ruler.read(...how), [lesson, presents]));
+    for (const lesson of lessonsOn(name)) read.push(await page.evaluate((how) => window.ruler.read(...how), [lesson, presents]));
     const found = read.flatMap(({ found }) => found);
     t.diagnostic(`${read.reduce((sum, { screens }) => sum + screens, 0)} screens, ${found.length} faults`);
     assert.deepEqual(found.slice(0, Number(process.env.FAULTS ?? 30)), []);
     assert.deepEqual(errors, []);
-    await close();
   });
 }
 
-for (const { name, viewport, folder = "", ...least } of SCREENS.filter(({ name }) => /^a (phone|laptop)/.test(name))) {
+for (const { name, viewport, folder = "", ...least } of CHOSEN.filter(({ name }) => /^a (phone|laptop)/.test(name))) {
   test(`the start page, the pages for audiences and the list of finished lessons fit ${name}`, async () => {
-    const { page, close } = await open(folder, { viewport, firstVisit: true });
+    const { page } = await open(folder, { viewport, firstVisit: true });
     const done = LESSONS.slice(0, 5)
       .map((lesson) => `done ${lesson}\n`)
       .join("");
@@ -74,6 +82,5 @@ for (const { name, viewport, folder = "", ...least } of SCREENS.filter(({ name }
         assert.deepEqual(await page.evaluate(() => window.ruler.faults()), [], next);
       }
     }
-    await close();
   });
 }

@@ -2,7 +2,8 @@
 // whatever the reader does, is tested natively (src/features/tests/open_lessons.rs).
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { holds, look, newPage, pass, ready, start } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
@@ -48,7 +49,7 @@ async function lessons() {
 }
 
 test("lessons with all kinds of questions can be read with the keyboard alone, whatever the answers are", async () => {
-  const { page, errors, close } = await newPage(browser, { firstVisit: true });
+  const { page, errors } = await newPage(browser, { firstVisit: true });
   await page.goto(site.url);
   await ready(page);
   await page.evaluate(() => document.querySelector("raft-playground").open("basics-1-crash"));
@@ -79,5 +80,4 @@ test("lessons with all kinds of questions can be read with the keyboard alone, w
     assert.deepEqual([scenario.name, scenario.over, scenario.failures], [name, true, []]);
   }
   assert.deepEqual(errors, []);
-  await close();
 });

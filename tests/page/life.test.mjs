@@ -1,33 +1,31 @@
 // What else can happen to a page: it is hidden, its program panics, or the download fails.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { PROGRAM } from "./serve.mjs";
+import { test } from "./test.mjs";
 import { aLeader, hide, holds, newPage, pass, start, state } from "./visit.mjs";
 
 const { browser, site, open, stop } = await start();
 after(stop);
 
 test("a hidden tab uses no time, and continues smoothly when it is shown again", async () => {
-  const { page, errors, close } = await open();
+  const { page, errors } = await open();
   await aLeader(page);
   await hide(page, true);
   await pass(page, 100);
   const hidden = await state(page);
   await pass(page, 1_500);
   assert.equal((await state(page)).now_us, hidden.now_us);
-  const shownAt = Date.now();
   await hide(page, false);
   await pass(page, 100);
   const shown = await state(page);
-  const [virtual, wall] = [(shown.now_us - hidden.now_us) / 1_000, Date.now() - shownAt];
-  assert.ok(virtual <= wall + 200, `${virtual} ms went by in ${wall} ms`);
+  assert.ok(shown.now_us - hidden.now_us <= 200_000, `${shown.now_us - hidden.now_us} µs went by in 100 ms`);
   await holds(page, (state, now) => now < state.now_us, shown.now_us);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a panic shows the message, the seed, and a button to start again", async () => {
-  const { page, close } = await open("?seed=4711&speed=1");
+  const { page } = await open("?seed=4711&speed=1");
   await page.evaluate(async (address) => {
     const program = await import(address);
     try {
@@ -44,11 +42,10 @@ test("a panic shows the message, the seed, and a button to start again", async (
   await screen.getByRole("button", { name: "Start again" }).click();
   await aLeader(page);
   assert.equal((await state(page)).seed, 4711);
-  await close();
 });
 
 test("a failed download shows a message and a button to try again", async () => {
-  const { page, close } = await newPage(browser);
+  const { page } = await newPage(browser);
   let broken = true;
   await page.route("**/*.wasm", (route) => (broken ? route.abort() : route.continue()));
   await page.goto(site.url);
@@ -56,11 +53,10 @@ test("a failed download shows a message and a button to try again", async () => 
   broken = false;
   await page.getByRole("button", { name: "Try again" }).click();
   await page.locator("[data-server]").first().waitFor();
-  await close();
 });
 
 test("a server may send the program with a wrong type", async () => {
-  const { page, errors, close } = await newPage(browser);
+  const { page, errors } = await newPage(browser);
   await page.route("**/*.wasm", async (route) => {
     const response = await route.fetch();
     await route.fulfill({ response, headers: { ...response.headers(), "content-type": "text/html" } });
@@ -68,11 +64,10 @@ test("a server may send the program with a wrong type", async () => {
   await page.goto(site.url);
   await aLeader(page);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("if an update has removed the program, a reload finds the new one", async () => {
-  const { page, close } = await newPage(browser);
+  const { page } = await newPage(browser);
   const asked = [];
   page.on("request", (request) => asked.push(new URL(request.url()).pathname));
   await page.route(/\/app-/, (route) => route.fulfill({ status: 404 }));
@@ -80,5 +75,4 @@ test("if an update has removed the program, a reload finds the new one", async (
   await page.getByText("reload the page").waitFor();
   // The browser's cache had the script from before the update.
   assert.equal(asked.filter((path) => path === "/raft-playground.js").length, 2);
-  await close();
 });

@@ -1,6 +1,7 @@
 // Locked controls have no button and no effect.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, control, holds, look, notice, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -30,7 +31,7 @@ async function led(path = LOCKED) {
 }
 
 test("a locked control has no button and no shortcut, and the others do", async () => {
-  const { page, errors, close } = await led();
+  const { page, errors } = await led();
   for (const id of ["crash", "restart"]) assert.equal(await control(page, id).count(), 0, id);
   const before = (await state(page)).digest;
   await page.keyboard.press("c");
@@ -44,22 +45,20 @@ test("a locked control has no button and no shortcut, and the others do", async 
   await page.keyboard.press("p");
   await holds(page, (state) => state.servers.some((server) => server.paused));
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("locked controls do not appear in the panels either", async () => {
-  const { page, errors, close } = await led("?seed=8&servers=3&speed=1&controls=-again+-new-seed+-share+-help+-calm+-free-play");
+  const { page, errors } = await led("?seed=8&servers=3&speed=1&controls=-again+-new-seed+-share+-help+-calm+-free-play");
   for (const id of ["again", "new-seed", "share", "help"]) {
     for (const button of await control(page, id).all()) assert.ok(!(await button.isVisible()), id);
   }
   await page.keyboard.press("s");
   assert.equal(await page.locator("dialog").count(), 0);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the console, messages and dropped scenarios cannot use locked controls", async () => {
-  const { page, errors, close } = await led();
+  const { page, errors } = await led();
   await page.keyboard.press(":");
   await shows(page, (root) => root.activeElement?.dataset.field === "statement");
   await page.keyboard.type("crash leader");
@@ -82,7 +81,6 @@ test("the console, messages and dropped scenarios cannot use locked controls", a
   await drop(page, "title Harmless\nservers 3\nuntil a leader\nsay There it is.\n");
   await holds(page, (state) => state.scenario?.title === "Harmless");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a link with locked actions is rejected, except from the page's own script", async () => {
@@ -92,7 +90,7 @@ test("a link with locked actions is rejected, except from the page's own script"
   const link = await free.page.evaluate(() => document.querySelector("raft-playground").link);
   const { hash } = new URL(link);
   const { digest } = await state(free.page);
-  const { page, errors, close } = await led();
+  const { page, errors } = await led();
   await page.evaluate((hash) => (location.hash = hash), hash);
   await notice(page, "Can't open this link: it uses “crash”, which this page has locked").waitFor();
   await allRun(page);
@@ -103,6 +101,4 @@ test("a link with locked actions is rejected, except from the page's own script"
   await free.page.evaluate((hash) => (location.hash = hash), hash);
   await holds(free.page, (state, digest) => state.digest === digest, digest);
   assert.deepEqual([...errors, ...free.errors], []);
-  await close();
-  await free.close();
 });

@@ -1,6 +1,7 @@
 // The logs: thousands of entries cost no more than a few, and each has a card with its history.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, holds, LONG_FRAMES, look, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -9,7 +10,7 @@ after(stop);
 const indexes = (page) => page.locator(".logs thead th[aria-colindex]").allInnerTexts();
 
 test("with thousands of entries only the visible ones are rendered, and all can be scrolled to", async () => {
-  const { page, close } = await open("?seed=3&servers=9&load=100&speed=10");
+  const { page } = await open("?seed=3&servers=9&load=100&speed=10");
   const runUntil = (us) => holds(page, (state, us) => us <= state.now_us, us, LONG_FRAMES);
   // A crashed server compacts nothing, so its entries keep their columns.
   await runUntil(3_000_000);
@@ -47,11 +48,10 @@ test("with thousands of entries only the visible ones are rendered, and all can 
   await page.locator('[data-control="end-of-logs"]').click();
   await shows(page, (root, last) => root.querySelector(".logs thead").innerText.includes(last), String(last));
   await page.locator('[data-control="end-of-logs"]').waitFor({ state: "detached" });
-  await close();
 });
 
 test("the logs stay at the end until the visitor scrolls back", async () => {
-  const { page, errors, close } = await open("?seed=3&servers=3&load=100&speed=5");
+  const { page, errors } = await open("?seed=3&servers=3&load=100&speed=5");
   await holds(page, (state) => 40 < state.servers[0].log.length);
   const isInSight = (page, index) =>
     shows(page, (root, index) => {
@@ -68,11 +68,10 @@ test("the logs stay at the end until the visitor scrolls back", async () => {
   await page.locator('[data-control="end-of-logs"]').click();
   await isInSight(page, 80);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a selected entry shows where it is stored, why it is committed or not, and when it was added", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=1/2&load=250");
+  const { page, errors } = await open("?seed=7&speed=1/2&load=250");
   await aLeader(page);
   await holds(page, (state) => state.servers.some((server) => 2 < server.commit_index));
   await page.keyboard.press("Space");
@@ -102,11 +101,10 @@ test("a selected entry shows where it is stored, why it is committed or not, and
   await page.keyboard.press("Escape");
   await card.waitFor({ state: "detached" });
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a ring shows that keys move within the grid, but not after a click", async () => {
-  const { page, errors, close } = await open("?seed=1&load=0&paused");
+  const { page, errors } = await open("?seed=1&load=0&paused");
   const hasRing = (is) => shows(page, (root, is) => (getComputedStyle(root.querySelector(".scroller")).outlineStyle === "solid") === is, is);
   await page.locator(".logs tbody th").first().click();
   await hasRing(false);
@@ -118,11 +116,10 @@ test("a ring shows that keys move within the grid, but not after a click", async
   await page.keyboard.press("Shift+Tab");
   await hasRing(true);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("while the cluster is paused, the logs can be scrolled back and to the end again", async () => {
-  const { page, errors, close } = await open("?seed=3&servers=3&load=100&speed=5");
+  const { page, errors } = await open("?seed=3&servers=3&load=100&speed=5");
   await holds(page, ({ servers }) => 40 < servers[0].log.length);
   await page.keyboard.press("Space");
   const scroller = page.locator(".scroller");
@@ -133,11 +130,10 @@ test("while the cluster is paused, the logs can be scrolled back and to the end 
   await scrollTo(1_000_000);
   await page.locator('[data-control="end-of-logs"]').waitFor({ state: "detached" });
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the rows keep their names in sight when all servers have a snapshot", async () => {
-  const { page, close } = await open("?seed=1&load=0ms", { viewport: { width: 1366, height: 650 } });
+  const { page } = await open("?seed=1&load=0ms", { viewport: { width: 1366, height: 650 } });
   await aLeader(page);
   for (const line of ["request set x 1", "wait 300ms", "compact all"]) {
     await page.evaluate((line) => document.querySelector("raft-playground").run(line), line);
@@ -146,5 +142,4 @@ test("the rows keep their names in sight when all servers have a snapshot", asyn
     const left = (selector) => root.querySelector(selector)?.getBoundingClientRect().left;
     return left(".logs .scroller") <= left(".logs tbody th") && left(".logs tbody th") < left(".logs td.base");
   });
-  await close();
 });

@@ -60,7 +60,7 @@ if (unknown.length) {
 }
 // Files are cached for a while, as with a well-configured web server.
 const site = await serveDist({ brotli: !IS_BRIEF, headers: { "cache-control": "max-age=600" } });
-const browser = await launch();
+const browser = await launch({ isBrief: false });
 try {
   console.log(`Chromium ${browser.version()}; this machine's load before: ${loadavg()[0].toFixed(1)}\n`);
   for (const [name, part] of Object.entries(PARTS)) {

@@ -1,6 +1,7 @@
 // Servers join, learn, vote, lead, leave, and are replaced all at once.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, appears, holds, openPanel, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -32,7 +33,7 @@ async function members(query) {
 }
 
 test("a server is added as a learner, promoted, becomes the leader, and is removed", async () => {
-  const { page, errors, close, control, change } = await members("?seed=1&servers=3&speed=1&load=0");
+  const { page, errors, control, change } = await members("?seed=1&servers=3&speed=1&load=0");
   const why = await control(4, "add-learner").getAttribute("title");
   assert.match(why, /would reject.*not committed an entry of its own term.*Send it a request/);
   await page.keyboard.press("r");
@@ -50,11 +51,10 @@ test("a server is added as a learner, promoted, becomes the leader, and is remov
   await settled(page, [1, 4], [2]);
   await appears(page, page.locator('[data-member="3"]').getByText("not a member"));
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("several servers are replaced at once through a joint configuration", async () => {
-  const { page, errors, close, control } = await members("?seed=1&servers=3&speed=1&load=0");
+  const { page, errors, control } = await members("?seed=1&servers=3&speed=1&load=0");
   const { leader } = await state(page);
   await page.keyboard.press("r");
   await holds(page, (state) => state.servers.every(({ machine }) => machine.x === 1));
@@ -73,11 +73,10 @@ test("several servers are replaced at once through a joint configuration", async
   await page.locator(".transport [data-control='play']").click();
   await settled(page, [leader, 4, 5].toSorted());
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("timers are aligned for a split vote, and staggered to avoid one", async () => {
-  const { page, errors, close } = await open("?seed=1&servers=5&paused&load=0");
+  const { page, errors } = await open("?seed=1&servers=5&paused&load=0");
   await openPanel(page, "cluster");
   const left = async () => new Set((await state(page)).servers.map((server) => server.timeout_us_left)).size;
   await page.locator('[data-control="line-up"]').click();
@@ -85,5 +84,4 @@ test("timers are aligned for a split vote, and staggered to avoid one", async ()
   await page.locator('[data-control="spread"]').click();
   assert.equal(await left(), 5);
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -1,7 +1,8 @@
 // Messages can be opened, held, released, delayed, duplicated, delivered at once and dropped; and their predicted
 // effects are correct.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { holds, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -36,7 +37,7 @@ const flight = async (page, id) => (await state(page)).messages.find((message) =
 const button = (page, control) => page.locator(`.card [data-control="${control}"]`);
 
 test("a held message stays until it is released", async () => {
-  const { page, errors, close } = await asked();
+  const { page, errors } = await asked();
   const { id, kind } = await choose(page, ({ entries }) => entries);
   assert.equal(kind, "AppendEntries");
   const card = page.locator(".card");
@@ -56,11 +57,10 @@ test("a held message stays until it is released", async () => {
   }
   await card.waitFor({ state: "detached" });
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a message is delayed, duplicated and dropped, by button and by shortcut", async () => {
-  const { page, errors, close } = await asked();
+  const { page, errors } = await asked();
   const message = await choose(page, ({ entries }) => entries);
   const copies = async () => (await state(page)).messages.filter(({ entries, to }) => entries && to === message.to).length;
   await button(page, "later").click();
@@ -78,11 +78,10 @@ test("a message is delayed, duplicated and dropped, by button and by shortcut", 
   await page.keyboard.press("M");
   assert.equal(await page.locator(".card h2").innerText(), first, "m selects the next message, and M the previous one");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the predicted effect of a message is correct", async () => {
-  const { page, errors, close } = await asked();
+  const { page, errors } = await asked();
   const { leader } = await state(page);
   const { id } = await choose(page, ({ kind, to, success }) => kind === "AppendEntriesReply" && to === leader && success);
   // A reply that is not the first for this entry may come too late to decide anything.
@@ -99,11 +98,10 @@ test("the predicted effect of a message is correct", async () => {
   await button(page, "deliver").click();
   assert.equal((await state(page)).servers[leader - 1].commit_index, 1);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a client's request can be selected and delivered, too", async () => {
-  const { page, errors, close } = await asked();
+  const { page, errors } = await asked();
   const { leader } = await state(page);
   const { id } = await choose(page, ({ kind }) => kind === "Request");
   assert.match(await page.locator(".card").innerText(), /request\s*x←1/);
@@ -111,5 +109,4 @@ test("a client's request can be selected and delivered, too", async () => {
   assert.equal(await flight(page, id), undefined);
   await holds(page, (state, id) => state.servers[id - 1].log.length === 1, leader);
   assert.deepEqual(errors, []);
-  await close();
 });

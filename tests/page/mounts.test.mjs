@@ -1,8 +1,9 @@
 // The memory that removed playgrounds leave behind: Yew never frees its root listeners, one for each kind of event and
 // each mount. Nothing else may be left.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { PROGRAM } from "./serve.mjs";
+import { test } from "./test.mjs";
 import { start } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -14,7 +15,7 @@ const WARM_UP = 40;
 const MOST_BYTES_EACH = 12 * 1024;
 
 test("removed playgrounds leave at most 12 KB each behind", async () => {
-  const { page, close } = await open("course.html");
+  const { page } = await open("course.html");
   await page.evaluate(() => {
     for (const one of document.querySelectorAll("raft-playground")) one.remove();
   });
@@ -31,7 +32,6 @@ test("removed playgrounds leave at most 12 KB each behind", async () => {
       `${each("listeners").toFixed(1)} listeners`,
   );
   assert.ok(each("heap") + each("wasm") <= MOST_BYTES_EACH, JSON.stringify({ before, later }));
-  await close();
 });
 
 /** Adds and removes playgrounds one after the other, each after it has drawn a busy cluster. */

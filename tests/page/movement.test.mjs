@@ -1,6 +1,7 @@
 // The browser moves messages and timers by itself, while the program rests. Both must agree about where they are.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, drawn, hide, look, pass, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -25,7 +26,7 @@ const isMoving = (page) => look(page, (root) => root.getAnimations().some(({ eff
 
 for (const [query, name] of [["", "five servers"], ["&servers=9", "nine servers"], ["&speed=1/500", "a low speed"]]) {
   test(`with ${name}, everything stops where the browser has moved it`, async () => {
-    const { page, errors, close } = await open(`?seed=3&load=250${query}`);
+    const { page, errors } = await open(`?seed=3&load=250${query}`);
     await aLeader(page);
     for (const ms of [333, 77, 1_234]) {
       await shows(page, (root) => root.querySelectorAll("[data-message]").length > 1);
@@ -46,12 +47,11 @@ for (const [query, name] of [["", "five servers"], ["&servers=9", "nine servers"
       await page.keyboard.press("Space");
     }
     assert.deepEqual(errors, []);
-    await close();
   });
 }
 
 test("what a visitor does happens at the time that they see", async () => {
-  const { page, close } = await open("?seed=3&speed=1/50");
+  const { page } = await open("?seed=3&speed=1/50");
   await aLeader(page);
   const { now_us: before } = await state(page);
   // Less than the program rests.
@@ -59,11 +59,10 @@ test("what a visitor does happens at the time that they see", async () => {
   await page.keyboard.press("Space");
   const { now_us: now } = await state(page);
   assert.ok(now - before >= 1_000, `only ${now - before} µs have passed`);
-  await close();
 });
 
 test("on a hidden page, nothing moves on without the program", async () => {
-  const { page, close } = await open("?seed=3&load=250");
+  const { page } = await open("?seed=3&load=250");
   await aLeader(page);
   await shows(page, (root) => root.querySelectorAll("[data-message]").length > 1);
   await hide(page, true);
@@ -76,5 +75,4 @@ test("on a hidden page, nothing moves on without the program", async () => {
   await hide(page, false);
   await pass(page, 100);
   assert.ok(await isMoving(page));
-  await close();
 });

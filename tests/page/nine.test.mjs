@@ -1,6 +1,7 @@
 // Nine busy servers: all labels are readable, and a ninth server can join the ring.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, holds, look, openPanel, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -12,7 +13,7 @@ const cover = (a, b) =>
 
 for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
   test(`nine servers at ${viewport.width} pixels: each name is in its own server, and nothing covers it`, async () => {
-    const { page, errors, close } = await open("?seed=1&speed=1/5&servers=9&load=100", { viewport });
+    const { page, errors } = await open("?seed=1&speed=1/5&servers=9&load=100", { viewport });
     await aLeader(page);
     await page.keyboard.press("Space");
     const boxes = (selector) => page.locator(selector).evaluateAll((all) => all.map((one) => {
@@ -28,12 +29,11 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
       assert.ok(0 <= name.x && name.x + name.width <= viewport.width, `S${place + 1} is in sight`);
     }
     assert.deepEqual(errors, []);
-    await close();
   });
 }
 
 test("nine servers at full speed show traffic instead of messages, and messages again when paused", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1&servers=9&load=100");
+  const { page, errors } = await open("?seed=1&speed=1&servers=9&load=100");
   await aLeader(page);
   await shows(page, (root) => root.querySelector(".flow").getAttribute("d"));
   assert.equal(await page.locator(".msg").count(), 0);
@@ -42,11 +42,10 @@ test("nine servers at full speed show traffic instead of messages, and messages 
   await page.locator(".msg").first().waitFor();
   assert.equal(await page.locator(".flow").getAttribute("d") ?? "", "");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a ninth server takes its place in the ring, and can be partitioned like the others", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1&servers=8&load=100");
+  const { page, errors } = await open("?seed=1&speed=1&servers=8&load=100");
   await aLeader(page);
   await holds(page, (state) => 0 < Math.max(...state.servers.map((server) => server.commit_index)));
   await openPanel(page, "cluster");
@@ -60,11 +59,10 @@ test("a ninth server takes its place in the ring, and can be partitioned like th
   await page.locator(".island-name", { hasText: "2 of 9" }).waitFor();
   assert.match(await page.locator('[data-server="9"]').getAttribute("aria-label"), /^S9, follower, term/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a search for the next election draws the logs once at most, although it passes thousands of events", async () => {
-  const { page, errors, close } = await open("?seed=1&servers=9&load=250&start=10s");
+  const { page, errors } = await open("?seed=1&servers=9&load=250&start=10s");
   await holds(page, (state) => state.now_us === 10_000_000 && !state.playing);
   await look(page, (root) => {
     window.drawn = 0;
@@ -75,5 +73,4 @@ test("a search for the next election draws the logs once at most, although it pa
   await shows(page, (root) => /no election within/.test(root.querySelector(".notices")?.textContent));
   assert.ok((await page.evaluate(() => window.drawn)) <= 1);
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -1,6 +1,7 @@
 // Notices lie over the page: they move nothing, and leave what the visitor needs next in sight.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, look, notice, start } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -22,7 +23,7 @@ for (const [width, height] of [
   [390, 844],
 ]) {
   test(`at ${width} pixels a notice moves nothing, covers nothing that is needed next, and goes with the next thing`, async () => {
-    const { page, errors, close } = await open("?seed=1&speed=1", { viewport: { width, height } });
+    const { page, errors } = await open("?seed=1&speed=1", { viewport: { width, height } });
     await aLeader(page);
     await page.keyboard.press("Space");
     for (const [keys, words] of [
@@ -44,6 +45,5 @@ for (const [width, height] of [
       await told.waitFor({ state: "detached" });
     }
     assert.deepEqual(errors, []);
-    await close();
   });
 }

@@ -1,6 +1,7 @@
 // The faults and cures of operators, from the card of a server.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { appears, control, holds, start } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -21,7 +22,7 @@ async function cluster() {
 }
 
 test("a preferred server takes the lead, and gets it back after it has resigned", async () => {
-  const { page, errors, close, press } = await cluster();
+  const { page, errors, press } = await cluster();
   await press(3, "witness");
   await page.locator(".card h2", { hasText: "witness" }).waitFor();
   await press(2, "prefer");
@@ -30,15 +31,13 @@ test("a preferred server takes the lead, and gets it back after it has resigned"
   await appears(page, page.getByText("S2 resigns as leader").first());
   await holds(page, ({ servers }) => servers[1].role === "leader");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a new cluster from an old backup names the entries that it lacks", async () => {
-  const { page, errors, close, press } = await cluster();
+  const { page, errors, press } = await cluster();
   await press(1, "back-up");
   await holds(page, ({ servers }) => servers.every(({ last_applied }) => 6 <= last_applied));
   await press(1, "restore-backup");
   await appears(page, page.getByText(/It lacks entries \d+ to \d+ of the newest log/).first());
   assert.deepEqual(errors, []);
-  await close();
 });

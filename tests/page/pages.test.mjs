@@ -2,14 +2,16 @@
 import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname } from "node:path";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { sampleOf } from "../sweep.mjs";
 import { DIST, serveFolder } from "./serve.mjs";
+import { test } from "./test.mjs";
 import { axeFindings, holds, named, newPage, ready, start, state } from "./visit.mjs";
 
 const { browser, site, open, stop } = await start();
 after(stop);
 
-const FIRST = { firstVisit: true };
+const FIRST = { firstVisit: true, prefetches: true };
 const PHONE = { viewport: { width: 360, height: 640 } };
 const read = (path) => readFileSync(DIST + path, "utf8");
 const PAGES = readdirSync(DIST, { recursive: true }).filter((path) => /^(?!npm\/|raft-playground\.html$).*\.html$/.test(path));
@@ -67,7 +69,7 @@ test("each lesson, list and page of the manual has a title and a description of 
 });
 
 test("without JavaScript a lesson can be read from its first step, and its answer is folded", async () => {
-  const { page, close } = await newPage(browser, { javaScriptEnabled: false, ...PHONE });
+  const { page } = await newPage(browser, { javaScriptEnabled: false, ...PHONE });
   await page.goto(`${site.url}learn/`);
   await named(page, "Figure 8, with the rule").click();
   const text = page.locator("#text");
@@ -79,11 +81,10 @@ test("without JavaScript a lesson can be read from its first step, and its answe
   assert.match(await text.innerText(), /The answer\s+Wait: it's from an earlier term[^]*§5\.4\.2[^]*You now know/);
   await text.getByRole("link", { name: /^Next lesson/ }).click();
   assert.equal(page.url(), `${site.url}learn/log-three-of-five/`);
-  await close();
 });
 
 test("the text follows the lesson, and keys scroll it while it is in sight", async () => {
-  const { page, errors, close } = await open("", FIRST);
+  const { page, errors } = await open("", FIRST);
   await named(page, "Learn Raft").click();
   await page.locator('#text[data-path="learn/basics-1-crash/"]').waitFor();
   assert.equal(await page.locator("#text template").count(), 0, "its pictures are drawn");
@@ -99,7 +100,6 @@ test("the text follows the lesson, and keys scroll it while it is in sight", asy
   await page.goBack();
   await page.locator("#text").waitFor({ state: "detached" });
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("homework, a presentation and a frame show no text with answers", async () => {
@@ -108,12 +108,11 @@ test("homework, a presentation and a frame show no text with answers", async () 
     await page.locator("#text").waitFor({ state: "hidden" });
     await close();
   }
-  const { page, close } = await newPage(browser, FIRST);
+  const { page } = await newPage(browser, FIRST);
   site.pages.set("/framing.html", '<iframe src="learn/log-figure-8/" width="700" height="500"></iframe>');
   await page.goto(`${site.url}framing.html`);
   await page.frameLocator("iframe").locator(".guide").waitFor();
   assert.equal(await page.frameLocator("iframe").locator("#text").isVisible(), false);
-  await close();
 });
 
 test("a chapter prints as a handout with the answers at the end, however it was reached", async () => {
@@ -133,7 +132,7 @@ test("a chapter prints as a handout with the answers at the end, however it was 
 });
 
 test("the search finds Raft and Paxos, the glossary and the manual, but no answer to a lesson's question", async () => {
-  const { page, errors, close } = await open("search/", FIRST);
+  const { page, errors } = await open("search/", FIRST);
   for (const [words, path] of [
     ["Paxos", "paxos/"],
     ["how does raft differ from paxos", "paxos/"],
@@ -149,24 +148,22 @@ test("the search finds Raft and Paxos, the glossary and the manual, but no answe
   assert.deepEqual(await axeFindings(page), []);
   assert.doesNotMatch(read("site/sections.json"), /S1 never needs all five/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the examples of embedding are live in the manual", async () => {
-  const { page, errors, close } = await open("manual/embedding/", FIRST);
+  const { page, errors } = await open("manual/embedding/", FIRST);
   await page.getByRole("button", { name: "Crash it" }).click();
   await holds(page, ({ servers }) => servers.some(({ role }) => role === "crashed"));
   await page.locator("iframe").scrollIntoViewIfNeeded();
   await page.frameLocator("iframe").locator("[data-server]").first().waitFor();
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the pages of text are accessible, and fit a phone", async () => {
   for (const colorScheme of ["light", "dark"]) {
     const { page, close } = await newPage(browser, { ...FIRST, ...PHONE, colorScheme });
     const manual = PAGES.filter((path) => /^(manual|glossary|paxos|404)/.test(path) && (colorScheme === "light" || path.includes("guide")));
-    for (const path of ["learn/log-figure-8/", "learn/basics-1-crash/", ...manual]) {
+    for (const path of ["learn/log-figure-8/", "learn/basics-1-crash/", ...sampleOf(manual, 8)]) {
       await page.goto(site.url + path);
       if (path.startsWith("learn/")) await ready(page).then(() => page.locator("#text summary").first().click());
       assert.deepEqual(await axeFindings(page, { iframes: false }), [], path);
@@ -181,9 +178,8 @@ test("the 404 page finds the site from any depth of any folder", async (t) => {
   t.after(outer.close);
   const root = `${outer.url}${basename(DIST)}/`;
   outer.pages.set(`/${basename(DIST)}/learn/typo/index.html`, read("404.html"));
-  const { page, close } = await newPage(browser, FIRST);
+  const { page } = await newPage(browser, FIRST);
   await page.goto(`${root}learn/typo/`);
   await page.locator(`main a[href="${root}learn/"]`).click();
   await ready(page);
-  await close();
 });

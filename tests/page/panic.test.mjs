@@ -1,8 +1,9 @@
 // A panic is a bug, but visitors keep their work.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { PROGRAM } from "./serve.mjs";
+import { test } from "./test.mjs";
 import { aLeader, allThere, axeFindings, holds, look, ready, saved, start, state } from "./visit.mjs";
 
 const { open, openPage, stop } = await start();
@@ -35,7 +36,7 @@ async function crashed(path = "?seed=4711&speed=1") {
 }
 
 test("after a panic, Enter goes back to before the last action", async () => {
-  const { page, before, close } = await crashed();
+  const { page, before } = await crashed();
   await panic(page);
   await button(page, "Go back").waitFor();
   assert.deepEqual(await axeFindings(page), []);
@@ -45,22 +46,20 @@ test("after a panic, Enter goes back to before the last action", async () => {
   const after = await state(page);
   assert.deepEqual(place(after), place(before));
   assert.equal(after.playing, false);
-  await close();
 });
 
 test("time stands still after going back, because playing could lead to the same panic", async () => {
-  const { page, close } = await open("?seed=4711&speed=1");
+  const { page } = await open("?seed=4711&speed=1");
   await aLeader(page);
   await page.keyboard.press("2");
   await panic(page);
   await button(page, "Go back").click();
   await ready(page);
   assert.equal((await state(page)).playing, false);
-  await close();
 });
 
 test("after a panic, the session can be saved as a file that opens again", async () => {
-  const { page, before, close } = await crashed();
+  const { page, before } = await crashed();
   await panic(page);
   const { name, bytes } = await saved(page, () => button(page, "Save file").click());
   assert.equal(name, "raft-playground.raft-session");
@@ -72,21 +71,19 @@ test("after a panic, the session can be saved as a file that opens again", async
     root.querySelector(".app").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
   }, [...bytes]);
   await holds(page, (state, digest) => state.digest === digest, before.digest);
-  await close();
 });
 
 test("a reload after a panic continues before the last action", async () => {
-  const { page, before, close } = await crashed();
+  const { page, before } = await crashed();
   await panic(page);
   await button(page, "Go back").waitFor();
   await page.reload();
   await ready(page);
   assert.deepEqual(place(await state(page)), place(before));
-  await close();
 });
 
 test("a session that panics again while it opens can still be saved, but not opened a third time", async () => {
-  const { page, before, close } = await crashed();
+  const { page, before } = await crashed();
   await panic(page);
   await page.evaluate(async (address) => {
     // The same instance that the page uses from now on.
@@ -110,22 +107,20 @@ test("a session that panics again while it opens can still be saved, but not ope
   await button(page, "Start again").click();
   await ready(page);
   assert.equal((await state(page)).seed, 4711);
-  await close();
 });
 
 test("“Start again” opens the link again that the visitor followed", async () => {
   const [{ link, now_us }] = JSON.parse(await readFile(new URL("../released/links.json", import.meta.url)));
-  const { page, close } = await open(link);
+  const { page } = await open(link);
   const isThere = (state, now_us) => state.now_us === now_us;
   await holds(page, isThere, now_us);
   await panic(page);
   await button(page, "Start again").click();
   await holds(page, isThere, now_us);
-  await close();
 });
 
 test("homework starts again, as after a reload", async () => {
-  const { page, close } = await open("?scenario=log-three-of-five&for=4711");
+  const { page } = await open("?scenario=log-three-of-five&for=4711");
   const { seed, scenario } = await state(page);
   await page.keyboard.press("PageDown");
   await panic(page);
@@ -135,12 +130,11 @@ test("homework starts again, as after a reload", async () => {
   await ready(page);
   const after = await state(page);
   assert.deepEqual([after.seed, after.scenario.title], [seed, scenario.title]);
-  await close();
 });
 
 test("on a host page, each playground goes back on its own", async () => {
   const one = (seed) => `<raft-playground loading=eager paused seed=${seed}></raft-playground>`;
-  const { page, close } = await openPage(one(3) + one(4));
+  const { page } = await openPage(one(3) + one(4));
   await allThere(page);
   const crash = () => Promise.all([...document.querySelectorAll("raft-playground")].map((element) => element.run("crash S1")));
   await page.evaluate(crash);
@@ -150,5 +144,4 @@ test("on a host page, each playground goes back on its own", async () => {
   const seen = () => [...document.querySelectorAll("raft-playground")].map(({ state }) => [state.seed, state.servers[0].running]);
   assert.deepEqual(await page.evaluate(seen), [[3, true], [4, true]]);
   assert.equal(await page.evaluate(() => sessionStorage.length), 0, "the storage belongs to the host page");
-  await close();
 });

@@ -1,6 +1,7 @@
 // A partition, made and healed with the keyboard, by drawing and by clicks; and a link that is cut one way.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, holds, look, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -32,7 +33,7 @@ async function draw(page, points) {
 }
 
 test("with shortcuts alone the leader is separated from the majority, which elects a new one; after healing there is one leader", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1&load=0");
+  const { page, errors } = await open("?seed=1&speed=1&load=0");
   await aLeader(page);
   const { leader } = await state(page);
   const other = (leader % 5) + 1;
@@ -54,11 +55,10 @@ test("with shortcuts alone the leader is separated from the majority, which elec
       && new Set(servers.map((server) => server.term)).size === 1;
   });
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a loop around a server, or a line across the ring, makes a partition; its button heals it", async () => {
-  const { page, errors, close } = await open("?seed=1&paused");
+  const { page, errors } = await open("?seed=1&paused");
   await page.locator('[data-control="cut"]').click();
   const { x, y } = await middle(page, 1);
   const [wide, high] = [62, 58];
@@ -80,11 +80,10 @@ test("a loop around a server, or a line across the ring, makes a partition; its 
   await page.keyboard.press("Enter");
   assert.deepEqual(await cut(page), []);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a click cuts a link and another heals it; a button and a shortcut cut one direction", async () => {
-  const { page, errors, close } = await open("?seed=1&paused");
+  const { page, errors } = await open("?seed=1&paused");
   const click = async () => {
     const { x, y } = await on(page, 1, 2, 0.5);
     await page.mouse.click(x, y);
@@ -104,11 +103,10 @@ test("a click cuts a link and another heals it; a button and a shortcut cut one 
   await page.keyboard.press("Escape");
   await page.locator(".link-bar").waitFor({ state: "detached" });
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("with a link cut in one direction, heartbeats are lost and the receiver starts an election", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1&load=0");
+  const { page, errors } = await open("?seed=1&speed=1&load=0");
   await aLeader(page);
   const { leader } = await state(page);
   const deaf = (leader % 5) + 1;
@@ -119,11 +117,10 @@ test("with a link cut in one direction, heartbeats are lost and the receiver sta
   await page.keyboard.press("Space");
   await holds(page, (state, [deaf, term]) => term < state.servers[deaf - 1].term, [deaf, term]);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("with the cut tool selected, the keyboard moves between links", async () => {
-  const { page, errors, close } = await open("?seed=1&paused&servers=3");
+  const { page, errors } = await open("?seed=1&paused&servers=3");
   await page.keyboard.press("q");
   await page.locator('[data-link="1-2"]').focus();
   await page.keyboard.press("Tab");
@@ -131,23 +128,21 @@ test("with the cut tool selected, the keyboard moves between links", async () =>
   await page.keyboard.press("Enter");
   assert.deepEqual(await cut(page), [[1, 3], [3, 1]]);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }, { width: 320, height: 640 }]) {
   test(`at ${viewport.width} pixels the tools and heal buttons are large enough for a finger`, async () => {
-    const { page, close } = await open("?seed=1&paused", { viewport });
+    const { page } = await open("?seed=1&paused", { viewport });
     for (const key of ["z", "1", "5", "z"]) await page.keyboard.press(key);
     for (const one of await page.locator(".tools button:visible, .heal .hit").all()) {
       const { width, height } = await one.boundingBox();
       assert.ok(24 <= Math.min(width, height), `${await one.getAttribute("data-control")}: ${width} × ${height}`);
     }
-    await close();
   });
 }
 
 test("no tool covers the name of a server, whatever panel is open, and a double click selects no text", async () => {
-  const { page, errors, close } = await open("?seed=1&paused", { viewport: { width: 1440, height: 900 } });
+  const { page, errors } = await open("?seed=1&paused", { viewport: { width: 1440, height: 900 } });
   for (const panel of ["open-why", "open-scenario"]) {
     await page.locator(`[role=tab][data-control="${panel}"]`).click();
     const overlaps = await look(page, (root) => {
@@ -160,5 +155,4 @@ test("no tool covers the name of a server, whatever panel is open, and a double 
   await page.locator('[data-server="2"] .body').dblclick();
   assert.equal(await page.evaluate(() => String(getSelection())), "");
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -1,10 +1,11 @@
 // The parts of the program arrive when they are first used. sizes.test.mjs has the limits.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { HELD } from "../../www/early.js";
 import { PROGRAM } from "./serve.mjs";
-import { aLeader, axeFindings, control, holds, look, newPage, pass, ready, start, state, until } from "./visit.mjs";
+import { test } from "./test.mjs";
+import { aLeader, axeFindings, control, elapse, holds, look, newPage, pass, ready, start, state, until } from "./visit.mjs";
 
 const { site, browser, open, openPage, stop } = await start();
 after(stop);
@@ -31,7 +32,7 @@ async function hold(page, files) {
 }
 
 test("an embedded lesson downloads only its own text, also while it is played to its end", async () => {
-  const { page, downloads, errors, close } = await embed('scenario="log-figure-8"');
+  const { page, downloads, errors } = await embed('scenario="log-figure-8"');
   await ready(page);
   await page.locator("[data-server='2']").first().click();
   await page.locator(".card").waitFor();
@@ -39,7 +40,6 @@ test("an embedded lesson downloads only its own text, also while it is played to
   await pass(page, 10_000);
   assert.deepEqual(downloads, ["log-figure-8"]);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the style of the parts changes nothing else, so nothing jumps when it arrives", async () => {
@@ -59,19 +59,20 @@ test("the style of the parts changes nothing else, so nothing jumps when it arri
 });
 
 test("the site's own page fetches the likely parts by itself, and no tool for specialists", async () => {
-  const { page, close } = await newPage(browser, { firstVisit: true });
+  const { page } = await newPage(browser, { firstVisit: true, prefetches: true });
   const asked = [];
   page.on("request", (request) => asked.push(request.url()));
   const last = page.waitForResponse(fileOf("guides"));
   await page.goto(site.url);
+  await ready(page);
+  await elapse(page, 1_000);
   await last;
   for (const name of ["basics-1-crash.raft", "-library.", "-panels."]) assert.ok(asked.some((url) => url.includes(name)), name);
   assert.deepEqual(asked.filter((url) => /-(incidents|plan|files|traces|catch|experiments|homework|sandbox)\./.test(url)), []);
-  await close();
 });
 
 test("a slow part says that it is coming, and the cluster can be used meanwhile", async () => {
-  const { page, errors, close } = await embed('seed="1" speed="1" panels="all"');
+  const { page, errors } = await embed('seed="1" speed="1" panels="all"');
   await ready(page);
   const release = await hold(page, fileOf("panels"));
   await control(page, "open-world").click();
@@ -86,11 +87,10 @@ test("a slow part says that it is coming, and the cluster can be used meanwhile"
   await page.locator(WORLD).waitFor();
   assert.equal(await status.count(), 0);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the keyboard goes on in the evidence of a search, also if the cards arrive late", async () => {
-  const { page, close } = await embed('seed="1" panels="all experiments"');
+  const { page } = await embed('seed="1" panels="all experiments"');
   await ready(page);
   const release = await hold(page, fileOf("cards"));
   await page.locator('[data-menu="suspect"]').selectOption("vote twice");
@@ -99,11 +99,10 @@ test("the keyboard goes on in the evidence of a search, also if the cards arrive
   await page.getByText("Loading the details").waitFor();
   release();
   await until(page, () => document.querySelector("raft-playground").shadowRoot.activeElement?.closest(".evidence"));
-  await close();
 });
 
 test("after a failed download the visitor can try again with the keyboard, and the run stays", async () => {
-  const { page, close } = await embed('seed="1" speed="1" panels="all"');
+  const { page } = await embed('seed="1" speed="1" panels="all"');
   await aLeader(page);
   await control(page, "pause").click();
   const { digest } = await state(page);
@@ -116,12 +115,11 @@ test("after a failed download the visitor can try again with the keyboard, and t
   await page.keyboard.press("Enter");
   await page.locator(WORLD).waitFor();
   assert.equal((await state(page)).digest, digest);
-  await close();
 });
 
 for (const [where, visit] of Object.entries({ "its own page": () => open("?seed=1&speed=1"), "a host page": () => embed('seed="1" speed="1" panels="all"') })) {
   test(`after an update of the site, the run continues with a reload of ${where}`, async () => {
-    const { page, close } = await visit();
+    const { page } = await visit();
     await aLeader(page);
     await control(page, "pause").click();
     const { digest } = await state(page);
@@ -131,31 +129,28 @@ for (const [where, visit] of Object.entries({ "its own page": () => open("?seed=
     await Promise.all([page.waitForEvent("load"), control(page, "reload").click()]);
     await page.evaluate(() => document.querySelector("raft-playground").value("term"));
     await holds(page, (state, digest) => state.digest === digest, digest);
-    await close();
   });
 }
 
 test("a panel that the host page names is there when the playground is ready", async () => {
-  const { page, close } = await embed('panels="world"', (page) => page.evaluate((world) => {
+  const { page } = await embed('panels="world"', (page) => page.evaluate((world) => {
     const element = document.querySelector("raft-playground");
     element.addEventListener("ready", () => (window.hasPanel = Boolean(element.shadowRoot.querySelector(world))));
   }, WORLD));
   await until(page, () => "hasPanel" in window);
   assert.equal(await page.evaluate(() => window.hasPanel), true);
-  await close();
 });
 
 test("if that panel fails, the cluster works, and the panel's place offers to try again", async () => {
-  const { page, close } = await embed('panels="world" speed="1"', (page) => page.route(fileOf("panels"), (route) => route.abort()));
+  const { page } = await embed('panels="world" speed="1"', (page) => page.route(fileOf("panels"), (route) => route.abort()));
   await aLeader(page);
   await page.unroute(fileOf("panels"));
   await page.locator(".panel").getByRole("button", { name: "Try again" }).click();
   await page.locator(WORLD).waitFor();
-  await close();
 });
 
 test("the host page's calls keep their order while a lesson is downloaded", async () => {
-  const { page, errors, close } = await embed("paused");
+  const { page, errors } = await embed("paused");
   await ready(page);
   const release = await hold(page, "**/log-figure-8.raft");
   const done = page.evaluate(() => {
@@ -169,32 +164,29 @@ test("the host page's calls keep their order while a lesson is downloaded", asyn
   assert.equal(await done, "crashed");
   assert.equal((await state(page)).scenario.name, "election-first");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a lesson that can't be downloaded rejects the host page's promise, and the visitor can try again", async () => {
-  const { page, close } = await embed("paused");
+  const { page } = await embed("paused");
   await ready(page);
   await page.route("**/*.raft", (route) => route.abort());
   await assert.rejects(page.evaluate(() => document.querySelector("raft-playground").open("election-first")), /could not be downloaded/);
   await page.unroute("**/*.raft");
   await control(page, "retry-download").click();
   await holds(page, ({ scenario }) => scenario?.name === "election-first");
-  await close();
 });
 
 test("a lesson opens although its file was changed on the way, or the parts have the wrong type", async () => {
-  const { page, errors, close } = await embed('scenario="election-first"', async (page) => {
+  const { page, errors } = await embed('scenario="election-first"', async (page) => {
     await page.route("**/*.raft", (route) => route.fulfill({ body: "title Sign in" }));
     await page.route("**/playground-*.wasm", async (route) => route.fulfill({ response: await route.fetch(), contentType: "application/octet-stream" }));
   });
   await holds(page, ({ scenario }) => scenario?.name === "election-first");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("in Write Raft, the learner can try again if the picture of the servers fails", async () => {
-  const { page, close } = await newPage(browser, { realTime: true });
+  const { page } = await newPage(browser, { realFrames: true });
   // The sandbox asks first.
   let asked = 0;
   await page.route(fileOf("sandbox"), (route) => (asked++ ? route.abort() : route.continue()));
@@ -204,11 +196,10 @@ test("in Write Raft, the learner can try again if the picture of the servers fai
   await page.unroute(fileOf("sandbox"));
   await again.click();
   await page.locator(".servers [data-wrong]").waitFor();
-  await close();
 });
 
 test("after a panic, the new instance of the program gets parts of its own", async () => {
-  const { page, close } = await open("?seed=1&paused");
+  const { page } = await open("?seed=1&paused");
   await control(page, "open-world").click();
   await page.locator(WORLD).waitFor();
   await page.evaluate((address) => import(address).then((program) => program.panic_for_a_test("made up")).catch(() => {}), PROGRAM);
@@ -216,11 +207,10 @@ test("after a panic, the new instance of the program gets parts of its own", asy
   await ready(page);
   await control(page, "open-world").click();
   await page.locator(WORLD).waitFor();
-  await close();
 });
 
 test("what a new visitor does before the program has arrived takes effect afterwards", async () => {
-  const { page, errors, close } = await newPage(browser, { firstVisit: true });
+  const { page, errors } = await newPage(browser, { firstVisit: true });
   const release = await hold(page, "**/playground_bg.wasm");
   await page.goto(site.url, { waitUntil: "commit" });
   await page.getByRole("link", { name: "Learn Raft" }).click();
@@ -229,11 +219,10 @@ test("what a new visitor does before the program has arrived takes effect afterw
   await holds(page, ({ scenario }) => scenario?.name === "basics-1-crash");
   await page.getByRole("dialog").waitFor();
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("no event reaches the program before the playground is ready", async () => {
-  const { page, close } = await newPage(browser);
+  const { page } = await newPage(browser);
   await page.addInitScript(() => {
     const add = EventTarget.prototype.addEventListener;
     globalThis.awaited = new Set();
@@ -247,5 +236,4 @@ test("no event reaches the program before the playground is ready", async () => 
   const awaited = await page.evaluate(() => [...globalThis.awaited]);
   assert.ok(awaited.includes("click"));
   assert.deepEqual(awaited.filter((type) => !HELD.includes(type)), []);
-  await close();
 });

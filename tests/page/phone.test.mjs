@@ -1,6 +1,7 @@
 // A phone, and a page at 200 % zoom: everything important stays visible.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, control, drawn, holds, inHeader, look, start } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -12,11 +13,10 @@ for (const [name, path, viewport] of [
   ["the page with nine servers", "?seed=1&speed=1&servers=9", { width: 320, height: 640 }],
 ]) {
   test(`${name} fits ${viewport.width} pixels`, async () => {
-    const { page, close } = await open(path, { viewport });
+    const { page } = await open(path, { viewport });
     await aLeader(page);
     const width = await page.evaluate(() => document.scrollingElement.scrollWidth);
     assert.ok(width <= viewport.width, `${width} px wide`);
-    await close();
   });
 }
 
@@ -41,7 +41,7 @@ for (const viewport of WINDOWS) {
   const size = `${viewport.width} × ${viewport.height}`;
 
   test(`at ${size} stage, panels, timeline and playback controls are visible, and so is an open card`, async () => {
-    const { page, errors, close } = await open("?seed=1&speed=1", { viewport });
+    const { page, errors } = await open("?seed=1&speed=1", { viewport });
     await aLeader(page);
     const parts = [".picture", ".tab-list", ".bottom"];
     for (const part of parts) assert.ok(await isInSight(page.locator(part)), part);
@@ -55,7 +55,6 @@ for (const viewport of WINDOWS) {
       assert.ok(100 <= picture.height, `the picture is ${picture.height} px high`);
     }
     assert.deepEqual(errors, []);
-    await close();
   });
 }
 
@@ -206,7 +205,7 @@ function misfits(root) {
 }
 
 test("on a phone the main targets are 44 px high", async () => {
-  const { page, close } = await open("?seed=1&speed=1", { viewport: { width: 390, height: 844 } });
+  const { page } = await open("?seed=1&speed=1", { viewport: { width: 390, height: 844 } });
   await aLeader(page);
   await page.keyboard.press("2");
   await page.locator(".card").waitFor();
@@ -216,11 +215,10 @@ test("on a phone the main targets are 44 px high", async () => {
     const { height } = await button.boundingBox();
     assert.ok(43.9 <= height, `${control} is ${height} px high`);
   }
-  await close();
 });
 
 test("at 400 % zoom nothing is hidden, and the page scrolls in one direction", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1", { viewport: { width: 320, height: 256 } });
+  const { page, errors } = await open("?seed=1&speed=1", { viewport: { width: 320, height: 256 } });
   await aLeader(page);
   for (const part of [".picture", ".tab-list", ".panel", ".tape", '[data-control="share"]', '[data-control="cut"]']) {
     const found = page.locator(part).first();
@@ -233,5 +231,4 @@ test("at 400 % zoom nothing is hidden, and the page scrolls in one direction", a
   });
   assert.ok(scrollWidth <= 320 && 256 < scrollHeight, `${scrollWidth} × ${scrollHeight}`);
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -1,7 +1,8 @@
 // Plan a cluster: the form, the answer, and what leads on from it.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { installRuler } from "./layout.mjs";
+import { test } from "./test.mjs";
 import { appears, axeFindings, control, holds, ONLY_COLOURS, saved, shows, start } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -11,7 +12,7 @@ const says = (page, text) => appears(page, page.getByText(text).first());
 const isSharp = (page) => shows(page, (root) => root.querySelector(".compared table") && root.querySelector(".plan progress").value === 100);
 
 test("with the keyboard alone, a visitor plans a cluster, compares it, watches the crash, and comes back", async () => {
-  const { page, errors, close } = await open("", { firstVisit: true });
+  const { page, errors } = await open("", { firstVisit: true });
   const press = (name) => page.getByRole("button", { name }).or(page.getByRole("link", { name })).press("Enter");
   for (const name of ["I run a cluster", "Plan a cluster"]) await press(name);
   await says(page, "After a crash, no leader for");
@@ -33,17 +34,15 @@ test("with the keyboard alone, a visitor plans a cluster, compares it, watches t
   await press("Your plan");
   await says(page, "Any 2 of the 5 members may fail");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("regions of AWS keep their names when another one is chosen", async () => {
-  const { page, close } = await open("?plan=members:ap-northeast-1,ap-northeast-3,eastus");
+  const { page } = await open("?plan=members:ap-northeast-1,ap-northeast-3,eastus");
   await says(page, "both nearest to Japan East");
   await page.getByRole("combobox", { name: "Region of a member" }).last().selectOption({ label: "ap-southeast-1" });
   await page.getByRole("button", { name: "Add a member" }).click();
   await page.getByRole("combobox", { name: "Region of a member" }).nth(3).waitFor();
   await says(page, "both nearest to Japan East");
-  await close();
 });
 
 test("a link has a plan, a reload keeps a change, and the picture has the figures", async () => {
@@ -59,21 +58,19 @@ test("a link has a plan, a reload keeps a change, and the picture has the figure
   await again.page.getByLabel("Region of a member").first().selectOption("Japan East");
   await again.page.reload();
   await says(again.page, "3 members in Japan East");
-  await again.close();
 });
 
 test("a wrong field says what to write, and the figures stay", async () => {
-  const { page, close } = await open("?plan");
+  const { page } = await open("?plan");
   await says(page, "After a crash");
   await page.getByLabel("Your flags").fill("--heartbeat-interval=500");
   await page.getByRole("alert").getByText("at least five times the heartbeat-interval").waitFor();
   await says(page, "After a crash");
-  await close();
 });
 
 for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
   test(`a plan fits ${viewport.width} pixels, and axe finds nothing in light and dark`, async () => {
-    const { page, close } = await open("?plan", { viewport });
+    const { page } = await open("?plan", { viewport });
     await says(page, "What if?");
     await page.getByRole("button", { name: "a disk four times as fast" }).click();
     await isSharp(page);
@@ -82,6 +79,5 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
     assert.deepEqual(await axeFindings(page), []);
     await page.emulateMedia({ colorScheme: "dark" });
     assert.deepEqual(await axeFindings(page, ONLY_COLOURS), []);
-    await close();
   });
 }

@@ -2,10 +2,12 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
+import { after, before } from "node:test";
 import { fileURLToPath } from "node:url";
 import { digestOf } from "../../xtask/site/html.mjs";
+import { sampleOf } from "../sweep.mjs";
 import { launch, serveDist } from "./serve.mjs";
+import { test } from "./test.mjs";
 import { aLeader, control, holds, inShare, look, newPage, openPanel, ready, saved, shows, state, until } from "./visit.mjs";
 
 const DIST = fileURLToPath(new URL("../../dist/", import.meta.url));
@@ -28,7 +30,7 @@ after(async () => {
 
 /** Opens a page, and records its policy violations and requests. */
 async function open(path) {
-  const { page, context, errors, close } = await newPage(browser);
+  const { page, context, errors, close } = await newPage(browser, { prefetches: true });
   const asked = [];
   await page.exposeFunction("told", (what) => errors.push(what));
   await page.addInitScript(() => {
@@ -88,7 +90,7 @@ test("the reference has the same policy", async () => {
 });
 
 test("a whole visit breaks no rule of the policy, and contacts no other server", async () => {
-  const { page, errors, asked, close } = await open("?seed=1&speed=1&load=250");
+  const { page, errors, asked } = await open("?seed=1&speed=1&load=250");
   await aLeader(page);
   await holds(page, (state) => state.servers.every(({ log }) => log.length));
   const { leader } = await state(page);
@@ -164,11 +166,10 @@ test("a whole visit breaks no rule of the policy, and contacts no other server",
   assert.deepEqual(errors, []);
   assert.deepEqual(strangers(asked), []);
   assert.ok(asked.some((url) => url.endsWith(".wasm")), "requests are recorded");
-  await close();
 });
 
 test("links and a failed download break no rule either", async () => {
-  const { page, errors, close } = await open("?seed=1&paused");
+  const { page, errors } = await open("?seed=1&paused");
   await ready(page);
   await page.keyboard.press("s");
   await shows(page, (root) => root.querySelector("dialog input")?.value);
@@ -184,11 +185,10 @@ test("links and a failed download break no rule either", async () => {
   await screen.waitFor();
   assert.notEqual(await screen.evaluate((box) => getComputedStyle(box).paddingTop), "0px", "the message is styled");
   assert.deepEqual(errors.filter((error) => !/ERR_FAILED/.test(error)), []);
-  await close();
 });
 
 test("an old browser gets a message with the versions from the README", async () => {
-  const { page, errors, close } = await newPage(browser);
+  const { page, errors } = await newPage(browser);
   await page.addInitScript(() => (CSS.supports = () => false));
   await page.goto(site.url);
   const notice = await page.locator("main p").innerText();
@@ -197,16 +197,15 @@ test("an old browser gets a message with the versions from the README", async ()
   for (const version of notice.match(/[A-Z]\w+ [\d.]*\d/g)) assert.ok(readme.includes(version.split(" ").at(-1)), version);
   assert.equal(await page.locator("raft-playground").count(), 0);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 const PAGES = (await readdir(DIST, { recursive: true })).filter((path) => path.endsWith(".html") && !ELSEWHERE.test(path)).sort();
-/** The pages of all lessons are alike, and so are those of all chapters and kinds of practice. */
-const kindOf = (path) => path.replace(/^(learn|chapter|practice)\/[^/]+\//, "$1/*/");
+/** The pages of all lessons are alike, and so are those of all chapters and kinds of practice, in each language. */
+const kindOf = (path) => path.replace(/^((?:zh\/)?(?:learn|chapter|practice))\/[^/]+\//, "$1/*/");
 
-for (const path of new Map(PAGES.map((path) => [kindOf(path), path])).values()) {
+for (const path of sampleOf([...new Map(PAGES.map((path) => [kindOf(path), path])).values()], 6)) {
   test(`${path} works under the policy, and contacts no other server`, async () => {
-    const { page, errors, asked, close } = await open(path);
+    const { page, errors, asked } = await open(path);
     // Some pages have no playground.
     await until(page, () => {
       const all = [...document.querySelectorAll("raft-playground")];
@@ -215,6 +214,5 @@ for (const path of new Map(PAGES.map((path) => [kindOf(path), path])).values()) 
     });
     assert.deepEqual(errors, []);
     assert.deepEqual(strangers(asked), []);
-    await close();
   });
 }

@@ -1,20 +1,17 @@
 // The picture that is shown until the program has loaded: the program then draws the same one, and nothing jumps.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { after } from "node:test";
 import { unversioned } from "../../xtask/version.mjs";
+import { LESSONS, sampleOf } from "../sweep.mjs";
+import { test } from "./test.mjs";
 import { holds, look, newPage, ready, shows, start } from "./visit.mjs";
 
-let site;
-let browser;
-let stop;
-
-before(async () => ({ site, browser, stop } = await start()));
-after(() => stop?.());
+const { site, browser, stop } = await start();
+after(stop);
 
 /** Opens a page whose program does not load until it is released. */
 async function openHeld(path = "", options = {}) {
-  const { page, errors, close } = await newPage(browser, { realTime: true, firstVisit: true, ...options });
+  const { page, errors, close } = await newPage(browser, { realFrames: true, firstVisit: true, ...options });
   const release = await hold(page, "**/*.wasm");
   await page.goto(site.url + path, { waitUntil: "commit" });
   return { page, errors, release, close };
@@ -80,7 +77,7 @@ for (const [name, options] of [
   ["390 pixels", { viewport: { width: 390, height: 844 } }],
 ]) {
   test(`the program renders the same picture as the first one, at ${name}`, async () => {
-    const { page, close } = await newPage(browser, { firstVisit: true, reducedMotion: "reduce", ...options });
+    const { page } = await newPage(browser, { firstVisit: true, reducedMotion: "reduce", ...options });
     const [releaseScripts, releaseProgram] = [await hold(page, "**/*.js"), await hold(page, "**/*.wasm")];
     await page.goto(site.url, { waitUntil: "commit" });
     await page.locator("[data-server='5']").waitFor();
@@ -98,7 +95,6 @@ for (const [name, options] of [
     assertSame(await drawing(page), first);
     const differing = await difference(page, shot, await page.screenshot());
     assert.ok(differing < 0.001, `${(differing * 100).toFixed(2)} % of the pixels differ`);
-    await close();
   });
 }
 
@@ -110,7 +106,7 @@ async function assertNoJump(lessons, viewport) {
   await page.addInitScript(() => (window.requestAnimationFrame = () => 1));
   for (const lesson of lessons) {
     const release = await hold(page, "**/*.wasm");
-    await page.goto(`${site.url}${lesson}`, { waitUntil: "domcontentloaded" });
+    await page.goto(`${site.url}learn/${lesson}/`, { waitUntil: "domcontentloaded" });
     const first = await still();
     assert.ok(first.some(({ what }) => what.startsWith("g server")), lesson);
     release();
@@ -124,18 +120,16 @@ async function assertNoJump(lessons, viewport) {
   await close();
 }
 
-const LESSONS = readFileSync("www/routes.txt", "utf8").match(/^learn\/[\w-]+\//gm);
-
 test("the program takes over from the page of each lesson without a jump, on a phone", () =>
-  assertNoJump(LESSONS, { width: 390, height: 844 }));
+  assertNoJump(sampleOf(LESSONS, 12), { width: 390, height: 844 }));
 
 test("the program takes over from the pages of lessons without a jump in other windows", async () => {
-  const some = LESSONS.filter((_, index) => index % 20 === 0);
+  const some = sampleOf(LESSONS.filter((_, index) => index % 20 === 0), 4);
   for (const [width, height] of [[1366, 650], [360, 640], [844, 390]]) await assertNoJump(some, { width, height });
 });
 
 test("a lesson's page keeps a tap on Next for the program, and the cluster fits a stage that has changed", async () => {
-  const { page, errors, release, close } = await openHeld("learn/log-figure-8/", { viewport: { width: 390, height: 844 } });
+  const { page, errors, release } = await openHeld("learn/log-figure-8/", { viewport: { width: 390, height: 844 } });
   await page.getByRole("button", { name: /^Next/ }).click();
   release();
   await page.locator(".lesson-top").getByText("Step 2 of 7").waitFor();
@@ -143,11 +137,10 @@ test("a lesson's page keeps a tap on Next for the program, and the cluster fits 
   await page.setViewportSize({ width: 1366, height: 650 });
   await shows(page, (root, shape) => root.querySelector(".picture svg").getAttribute("viewBox") !== shape, shape);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("every frame has a picture, from the first one to the running cluster", async () => {
-  const { page, close } = await newPage(browser, { realTime: true, firstVisit: true });
+  const { page } = await newPage(browser, { realFrames: true, firstVisit: true });
   await page.addInitScript(() => {
     const look = () => {
       const element = document.querySelector("raft-playground");
@@ -161,11 +154,10 @@ test("every frame has a picture, from the first one to the running cluster", asy
   await holds(page, (state) => state.events > 0);
   const seen = await page.evaluate(() => window.seen);
   assert.deepEqual([...new Set(seen)], [5]);
-  await close();
 });
 
 test("actions from before the program has loaded take effect once it has, and no other page is loaded", async () => {
-  const { page, errors, release, close } = await openHeld();
+  const { page, errors, release } = await openHeld();
   await page.evaluate(() => (window.isSame = true));
   await page.getByRole("link", { name: "Let me play" }).click();
   await page.locator("body").press("2");
@@ -173,21 +165,19 @@ test("actions from before the program has loaded take effect once it has, and no
   await page.locator(".card").getByText("S2").first().waitFor();
   assert.deepEqual([page.url(), await page.evaluate(() => window.isSame)], [`${site.url}playground/`, true]);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("with settings in the address, there is no picture until the program has loaded", async () => {
-  const { page, release, close } = await openHeld("?servers=3&seed=7");
+  const { page, release } = await openHeld("?servers=3&seed=7");
   await page.getByText("Loading Raft Playground").waitFor();
   assert.equal(await page.locator("[data-server]").count(), 0);
   release();
   await holds(page, (state) => state.servers.length === 3);
   assert.equal(await page.locator(".deadline").count(), 3);
-  await close();
 });
 
 test("the page loads each byte once", async () => {
-  const { page, close } = await newPage(browser, { realTime: true, firstVisit: true });
+  const { page } = await newPage(browser, { realFrames: true, firstVisit: true, prefetches: true });
   const asked = [];
   page.on("request", (request) => asked.push(unversioned(new URL(request.url()).pathname)));
   await page.goto(site.url);
@@ -199,51 +189,52 @@ test("the page loads each byte once", async () => {
     "/playground_bg.wasm",
     "/raft-playground.js",
   ]);
-  await close();
 });
 
 test("a page that was slow to arrive asks for the program before its scripts are there", async () => {
-  const { page, close } = await newPage(browser, { realTime: true, firstVisit: true });
+  const { page } = await newPage(browser, { realFrames: true, firstVisit: true });
   await page.addInitScript(() => (performance.now = () => 1_000));
   await hold(page, "**/*.js");
   const asked = page.waitForRequest("**/playground_bg.wasm");
   await page.goto(site.url, { waitUntil: "commit" });
   await asked;
-  await close();
 });
 
 test("a page with embedded playgrounds needs no first picture", async () => {
-  const { page, release, close } = await openHeld("course.html");
+  const { page, release } = await openHeld("course.html");
   await page.evaluate(() => document.querySelector("raft-playground").scrollIntoView());
   await page.getByText("Loading Raft Playground").first().waitFor();
   release();
   await ready(page);
-  await close();
 });
 
 test("if the program cannot be loaded, a message replaces the picture", async () => {
-  const { page, close } = await newPage(browser, { realTime: true, firstVisit: true });
+  const { page } = await newPage(browser, { realFrames: true, firstVisit: true });
   await page.route("**/*.wasm", (route) => route.abort());
   await page.goto(site.url);
   await page.getByText("could not be loaded").waitFor();
   assert.equal(await page.locator("[data-server]").count(), 0);
-  await close();
 });
 
 test("if modules are not supported, the page says so after a while", async () => {
-  const { page, close } = await newPage(browser, { realTime: true, firstVisit: true });
+  const { page } = await newPage(browser, { realFrames: true, firstVisit: true });
   await page.route("**/*.js", (route) => route.abort());
   await page.goto(site.url);
-  await page.getByText("The playground did not start").waitFor({ timeout: 10_000 });
-  await close();
+  const message = page.getByText("The playground did not start");
+  const delay = await message.evaluate((message) => {
+    const [animation] = message.getAnimations();
+    animation?.finish();
+    return getComputedStyle(message).animationDelay;
+  });
+  assert.equal(delay, "5s");
+  await message.waitFor();
 });
 
 test("without JavaScript the page says what it needs, and shows no dead picture", async () => {
-  const { page, close } = await newPage(browser, { javaScriptEnabled: false });
+  const { page } = await newPage(browser, { javaScriptEnabled: false });
   await page.goto(site.url);
   // Not by its text, because Playwright does not search for text in there.
   await page.locator("noscript p").waitFor();
   assert.match(await page.locator("noscript p").innerText(), /needs JavaScript/);
   assert.equal(await page.locator("[data-server]").count(), 0);
-  await close();
 });

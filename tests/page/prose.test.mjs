@@ -1,6 +1,7 @@
 // Text with buttons, values and answers that are connected to a playground.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { allThere, axeFindings, holds, start, until } from "./visit.mjs";
 
 const { openPage, stop } = await start();
@@ -15,7 +16,7 @@ const state = (page, id = "one") => page.evaluate((id) => document.getElementByI
 const running = (page) => holds(page, (state) => state.servers.every((one) => one.running));
 
 test("a button runs several statements, and a screen reader announces the results", async () => {
-  const { page, errors, close } = await openPage(
+  const { page, errors } = await openPage(
     `${PLAYGROUND}<p><button data-raft="crash S1; crash S2">two crash</button>
      <button data-raft="restart S1
      restart S2">and come back</button></p>`,
@@ -28,13 +29,10 @@ test("a button runs several statements, and a screen reader announces the result
   await running(page);
   assert.equal(await note(page).count(), 0);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a link goes to a moment; with Ctrl it works like any other link", async () => {
-  const { page, context, errors, close } = await openPage(
-    `${PLAYGROUND}<p>See <a href="#elsewhere" data-raft-go="300ms">the moment</a>.</p>`,
-  );
+  const { page, context, errors } = await openPage(`${PLAYGROUND}<p>See <a href="#elsewhere" data-raft-go="300ms">the moment</a>.</p>`);
   await allThere(page);
   await page.getByRole("link", { name: "the moment" }).click();
   await holds(page, (state) => 300_000 <= state.now_us);
@@ -43,11 +41,10 @@ test("a link goes to a moment; with Ctrl it works like any other link", async ()
   await page.getByRole("link", { name: "the moment" }).click({ modifiers: ["Control"] });
   await (await opened).waitForURL(/#elsewhere$/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a hidden answer appears when its condition is true, and values are updated", async () => {
-  const { page, errors, close } = await openPage(
+  const { page, errors } = await openPage(
     `${PLAYGROUND}<p id=answer data-raft-show="a leader">There is a <em>leader</em>.<i>Hint</i></p>
      <p>Now <b id=word data-raft-value="leader">some<i>body</i></b> leads. <button data-raft="elect S2">elect</button></p>
      <script>window.owned = ["#answer i", "#word i"].map((path) => document.querySelector(path))</script>`,
@@ -72,11 +69,10 @@ test("a hidden answer appears when its condition is true, and values are updated
   await until(page, () => !/S2/.test(document.getElementById("word").textContent));
   assert.ok(await answer.isVisible());
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("text that is added later works as well", async () => {
-  const { page, errors, close } = await openPage(PLAYGROUND);
+  const { page, errors } = await openPage(PLAYGROUND);
   await allThere(page);
   await page.evaluate(async () => {
     await document.getElementById("one").run("elect S3");
@@ -90,11 +86,10 @@ test("text that is added later works as well", async () => {
   await page.getByRole("button", { name: "go", exact: true }).click();
   await until(page, () => !document.getElementById("one").state.servers[0].running);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a button that goes to a moment and acts there works each time", async () => {
-  const { page, errors, close } = await openPage(`${PLAYGROUND}<button data-raft-go="1s" data-raft="crash leader">Crash</button>`);
+  const { page, errors } = await openPage(`${PLAYGROUND}<button data-raft-go="1s" data-raft="crash leader">Crash</button>`);
   await allThere(page);
   for (const branch of [1, 2, 3]) {
     await page.locator("body > button").click();
@@ -103,11 +98,10 @@ test("a button that goes to a moment and acts there works each time", async () =
     assert.deepEqual([now_us, servers.filter(({ role }) => role === "crashed").length], [1e6, 1]);
   }
   assert.deepEqual([errors, await note(page).allInnerTexts()], [[], []]);
-  await close();
 });
 
 test("the author finds mistakes in the console, and the reader sees a plain sentence", async () => {
-  const { page, errors, close } = await openPage(
+  const { page, errors } = await openPage(
     `${PLAYGROUND}<button data-raft="crash S1\ncrsh S2">a</button><button data-raft-go="soon">b</button>
      <p data-raft-show="S1 leeds">well</p><b data-raft-value="leadr">x</b>
      <button data-raft="crash S1" data-raft-for="two">which</button> <button data-raft="crash leader">no leader</button>`,
@@ -135,11 +129,10 @@ test("the author finds mistakes in the console, and the reader sees a plain sent
   assert.match(await note(page).last().innerText(), /^There is no leader/);
   assert.match(await page.evaluate(() => warned.at(-1)), /data-raft, “crash leader”: There is no leader/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("in a form it changes no field and submits nothing", async () => {
-  const { page, errors, close } = await openPage(
+  const { page, errors } = await openPage(
     `<form><button data-raft="crash leader">crash</button><input id=name>${PLAYGROUND}<b data-raft-value="leader">x</b></form>`,
     {
       head: `<script>
@@ -163,11 +156,10 @@ test("in a form it changes no field and submits nothing", async () => {
   await page.locator("#name").press("Enter");
   assert.deepEqual(await page.evaluate(() => heard), ["submit of form"]);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("if one of several statements is invalid, none runs; after a correction the message disappears", async () => {
-  const { page, errors, close } = await openPage(`${PLAYGROUND}<button data-raft="crash S1; crsh S2">go</button>`);
+  const { page, errors } = await openPage(`${PLAYGROUND}<button data-raft="crash S1; crsh S2">go</button>`);
   await allThere(page);
   await note(page).waitFor();
   const button = page.getByRole("button", { name: "go", exact: true });
@@ -179,12 +171,11 @@ test("if one of several statements is invalid, none runs; after a correction the
   await button.click();
   await holds(page, (state) => state.servers.filter((one) => one.running).length === 1);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("nothing that is written becomes markup", async () => {
   const evil = "&lt;img src=x onerror=alert(1)&gt;";
-  const { page, errors, close } = await openPage(
+  const { page, errors } = await openPage(
     `${PLAYGROUND}<button data-raft="${evil}">a</button><b id=word data-raft-value="${evil}"></b><i id=more data-raft-show="${evil}"></i>`,
   );
   await allThere(page);
@@ -193,12 +184,11 @@ test("nothing that is written becomes markup", async () => {
   await until(page, () => document.querySelectorAll(".raft-note").length === 3);
   assert.equal(await page.locator("img").count(), 0);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("with several playgrounds, text belongs to the one in its figure, or to the one that it names", async () => {
   const two = PLAYGROUND.replace("id=one", "id=two");
-  const { page, errors, close } = await openPage(
+  const { page, errors } = await openPage(
     `<section>${PLAYGROUND}<button data-raft="crash S1">near</button></section>
      <section>${two}<button data-raft="crash S2" data-raft-for="one">named</button></section>
      <button data-raft="crash S3">which</button>`,
@@ -213,11 +203,10 @@ test("with several playgrounds, text belongs to the one in its figure, or to the
   await note(page).waitFor();
   assert.match(await page.evaluate(() => warned.join()), /several playgrounds here. Choose one with data-raft-for/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("only a click loads a waiting playground", async () => {
-  const { page, errors, close } = await openPage(
+  const { page, errors } = await openPage(
     `<raft-playground loading=click servers=3 seed=1 paused></raft-playground>
      <p id=more data-raft-show="not a leader">x</p><b id=word data-raft-value="leader">no leader yet</b><button data-raft="crash S1">go</button>`,
   );
@@ -228,11 +217,10 @@ test("only a click loads a waiting playground", async () => {
   await page.getByRole("button", { name: "go", exact: true }).click();
   await holds(page, (state) => state.servers[0].running === false);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a playground out of sight runs statements at once", async () => {
-  const { page, errors, close } = await openPage(
+  const { page, errors } = await openPage(
     `<button data-raft="elect S2; crash S2">go</button><div style="height:5000px"></div>${PLAYGROUND}`,
   );
   await allThere(page);
@@ -240,22 +228,19 @@ test("a playground out of sight runs statements at once", async () => {
   await holds(page, (state) => state.servers[1].running === false);
   assert.equal(await page.evaluate(() => scrollY), 0);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("without the script the text is readable", async () => {
-  const { page, close } = await openPage(
-    `<p data-raft-show="a leader">There is a leader.</p><b id=word data-raft-value="leader">a server</b>`,
-    { javaScriptEnabled: false },
-  );
+  const { page } = await openPage(`<p data-raft-show="a leader">There is a leader.</p><b id=word data-raft-value="leader">a server</b>`, {
+    javaScriptEnabled: false,
+  });
   assert.ok(await page.getByText("There is a leader.").isVisible());
   assert.equal(await page.locator("#word").innerText(), "a server");
-  await close();
 });
 
 for (const colorScheme of ["light", "dark"]) {
   test(`axe finds no problems in interactive text, messages and waiting pictures, ${colorScheme}`, async () => {
-    const { page, errors, close } = await openPage(
+    const { page, errors } = await openPage(
       `<main><h1>A page</h1>${PLAYGROUND}<raft-playground id=two loading=click title="Another"></raft-playground>
        <p data-raft-for=one data-raft-show="S1 leads">Yes.</p><p data-raft-for=one data-raft-show="no violation">Safe.</p>
        <p><button data-raft-for=one data-raft="crsh S1">go</button> <b data-raft-for=one data-raft-value=leader>x</b></p></main>`,
@@ -266,6 +251,5 @@ for (const colorScheme of ["light", "dark"]) {
     await page.locator("main p", { hasText: "Safe." }).waitFor();
     assert.deepEqual(await axeFindings(page), []);
     assert.deepEqual(errors, []);
-    await close();
   });
 }

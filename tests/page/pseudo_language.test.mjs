@@ -1,23 +1,23 @@
 // In a language that turns every marked text into 口, a walk through all lessons shows no English word. So no text that a
 // learner meets is missing from po/.
 import assert from "node:assert/strict";
-import { readdir, readFile } from "node:fs/promises";
-import { after, test } from "node:test";
+import { readFile } from "node:fs/promises";
+import { after } from "node:test";
 import { catalogOf, isOfProgram } from "../../xtask/language/catalog.mjs";
 import { extract } from "../../xtask/language/extract.mjs";
+import { LESSONS, sampleOf } from "../sweep.mjs";
 import { installRuler } from "./layout.mjs";
+import { test } from "./test.mjs";
 import { inHeader, newPage, ready, shows, start } from "./visit.mjs";
 
 const { site, browser, stop } = await start();
 after(stop);
 
-const files = (await readdir("scenarios")).filter((file) => file.endsWith(".raft"));
-const LESSONS = files.map((file) => file.slice(0, -5)).filter((name) => name.match(process.env.LESSONS ?? ""));
 /** What stays as it is in every language: names, the paper's identifiers, keys and values, units, and the names of keys. */
 const NAMES =
   /^([a-z]|[A-Z]|[a-z]+[A-Z]\w+|ms|Raft|Playground|(RequestVote|AppendEntries|InstallSnapshot)(Reply)?|TimeoutNow|success|true|false|Ctrl|Shift|Esc|Enter|Space|Page|Up|Down|Home|End)$/;
-const sources = await Promise.all(files.map((file) => readFile(`scenarios/${file}`, "utf8")));
-const FLAWS = sources.join("").match(/(?<=^flaw (S\d )?)[a-z-]+/gm);
+const sources = await Promise.all(LESSONS.map((name) => readFile(`scenarios/${name}.raft`, "utf8")));
+const FLAWS = sources.join("").match(/(?<=^flaw (S\d )?)[a-z-]+/gm) ?? ["none"];
 /** The scenario language stays English, too: a flaw's name, a statement that has no sentence, and the messages that a rule selects. */
 const STATEMENT = new RegExp(
   `^(${FLAWS.join("|")}|(option|flaw|disk|clock|latency|give-up) [^口]+)$|(?<=口.*: )((from|to) [SC]\\d|[SC]\\d->[SC]\\d)( [A-Z]\\w+)?$`,
@@ -75,8 +75,8 @@ async function englishIn(page) {
   );
 }
 
-test("no step of any lesson, and no list of lessons, shows an untranslated word", async () => {
-  const { page, errors, close } = await open("");
+test("no step of a lesson, and no list of lessons, shows an untranslated word", async () => {
+  const { page, errors } = await open("");
   const read = () => page.evaluate(() => window.reader.read());
   await read();
   for (const [place, drawn] of [
@@ -88,16 +88,14 @@ test("no step of any lesson, and no list of lessons, shows an untranslated word"
     await shows(page, (root, selector) => root.querySelector(selector), drawn);
     await read();
   }
-  for (const lesson of LESSONS) await page.evaluate((lesson) => window.reader.walk(lesson), lesson);
+  for (const lesson of sampleOf(LESSONS, 8)) await page.evaluate((lesson) => window.reader.walk(lesson), lesson);
   assert.deepEqual(await englishIn(page), []);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a label or a line that isn't translated is found", async () => {
   const planted = ["Next", "A lost vote request"];
-  const { page, close } = await open("learn/basics-1-crash/", (text) => planted.includes(text));
+  const { page } = await open("learn/basics-1-crash/", (text) => planted.includes(text));
   await page.evaluate(() => window.reader.walk("basics-4-vote"));
   assert.deepEqual((await englishIn(page)).sort(), planted.sort());
-  await close();
 });

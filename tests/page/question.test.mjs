@@ -1,6 +1,7 @@
 // Questions of a lesson: time stops, the reader answers, and the cluster shows what happens.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { axeFindings, holds, look, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -51,7 +52,7 @@ async function come(options) {
 const isDecided = (page) => shows(page, (root) => root.querySelector(".graded .right"));
 
 test("a reader answers, sees what happens, and tries it, with the keyboard alone", async () => {
-  const { page, errors, close } = await come();
+  const { page, errors } = await come();
   const before = await state(page);
   assert.equal(await look(page, (root) => root.querySelector(".panel").innerText.includes("Answer first")), true);
   await page.keyboard.press("PageDown");
@@ -78,11 +79,10 @@ test("a reader answers, sees what happens, and tries it, with the keyboard alone
   await page.keyboard.press("PageDown");
   await isDecided(page);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a right answer gets no reply, and several servers can be an answer", async () => {
-  const { page, errors, close } = await come();
+  const { page, errors } = await come();
   await press(page, "Another server");
   await isDecided(page);
   assert.match(await said(page), /Right\.\s+You said: Another server\.\s+S\d becomes leader/);
@@ -96,11 +96,10 @@ test("a right answer gets no reply, and several servers can be an answer", async
   await isDecided(page);
   assert.match(await said(page), /✓ S2 and S3\s+Right\./);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("on a phone the answer can be shown at once", async () => {
-  const { page, errors, close } = await come({ viewport: { width: 390, height: 844 } });
+  const { page, errors } = await come({ viewport: { width: 390, height: 844 } });
   for (const button of await page.locator(".quiz button").all()) {
     const { width, height } = await button.boundingBox();
     assert.ok(44 <= width && 44 <= height, `${await button.innerText()}: ${width} × ${height}`);
@@ -109,5 +108,4 @@ test("on a phone the answer can be shown at once", async () => {
   await isDecided(page);
   assert.doesNotMatch(await said(page), /You said/);
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -2,9 +2,10 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { promisify } from "node:util";
 import { inflateRawSync } from "node:zlib";
+import { test } from "./test.mjs";
 import { allThere, holds, newPage, start, state, until } from "./visit.mjs";
 
 const { browser, site, open, stop } = await start();
@@ -36,15 +37,14 @@ test("a link to a run that has changed opens at its time, with one notice", asyn
   const { session, now_us } = links[0];
   // Another seed changes when everything happens, as a fix in Raft would.
   const changed = reSigned(session, (body) => body.replace("seed     11", "seed     12"));
-  const { page, errors, close } = await open(`index.html#r1t.${Buffer.from(changed).toString("base64url")}`);
+  const { page, errors } = await open(`index.html#r1t.${Buffer.from(changed).toString("base64url")}`);
   await holds(page, (state, now_us) => state.now_us === now_us && state.notices.length > 0, now_us);
   assert.deepEqual((await state(page)).notices, ["Raft Playground has changed since this link was made, so this run may differ"]);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a released host page with the element still works", async () => {
-  const { page, errors, close } = await visit("host.html");
+  const { page, errors } = await visit("host.html");
   await allThere(page);
   const log = await page.evaluate(() => window.lecture());
   assert.deepEqual(log, ["S1", true, "1", 2, 1, true, "7", false, "3", "5", true, true, true, "Figure 8, with the rule"]);
@@ -52,17 +52,15 @@ test("a released host page with the element still works", async () => {
   const told = await page.evaluate(() => [...window.told].map((line) => line.split(" ").slice(0, 2).join(" ")));
   for (const event of ["one ready", "two ready", "one change", "one leader", "two commit", "one line"]) assert.ok(told.includes(event), `${event}: ${told}`);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a released host page with an iframe and messages still works", async () => {
-  const { page, errors, close } = await visit("frame.html");
+  const { page, errors } = await visit("frame.html");
   await until(page, () => heard.some(([event]) => event === "hello"));
   const log = await page.evaluate(() => course());
   assert.deepEqual(log, [1, true, true, true, true, "S2", 2, true, "string", "log-figure-8"]);
   await until(page, () => heard.some(([event, detail]) => event === "leader" && detail.leader === 2));
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a released script with run and swarm still works", async () => {

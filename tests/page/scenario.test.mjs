@@ -1,6 +1,7 @@
 // Scenarios: found in the library, played step by step, edited, corrected and run.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { appears, chooseLesson, control, holds, look, pass, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -26,7 +27,7 @@ const sentenceIs = (page, place) =>
   holds(page, (state, place) => state.scenario?.sentence === place, place);
 
 test("a scenario is stepped through, edited, corrected and run, with the keyboard alone", async () => {
-  const { page, errors, close } = await open("?seed=1&speed=1&load=250");
+  const { page, errors } = await open("?seed=1&speed=1&load=250");
   await page.locator(".run summary").press("Enter");
   await control(page, "show-library").press("Enter");
   await tabTo(page, "INPUT");
@@ -103,11 +104,10 @@ test("a scenario is stepped through, edited, corrected and run, with the keyboar
   assert.deepEqual((await scenario(page)).failures, []);
   assert.equal((await state(page)).digest, end);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("edited text can be restored after opening another scenario", async () => {
-  const { page, errors, close } = await open("?scenario=election-first");
+  const { page, errors } = await open("?scenario=election-first");
   assert.equal((await scenario(page)).name, "election-first");
   await page.keyboard.press("O");
   await page.locator("textarea").fill("title Mine\nservers 3\n");
@@ -121,11 +121,10 @@ test("edited text can be restored after opening another scenario", async () => {
   await page.locator('[data-control="revert-text"]').click();
   assert.match(await page.locator("textarea").inputValue(), /^title An answer gets lost/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("free play can be resumed, and a scenario can be started again", async () => {
-  const { page, errors, close } = await open("?seed=5&servers=3&scenario=log-figure-7");
+  const { page, errors } = await open("?seed=5&servers=3&scenario=log-figure-7");
   assert.equal((await state(page)).servers.length, 7);
   await page.keyboard.press("PageDown");
   await holds(page, (state) => 0 < state.events);
@@ -138,27 +137,24 @@ test("free play can be resumed, and a scenario can be started again", async () =
   await holds(page, (state) => state.scenario === null);
   assert.equal((await state(page)).servers.length, 3);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("auto-play continues after each step", async () => {
-  const { page, errors, close } = await open("?scenario=election-first&speed=10");
+  const { page, errors } = await open("?scenario=election-first&speed=10");
   await page.locator('[data-control="on-its-own"]:visible').click();
   await sentenceIs(page, 2);
   assert.equal(await page.locator('[data-control="on-its-own"]:visible').getAttribute("aria-pressed"), "true");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("an unknown scenario is reported with the closest name", async () => {
-  const { page, close } = await open("?scenario=log-figur-8");
+  const { page } = await open("?scenario=log-figur-8");
   await page.locator(".notice", { hasText: "Did you mean “log-figure-8”?" }).waitFor();
   assert.equal(await scenario(page), null);
-  await close();
 });
 
 test("on a phone Back and Next are in reach of the thumb, and the stage stays large", async () => {
-  const { page, errors, close } = await open("?scenario=election-first", { viewport: { width: 390, height: 844 }, firstVisit: true });
+  const { page, errors } = await open("?scenario=election-first", { viewport: { width: 390, height: 844 }, firstVisit: true });
   const next = page.locator('[data-control="next-sentence"]:visible');
   assert.equal(await next.count(), 1);
   const box = await next.boundingBox();
@@ -175,5 +171,4 @@ test("on a phone Back and Next are in reach of the thumb, and the stage stays la
   });
   assert.ok(width <= room, "nothing scrolls sideways");
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -2,10 +2,11 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { inflateRawSync } from "node:zlib";
 import { files, zip } from "../../xtask/scorm.mjs";
 import { DIST } from "./serve.mjs";
+import { test } from "./test.mjs";
 import { newPage, start, until } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
@@ -42,7 +43,7 @@ function platform() {
 
 /** A visit to a platform that has unpacked the package. `errors` also has each call that the run-time rejects. */
 async function visit() {
-  const { page, context, errors, close } = await newPage(browser, { realTime: true });
+  const { page, context, errors, close } = await newPage(browser, { realFrames: true });
   const html = `<!doctype html><title>A platform</title><iframe width=900 height=700></iframe>
     <script src=runtime.js></script><script>(${platform})()</script>`;
   const contents = files(DIST);
@@ -78,7 +79,7 @@ async function play(lesson, answer) {
 }
 
 test("the first result of a lesson stays when the student repeats it", async () => {
-  const { page, errors, close, launch, record, lesson, sco } = await visit();
+  const { page, errors, launch, record, lesson, sco } = await visit();
   await launch("basics-1-crash");
   await until(page, () => window.record("basics-1-crash").core?.lesson_status === "incomplete");
   const code = await play(lesson, "That x is 7");
@@ -94,11 +95,10 @@ test("the first result of a lesson stays when the student repeats it", async () 
   assert.deepEqual([core.lesson_status, core.score.raw, suspend_data], ["completed", "100", code]);
   assert.deepEqual(interactions, first.interactions);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("another lesson never changes a score: not the next one in the playground, and not one with the same record", async () => {
-  const { errors, close, launch, record, lesson, sco } = await visit();
+  const { errors, launch, record, lesson, sco } = await visit();
   await launch("basics-1-crash", "the only record");
   const first = await play(lesson, "That x is 7");
   await sco.getByRole("status").filter({ hasText: "Your result is stored." }).waitFor();
@@ -119,11 +119,10 @@ test("another lesson never changes a score: not the next one in the playground, 
     ["basics_3_leader", "fill-in", third, "0"],
   ]);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a student who leaves early is told where that was, and the platform how long it took", async () => {
-  const { page, errors, close, launch, record, lesson, sco } = await visit();
+  const { page, errors, launch, record, lesson, sco } = await visit();
   await launch("basics-1-crash");
   await lesson.locator('[data-control="next-sentence"]:visible').first().click();
   await until(page, () => window.API.cmi.core.lesson_location === "basics-1-crash step 1 of 5");
@@ -140,11 +139,10 @@ test("a student who leaves early is told where that was, and the platform how lo
   const visits = Array(3).fill(["LMSInitialize", "LMSCommit", "0000:00:##.##", "LMSFinish"]).flat();
   assert.deepEqual(calls.map((call) => call.replace(/\d\d\.\d\d$/, "##.##")), visits);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a page that the browser brings back connects to the platform again", async () => {
-  const { page, errors, close, launch } = await visit();
+  const { page, errors, launch } = await visit();
   await launch("basics-1-crash");
   await until(page, () => window.record("basics-1-crash").core);
   const calls = await page.evaluate(() => {
@@ -156,11 +154,10 @@ test("a page that the browser brings back connects to the platform again", async
   });
   await until(page, (before) => window.calls.slice(before).join() === "LMSInitialize,LMSCommit", calls);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("long user names stay apart, and a learner who began with a cut one keeps it", async () => {
-  const { page, errors, close, launch, lesson } = await visit();
+  const { page, errors, launch, lesson } = await visit();
   await page.evaluate(() => (window.student = "maximiliane.mustermann.1"));
   await launch("basics-1-crash", "new");
   assert.match(await play(lesson, "That x is 7"), /\.maximiliane-872d14e4\./);
@@ -172,11 +169,10 @@ test("long user names stay apart, and a learner who began with a cut one keeps i
   await launch("basics-1-crash", "old");
   assert.match(await play(lesson, "That x is 7"), /\.maximiliane-musterma\.\w+\.shown\./);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a task is a point, unless its solution was shown", async () => {
-  const { page, close, launch, record, lesson, sco } = await visit();
+  const { page, launch, record, lesson, sco } = await visit();
   await launch("basics-8-your-turn");
   await lesson.locator('[data-control="next-sentence"]:visible').first().click();
   await until(page, () => window.API.cmi.core.lesson_location);
@@ -184,11 +180,10 @@ test("a task is a point, unless its solution was shown", async () => {
   await lesson.locator("raft-playground").evaluate((element, detail) => element.dispatchEvent(new CustomEvent("complete", { bubbles: true, detail })), detail);
   await sco.getByRole("status").filter({ hasText: "Your result is stored." }).waitFor();
   assert.equal((await record("basics-8-your-turn")).core.score.raw, "50");
-  await close();
 });
 
 test("a long code is stored in several answers, because SCORM limits the length of texts", async () => {
-  const { page, errors, close, launch, record, lesson, sco } = await visit();
+  const { page, errors, launch, record, lesson, sco } = await visit();
   await launch("basics-8-your-turn");
   await lesson.locator('[data-control="next-sentence"]:visible').first().click();
   await until(page, () => window.API.cmi.core.lesson_location);
@@ -204,11 +199,10 @@ test("a long code is stored in several answers, because SCORM limits the length 
   assert.ok(interactions.every(({ student_response }) => student_response.length <= 255));
   assert.equal(interactions.map(({ student_response }) => student_response).join(""), code);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("students are told if their result can't be stored", async () => {
-  const { page, errors, close, launch, lesson, sco } = await visit();
+  const { page, errors, launch, lesson, sco } = await visit();
   await launch("basics-1-crash");
   await until(page, () => window.record("basics-1-crash").core);
   // Platforms answer this when the student's session has expired.
@@ -219,7 +213,6 @@ test("students are told if their result can't be stored", async () => {
   await page.getByRole("status").filter({ hasText: "There is no learning platform" }).waitFor();
   await page.frameLocator("iframe").locator("raft-playground").waitFor();
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a package has the chosen lessons, in their order", () => {

@@ -1,6 +1,7 @@
 // Dragging along a timeline of one hour: the whole page follows, and the run does not change.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { drawn, holds, look, start, state } from "./visit.mjs";
 
 const HOUR_US = 3_600_000_000;
@@ -9,7 +10,7 @@ const { open, stop } = await start();
 after(stop);
 
 test("the page follows a pointer along an hour of events, and returns to the same state", async () => {
-  const { page, errors, close } = await open("?seed=7&servers=3&speed=10&load=1000");
+  const { page, errors } = await open("?seed=7&servers=3&speed=10&load=1000");
   await page.evaluate(() => document.querySelector("raft-playground").seek("3600s"));
   await holds(page, (state, us) => us <= state.now_us, HOUR_US);
   const end = await state(page);
@@ -53,5 +54,4 @@ test("the page follows a pointer along an hour of events, and returns to the sam
   await drawn(page);
   assert.equal((await state(page)).now_us, end.now_us, "a released pointer moves nothing");
   assert.deepEqual(errors, []);
-  await close();
 });

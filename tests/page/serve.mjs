@@ -61,21 +61,13 @@ function compressed(bytes) {
   return brotliCompressSync(bytes, { params });
 }
 
-const BROWSER = {
-  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
-  args: ["--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", ...QUIET],
-};
-
-/** Loads Playwright only when it is needed, and not with `import`, which takes twice as long for such a large file. */
-const playwright = () => createRequire(import.meta.url)("playwright-core").chromium;
-
-/** The browser that run.mjs has started for several files of tests, or a new one. */
-export async function launch() {
-  const started = process.env.SHARED_BROWSER;
-  return started ? playwright().connect(started) : playwright().launch(BROWSER);
-}
-
-/** Starts a browser that several processes of tests can use. They are short, so it optimizes only very hot wasm. */
-export async function launchServer() {
-  return playwright().launchServer({ ...BROWSER, args: [...BROWSER.args, "--js-flags=--wasm-tiering-budget=130000000"] });
+/** Starts Chromium. With `isBrief`, for visits as short as those of tests, it optimizes only very hot wasm. */
+export function launch({ isBrief = true } = {}) {
+  // Only when it is needed, and not with `import`, which takes twice as long for such a large file.
+  const { chromium } = createRequire(import.meta.url)("playwright-core");
+  const tiering = isBrief ? ["--js-flags=--wasm-tiering-budget=130000000"] : [];
+  return chromium.launch({
+    executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
+    args: ["--disable-gpu", "--disable-dev-shm-usage", ...QUIET, ...tiering],
+  });
 }

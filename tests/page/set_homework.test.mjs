@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { deflateRawSync } from "node:zlib";
+import { test } from "./test.mjs";
 import { axeFindings, control, holds, look, newPage, start, state, until } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
@@ -29,7 +30,7 @@ async function finish(page) {
 }
 
 test("a lecturer makes one link, and a student hands in one code for all lessons", async () => {
-  const { page, context, errors, close } = await newPage(browser);
+  const { page, context, errors } = await newPage(browser);
   await page.goto(`${site.url}homework.html`);
   await page.getByLabel("What happens to x?").check();
   await page.locator("#own").setInputFiles({ name: "mine.raft", mimeType: "text/plain", buffer: Buffer.from(OWN) });
@@ -73,12 +74,10 @@ test("a lecturer makes one link, and a student hands in one code for all lessons
   const { stdout } = spawnSync(program, [...words, "check-codes", "-"], { input: `0099887,${code.split("+")[0]}\n`, encoding: "utf8" });
   assert.match(stdout.split("\n")[1], /basics-1-crash,valid/);
   assert.deepEqual([...errors, ...other.errors], []);
-  await other.close();
-  await close();
 });
 
 test("students with unusual numbers keep their work apart", async () => {
-  const { page, errors, close } = await newPage(browser);
+  const { page, errors } = await newPage(browser);
   await page.goto(`${site.url}homework.html#do=basics-1-crash`);
   for (const number of ["last", "constructor", "here"]) {
     await page.getByLabel("Your student number").fill(number);
@@ -89,13 +88,12 @@ test("students with unusual numbers keep their work apart", async () => {
     await page.getByRole("button", { name: "Another student" }).click();
   }
   assert.deepEqual(errors, []);
-  await close();
 });
 
 const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 
 test("a lecturer's own scenario is checked when it is set, and opens as three students see it", async () => {
-  const { page, errors, close } = await newPage(browser);
+  const { page, errors } = await newPage(browser);
   await page.goto(`${site.url}homework.html`);
   await page.getByLabel("What happens to x?").waitFor();
   await page.locator("#own").setInputFiles(file("broken.raft", "title Broken\nservers 3\nelekt S1\n"));
@@ -114,7 +112,6 @@ test("a lecturer's own scenario is checked when it is set, and opens as three st
   }
   assert.equal(seeds.size, 3);
   assert.deepEqual([await axeFindings(page), errors], [[], []]);
-  await close();
 });
 
 const TWO = "title Two\nservers 3\nelect S2\nask Does S2 lead?\ndecide S2 leads\nask Does S1 lead?\ndecide S1 leads\nsay That was it.\n";
@@ -122,7 +119,7 @@ const own = (text) => `~${deflateRawSync(text).toString("base64url")}`;
 const answer = (page, name) => page.locator(".quiz").getByRole("button", { name, exact: true }).click();
 
 test("two tabs share their work, and first answers stay whichever tab gave them", async () => {
-  const { page, context, errors, close } = await newPage(browser);
+  const { page, context, errors } = await newPage(browser);
   const address = `${site.url}homework.html#do=${own(TWO)}&do=basics-1-crash`;
   await page.goto(address);
   await page.getByLabel("Your student number").fill(" maximiliane.mustermann.1 ");
@@ -149,11 +146,10 @@ test("two tabs share their work, and first answers stay whichever tab gave them"
   await page.getByRole("button", { name: "Next lesson" }).click();
   assert.match(await page.getByLabel("Hand in this code").inputValue(), /^raft1\.own-\S+\.no\.no\.\w+\+raft1\.basics-1-crash\./);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("on a phone, the cluster stays visible after each answer", async () => {
-  const { page, close } = await newPage(browser, { viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true });
+  const { page } = await newPage(browser, { viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true });
   const lessons = ["basics-1-crash", "log-three-of-five", "election-one-vote", own(TWO)];
   await page.goto(`${site.url}homework.html#${lessons.map((lesson) => `do=${lesson}`).join("&")}&number=4711`);
   const hidden = (root) => {
@@ -173,7 +169,6 @@ test("on a phone, the cluster stays visible after each answer", async () => {
     assert.equal(await look(page, hidden), 0, `the end of ${lesson}`);
     await page.locator("#next").click();
   }
-  await close();
 });
 
 /** The controls of the page that a finger would miss, and the page itself if it scrolls sideways. */
@@ -217,23 +212,21 @@ test("the homework pages fit a phone, and have the colours of the playground", a
 });
 
 test("a cut link is reported", async () => {
-  const { page, close } = await newPage(browser);
+  const { page } = await newPage(browser);
   await page.goto(`${site.url}homework.html#do=~K8ksyUlV&number=4711`);
   await page.getByText("This link is damaged").waitFor();
-  await close();
 });
 
 test("a link that inflates beyond the limit of a scenario is refused", async () => {
-  const { page, close } = await newPage(browser);
+  const { page } = await newPage(browser);
   await page.goto(`${site.url}homework.html#do=~${deflateRawSync("#".repeat(20e6)).toString("base64url")}&number=4711`);
   await page.getByText("a scenario in it has more than 1 MB").waitFor();
-  await close();
 });
 
 test("a remote gets through the plan for a lecture, and a reload comes back to the same view", async () => {
   const teaching = await readFile(new URL("../../docs/teaching.md", import.meta.url), "utf8");
   const [plan] = teaching.match(/homework\.html#\S+/);
-  const { page, errors, close } = await newPage(browser);
+  const { page, errors } = await newPage(browser);
   await page.goto(site.url + plan);
   const lesson = (name) => holds(page, (state, name) => state.scenario?.name === name, name);
   const [first, second, ...others] = new URLSearchParams(plan.split("#")[1]).getAll("do");
@@ -255,5 +248,4 @@ test("a remote gets through the plan for a lecture, and a reload comes back to t
   const known = await page.locator("[name=do]").evaluateAll((boxes) => boxes.map(({ value }) => value));
   assert.deepEqual(others.filter((name) => !known.includes(name)), []);
   assert.deepEqual(errors, []);
-  await close();
 });

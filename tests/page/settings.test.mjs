@@ -1,6 +1,7 @@
 // Settings: the visible panels, the theme, and the starting moment.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { axeFindings, drawn, holds, look, ready, shows, start, state, until } from "./visit.mjs";
 
 const { open, openPage, stop } = await start();
@@ -43,7 +44,7 @@ test("only the named panels are visible, and the first one is open", async () =>
 });
 
 test("no shortcut and no button opens a hidden panel", async () => {
-  const { page, errors, close } = await open(`?${MOMENT}&panels=header+caption+why`);
+  const { page, errors } = await open(`?${MOMENT}&panels=header+caption+why`);
   const before = await shown(page);
   const asked = await state(page);
   for (const key of ["S", "G", "W", "O", "w", ":", "b", "1", "Enter"]) await page.keyboard.press(key);
@@ -52,7 +53,6 @@ test("no shortcut and no button opens a hidden panel", async () => {
   await page.locator(".run summary").click();
   assert.equal(await page.locator("[data-control='show-library'], [data-control='show-text']").count(), 0);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the theme can be set, whatever the host page uses", async () => {
@@ -182,7 +182,7 @@ test("in a small frame the stage gets the space, with play, step and speed", asy
 });
 
 test("in the smallest frame a card covers the stage, and can be closed", async () => {
-  const { page, errors, close } = await framed(MOMENT, 320, 240);
+  const { page, errors } = await framed(MOMENT, 320, 240);
   await page.locator("[data-server='1']").click();
   await page.locator(".card").waitFor();
   assert.ok(await page.locator("[data-control='play']").isVisible());
@@ -190,5 +190,4 @@ test("in the smallest frame a card covers the stage, and can be closed", async (
   await page.locator(".card").waitFor({ state: "detached" });
   await page.locator("[data-control='next-event']").click();
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -1,7 +1,8 @@
 // Sharing, saving and restoring a moment.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
+import { test } from "./test.mjs";
 import { aLeader, chooseFile, control, holds, inShare, look, newPage, notice, pass, ready, saved, shows, start, state } from "./visit.mjs";
 
 const { browser, site, open, stop } = await start();
@@ -47,7 +48,7 @@ async function link(page) {
 const saves = (page, name) => saved(page, async () => (await inShare(page, name)).click());
 
 test("a link opens the same moment in another browser, with its history", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=1&load=250");
+  const { page, errors } = await open("?seed=7&speed=1&load=250");
   const sent = await play(page);
   const address = await link(page);
   assert.match(address, /\/#r1z\.[\w-]+$/);
@@ -62,12 +63,10 @@ test("a link opens the same moment in another browser, with its history", async 
   await other.page.keyboard.press("End");
   await holds(other.page, (state) => state.is_at_end);
   assert.deepEqual([...errors, ...other.errors], []);
-  await other.close();
-  await close();
 });
 
 test("closing the dialog returns the focus, and playback was paused", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=1&load=250");
+  const { page, errors } = await open("?seed=7&speed=1&load=250");
   await aLeader(page);
   for (const leave of [() => page.keyboard.press("Escape"), () => control(page, "close-share").click()]) {
     await link(page);
@@ -84,11 +83,10 @@ test("closing the dialog returns the focus, and playback was paused", async () =
     await page.keyboard.press("Space");
   }
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the link can be copied, and put into the address bar", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=1&load=250");
+  const { page, errors } = await open("?seed=7&speed=1&load=250");
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   const sent = await play(page);
   const address = await link(page);
@@ -105,11 +103,10 @@ test("the link can be copied, and put into the address bar", async () => {
   await comesTo(again, sent.digest);
   assert.deepEqual(await sight(again), sent);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("another address in the same tab opens another moment", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=1&load=250");
+  const { page, errors } = await open("?seed=7&speed=1&load=250");
   const sent = await play(page);
   const { hash } = new URL(await link(page));
   await page.keyboard.press("Escape");
@@ -120,7 +117,6 @@ test("another address in the same tab opens another moment", async () => {
   await pass(page, 100);
   assert.equal((await state(page)).digest, sent.digest, "other fragments are ignored");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a damaged link, or one from another version, is reported and changes nothing", async () => {
@@ -146,15 +142,14 @@ test("a damaged link, or one from another version, is reported and changes nothi
     await other.page.keyboard.press("Escape");
     await other.page.locator(".notice").waitFor({ state: "detached" });
     await other.page.evaluate((hash) => (location.hash = hash), fragment);
-    await notice(other.page, words).waitFor({ timeout: 5_000 }).catch(() => assert.fail(`not reported: ${words}`));
+    await notice(other.page, words).waitFor();
     assert.deepEqual(await sight(other.page), before, "what was shown stays");
   }
   assert.deepEqual(other.errors, []);
-  await other.close();
 });
 
 test("links and files from older versions open with one notice", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=1&load=250");
+  const { page, errors } = await open("?seed=7&speed=1&load=250");
   const sent = await play(page);
   const told = unpacked(new URL(await link(page)).hash);
   await page.keyboard.press("Escape");
@@ -176,7 +171,6 @@ test("links and files from older versions open with one notice", async () => {
   assert.equal(now_us, sent.now_us);
   assert.ok(notices.at(-1).startsWith(differs("this link was made")), notices.at(-1));
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("if a link is too long, a file works instead, and can be chosen or dropped", async () => {
@@ -225,7 +219,7 @@ test("if a link is too long, a file works instead, and can be chosen or dropped"
 });
 
 test("a reload restores the session, and a new visit does not", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=1&load=250");
+  const { page, errors } = await open("?seed=7&speed=1&load=250");
   const before = await play(page);
   await page.reload();
   await ready(page);
@@ -240,7 +234,6 @@ test("a reload restores the session, and a new visit does not", async () => {
   await ready(page);
   assert.equal((await state(page)).branches.length, 1);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("missing storage causes no problems", async () => {
@@ -262,7 +255,6 @@ test("missing storage causes no problems", async () => {
   await other.page.reload();
   await notice(other.page, "from before the reload: it is damaged").waitFor();
   assert.deepEqual([...errors, ...other.errors], []);
-  await other.close();
 });
 
 test("the stage is saved as SVG and PNG, and looks the same as on the page", async () => {
@@ -316,8 +308,9 @@ test("the stage is saved as SVG and PNG, and looks the same as on the page", asy
   }
 });
 
-test("a hundred random links and files are rejected with a message, and none becomes markup", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=1&load=250");
+// src/features/tests/open_sessions.rs has many more.
+test("damaged links and files are rejected with a message, and none becomes markup", async () => {
+  const { page, errors } = await open("?seed=7&speed=1&load=250");
   await play(page);
   const { hash } = new URL(await link(page));
   const told = unpacked(hash);
@@ -325,7 +318,7 @@ test("a hundred random links and files are rejected with a message, and none bec
   const before = await sight(page);
   const dice = rolled(11);
   const markup = `<img src=x onerror="window.hacked=1"><script>window.hacked=1</script>`;
-  const strange = Array.from({ length: 120 }, (_, number) => {
+  const strange = Array.from({ length: 16 }, (_, number) => {
     // Not 0: that would leave the text as it is in one of the cases.
     const at = 1 + Math.floor(dice() * (told.length - 1));
     const damaged = [
@@ -363,11 +356,10 @@ test("a hundred random links and files are rejected with a message, and none bec
   await page.keyboard.press("ArrowRight");
   assert.equal((await state(page)).events, before.events + 1, "the page still works");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("names that look like markup stay text", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=1&load=250");
+  const { page, errors } = await open("?seed=7&speed=1&load=250");
   const sent = await play(page);
   const told = unpacked(new URL(await link(page)).hash);
   await page.keyboard.press("Escape");
@@ -378,7 +370,6 @@ test("names that look like markup stay text", async () => {
   assert.equal(again.digest, sent.digest);
   assert.equal(again.branches[1].name, "<img src=x> ]&amp;");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 // ── Links and files from other sources ──

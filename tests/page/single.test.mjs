@@ -4,9 +4,10 @@ import { copyFile, mkdtemp, readFile, rm } from "node:fs/promises";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { after, before } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { launch } from "./serve.mjs";
+import { test } from "./test.mjs";
 import { aLeader, holds, newPage, ready, shows, state } from "./visit.mjs";
 
 const DIST = fileURLToPath(new URL("../../dist/", import.meta.url));
@@ -41,7 +42,7 @@ async function open(url, options = {}) {
 const isThere = (page) => ready(page);
 
 test("it works from a disk without a network, with settings in the address, and requests nothing", async () => {
-  const { page, errors, others, close } = await open(`${address}?seed=7&servers=3&speed=1`);
+  const { page, errors, others } = await open(`${address}?seed=7&servers=3&speed=1`);
   await isThere(page);
   const { seed, servers } = await state(page);
   assert.deepEqual([seed, servers.length], [7, 3]);
@@ -53,11 +54,10 @@ test("it works from a disk without a network, with settings in the address, and 
   assert.equal((await state(page)).scenario.name, "log-figure-8");
   assert.deepEqual(errors, []);
   assert.deepEqual(others(), []);
-  await close();
 });
 
 test("its links lead to itself and to the moment", async () => {
-  const { page, errors, close } = await open(`${address}?seed=7&speed=1`);
+  const { page, errors } = await open(`${address}?seed=7&speed=1`);
   await isThere(page);
   await aLeader(page);
   await page.keyboard.press("Space");
@@ -70,7 +70,6 @@ test("its links lead to itself and to the moment", async () => {
   await page.goto(link);
   await holds(page, (state, digest) => state.digest === digest, digest);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the first picture appears before the program, which continues with it", async () => {
@@ -118,7 +117,7 @@ test("in a frame without an origin it works and creates links", async (t) => {
 });
 
 test("after a panic it starts again with fresh memory", async () => {
-  const { page, close } = await open(`${address}?seed=5&paused`);
+  const { page } = await open(`${address}?seed=5&paused`);
   await isThere(page);
   await page.evaluate(() => {
     const number = 0;
@@ -127,7 +126,6 @@ test("after a panic it starts again with fresh memory", async () => {
   await page.getByRole("button", { name: "Start again" }).click();
   await isThere(page);
   assert.equal((await state(page)).seed, 5);
-  await close();
 });
 
 test("its policy only allows its own content", async () => {

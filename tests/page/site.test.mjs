@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname } from "node:path";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { DIST, serveFolder } from "./serve.mjs";
+import { test } from "./test.mjs";
 import { axeFindings, control, holds, inHeader, named, newPage, onServer, ready, shows, start, state } from "./visit.mjs";
 
 const { browser, site, open, openPage, stop } = await start();
@@ -24,7 +25,7 @@ test("every place has a page with its title", () => {
 });
 
 test("every page has the same header, which marks where you are and leads home", async () => {
-  const { page, errors, close } = await newPage(browser, FIRST);
+  const { page, errors } = await newPage(browser, FIRST);
   for (const [path, section] of [
     ["learn/", "Learn"],
     ["learn/log-figure-8/", "Learn"],
@@ -46,24 +47,22 @@ test("every page has the same header, which marks where you are and leads home",
     assert.equal(await control(page, "welcome").evaluate(({ href }) => href), site.url, path);
   }
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("on a phone the header is one line and a menu", async () => {
-  const { page, close } = await open("learn/log-figure-8/", { ...FIRST, viewport: { width: 360, height: 640 } });
+  const { page } = await open("learn/log-figure-8/", { ...FIRST, viewport: { width: 360, height: 640 } });
   assert.deepEqual(await page.locator("#site :is(a, button):visible").allTextContents(), ["Raft Playground", "中文", "Menu"]);
   await inHeader(page, "search");
   await shows(page, (root) => root.activeElement?.type === "search");
   assert.equal(await page.locator("#site nav").isVisible(), false);
   assert.deepEqual(await axeFindings(page), []);
-  await close();
 });
 
 test("in a subfolder, the address and the title follow the place, and Back, Forward, reload and a new tab work", async (t) => {
   const outer = await serveFolder(dirname(DIST));
   t.after(outer.close);
   const root = `${outer.url}${basename(DIST)}/`;
-  const { page, context, errors, close } = await newPage(browser, FIRST);
+  const { page, context, errors } = await newPage(browser, FIRST);
   await page.goto(root);
   await ready(page);
   const places = [
@@ -98,11 +97,10 @@ test("in a subfolder, the address and the title follow the place, and Back, Forw
   await page.goBack();
   await isAt(page, "chapter/safety/");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("what the visitor did in the playground is still there after Back and Forward, and a tool is no step", async () => {
-  const { page, close } = await open("", FIRST);
+  const { page } = await open("", FIRST);
   await control(page, "let-me-play").click();
   await onServer(page, 2, "crash");
   await page.keyboard.press("W");
@@ -113,22 +111,20 @@ test("what the visitor did in the playground is still there after Back and Forwa
   await page.goForward();
   await isAt(page, "tools/world/");
   assert.equal(await page.locator(".server.crashed").count(), 1);
-  await close();
 });
 
 test("an old address opens the lesson at its first step, and Share offers the short one", async () => {
-  const { page, close } = await open("?scenario=log-figure-8", FIRST);
+  const { page } = await open("?scenario=log-figure-8", FIRST);
   assert.deepEqual([await step(page), await page.locator(".drawer").count()], ["Step 1 of 7", 0]);
   await control(page, "share").press("Enter");
   assert.equal(await page.locator("dialog input[readonly]").inputValue(), `${site.url}learn/log-figure-8/`);
   await page.keyboard.press("Escape");
   await page.locator('#site [data-control="share"]:focus').waitFor();
-  await close();
 });
 
 test("an embedded playground has no header, and leaves the address of its host alone", async () => {
   const body = `<raft-playground scenario="basics-1-crash"></raft-playground><iframe title="Raft" src="learn/log-figure-8/"></iframe>`;
-  const { page, close } = await openPage(body, FIRST);
+  const { page } = await openPage(body, FIRST);
   await ready(page);
   const before = [page.url(), await page.title(), await page.evaluate(() => history.length)];
   await page.evaluate(() => document.querySelector("raft-playground").open("log-figure-7"));
@@ -139,40 +135,36 @@ test("an embedded playground has no header, and leaves the address of its host a
   const frame = page.frameLocator("iframe");
   await frame.locator(".guide").waitFor();
   assert.equal(await frame.locator("#site").isVisible(), false);
-  await close();
 });
 
 test("Back from a result of the search returns to the other results", async () => {
-  const { page, close } = await open("search/", FIRST);
+  const { page } = await open("search/", FIRST);
   await page.locator(".searching input").fill("Figure 8");
   await named(page, "Figure 8, with the rule").click();
   await isAt(page, "learn/log-figure-8/");
   await page.goBack();
   await isAt(page, "search/");
   assert.equal(await page.locator(".searching input").inputValue(), "Figure 8");
-  await close();
 });
 
 test("the tag for an unchanged lesson only names it, and is in sight at once", async () => {
-  const { page, close } = await open("learn/basics-1-crash/", { ...FIRST, viewport: { width: 1366, height: 650 } });
+  const { page } = await open("learn/basics-1-crash/", { ...FIRST, viewport: { width: 1366, height: 650 } });
   await page.keyboard.press("<");
   const tag = page.locator('[data-snippet="copy-tag"]');
   assert.match(await tag.inputValue(), /<raft-playground scenario="basics-1-crash" autoplay="false" speed="1\/50" style=/);
   assert.ok((await tag.boundingBox()).y < 400);
-  await close();
 });
 
 test("Enter on a server moves the focus into its menu, and Escape back", async () => {
-  const { page, close } = await open("playground/", FIRST);
+  const { page } = await open("playground/", FIRST);
   await page.locator('[data-server="3"]').press("Enter");
   await shows(page, (root) => root.activeElement?.closest(".popup"));
   await page.keyboard.press("Escape");
   await shows(page, (root) => root.activeElement?.dataset.server === "3");
-  await close();
 });
 
 test("the last step of a lesson isn't called its end before it is", async () => {
-  const { page, close } = await open("learn/log-figure-8/", FIRST);
+  const { page } = await open("learn/log-figure-8/", FIRST);
   const labels = new Set();
   while (!(await page.locator("raft-playground .known").count())) {
     labels.add(await step(page));
@@ -180,5 +172,4 @@ test("the last step of a lesson isn't called its end before it is", async () => 
     await holds(page, ({ playing }) => !playing);
   }
   assert.deepEqual([[...labels].at(-1), await step(page)], ["Step 7 of 7", "The end"]);
-  await close();
 });

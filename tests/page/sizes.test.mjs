@@ -2,10 +2,11 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { brotliCompressSync } from "node:zlib";
 import { versionOf } from "../../xtask/version.mjs";
 import { DIST } from "./serve.mjs";
+import { test } from "./test.mjs";
 import { newPage, ready, start } from "./visit.mjs";
 
 const { site, browser, stop } = await start();
@@ -24,23 +25,22 @@ function sizeOf(path) {
 }
 
 for (const [what, path, limit, done] of [
-  ["a lesson in a course page", "a-course.html", 550, ready],
-  ["a link to a lesson", "?scenario=log-figure-8", 550, ready],
+  ["a lesson in a course page", "a-course.html", 600, ready],
+  ["a link to a lesson", "?scenario=log-figure-8", 600, ready],
   [
     "Learn Raft",
     "",
-    550,
+    600,
     async (page) => {
       await page.getByText("Learn Raft", { exact: true }).click();
       await page.getByRole("button", { name: /^Next/ }).waitFor();
+      await page.locator("#text").waitFor();
     },
   ],
-  ["the first exercise of Write Raft with its servers", "?write=1", 950, (page) => page.locator(".servers.there").waitFor()],
+  ["the first exercise of Write Raft with its servers", "?write=1", 1_050, (page) => page.locator(".servers.there").waitFor()],
 ]) {
   test(`${what} takes at most ${limit} KB`, async () => {
-    const { page, close } = await newPage(browser, { firstVisit: true, realTime: true });
-    // Then nothing is fetched in advance.
-    await page.addInitScript(() => Object.defineProperty(navigator, "connection", { value: { saveData: true } }));
+    const { page, close } = await newPage(browser, { firstVisit: true, realFrames: true, prefetches: true });
     const paths = new Set();
     page.on("response", (response) => response.ok() && response.url().startsWith(site.url) && paths.add(new URL(response.url()).pathname));
     await page.goto(site.url + path);

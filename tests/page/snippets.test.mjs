@@ -1,8 +1,9 @@
 // Code that is on published pages must always work: tests/snippets has examples.
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { fileURLToPath } from "node:url";
+import { test } from "./test.mjs";
 import { start, until } from "./visit.mjs";
 import { openSnippet } from "./snippet.mjs";
 
@@ -31,7 +32,6 @@ for (const name of files) {
         [],
       );
     assert.deepEqual(opened.errors, []);
-    await opened.close();
   });
 }
 

@@ -1,7 +1,8 @@
 // The space–time diagram: lanes and arrows, lost messages, crashes, explanations, panning and zooming, and its text.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
-import { aLeader, control, holds, look, saved, shows, start, state } from "./visit.mjs";
+import { after } from "node:test";
+import { test } from "./test.mjs";
+import { aLeader, control, drawn, holds, look, saved, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -36,15 +37,13 @@ function arrowInSight() {
 }
 
 /** Returns a value once it has stopped changing: the diagram grows when an explanation closes. */
-async function atRest(look) {
-  for (let [last, same, turns] = [null, 0, 0]; turns < 100; turns += 1) {
+async function atRest(page, look) {
+  for (let last; ; ) {
+    await drawn(page);
     const now = JSON.stringify(await look());
-    same = now === last ? same + 1 : 0;
-    if (same === 4) return JSON.parse(now);
+    if (now === last) return JSON.parse(now);
     last = now;
-    await new Promise((done) => setTimeout(done, 50));
   }
-  throw new Error("it never stops changing");
 }
 
 /** Opens a paused cluster with a leader, and its diagram. */
@@ -59,7 +58,7 @@ async function visit(query = "?seed=1&speed=1&load=250", options = {}) {
 
 test("an election has lanes, arrows and its term, and a dropped message and a crash are marked", async () => {
   // Always at the same moment, because the diagram begins there.
-  const { page, errors, close } = await open("?seed=1&load=250&start=200ms");
+  const { page, errors } = await open("?seed=1&load=250&start=200ms");
   await page.keyboard.press("S");
   await strip(page).waitFor();
   const { leader, servers } = await state(page);
@@ -89,11 +88,10 @@ test("an election has lanes, arrows and its term, and a dropped message and a cr
   await isListed(page, `you: crash S${other}[^]*S${other} crashes`);
   assert.equal(await page.locator(".chosen-lane").count(), 1);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("it scrolls and zooms with keys, buttons and the pointer, and returns to the cursor", async () => {
-  const { page, errors, close } = await visit();
+  const { page, errors } = await visit();
   const before = await state(page);
   assert.equal(await span(page), "120 ms");
   await page.keyboard.press("{");
@@ -123,11 +121,10 @@ test("it scrolls and zooms with keys, buttons and the pointer, and returns to th
   await page.locator('[data-control="strip-heartbeats"]').uncheck();
   assert.equal(await lines(page, "routine"), 0);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("an arrow is explained after a click or a key, and a click on a lane goes to its time", async () => {
-  const { page, errors, close } = await visit("?seed=7&speed=1&load=250");
+  const { page, errors } = await visit("?seed=7&speed=1&load=250");
   await page.keyboard.press("Space");
   await holds(page, (state) => state.servers.some((server) => 2 < server.commit_index));
   await page.keyboard.press("Space");
@@ -153,7 +150,7 @@ test("an arrow is explained after a click or a key, and a click on a lane goes t
   await page.locator(".story").waitFor({ state: "detached" });
 
   // With the pointer: halfway along the first visible arrow.
-  const on = await atRest(() => page.evaluate(arrowInSight));
+  const on = await atRest(page, () => page.evaluate(arrowInSight));
   assert.ok(on, "an arrow is in sight");
   await page.mouse.move(...on);
   await page.locator(".over .pointed").waitFor({ state: "attached" });
@@ -169,22 +166,20 @@ test("an arrow is explained after a click or a key, and a click on a lane goes t
   await page.locator(".lane-names button", { hasText: "S2" }).click();
   await page.locator(".card", { hasText: "S2" }).waitFor();
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the saved picture needs no other file", async () => {
-  const { page, errors, close } = await visit();
+  const { page, errors } = await visit();
   const { name, bytes } = await saved(page, () => control(page, "strip-save").click());
   assert.match(name, /space-time\.svg$/);
   const text = bytes.toString("utf8");
   assert.match(text, /^<svg/);
   assert.ok(text.includes("clients") && text.includes(">S1<") && !text.includes("class="));
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("on a phone it has all lanes, and nothing is wider than the screen", async () => {
-  const { page, errors, close } = await visit("?seed=1&speed=1&load=250", { viewport: { width: 390, height: 844 }, hasTouch: true });
+  const { page, errors } = await visit("?seed=1&speed=1&load=250", { viewport: { width: 390, height: 844 }, hasTouch: true });
   const seen = await look(page, (root) => {
     const panel = root.querySelector(".space-time");
     const buttons = [...panel.querySelectorAll("button")].map((button) => button.getBoundingClientRect());
@@ -193,5 +188,4 @@ test("on a phone it has all lanes, and nothing is wider than the screen", async 
   assert.deepEqual(seen, { wide: 0, page: 390, small: 0 });
   assert.equal(await page.locator(".lane-names button").count(), 5);
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -1,7 +1,8 @@
 // Tasks, questions that come back, and the search of the lessons.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { installRuler } from "./layout.mjs";
+import { test } from "./test.mjs";
 import { appears, axeFindings, control, holds, inHeader, named, ready, start } from "./visit.mjs";
 
 const { open, site, stop } = await start();
@@ -23,7 +24,7 @@ async function readOn(page, end) {
 }
 
 test("a reader breaks the rule of a task, starts over, takes the hints and solves it", async () => {
-  const { page, errors, close } = await open("", PHONE);
+  const { page, errors } = await open("", PHONE);
   await page.evaluate(installRuler, { letters: 12, target: 44 });
   await find(page, "make S3 the leader");
   await readOn(page, control(page, "task-hint"));
@@ -47,18 +48,16 @@ test("a reader breaks the rule of a task, starts over, takes the hints and solve
   await holds(page, ({ servers }) => servers[2].role === "leader");
   await appears(page, page.getByText("You did it."));
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a question in the reader's words finds its answer", async () => {
-  const { page, close } = await open("", PHONE);
+  const { page } = await open("", PHONE);
   await find(page, "Why can't I remove dead members?");
   await page.locator(".played", { hasText: "Removing dead servers" }).waitFor();
-  await close();
 });
 
 test("after a search, the map is back, and leads to the step at which the reader left the lesson", async () => {
-  const { page, close } = await open("", PHONE);
+  const { page } = await open("", PHONE);
   await page.evaluate(installRuler, { letters: 12, target: 44 });
   await find(page, "Figure 8");
   await readOn(page, page.locator(".quiz"));
@@ -66,11 +65,10 @@ test("after a search, the map is back, and leads to the step at which the reader
   await named(page, "Safety").click();
   await page.locator('.lessons [data-lesson="log-figure-8"]').click();
   await page.locator(".quiz").waitFor();
-  await close();
 });
 
 test("wrong answers of another day are first on the start page, until the visitor turns that off", async () => {
-  const { page, context, errors, close } = await open("", PHONE);
+  const { page, context, errors } = await open("", PHONE);
   const missed = ["basics-1-crash", "basics-2-majority", "log-figure-8"].map((lesson) => `done ${lesson} missed\n`).join("");
   await page.evaluate((missed) => (localStorage["raft-playground progress"] = `raft-progress 1\n${missed}`), missed);
   const visit = async () => {
@@ -94,11 +92,10 @@ test("wrong answers of another day are first on the start page, until the visito
   await control(second, "remind-me").click();
   assert.equal(await control(await visit(), "review").count(), 0);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a chapter ends with how the reader did, what they have learned, and what comes next", async () => {
-  const { page, errors, close } = await open("", PHONE);
+  const { page, errors } = await open("", PHONE);
   const done = ["snapshot-lagging-server missed", "task-snapshot", "snapshot-empty-log"].map((lesson) => `done ${lesson}\n`).join("");
   await page.evaluate((done) => localStorage.setItem("raft-playground progress", `raft-progress 1\n${done}`), done);
   await page.reload();
@@ -117,5 +114,4 @@ test("a chapter ends with how the reader did, what they have learned, and what c
   assert.equal(await page.locator(".course h2:focus").innerText(), "Snapshots");
   assert.deepEqual(await axeFindings(page), []);
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -1,6 +1,7 @@
 // Going through time: rewind, branch, compare, undo, rename, delete, with the mouse and with the keys.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, holds, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -28,7 +29,7 @@ async function drag(page, from, to) {
 }
 
 test("looking around changes nothing", async () => {
-  const { page, errors, close } = await ran(4_000_000);
+  const { page, errors } = await ran(4_000_000);
   const end = await state(page);
   assert.equal(end.is_at_end, true);
   const past = await drag(page, 0.6, 0.2);
@@ -47,11 +48,10 @@ test("looking around changes nothing", async () => {
   await page.keyboard.press("Space");
   await holds(page, (now, us) => us < now.now_us, end.now_us);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a step has the chosen size at every speed", async () => {
-  const { page, errors, close } = await ran(3_000_000);
+  const { page, errors } = await ran(3_000_000);
   const steps = [];
   for (const speed of ["1/1000", "10"]) {
     await page.getByRole("combobox", { name: "Speed" }).selectOption(`${speed}×`);
@@ -66,11 +66,10 @@ test("a step has the chosen size at every speed", async () => {
   }
   assert.deepEqual(steps[0], steps[1]);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the speed menu shows the current speed, even after a choice", async () => {
-  const { page, errors, close } = await open("?seed=1&paused");
+  const { page, errors } = await open("?seed=1&paused");
   const menu = page.getByRole("combobox", { name: "Speed" });
   const shown = () => menu.evaluate((menu) => menu.selectedOptions[0].textContent);
   await menu.selectOption("1/20×");
@@ -80,11 +79,10 @@ test("the speed menu shows the current speed, even after a choice", async () => 
   await page.keyboard.press("Minus");
   assert.deepEqual([(await state(page)).speed, await shown()], ["1/50", "1/50×"]);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("an action in the past creates a branch that can be opened, compared, renamed and deleted", async () => {
-  const { page, errors, close } = await ran(4_000_000);
+  const { page, errors } = await ran(4_000_000);
   const { leader, now_us } = await state(page);
   const past = await drag(page, 0.6, 0.3);
   await page.keyboard.press(String(leader));
@@ -129,11 +127,10 @@ test("an action in the past creates a branch that can be opened, compared, renam
   await page.locator(`[data-branch="${second}"] [data-control="delete-branch"]`).click();
   await holds(page, (now) => now.branches.length === 1);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("undo goes back to before the last action, and redo returns", async () => {
-  const { page, errors, close } = await ran(2_000_000);
+  const { page, errors } = await ran(2_000_000);
   const before = await state(page);
   const follower = (before.leader % 5) + 1;
   await page.keyboard.press(String(follower));
@@ -158,11 +155,10 @@ test("undo goes back to before the last action, and redo returns", async () => {
   await page.keyboard.press("Control+y");
   assert.equal((await state(page)).branch, other.branch);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a pointer over the timeline shows what happened, and changes nothing", async () => {
-  const { page, errors, close } = await ran(3_000_000);
+  const { page, errors } = await ran(3_000_000);
   const before = await state(page);
   const tape = await page.locator("[data-tape]").boundingBox();
   await page.mouse.move(tape.x + 0.3 * tape.width, tape.y + 20);
@@ -172,11 +168,10 @@ test("a pointer over the timeline shows what happened, and changes nothing", asy
   await page.mouse.move(tape.x, tape.y - 300);
   await page.locator(".hover-tells").waitFor({ state: "detached" });
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a finger drags the timeline, and the branches fit a phone", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=5&load=250", { viewport: { width: 320, height: 640 }, hasTouch: true });
+  const { page, errors } = await open("?seed=7&speed=5&load=250", { viewport: { width: 320, height: 640 }, hasTouch: true });
   await holds(page, (now) => 3_000_000 <= now.now_us);
   const tape = await page.locator("[data-tape]").boundingBox();
   await page.touchscreen.tap(tape.x + 0.3 * tape.width, tape.y + tape.height / 2);
@@ -191,5 +186,4 @@ test("a finger drags the timeline, and the branches fit a phone", async () => {
     assert.ok(24 <= box.width && 24 <= box.height && box.x + box.width <= 320, JSON.stringify(box));
   }
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -1,7 +1,8 @@
 // The methods and events of the element.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
-import { allThere, holds, start, until } from "./visit.mjs";
+import { after } from "node:test";
+import { test } from "./test.mjs";
+import { allThere, holds, pass, start, until } from "./visit.mjs";
 
 const { openPage, stop } = await start();
 after(stop);
@@ -33,7 +34,7 @@ const ask = (page, verb, ...words) =>
   ]);
 
 test("statements run one after the other, and each promise returns the results", async () => {
-  const { page, errors, close } = await visit();
+  const { page, errors } = await visit();
   const answers = await page.evaluate(() => {
     const one = document.getElementById("one");
     return Promise.all(["elect S1", "request set x 7", "until all value x 7", "crash leader", "expect no leader"].map((line) => one.run(line)));
@@ -47,11 +48,10 @@ test("statements run one after the other, and each promise returns the results",
   assert.equal(await ask(page, "holds", "S2 value x 7 and S1 is crashed"), true);
   assert.deepEqual(await told(page, "error"), []);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("an error has its position and the closest word, and is sent as an event", async () => {
-  const { page, errors, close } = await visit();
+  const { page, errors } = await visit();
   for (const [verb, words, expected] of [
     ["run", "crahs leader", "line 1, column 1: “crahs”: unknown statement; did you mean “crash”?"],
     ["run", "crash S1\nrestart S1\ncrash leader", "line 3: There is no leader"],
@@ -69,11 +69,10 @@ test("an error has its position and the closest word, and is sent as an event", 
   const [first] = await told(page, "error");
   assert.match(first.message, /did you mean “crash”\?$/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("play, pause, step, seek, open and link work", async () => {
-  const { page, context, errors, close } = await visit();
+  const { page, context, errors } = await visit();
   await ask(page, "play");
   await until(page, () => document.getElementById("one").state.playing);
   await ask(page, "pause");
@@ -96,7 +95,6 @@ test("play, pause, step, seek, open and link work", async () => {
   await other.goto(link);
   await holds(other, (state, digest) => state.digest === digest, there.digest);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("each promise is settled: by another action, by a new run, and when the element is removed", async () => {
@@ -123,7 +121,7 @@ test("each promise is settled: by another action, by a new run, and when the ele
 });
 
 test("events have plain data, and a listener can call the playground at once", async () => {
-  const { page, errors, close } = await visit(
+  const { page, errors } = await visit(
     `<raft-playground id=one loading=eager><script type="text/raft">
 title Told
 servers 3
@@ -153,11 +151,10 @@ say That is all.
   assert.ok((await told(page, "change")).length < 12, "not one for each frame");
   assert.deepEqual(await told(page, "error"), []);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("out of sight time stops, but method calls still work", async () => {
-  const { page, errors, close } = await visit(`${eager("seed=8 servers=3 speed=1")}<div style="height: 5000px"></div>`);
+  const { page, errors } = await visit(`${eager("seed=8 servers=3 speed=1")}<div style="height: 5000px"></div>`);
   await until(page, () => document.getElementById("one").state.leader);
   await page.evaluate(() => scrollTo(0, 5000));
   await until(page, () => {
@@ -167,23 +164,11 @@ test("out of sight time stops, but method calls still work", async () => {
     return isStill;
   });
   const before = await state(page);
-  const frames = await page.evaluate(() => new Promise((resolve) => {
-    let asked = 0;
-    const original = requestAnimationFrame;
-    window.requestAnimationFrame = (...words) => {
-      asked += 1;
-      return original(...words);
-    };
-    setTimeout(() => {
-      window.requestAnimationFrame = original;
-      resolve(asked);
-    }, 300);
-  }));
-  assert.equal(frames, 0, "no frames are requested");
+  await pass(page, 300);
+  assert.equal(await page.evaluate(() => window.testClock.wantsFrames()), false, "no frames are requested");
   assert.equal((await state(page)).now_us, before.now_us);
   const [said] = await ask(page, "run", "wait 60s");
   assert.match(said, /^At \d+\.\d+ s/);
   assert.equal((await state(page)).now_us, before.now_us + 60_000_000);
   assert.deepEqual(errors, []);
-  await close();
 });

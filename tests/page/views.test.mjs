@@ -1,13 +1,14 @@
 // The ways from the start page to the other views.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { axeFindings, control, holds, notice, onServer, openPanel, pass, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
 
 test("each audience has a page, whose entries lead to lessons, panels and other pages", async () => {
-  const { page, errors, close } = await open("", { firstVisit: true });
+  const { page, errors } = await open("", { firstVisit: true });
   for (const [link, entry, arrived] of [
     ["I've written Raft", "Catch the bug", () => page.locator(".catch").waitFor()],
     ["I run a cluster", "Compare two settings", () => page.locator(".experiments").waitFor()],
@@ -26,32 +27,29 @@ test("each audience has a page, whose entries lead to lessons, panels and other 
     await control(page, "welcome").click();
   }
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("each panel has a tab with its name, and on a laptop all of them are visible", async () => {
-  const { page, close } = await open("?seed=1");
+  const { page } = await open("?seed=1");
   const tabs = ["Events", "Why not?", "Figure 2", "Messages", "Clients", "World", "Members", "Branches", "Text and console", "Experiments", "Catch the bug"];
   for (const name of ["why-not", "figure-2", "space-time", "clients", "compare", "world", "cluster", "scenario", "experiments", "why"]) {
     await openPanel(page, name);
     assert.deepEqual(await page.locator("[role=tab]:visible").allTextContents(), tabs, name);
     assert.ok(await page.locator(".tab-list").evaluate((row) => row.scrollWidth <= row.clientWidth), name);
   }
-  await close();
 });
 
 test("the headline doesn't repeat the list of events, and one control sets the size", async () => {
-  const { page, close } = await open("", { firstVisit: true });
+  const { page } = await open("", { firstVisit: true });
   await control(page, "let-me-play").click();
   await control(page, "all-tools").click();
   assert.equal(await page.locator(".headline").textContent(), "S1 leads term 1");
   await page.locator('[data-menu="servers"]').selectOption("9 servers");
   assert.equal((await state(page)).servers.length, 9);
-  await close();
 });
 
 test("a lesson is presented with one button, and the votes stand beside their answers", async () => {
-  const { page, close } = await open("?scenario=log-figure-8", { viewport: { width: 1920, height: 1080 } });
+  const { page } = await open("?scenario=log-figure-8", { viewport: { width: 1920, height: 1080 } });
   await control(page, "present").click();
   while (!(await page.locator(".quiz").count())) await control(page, "next-sentence").click();
   const { width, height } = await page.locator("td.cell").first().boundingBox();
@@ -63,7 +61,6 @@ test("a lesson is presented with one button, and the votes stand beside their an
   await page.keyboard.press("Enter");
   await holds(page, ({ playing }) => !playing);
   assert.deepEqual(await page.locator(".votes span").allTextContents(), [wrong, `✓ ${right}`]);
-  await close();
 });
 
 test("a beginner shares a moment with a line of their own, and the reader sees both", async () => {

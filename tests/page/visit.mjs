@@ -3,11 +3,15 @@ import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { installClock } from "./clock.mjs";
 import { launch, serveDist } from "./serve.mjs";
+import { installTimers } from "./timers.mjs";
 
 /** By how much the processor is slowed down, to find tests that need a fast machine. */
 const SLOWDOWN = Number(process.env.SLOWDOWN ?? 1);
 /** How long to wait for a state, in milliseconds of real time: far longer than a slow machine needs. */
-const LIMIT_MS = Number(process.env.LIMIT_MS ?? 60_000 * SLOWDOWN);
+export const LIMIT_MS = Number(process.env.LIMIT_MS ?? 60_000 * SLOWDOWN);
+
+/** The visits that are open. test.mjs closes them after each test. */
+export const visits = new Set();
 
 /** A browser and a server for one file of tests. */
 export async function start(how) {
@@ -27,14 +31,16 @@ export async function start(how) {
 }
 
 /**
- * A new empty page. Time in its playgrounds passes only while a test waits in `until` or `pass`, unless `realTime` is
- * set. `errors` collects the errors of the page. The tools are open and the site's header is gone, unless it is a `firstVisit`.
+ * A new empty page. Time in its playgrounds passes only while a test waits in `until` or `pass`. With `realFrames`, and in
+ * iframes, the browser runs the frames, and timers end only in `elapse`. `errors` collects the errors of the page.
+ * The tools are open and the site's header is gone, unless it is a `firstVisit`. Only with `prefetches` does it download
+ * anything in advance, which arrives when it likes.
  */
-export async function newPage(browser, { realTime = false, firstVisit = false, ...options } = {}) {
+export async function newPage(browser, { realFrames = false, firstVisit = false, prefetches = false, ...options } = {}) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, ...options });
   context.setDefaultTimeout(LIMIT_MS);
-  if (!realTime) await context.addInitScript(installClock);
-  if (!firstVisit) await context.addInitScript(showAllTools);
+  const scripts = [installTimers, !realFrames && installClock, !firstVisit && showAllTools, !prefetches && saveData].filter(Boolean);
+  await context.addInitScript(scripts.map((script) => `(${script})();`).join("\n"));
   const page = await context.newPage();
   if (SLOWDOWN > 1) {
     devtools.set(page, await context.newCDPSession(page));
@@ -48,13 +54,24 @@ export async function newPage(browser, { realTime = false, firstVisit = false, .
     // A key can also leave the page.
     await settled(page).catch(() => {});
   };
-  const errors = [];
-  page.on("pageerror", (error) => errors.push(String(error)));
+  const [errors, printed] = [[], []];
+  page.on("pageerror", (error) => {
+    errors.push(String(error));
+    printed.push(error.stack);
+  });
   page.on("console", (message) => {
+    printed.push(`${message.type()}: ${message.text()}`);
     // Chromium asks every server for an icon.
     if (message.type() === "error" && !/favicon/.test(message.location().url)) errors.push(message.text());
   });
-  return { page, context, errors, close: () => context.close() };
+  const visit = { page, context, errors, printed, close: async () => visits.delete(visit) && context.close() };
+  visits.add(visit);
+  return visit;
+}
+
+/** In the page: asks it to download only what is needed. */
+function saveData() {
+  Object.defineProperty(navigator, "connection", { value: { saveData: true } });
 }
 
 /** In the page: makes its playground one that has all tools and all of the window, as a host page can. */
@@ -120,7 +137,7 @@ export async function until(page, condition, argument, how = {}) {
   throw new Error(`timed out waiting until ${call}`);
 }
 
-/** In the page. Iframes, and tests with `realTime`, use the browser's time. */
+/** In the page. Iframes, and tests with `realFrames`, use the browser's frames. */
 async function waitInPage(condition, options) {
   if (window.testClock) return window.testClock.until(condition, options);
   const end = performance.now() + options.limitMs;
@@ -140,6 +157,9 @@ export const holds = (page, condition, argument, how) =>
 
 /** Lets this many milliseconds pass in the page. */
 export const pass = (page, ms) => page.evaluate((ms) => window.testClock.pass(ms), ms);
+
+/** Ends the timers of this many milliseconds in a page or an iframe, without any frames. */
+export const elapse = (place, ms) => place.evaluate((ms) => window.testTimers.pass(ms), ms);
 
 /** For minutes of time: long frames, and fewer checks of the state, which cost more. */
 export const LONG_FRAMES = { frameMs: 100, framesPerLook: 30 };

@@ -1,7 +1,8 @@
 // A few random walks, and the steps that once led to a fault. `cargo xtask walk` takes many more, in all browsers.
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { happensAgain, repeat, wander } from "./walk/one.mjs";
 import { read, take } from "./walk/step.mjs";
 import { isSlow, start } from "./walk/visitor.mjs";

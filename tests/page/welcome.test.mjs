@@ -1,6 +1,7 @@
 // The first visit: a cluster, one sentence, and two buttons. Everything else appears when there is a use for it.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { axeFindings, control, holds, named, newPage, onServer, pass, ready, saved, shows, start } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
@@ -22,7 +23,7 @@ async function settle(page) {
 
 for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
   test(`a stranger reads what Raft is for, and chooses between two buttons, at ${viewport.width} px`, async () => {
-    const { page, errors, button, close } = await firstVisit({ viewport });
+    const { page, errors, button } = await firstVisit({ viewport });
     await page.getByText("Raft is a way to keep the same data on several servers").waitFor();
     for (const name of ["Learn Raft", "Let me play"]) {
       const box = await button(name).boundingBox();
@@ -33,12 +34,11 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
     await shows(page, (root) => root.querySelectorAll("[data-message]").length === 4);
     assert.deepEqual(await axeFindings(page), []);
     assert.deepEqual(errors, []);
-    await close();
   });
 }
 
 test("tools appear when there is a use for them, and a click on a server opens its menu", async () => {
-  const { page, errors, button, close } = await firstVisit();
+  const { page, errors, button } = await firstVisit();
   await button("Let me play").click();
   await onServer(page, 4, "crash");
   await page.locator(".sentence", { hasText: "S4 has crashed. The other four still have x=7." }).waitFor();
@@ -53,11 +53,10 @@ test("tools appear when there is a use for them, and a click on a server opens i
   await button("Hide tools").click();
   assert.equal(await page.locator(".drawer, .tape").count(), 0);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("with the keyboard alone, a lesson leads to the next one, and the progress is kept", async () => {
-  const { page, context, errors, button, close } = await firstVisit();
+  const { page, context, errors, button } = await firstVisit();
   const press = async (name) => {
     await button(name).focus();
     await page.keyboard.press("Enter");
@@ -86,7 +85,6 @@ test("with the keyboard alone, a lesson leads to the next one, and the progress 
   await control(again, "forget-progress").click();
   await again.getByText("1 of 8 done").waitFor({ state: "detached" });
   assert.deepEqual(errors, []);
-  await close();
 });
 
 for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 844 }]) {
@@ -107,7 +105,7 @@ for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 844 
 }
 
 test("on a small projector, letters are as large on the wall as on a large one, and a remote goes through a lesson", async () => {
-  const { page, close } = await newPage(browser, { viewport: { width: 1024, height: 768 } });
+  const { page } = await newPage(browser, { viewport: { width: 1024, height: 768 } });
   await page.goto(`${site.url}?scenario=log-replication`);
   await ready(page);
   await page.keyboard.press("P");
@@ -131,5 +129,4 @@ test("on a small projector, letters are as large on the wall as on a large one, 
   assert.deepEqual(small, []);
   await page.keyboard.press("Escape");
   await page.locator(".tape").waitFor();
-  await close();
 });

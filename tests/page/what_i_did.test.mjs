@@ -1,8 +1,9 @@
 // Actions that are recorded in the page lead to the same state when they run in the terminal.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { promisify } from "node:util";
+import { test } from "./test.mjs";
 import { aLeader, control, saved, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -20,7 +21,7 @@ async function inTheTerminal(scenario) {
 }
 
 test("recorded actions give the same digest in the terminal", async () => {
-  const { page, errors, close } = await open("?seed=5&speed=1&load=250");
+  const { page, errors } = await open("?seed=5&speed=1&load=250");
   await aLeader(page);
   await page.keyboard.press("Space");
   const { leader } = await state(page);
@@ -57,5 +58,4 @@ test("recorded actions give the same digest in the terminal", async () => {
   assert.match(bytes.toString("utf8"), /^seed +5\noption +load-interval 250ms/m);
   assert.equal((await inTheTerminal(bytes)).digest, here.digest);
   assert.deepEqual(errors, []);
-  await close();
 });

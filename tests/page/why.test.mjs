@@ -1,6 +1,7 @@
 // The Why and Why not panels: the list of events, their causes and effects, and questions about what did not happen.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, appears, drawn, holds, look, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -15,7 +16,7 @@ async function untilCommitted(page) {
 }
 
 test("an event leads to its moment, its causes and its effects", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=1/2&load=250");
+  const { page, errors } = await open("?seed=7&speed=1/2&load=250");
   await untilCommitted(page);
   const later = await state(page);
   await page.locator(".sentences li", { hasText: /S\d commits entry 2/ }).first().click();
@@ -39,11 +40,10 @@ test("an event leads to its moment, its causes and its effects", async () => {
   await story.waitFor({ state: "detached" });
   assert.equal(await page.locator(".server.lit").count(), 0);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a short click on the timeline shows the events there at once", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=5&load=250");
+  const { page, errors } = await open("?seed=7&speed=5&load=250");
   await holds(page, ({ now_us }) => 3_000_000 <= now_us);
   await page.keyboard.press("Space");
   const tape = await page.locator("[data-tape]").boundingBox();
@@ -53,11 +53,10 @@ test("a short click on the timeline shows the events there at once", async () =>
   const newest = await look(page, (root) => root.querySelector(".sentences time").textContent);
   assert.ok(now_us < end_us && Number(newest) <= now_us / 1e6, `${newest} s at ${now_us} µs`);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the list follows its filters, and heartbeats are optional", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=1/2&load=250");
+  const { page, errors } = await open("?seed=7&speed=1/2&load=250");
   await untilCommitted(page);
   await page.locator('[data-menu="topic"]').selectOption("elections");
   await shows(page, (root) => !root.querySelector(".sentences").innerText.includes("commits"));
@@ -72,11 +71,10 @@ test("the list follows its filters, and heartbeats are optional", async () => {
   await page.locator('[data-control="routine"]').check();
   assert.ok(without.length < (await headlines(page)).length);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the list does not move while it is being read", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=1&load=100");
+  const { page, errors } = await open("?seed=7&speed=1&load=100");
   await aLeader(page);
   await shows(page, (root) => 12 < root.querySelectorAll(".sentences [data-told]").length);
   await page.locator(".sentences").hover();
@@ -97,11 +95,10 @@ test("the list does not move while it is being read", async () => {
   assert.notEqual((await headlines(page))[0], before[0]);
   assert.equal(await list.evaluate((list) => list.scrollTop), 0);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the arrow keys move between events, and Enter goes to the moment", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=1/2&load=250");
+  const { page, errors } = await open("?seed=7&speed=1/2&load=250");
   await untilCommitted(page);
   const { events } = await state(page);
   await page.locator('.sentences button[tabindex="0"]').focus();
@@ -119,11 +116,10 @@ test("the arrow keys move between events, and Enter goes to the moment", async (
   assert.equal(await focused(), lines[1], "the focus stays where it was");
   assert.equal(await page.locator(".sentences button[tabindex='0']").count(), 1);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("why not answers questions about the selection, or from the menus", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=1&load=250");
+  const { page, errors } = await open("?seed=7&speed=1&load=250");
   await untilCommitted(page);
   const { leader } = await state(page);
   const other = leader === 1 ? 2 : 1;
@@ -143,11 +139,10 @@ test("why not answers questions about the selection, or from the menus", async (
   await shows(page, (root) => /entry \d+/.test(root.querySelector('[data-menu="what"]').selectedOptions[0].text));
   assert.match(await panel.innerText(), /[Ee]ntry \d+/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a screen reader announces only as much as the visitor wants", async () => {
-  const { page, errors, close } = await open("?seed=7&speed=1");
+  const { page, errors } = await open("?seed=7&speed=1");
   await page.keyboard.press("?");
   await page.locator('[data-menu="say"]').selectOption("nothing");
   await page.keyboard.press("Escape");
@@ -155,5 +150,4 @@ test("a screen reader announces only as much as the visitor wants", async () => 
   await page.keyboard.press("Space");
   assert.equal(await page.locator('[aria-live="polite"]').first().innerText(), "");
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -1,6 +1,7 @@
 // Technical words are explained where they stand, and the help explains symbols and words before keys.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { control, look, start } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -9,7 +10,7 @@ after(stop);
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
 test("the keyboard reaches a word, and Escape closes its explanation and nothing else", async () => {
-  const { page, errors, close } = await open("?seed=1&paused");
+  const { page, errors } = await open("?seed=1&paused");
   await page.keyboard.press("1");
   await page.locator(".card").waitFor();
   const text = await page.locator(".caption .detail").textContent();
@@ -30,21 +31,19 @@ test("the keyboard reaches a word, and Escape closes its explanation and nothing
   await explanation.waitFor();
   await page.keyboard.press("Tab");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the pointer opens an explanation and can move onto it", async () => {
-  const { page, close } = await open("?seed=1&paused");
+  const { page } = await open("?seed=1&paused");
   await page.locator(".caption .word").first().hover();
   await page.locator(".explanation b").hover();
   assert.ok(await page.locator(".explanation").isVisible());
   await page.locator(".picture").hover({ position: { x: 5, y: 200 } });
   await page.locator(".explanation").waitFor({ state: "detached" });
-  await close();
 });
 
 test("on a phone an explanation stays in the window and covers no server", async () => {
-  const { page, close } = await open("?scenario=election-one-vote", { ...PHONE, firstVisit: true });
+  const { page } = await open("?scenario=election-one-vote", { ...PHONE, firstVisit: true });
   await page.locator(".sentence .word").first().waitFor();
   for (const word of await page.locator(".sentence .word").all()) {
     await word.tap();
@@ -58,7 +57,6 @@ test("on a phone an explanation stays in the window and covers no server", async
   }
   await page.locator(".picture").tap({ position: { x: 5, y: 5 } });
   await page.locator(".explanation").waitFor({ state: "detached" });
-  await close();
 });
 
 test("the help begins with symbols and words, and lists keys only if there is a keyboard", async () => {
@@ -73,15 +71,13 @@ test("the help begins with symbols and words, and lists keys only if there is a 
   await phone.page.locator(".help").waitFor();
   assert.deepEqual(await headings(phone.page), ["Symbols", "Words", "Gestures"]);
   assert.equal(await phone.page.locator(".help kbd:visible").count(), 0);
-  await phone.close();
 });
 
 test("a lesson opens from the word that it shows", async () => {
-  const { page, errors, close } = await open("?seed=1&paused");
+  const { page, errors } = await open("?seed=1&paused");
   await page.keyboard.press("?");
   await page.locator('.help [data-lesson="snapshot-lagging-server"]').first().click();
   await page.locator(".lesson").waitFor();
   assert.equal(await page.locator(".help").count(), 0);
   assert.deepEqual(errors, []);
-  await close();
 });

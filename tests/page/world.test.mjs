@@ -1,6 +1,7 @@
 // The World panel: timing, network, disks, clocks, load and presets.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
+import { test } from "./test.mjs";
 import { aLeader, holds, look, shows, start, state, unfoldWorld } from "./visit.mjs";
 
 const { open, stop } = await start();
@@ -28,7 +29,7 @@ const setTo = async (field, text) => {
 };
 
 test("a value is typed exactly, changed with the slider's keys, and undone; an invalid one is reported in place", async () => {
-  const { page, errors, close, field, slider, fieldIs, events } = await world();
+  const { page, errors, field, slider, fieldIs, events } = await world();
   const before = await events();
   await setTo(field("loss"), "12.5");
   await fieldIs("loss", "12.5 %");
@@ -69,11 +70,10 @@ test("a value is typed exactly, changed with the slider's keys, and undone; an i
     assert.equal(await events(), before + count);
   }
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a slider or a handle has no effect before it is released", async () => {
-  const { page, errors, close, slider, fieldIs, events, field } = await world();
+  const { page, errors, slider, fieldIs, events, field } = await world();
   const before = await events();
   const track = await slider("latency").boundingBox();
   await slider("latency").scrollIntoViewIfNeeded();
@@ -104,11 +104,10 @@ test("a slider or a handle has no effect before it is released", async () => {
   await fieldIs("election-timeout", "150–1000 ms");
   assert.equal(await events(), before + 1);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the verdict of §5.6 follows the settings, and matches the run", async () => {
-  const { page, errors, close, field, fieldIs } = await world();
+  const { page, errors, field, fieldIs } = await world();
   const verdict = (is) => page.locator(`.world [data-timing="${is}"]`).waitFor();
   const leaderOnlyStays = () => page.locator(".timing .pill", { hasText: "no second leader" }).waitFor();
   await verdict("tight");
@@ -134,11 +133,10 @@ test("the verdict of §5.6 follows the settings, and matches the run", async () 
   await page.locator(".transport [data-control='play']").click();
   await holds(page, (state, term) => state.servers.some((server) => term + 10 < server.term), term);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the table of links matches the stage, and selects the links to change", async () => {
-  const { page, errors, close, control, field, fieldIs } = await world();
+  const { page, errors, control, field, fieldIs } = await world();
   const cell = (row, column) => page.locator(`.world [data-cell="${row}-${column}"]`);
   await cell(1, 3).click();
   assert.equal(await cell(1, 3).getAttribute("aria-pressed"), "true");
@@ -168,11 +166,10 @@ test("the table of links matches the stage, and selects the links to change", as
   assert.equal(await cell(2, 0).getAttribute("aria-pressed"), "true");
   await fieldIs("loss", "0 %");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the chaos preset is one action, and calm resets everything", async () => {
-  const { page, errors, close, control, events } = await world("?seed=3&speed=5&load=250");
+  const { page, errors, control, events } = await world("?seed=3&speed=5&load=250");
   const pressed = (name) => page.locator(`.world [data-control="${name}"][aria-pressed="true"]`).waitFor();
   await pressed("calm");
   const values = () => page.locator(".world .dial input:not([type=range])").evaluateAll((fields) => fields.map((field) => field.value));
@@ -194,11 +191,10 @@ test("the chaos preset is one action, and calm resets everything", async () => {
   await pressed("calm");
   assert.deepEqual(await values(), before);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("clocks, disks and the load can be set", async () => {
-  const { page, errors, close, control, field, slider, fieldIs } = await world();
+  const { page, errors, control, field, slider, fieldIs } = await world();
   await setTo(field("clock-2"), "95");
   await fieldIs("clock-2", "95 %");
   await page.locator('[data-menu="disk-of"]').selectOption("S2");
@@ -219,11 +215,10 @@ test("clocks, disks and the load can be set", async () => {
   await setTo(field("compact-after"), "0");
   await page.locator("#compact-after-error", { hasText: "1 or more, or never" }).waitFor();
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the panel works with the keyboard alone", async () => {
-  const { page, errors, close, field, fieldIs } = await world();
+  const { page, errors, field, fieldIs } = await world();
   const on = () => look(page, (root) => {
     const on = root.activeElement;
     return on?.id || on?.dataset.handle || on?.dataset.cell || on?.dataset.control || on?.dataset.menu || on?.tagName || "";
@@ -267,11 +262,10 @@ test("the panel works with the keyboard alone", async () => {
   await field("heartbeat").press("Control+z");
   await page.keyboard.press("Escape");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("on a phone the panel scrolls as a whole, and all targets are large enough", async () => {
-  const { page, errors, close } = await world("?seed=3&speed=1&load=0", { viewport: { width: 390, height: 844 }, hasTouch: true });
+  const { page, errors } = await world("?seed=3&speed=1&load=0", { viewport: { width: 390, height: 844 }, hasTouch: true });
   const small = await page.locator(".world :is(button, select, summary, input, [role=slider])").evaluateAll((targets) =>
     targets.map((target) => [target.outerHTML.slice(0, 80), target.getBoundingClientRect()]).filter(([, { width, height }]) => width && (width < 24 || height < 24)));
   assert.deepEqual(small, []);
@@ -280,5 +274,4 @@ test("on a phone the panel scrolls as a whole, and all targets are large enough"
     return panel.scrollWidth <= panel.clientWidth;
   }), "nothing scrolls sideways");
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -1,11 +1,12 @@
-// Write Raft, as a learner and a lecturer use it. write_exercises.test.mjs has the exercises, and write_sandbox.test.mjs the guards.
+// Write Raft, as a learner and a lecturer use it. tests/judge has the exercises, and write_sandbox.test.mjs the guards.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { pathToFileURL } from "node:url";
 import { EXERCISES } from "../../www/write/exercises.js";
 import { DIST, serveDist } from "./serve.mjs";
-import { axeFindings, control, holds, saved, start, state } from "./visit.mjs";
-import { RAFT, editor, learner, result, textIn, write } from "./writing.mjs";
+import { test } from "./test.mjs";
+import { axeFindings, control, elapse, holds, saved, start, state, until } from "./visit.mjs";
+import { RAFT, editor, learner, pauseTyping, plain, result, textIn, write } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -14,7 +15,7 @@ const open = (path, options) => learner(browser, site.url + path, options);
 const solution = (number) => EXERCISES[number - 1].solution;
 
 test("it is one click from the start page, loads nothing before, and opens at what goes wrong", async () => {
-  const { page, context, errors, close } = await open("", { firstVisit: true });
+  const { page, context, errors } = await open("", { firstVisit: true });
   const asked = [];
   context.on("request", (request) => asked.push(request.url()));
   await page.reload();
@@ -27,17 +28,17 @@ test("it is one click from the start page, loads nothing before, and opens at wh
   assert.equal(await page.locator(".headline").textContent(), message);
   assert.deepEqual(await axeFindings(page), []);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("by keyboard, a pause runs the code and Esc, then Tab, leaves it, and the code stays for the next exercise and the next day", async () => {
-  const { page, errors, close } = await open("?write=7");
+  const { page, errors } = await open("?write=7");
   await result(page);
   const area = editor(page);
   while (!(await area.evaluate((area) => area.matches(":focus")))) await page.keyboard.press("Tab");
   await page.keyboard.press("Control+a");
   const mine = "return prevLogIndex <= lastIndex() && log[prevLogIndex].term === prevLogTerm;";
   await page.keyboard.type(mine);
+  await pauseTyping(page);
   await result(page, ({ result }) => result === "passed");
   assert.match(await page.locator(".work > [role=status]").textContent(), /^Your servers followed Raft/);
   await page.keyboard.press("Escape");
@@ -48,25 +49,58 @@ test("by keyboard, a pause runs the code and Esc, then Tab, leaves it, and the c
   await page.goto(`${site.url}?write=7`);
   assert.equal(await textIn(page), mine);
   assert.deepEqual(errors, []);
-  await close();
 });
 
+test("the page shows the reply to a typical mistake, and that the solution passes", async () => {
+  const { page, errors } = await open(`?write=${EXERCISES.length}`);
+  assert.equal((await result(page)).result, "wrong");
+  const { solution, mistakes: [{ change, reply }] } = EXERCISES.at(-1);
+  const { words } = await write(page, solution.replace(...change));
+  assert.ok(words.includes(plain(reply)), words);
+  assert.equal((await write(page, solution)).result, "passed");
+  assert.deepEqual(errors, []);
+});
+
+/** In the page: keeps whether the sandbox has got a check, and which of the learner's functions it says that it calls. */
+function keepCalls() {
+  const { postMessage } = MessagePort.prototype;
+  MessagePort.prototype.postMessage = function (job) {
+    window.isChecking = Boolean(job?.check);
+    this.addEventListener("message", ({ data }) => Object.assign(window, { calling: JSON.parse(data).calling }));
+    postMessage.call(this, job);
+  };
+}
+
+/** Runs code with an endless loop in `vote`. After the first silence, the sandbox runs it again and says what it calls. */
+async function runEndless(page) {
+  await page.evaluate(() => Object.assign(window, { isChecking: false, results: [] }));
+  await editor(page).press("Control+Enter");
+  await until(page, () => window.isChecking);
+  await elapse(page, 4_000);
+  await until(page, () => /RequestVote/.test(window.calling));
+  await elapse(page, 2_000);
+  await result(page);
+}
+
 test("an error in JavaScript names the learner's line, and so does an endless loop", async () => {
-  const { page, close } = await open("?write=1");
+  const { page } = await learner(browser);
+  await page.addInitScript(keepCalls);
+  await page.goto(`${site.url}?write=1`);
   const first = RAFT.split("\n").findIndex((line) => line.startsWith("function vote(")) + 2;
   assert.match((await write(page, "\nreturn votedfor;")).message, new RegExp(`^Line ${first + 1}: .*votedfor`));
   assert.match((await write(page, "return 1 +* 2;")).message, new RegExp(`^Line ${first}: SyntaxError`));
   assert.match((await write(page, "if (term) {\nreturn true;")).words, /A \} is missing/);
-  assert.match((await write(page, "while (true) {}")).words, new RegExp(`never comes to its end[^]*loop in line ${first}`));
+  await editor(page).fill("while (true) {}");
+  await runEndless(page);
+  assert.match(await page.locator(".result").innerText(), new RegExp(`never comes to its end[^]*loop in line ${first}`));
   await editor(page).press("Control+Enter");
   await page.getByRole("button", { name: "Stop" }).click();
   assert.equal((await result(page)).result, "stopped");
   assert.equal((await write(page, "return false;")).result, "wrong", "it still works");
-  await close();
 });
 
 test("a click acts on the learner's servers, also in the past", async () => {
-  const { page, errors, close } = await open("?write=3");
+  const { page, errors } = await open("?write=3");
   await write(page, solution(3));
   const seek = async (moment, us) => {
     await page.evaluate((moment) => document.querySelector("raft-playground").seek(moment), moment);
@@ -101,25 +135,23 @@ test("a click acts on the learner's servers, also in the past", async () => {
   await control(page, "part").click();
   await holds(page, ({ cut }) => cut.length === 8);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the logs show what the learner's leader has committed, not what ours would have", async () => {
-  const { page, close } = await open("?write=10");
+  const { page } = await open("?write=10");
   assert.equal((await result(page)).message, "S1 never commits entry 1");
   await page.locator('[data-server="1"] .body').click();
   assert.match(await page.locator(".card").innerText(), /commitIndex\s+0/);
-  await close();
 });
 
 test("on a phone, the lines of the solution can be chosen", async () => {
-  const { page, errors, close } = await open("?write=11", { viewport: { width: 390, height: 844 }, hasTouch: true });
+  const { page, errors } = await open("?write=11", { viewport: { width: 390, height: 844 }, hasTouch: true });
   for (const line of solution(11).split("\n")) await page.locator(".choices").getByText(line.trim(), { exact: true }).tap();
+  await pauseTyping(page);
   await result(page, ({ result }) => result === "passed");
   assert.ok(await page.locator(".halves").evaluate(({ scrollWidth }) => scrollWidth <= innerWidth));
   assert.deepEqual(await axeFindings(page), []);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a course page on another site shows one exercise, as an element and in an iframe", async () => {
@@ -127,14 +159,13 @@ test("a course page on another site shows one exercise, as an element and in an 
   const address = files.url.replace("127.0.0.1", "localhost");
   course.pages.set("/a.html", `<script type=module src="${address}raft-playground.js"></script><raft-playground write="4"></raft-playground>`);
   course.pages.set("/b.html", `<iframe src="${address}?write=4" width="1200" height="700"></iframe>`);
-  const { page, errors, close } = await learner(browser, `${course.url}a.html`);
+  const { page, errors } = await learner(browser, `${course.url}a.html`);
   const { exercise, message } = await result(page);
   assert.deepEqual([exercise, message], ["4", "There are elections, but no leader"]);
   assert.equal(await page.locator("nav").count(), 0);
   await page.goto(`${course.url}b.html`);
   assert.equal((await result(page.frames()[1])).message, message);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("it works under our policy as a header and from a disk, and says why if a policy forbids its frame", async () => {
@@ -149,13 +180,14 @@ test("it works under our policy as a header and from a disk, and says why if a p
     await close();
   }
   const strict = await learner(browser, `${await under("frame-src 'none'")}?write=3`);
+  // The sandbox waits a while for a greeting that never comes.
+  await until(strict.page, () => window.testTimers.pass(1_500) ?? window.results.length);
   assert.equal((await result(strict.page)).result, "error");
   assert.match(await strict.page.locator(".result").innerText(), /frame-src/);
-  await strict.close();
 });
 
 test("an exercise can be homework, and check.html runs the code again", async () => {
-  const { page, errors, close } = await open("homework.html");
+  const { page, errors } = await open("homework.html");
   await page.locator("main").getByText("Write Raft", { exact: true }).click();
   await page.getByLabel("The consistency check").last().check();
   await page.locator("#make").click();
@@ -174,11 +206,10 @@ test("an exercise can be homework, and check.html runs the code again", async ()
   assert.deepEqual(await page.locator("#points td:nth-child(2)").allTextContents(), ["1", "0", "1"]);
   assert.match(await page.locator("#points tr").last().innerText(), /had passed when the code was made, but today's stricter check refuses it/);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("all of Raft begins with an empty file, and ends with a picture, a link and a code", async () => {
-  const { page, context, errors, close } = await open("?write=all", { permissions: ["clipboard-read", "clipboard-write"] });
+  const { page, context, errors } = await open("?write=all", { permissions: ["clipboard-read", "clipboard-write"] });
   assert.equal((await result(page)).message, "No server ever asks for votes");
   assert.equal((await write(page, RAFT)).message, "My Raft survived 1,000 runs");
   const { bytes } = await saved(page, () => page.getByText("Save picture").click());
@@ -195,5 +226,4 @@ test("all of Raft begins with an empty file, and ends with a picture, a link and
   await other.getByText("This code came with a link").waitFor();
   assert.equal(await textIn(other), RAFT);
   assert.deepEqual(errors, []);
-  await close();
 });

@@ -1,7 +1,8 @@
 // The editor of Write Raft, its console and its variables, and that no work is lost.
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { EXERCISES } from "../../www/write/exercises.js";
+import { test } from "./test.mjs";
 import { axeFindings, holds, start, state } from "./visit.mjs";
 import { editor, learner, ours, RAFT, result, textIn, write } from "./writing.mjs";
 
@@ -16,7 +17,7 @@ async function open(path, options) {
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
 test("it indents, closes brackets, comments, completes the fields of args, searches, and underlines an error", async () => {
-  const { page, errors, close } = await open("?write=9");
+  const { page, errors } = await open("?write=9");
   const { keyboard } = page;
   await editor(page).click();
   await keyboard.press("Tab");
@@ -39,11 +40,10 @@ test("it indents, closes brackets, comments, completes the fields of args, searc
   await keyboard.type("//");
   assert.equal(await textIn(page), "\n\n//return 1 +* 2;");
   assert.deepEqual(ours(errors), []);
-  await close();
 });
 
 test("the given code folds, the dividers move, and all of Raft has the full height", async () => {
-  const { page, close } = await open("?write=7");
+  const { page } = await open("?write=7");
   const above = page.getByText("function onCommand(command) {");
   await page.getByText(/given lines above/).click();
   assert.deepEqual([await above.isVisible(), await page.getByText("function fits(").isVisible()], [false, true]);
@@ -59,11 +59,10 @@ test("the given code folds, the dividers move, and all of Raft has the full heig
   assert.ok(height < (await page.locator(".pane").boundingBox()).height);
   await page.getByRole("link", { name: "All of Raft" }).click();
   assert.ok(480 < (await box()).height);
-  await close();
 });
 
 test("a printed line leads to its moment, where the server shows its variables and its call", async () => {
-  const { page, errors, close } = await open("?write=3");
+  const { page, errors } = await open("?write=3");
   assert.equal((await write(page, `${EXERCISES[2].solution}\nconsole.log("asks", votes);`)).result, "passed");
   await page.getByRole("tab", { name: /^Console \d/ }).click();
   const line = page.getByRole("option").first();
@@ -86,11 +85,10 @@ test("a printed line leads to its moment, where the server shows its variables a
   await values.getByText(`S${other} has`).waitFor();
   assert.deepEqual(await axeFindings(page), []);
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("a stale tab doesn't overwrite a newer text, and keeps its own as another version", async () => {
-  const { page, context, close } = await open("?write=1");
+  const { page, context } = await open("?write=1");
   const other = await context.newPage();
   await other.goto(page.url());
   await write(other, "return false;");
@@ -102,11 +100,10 @@ test("a stale tab doesn't overwrite a newer text, and keeps its own as another v
   assert.equal(await textIn(page), "// newer");
   await button(page, "Earlier version").click();
   assert.equal(await textIn(page), "// stale");
-  await close();
 });
 
 test("a paste over the limit is refused, Start again can be undone after a reload, and result has the code that was run", async () => {
-  const { page, close } = await open("?write=all");
+  const { page } = await open("?write=all");
   await write(page, "// mine");
   await page.keyboard.insertText("x".repeat(20_000));
   await page.getByText("That wasn't inserted: your code would have 20,007 characters").waitFor();
@@ -124,7 +121,6 @@ test("a paste over the limit is refused, Start again can be undone after a reloa
     stop.click();
   });
   assert.equal((await result(page, ({ result }) => result === "stopped")).code, RAFT);
-  await close();
 });
 
 test("unfinished homework continues on another computer, and runs there only after Run", async () => {
@@ -145,7 +141,7 @@ test("unfinished homework continues on another computer, and runs there only aft
 });
 
 test("a part that passed an earlier check says so, and doesn't keep a later exercise from being solved", async () => {
-  const { page, close } = await open("?write=1");
+  const { page } = await open("?write=1");
   const text = `restartElectionTimer();\n${EXERCISES[4].solution}`;
   await page.evaluate((text) => localStorage.setItem("raft-playground write", JSON.stringify({ 5: { text, solved: text } })), text);
   await page.goto(`${site.url}?write=5`);
@@ -155,5 +151,4 @@ test("a part that passed an earlier check says so, and doesn't keep a later exer
   const { result: verdict, words } = await write(page, EXERCISES[6].solution);
   assert.equal(verdict, "passed");
   assert.match(words, /not together with your parts of earlier exercises: S\d restarts its election timer/);
-  await close();
 });

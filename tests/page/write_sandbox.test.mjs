@@ -1,8 +1,9 @@
 // A learner's code has no rights. Each test tries one, against servers of its own.
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { linkTo } from "../../www/write/link.js";
+import { test } from "./test.mjs";
 import { start } from "./visit.mjs";
 import { editor, learner, result, textIn, write } from "./writing.mjs";
 
@@ -14,7 +15,7 @@ test("it reaches no server", async () => {
   const listener = createServer((_, response) => response.end()).on("connection", () => reached.push("a connection"));
   await new Promise((resolve) => listener.listen(0, "127.0.0.1", resolve));
   const address = `127.0.0.1:${listener.address().port}/`;
-  const { page, close } = await learner(browser, `${site.url}?write=all`);
+  const { page } = await learner(browser, `${site.url}?write=all`);
   await result(page);
   // It answers once every attempt has ended.
   await write(page, `
@@ -35,7 +36,6 @@ test("it reaches no server", async () => {
   assert.deepEqual(ends, Array(7).fill("rejected"));
   assert.deepEqual(reached, []);
   listener.close();
-  await close();
 });
 
 async function workerWith(page, name) {
@@ -46,7 +46,7 @@ async function workerWith(page, name) {
 }
 
 test("it has no origin, no page and no storage, and what it posts doesn't reach the page", async () => {
-  const { page, close } = await learner(browser, `${site.url}?write=1`);
+  const { page } = await learner(browser, `${site.url}?write=1`);
   await result(page);
   await page.evaluate(() => {
     window.heard = [];
@@ -60,11 +60,10 @@ test("it has no origin, no page and no storage, and what it posts doesn't reach 
   assert.match(message, /: null,undefined,undefined,undefined,refused$/);
   assert.deepEqual(await page.evaluate(() => window.heard), []);
   assert.equal(await page.locator("iframe").getAttribute("sandbox"), "allow-scripts");
-  await close();
 });
 
 test("what it answers is only text, whatever its form", async () => {
-  const { page, errors, close } = await learner(browser, `${site.url}?write=1`);
+  const { page, errors } = await learner(browser, `${site.url}?write=1`);
   const markup = "<img src=x onerror=alert(1)>";
   assert.ok((await write(page, `throw new Error("${markup}");`)).words.includes(markup));
   const forged = { wrong: { sign: [], headline: markup, call: { name: {}, before: 1 }, stack: 5, at: "x" }, film: { seed: 1, acts: [], end: 1 }, log: markup, isDone: true };
@@ -75,11 +74,10 @@ test("what it answers is only text, whatever its form", async () => {
   assert.equal(await page.locator("img").count(), 0);
   assert.equal((await write(page, "return false;")).result, "wrong", "it still works");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("code from a link runs only after Run, and never replaces the visitor's own", async () => {
-  const { page, errors, close } = await learner(browser, `${site.url}?write=1`);
+  const { page, errors } = await learner(browser, `${site.url}?write=1`);
   await write(page, "return false;");
   await page.goto("about:blank");
   await page.goto(await linkTo(site.url, "1", 'throw new Error("It has run");'));
@@ -93,17 +91,15 @@ test("code from a link runs only after Run, and never replaces the visitor's own
   await page.getByText("The code in this link is damaged").waitFor();
   assert.equal(await textIn(page), "return false;");
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("the frame runs nothing if it is opened with an origin", async () => {
   site.pages.set("/open.html", '<iframe src="write/frame.html"></iframe>');
-  const { page, close } = await learner(browser, `${site.url}open.html`);
+  const { page } = await learner(browser, `${site.url}open.html`);
   const [, frame] = page.frames();
   await frame.evaluate(() => {
     window.arrived = new Promise((resolve) => addEventListener("message", resolve));
   });
   await page.evaluate(() => frames[0].postMessage({ program: "1" }, "*"));
   assert.equal(await frame.evaluate("window.arrived.then(() => typeof worker)"), "undefined");
-  await close();
 });

@@ -1,7 +1,7 @@
 // A learner in Write Raft.
 import { EXERCISES } from "../../www/write/exercises.js";
 import { joined, pieces } from "../../www/write/raft.js";
-import { newPage } from "./visit.mjs";
+import { elapse, newPage } from "./visit.mjs";
 
 /** All of Raft, as the exercises build it. */
 export const RAFT = joined(pieces((exercise) => ({ text: EXERCISES[exercise - 1].solution })));
@@ -12,9 +12,9 @@ function keepResults() {
   addEventListener("result", ({ detail }) => window.results.push({ ...detail, at: performance.now() }));
 }
 
-/** Opens an address in real time, because the sandbox has its own clock. */
+/** Opens an address with the browser's frames, because the sandbox works in real time, and must not be found silent meanwhile. */
 export async function learner(browser, address, options) {
-  const visit = await newPage(browser, { realTime: true, ...options });
+  const visit = await newPage(browser, { realFrames: true, ...options });
   await visit.context.addInitScript(keepResults);
   if (address) await visit.page.goto(address);
   return visit;
@@ -30,6 +30,9 @@ export async function result(place, fits = () => true) {
     if (fits(next)) return next;
   }
 }
+
+/** Lets the pause after typing end, which runs the code. */
+export const pauseTyping = (place) => elapse(place, 900);
 
 export const editor = (place) => place.getByRole("textbox", { name: /^Your (Raft|part of the code)$/ });
 

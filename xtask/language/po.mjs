@@ -1,14 +1,9 @@
 // Reads and writes the translations in po/, one file for each language, named after its tag.
 import { readdirSync } from "node:fs";
-import { createRequire } from "node:module";
-import { pathToFileURL } from "node:url";
+import { po } from "gettext-parser";
 import { read, write } from "../site/html.mjs";
 /** @import { GetTextTranslation } from "gettext-parser" */
 /** @import { Text } from "./extract.mjs" */
-
-const { resolve } = createRequire(new URL("../../tests/page/", import.meta.url));
-/** @type {typeof import("gettext-parser")} */
-const { po } = (await import(pathToFileURL(resolve("gettext-parser")).href)).default;
 
 /** @typedef {{ text: string, context: string, translation: string }} Entry */
 

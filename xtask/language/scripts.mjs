@@ -1,12 +1,9 @@
 // Scripts are translated when they are built: each language gets a copy, with other texts in the calls of `tr`
 // (www/tr.js). So English readers download nothing for it, and two languages can share a host page.
 import { readdirSync } from "node:fs";
-import { createRequire } from "node:module";
 import { sep } from "node:path";
+import { parser } from "@lezer/javascript";
 import { read } from "../site/html.mjs";
-
-/** @type {typeof import("@lezer/javascript")} */
-const { parser } = createRequire(new URL("../../tests/page/", import.meta.url))("@lezer/javascript");
 
 /**
  * @typedef {object} Call

@@ -1,14 +1,8 @@
 // Turns a file of docs/ into the HTML of a page, and into sections for the search.
 import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { pathToFileURL } from "node:url";
+import Slugger from "github-slugger";
+import { Marked, Renderer } from "marked";
 import { escaped } from "./html.mjs";
-
-const { resolve } = createRequire(new URL("../../tests/page/", import.meta.url));
-/** @type {typeof import("marked")} */
-const { Marked, Renderer } = (await import(pathToFileURL(resolve("marked")).href)).default;
-/** @type {typeof import("github-slugger")} */
-const { default: Slugger } = await import(pathToFileURL(resolve("github-slugger")).href);
 
 /** Stands before a block of HTML that is shown at work, too. */
 const LIVE = "<!-- live -->";

@@ -18,16 +18,19 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::Result;
-use crate::debian;
 use crate::lab;
 use crate::lessons;
-use crate::needs;
+use crate::needs::{self, Need};
+use crate::node::Packages;
 use crate::pages;
 use crate::run;
 use crate::setup::{self, Toolbox, WASM};
 
 /// Where the release build goes.
 pub const FOLDER: &str = "dist";
+
+/// The environment variable with the folder of a built page. Tests and commands then use it instead of building one.
+pub const BUILT_PAGE: &str = "BUILT_PAGE";
 
 /// Tells trunk's hook that the page will be packed.
 pub const PACKED: &str = "RAFT_PLAYGROUND_PACKED";
@@ -89,7 +92,7 @@ fn folder_url(url: Option<&str>) -> Result<String> {
 
 /// Builds the page for release and prints its size.
 pub fn dist(tools: &mut Toolbox, options: &Options) -> Result<()> {
-    build_for(tools, options.url.as_deref())?;
+    build(tools, None, options.url.as_deref())?;
     if options.npm {
         let lab = lab::build_for_node(tools, true)?;
         run::pass_through(tools.command("node").args(["xtask/npm.mjs", FOLDER, PACKAGE]).arg(lab))?;
@@ -100,11 +103,6 @@ pub fn dist(tools: &mut Toolbox, options: &Options) -> Result<()> {
     measure(tools)
 }
 
-/// Builds the page for release, and the single-file version that needs no server.
-pub fn build(tools: &mut Toolbox) -> Result<()> {
-    build_for(tools, None)
-}
-
 /// The command that compiles the program as trunk does here, so that it can start earlier.
 pub fn build_command(tools: &Toolbox) -> Command {
     let mut build = setup::build_page_command(tools, true);
@@ -112,10 +110,13 @@ pub fn build_command(tools: &Toolbox) -> Command {
     build
 }
 
-fn build_for(tools: &mut Toolbox, url: Option<&str>) -> Result<()> {
+/// Builds the page for release, and the single-file version that needs no server. `prerenderer` is the path of
+/// `src/bin/prerender.rs`, if that is compiled already.
+pub fn build(tools: &mut Toolbox, prerenderer: Option<&str>, url: Option<&str>) -> Result<()> {
     needs::install_missing(tools, &needs::TO_BUILD)?;
     // Much of the page's build uses only one core.
-    let background = run::spawn_silently(prerender_command(tools, "build"));
+    let background =
+        prerenderer.is_none().then(|| run::spawn_silently(prerender_command(tools, "build"))).flatten();
     let build = ["build", "--release", "--offline=true", "--skip-version-check", "--dist", FOLDER];
     run::pass_through(tools.command("trunk").env(PACKED, "1").args(build).args(SPLIT))?;
     if let Some(url) = url {
@@ -123,7 +124,9 @@ fn build_for(tools: &mut Toolbox, url: Option<&str>) -> Result<()> {
     }
     split(tools)?;
     background.map(|mut build| build.wait());
-    let prerendered = prerender(tools)?;
+    let prerendered = prerender(
+        prerenderer.map_or_else(|| prerender_command(tools, "run"), |program| tools.command(program)),
+    )?;
     run::pass_through(tools.command("node").args(["xtask/pack.mjs", FOLDER]).arg(parts()))?;
     pages::add_places(FOLDER.as_ref())?;
     run::pass_through(tools.command("node").args(["xtask/site.mjs", FOLDER]).arg(prerendered))?;
@@ -138,19 +141,19 @@ fn prerender_command(tools: &Toolbox, command: &str) -> Command {
 }
 
 /// Draws the pages of the site in each language, and returns the file with the result. Packing moves the catalogs that it reads.
-fn prerender(tools: &Toolbox) -> Result<PathBuf> {
+fn prerender(mut prerenderer: Command) -> Result<PathBuf> {
     let file = run::target_directory().join("prerendered.json");
     let files = fs::read_dir("po").map_err(|error| format!("can't read po/: {error}."))?.flatten();
     // Editors leave files of their own there.
     let languages = files.filter(|file| file.path().extension().is_some_and(|ending| ending == "po"));
     let catalogs = languages.map(|po| Path::new(FOLDER).join(po.file_name()).with_extension("txt"));
-    run::pass_through(prerender_command(tools, "run").arg(&file).args(catalogs))?;
+    run::pass_through(prerenderer.arg(&file).args(catalogs))?;
     Ok(file)
 }
 
 fn publish(tools: &mut Toolbox, url: &str) -> Result<()> {
-    // The site works without it, and the script says what is missing then.
-    if let Err(problem) = debian::ensure_chromium(tools) {
+    // For the previews. The site works without them, and the script says what is missing then.
+    if let Err(problem) = needs::install_missing(tools, &[Need::Chromium, Need::Packages(Packages::Tests)]) {
         run::print(&problem);
     }
     run::pass_through(tools.command("node").args(["xtask/publish.mjs", FOLDER, url]))

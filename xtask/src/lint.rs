@@ -11,7 +11,7 @@ use std::process::Command;
 
 use crate::Result;
 use crate::go;
-use crate::node;
+use crate::node::Packages;
 use crate::python;
 use crate::run::{self, check, print};
 use crate::setup::{self, Toolbox};
@@ -20,7 +20,7 @@ use crate::tally::Tally;
 
 /// The folders of our Cargo workspaces.
 pub const WORKSPACES: [&str; 4] = [".", "xtask", "xtask/bindgen", "xtask/split"];
-const BIOME: &str = "tests/page/node_modules/.bin/biome";
+const BIOME: &str = "tests/node_modules/.bin/biome";
 const WORKFLOWS: &str = ".github/workflows";
 
 /// Formats Rust, and the checked files of the other languages. It doesn't download Go only to format it.
@@ -29,7 +29,7 @@ pub fn format(tools: &mut Toolbox) -> Result<()> {
     for folder in WORKSPACES {
         run::pass_through(tools.cargo().args(["fmt", "--all"]).current_dir(folder))?;
     }
-    node::ensure_packages(tools)?;
+    Packages::Tests.ensure(tools)?;
     run::pass_through(tools.command(BIOME).args(["format", "--write"]).args(sources::checked(JAVASCRIPT)?))?;
     python::ensure_linters(tools)?;
     run::pass_through(tools.command("ruff").args(["format", "--no-cache"]).args(sources::all(PYTHON)?))?;

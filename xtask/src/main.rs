@@ -35,6 +35,7 @@ use std::env;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use node::Packages;
 use run::{print, print_error};
 use setup::Toolbox;
 
@@ -62,11 +63,14 @@ Serve, test, measure and release Raft Playground
   cargo xtask catch FILE   check which flaws your tests catch (cargo xtask catch --help)
   cargo xtask check-codes FILE
                            check the completion codes of a class (cargo xtask check-codes --help)
-  cargo xtask test         run the lints, the native tests, and the page in Chromium
-  cargo xtask test release run all other tests, with the page as it ships
+  cargo xtask test         run the lints, the native tests, and the main job in Chromium
+  cargo xtask test release test the page as it ships, with a sample of each sweep
+  cargo xtask test full [--changed [REV]]
+                           run the whole sweeps, and the tests with other people's tools
+                             --changed  only the parts that the changes since REV, or the upstream branch, can affect
   cargo xtask test quick   run only Rust's lints and the native tests; use it before a commit
   cargo xtask test PART…   run only these parts (listed below)
-  cargo xtask test FILE…   run only these files of page tests; after `shipped`, in the page as it ships
+  cargo xtask test FILE…   run only these files of tests in JavaScript; after `shipped`, in the page as it ships
   cargo xtask fmt          format Rust, JavaScript, Python and Go
   cargo xtask translate    update po/ from the English texts, and list what is left to translate
   cargo xtask dist [--url URL] [--npm] [--scorm[=LESSON,…]]
@@ -157,9 +161,10 @@ fn usage() -> String {
     USAGE.to_owned() + &test::usage()
 }
 
-/// Builds the page for release, unless `BUILT_PAGE` names one.
+/// Installs what opens the page in a browser, and builds the page for release, unless `BUILT_PAGE` names one.
 fn ensure_page(tools: &mut Toolbox) -> Result<()> {
-    if env::var_os(test::BUILT_PAGE).is_some() { Ok(()) } else { dist::build(tools) }
+    Packages::Tests.ensure(tools)?;
+    if env::var_os(dist::BUILT_PAGE).is_some() { Ok(()) } else { dist::build(tools, None, None) }
 }
 
 /// Trunk runs this after each build. `dist` adds the places and the manual itself, when the page is packed.
@@ -178,7 +183,7 @@ fn after_build() -> Result<()> {
 
 /// Brings the translations up to date with the English texts.
 fn translate(tools: &mut Toolbox) -> Result<()> {
-    needs::install_missing(tools, &[needs::Need::NodePackages])?;
+    Packages::Product.ensure(tools)?;
     run::pass_through(tools.command("node").arg("xtask/translate.mjs"))
 }
 

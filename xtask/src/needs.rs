@@ -7,7 +7,7 @@ use crate::actionlint;
 use crate::conda;
 use crate::debian;
 use crate::go;
-use crate::node;
+use crate::node::Packages;
 use crate::run::{format_estimate, print};
 use crate::setup::{self, Toolbox};
 
@@ -40,8 +40,8 @@ pub enum Need {
     ChineseFont,
     /// Firefox and WebKit, with their drivers.
     OtherBrowsers,
-    /// The npm packages: the editor of *Write Raft*, and tools for the build, the page tests and the lints.
-    NodePackages,
+    /// Packages from npm.
+    Packages(Packages),
     /// Checks the crates that we depend on.
     CargoDeny,
     /// Checks the workflows for GitHub.
@@ -50,7 +50,7 @@ pub enum Need {
 
 /// The tools to build the page.
 pub const TO_BUILD: [Need; 5] =
-    [Need::Target, Need::Crates, Need::NodePackages, Need::WasmBindgen, Need::Trunk];
+    [Need::Target, Need::Crates, Need::Packages(Packages::Product), Need::WasmBindgen, Need::Trunk];
 
 /// Installs what is missing. That can take minutes, so it first prints an estimate, and then its progress.
 pub fn install_missing(tools: &mut Toolbox, needs: &[Need]) -> Result<()> {
@@ -94,7 +94,7 @@ impl Need {
         Duration::from_secs(match self {
             Need::Target | Need::Crates => 5,
             Need::Hugo | Need::ChineseFont => 10,
-            Need::NodePackages => 15,
+            Need::Packages(_) => 5,
             Need::Go | Need::Java => 20,
             Need::Chromium | Need::OtherBrowsers => 35,
             Need::Trunk | Need::WasmPack | Need::MdBook | Need::CargoDeny if conda::is_installed() => 5,
@@ -125,7 +125,7 @@ impl Need {
             Need::OtherBrowsers => {
                 Ok(debian::has_other_browsers() && setup::geckodriver().is_installed(tools)?)
             }
-            Need::NodePackages => node::has_packages(),
+            Need::Packages(packages) => packages.are_installed(),
         }
     }
 
@@ -146,7 +146,7 @@ impl Need {
             Need::ChineseFont => debian::ensure_chinese_font(tools),
             Need::Chromium => debian::ensure_chromium(tools),
             Need::OtherBrowsers => debian::ensure_other_browsers(tools),
-            Need::NodePackages => node::ensure_packages(tools),
+            Need::Packages(packages) => packages.ensure(tools),
         }
     }
 }

@@ -8,11 +8,6 @@ use crate::debian;
 use crate::run;
 use crate::setup::{self, Toolbox};
 
-const FOLDER: &str = "tests/page";
-const LOCK: &str = "tests/page/package-lock.json";
-/// A copy of the lock file, made after installing, records what is installed. File times don't: git sets them at
-/// checkout.
-const STAMP: &str = "tests/page/node_modules/.installed-lock.json";
 const MIN_MAJOR_VERSION: u32 = 18;
 const CONDA_VERSION: u32 = 22;
 
@@ -44,32 +39,59 @@ fn install_node(tools: &mut Toolbox) -> Result<()> {
     Ok(())
 }
 
-/// Installs the packages that the build, the page tests and the lints need.
-pub fn ensure_packages(tools: &mut Toolbox) -> Result<()> {
-    ensure_node(tools)?;
-    if has_packages()? {
-        return Ok(());
-    }
-    if run::output_of(tools.command("npm").arg("--version")).is_none() {
-        debian::install(tools, &["npm"], "npm")?;
-    }
-    let mut npm = tools.command("npm");
-    // `npm install git+https://…` builds the page, too, and passes on its own settings.
-    npm.args(["ci", "--include=dev", "--no-global"])
-        .current_dir(FOLDER)
-        .env("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1");
-    run::logged(&mut npm, "installing npm packages", &setup::log("npm")?)?;
-    fs::write(STAMP, lock()?).map_err(|error| format!("can't write {STAMP}: {error}."))
+/// A folder with a `package.json`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Packages {
+    /// What the page is built from and with.
+    Product,
+    /// What the tests and the lints need.
+    Tests,
+    /// The bundlers and site generators that `test full` embeds a playground with.
+    Tools,
 }
 
-/// Whether the npm packages are installed in the versions of the lock file.
-pub fn has_packages() -> Result<bool> {
-    let wanted = lock()?;
-    Ok(fs::read(STAMP).is_ok_and(|installed| installed == wanted))
-}
+impl Packages {
+    /// Installs them, and Node.js.
+    pub fn ensure(self, tools: &mut Toolbox) -> Result<()> {
+        ensure_node(tools)?;
+        if self.are_installed()? {
+            return Ok(());
+        }
+        if run::output_of(tools.command("npm").arg("--version")).is_none() {
+            debian::install(tools, &["npm"], "npm")?;
+        }
+        let mut npm = tools.command("npm");
+        // `npm install git+https://…` builds the page, too, and passes on its own settings. Its script must not run again.
+        npm.args(["ci", "--include=dev", "--no-global", "--ignore-scripts"]).current_dir(self.folder());
+        let what = format!("installing the npm packages of {}/package.json", self.folder());
+        run::logged(&mut npm, &what, &setup::log("npm")?)?;
+        fs::write(self.stamp(), self.lock()?)
+            .map_err(|error| format!("can't write {}: {error}.", self.stamp()))
+    }
 
-fn lock() -> Result<Vec<u8>> {
-    fs::read(LOCK).map_err(|error| format!("can't read {LOCK}: {error}; restore it from Git."))
+    /// Whether they are installed in the versions of the lock file.
+    pub fn are_installed(self) -> Result<bool> {
+        let wanted = self.lock()?;
+        Ok(fs::read(self.stamp()).is_ok_and(|installed| installed == wanted))
+    }
+
+    fn folder(self) -> &'static str {
+        match self {
+            Packages::Product => ".",
+            Packages::Tests => "tests",
+            Packages::Tools => "tests/tools",
+        }
+    }
+
+    fn lock(self) -> Result<Vec<u8>> {
+        let file = format!("{}/package-lock.json", self.folder());
+        fs::read(&file).map_err(|error| format!("can't read {file}: {error}; restore it from Git."))
+    }
+
+    /// A copy of the lock file, made after installing, records what is installed. File times don't: git sets them at checkout.
+    fn stamp(self) -> String {
+        format!("{}/node_modules/.installed-lock.json", self.folder())
+    }
 }
 
 /// The major version: 20 for `v20.1.2`.

@@ -100,7 +100,7 @@ pub fn tee<T: Default + Send + 'static>(
 }
 
 /// The line without color codes.
-fn strip_colors(line: &str) -> String {
+pub fn strip_colors(line: &str) -> String {
     let mut plain = String::with_capacity(line.len());
     let mut rest = line.chars();
     while let Some(character) = rest.next() {

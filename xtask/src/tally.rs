@@ -18,6 +18,12 @@ impl Tally {
         Tally { passed: usize::from(passed), failed: usize::from(!passed) }
     }
 
+    /// The tally of a command. One that fails without reporting a failed test, for example because it doesn't compile, counts as
+    /// one failure.
+    pub fn with_success(self, is_success: bool) -> Tally {
+        Tally { failed: self.failed.max(usize::from(!is_success)), ..self }
+    }
+
     /// Adds the results in a line of a test runner's output, if it has any.
     pub fn read(&mut self, line: &str) {
         if let Some(result) = line.strip_prefix("test result: ") {

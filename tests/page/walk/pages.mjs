@@ -1,6 +1,7 @@
 // The pages on which a walk can start: the playground's own page, course pages, and a page that embeds a playground.
 import { readFile } from "node:fs/promises";
 import { installClock } from "../clock.mjs";
+import { installTimers } from "../timers.mjs";
 import { DIST } from "../serve.mjs";
 import { installWatch } from "./page.mjs";
 
@@ -19,7 +20,7 @@ export async function pages(site, path, how) {
   // A new name each time, or a browser could take the script of an earlier walk from its cache.
   walks += 1;
   const script = `walk-${walks}.js`;
-  site.pages.set(`/${script}`, `(${installClock})();(${installWatch})(${JSON.stringify({ ...how, walk: walks })});`);
+  site.pages.set(`/${script}`, `(${installTimers})();(${installClock})();(${installWatch})(${JSON.stringify({ ...how, walk: walks })});`);
   for (const served of [name, ...PLACES]) {
     const html = served === GUEST ? guest(new URLSearchParams(query)) : await readFile(DIST + served, "utf8");
     const page = how.isBeginner ? html : html.replace(" welcome ", ' welcome panels="all" ');

@@ -79,7 +79,7 @@ class Chromium extends Visitor {
 
   async begin() {
     this.#isTouch = null;
-    this.#browser = await launch();
+    this.#browser = await launch({ isBrief: false });
   }
 
   async end() {

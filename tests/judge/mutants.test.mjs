@@ -3,5 +3,5 @@ import { assertLawFor, assertListOf, FIGURE_2 } from "./mutant_law.mjs";
 
 test("each mutant of our Raft is refused in its exercise and in all of Raft, unless it is listed as correct", (t) => {
   t.diagnostic(assertListOf(FIGURE_2));
-  assertLawFor(FIGURE_2);
+  assertLawFor(FIGURE_2, 20);
 });

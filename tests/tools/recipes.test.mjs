@@ -4,15 +4,16 @@ import { execFile } from "node:child_process";
 import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { after, test } from "node:test";
+import { after } from "node:test";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { compile } from "@mdx-js/mdx";
 import { build } from "esbuild";
 import { createElement } from "react";
 import { renderToString } from "react-dom/server";
-import { DIST, launch, serveDist, serveFolder } from "./serve.mjs";
-import { holds, newPage, ready, state, until } from "./visit.mjs";
+import { DIST, launch, serveDist, serveFolder } from "../page/serve.mjs";
+import { test } from "../page/test.mjs";
+import { holds, newPage, ready, state, until } from "../page/visit.mjs";
 
 // Other origins may load modules from this server.
 const site = await serveDist({ headers: { "access-control-allow-origin": "*" } });
@@ -31,9 +32,9 @@ const run = promisify(execFile);
 const printed = await (async () => {
   const { page, close } = await newPage(browser);
   await page.goto(`${site.url}course/recipes.html`);
-  const snippets = await page.locator("pre[data-recipe]").evaluateAll((all) =>
-    all.map((pre) => ({ recipe: pre.dataset.recipe, file: pre.dataset.file, text: pre.textContent })),
-  );
+  const snippets = await page
+    .locator("pre[data-recipe]")
+    .evaluateAll((all) => all.map((pre) => ({ recipe: pre.dataset.recipe, file: pre.dataset.file, text: pre.textContent })));
   await close();
   return snippets;
 })();
@@ -74,8 +75,7 @@ async function open(folder, path, options = {}) {
   return { ...visit, close };
 }
 
-const comesTrue = (page, condition) =>
-  until(page, (condition) => document.querySelector("raft-playground").holds(condition), condition);
+const comesTrue = (page, condition) => until(page, (condition) => document.querySelector("raft-playground").holds(condition), condition);
 
 /** Checks that the playground loads without notices, and that the buttons from the recipe work. */
 async function actsAsPrinted(page) {
@@ -114,7 +114,7 @@ test("an mdBook", async () => {
   await write(book, "src/part/more.md", "# More\n");
   await writeAll(book, "mdbook");
   await cp(DIST, join(book, "src/raft-playground"), { recursive: true });
-  // `cargo xtask test release` installs it, and puts it on the PATH.
+  // `cargo xtask test full` installs it, and puts it on the PATH.
   await run("mdbook", ["build", book]);
   const { page, errors, close } = await open(join(book, "book"), "elections.html");
   await actsAsPrinted(page);
@@ -153,17 +153,25 @@ test("an MDX page, rendered on a server and continued by React, with the script 
   await write(site, "package.json", '{ "type": "module" }');
   await writeAll(site, "docusaurus");
   await write(site, "elections.js", String(await compile(snippet("docusaurus", "docs/elections.mdx"))));
-  await write(site, "main.js", `
+  await write(
+    site,
+    "main.js",
+    `
     import { createElement } from "react";
     import { hydrateRoot } from "react-dom/client";
     import Elections from "./elections.js";
-    hydrateRoot(document.querySelector("main"), createElement(Elections));`);
+    hydrateRoot(document.querySelector("main"), createElement(Elections));`,
+  );
   await build({ absWorkingDir: site, entryPoints: ["main.js"], bundle: true, outfile: "bundle.js", logLevel: "error" });
   const { default: Elections } = await import(join(site, "elections.js"));
   const { default: settings } = await import(join(site, "docusaurus.config.js"));
   const [{ src, type }] = settings.scripts;
-  await write(site, "index.html", `<!doctype html><html lang="en"><script src="${src}" type="${type}"></script>
-    <body><main>${renderToString(createElement(Elections))}</main><script src="bundle.js"></script></body></html>`);
+  await write(
+    site,
+    "index.html",
+    `<!doctype html><html lang="en"><script src="${src}" type="${type}"></script>
+    <body><main>${renderToString(createElement(Elections))}</main><script src="bundle.js"></script></body></html>`,
+  );
   const { page, errors, close } = await open(site, "index.html");
   await actsAsPrinted(page);
   assert.deepEqual(errors, []);
@@ -176,7 +184,7 @@ test("a Hugo site in a folder of its server", async () => {
   await write(site, "layouts/_default/single.html", '<!doctype html><html lang="en"><title>{{ .Title }}</title>{{ .Content }}</html>');
   await writeAll(site, "hugo");
   await cp(DIST, join(site, "static/raft-playground"), { recursive: true });
-  // `cargo xtask test release` installs it.
+  // `cargo xtask test full` installs it.
   await run("hugo", ["--minify", "--destination", "public/course"], { cwd: site });
   const { page, errors, close } = await open(join(site, "public"), "course/elections/");
   await actsAsPrinted(page);

@@ -3,5 +3,5 @@ import { assertLawFor, assertListOf, BEYOND } from "./mutant_law.mjs";
 
 test("each mutant of the code beyond Figure 2 is refused in its exercise and in the store, unless it is listed as correct", (t) => {
   t.diagnostic(assertListOf(BEYOND));
-  assertLawFor(BEYOND);
+  assertLawFor(BEYOND, 30);
 });

@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { EXERCISES } from "../../www/write/exercises.js";
-import { judge, Outline } from "./judging.mjs";
-import { RAFT } from "./writing.mjs";
+import { Outline } from "../../www/write/syntax.js";
+import { judge } from "./judging.mjs";
+import { RAFT } from "../page/writing.mjs";
 
 /** Each pair of texts is a replacement. */
 function changed(text, ...changes) {

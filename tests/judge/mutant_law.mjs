@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { joined } from "../../www/write/raft.js";
 import { checkOf, fileOf, taskOf } from "../../www/write/tasks.js";
+import { sampleOf } from "../sweep.mjs";
 import { judge } from "./judging.mjs";
 import { mutantsOf } from "./mutants.mjs";
 
@@ -62,7 +63,7 @@ const UNTRUE = [
 ];
 
 /** What is wrong with the judge's verdicts on a mutant. */
-export function problemsWith({ name, texts }, correct) {
+function problemsWith({ name, texts }, correct) {
   return texts.flatMap(([task, text]) => {
     const isCorrect = correct.has(name) || correct.has(`${task} ${name}`);
     const runs = !isCorrect ? Math.min(checkOf(task).runs, RUNS) : taskOf(task).topic ? RUNS_AFTER_SCENES : RUNS_IF_CORRECT;
@@ -74,8 +75,9 @@ export function problemsWith({ name, texts }, correct) {
   });
 }
 
-export function assertLawFor({ mutants, correct }) {
-  const problems = mutants.flatMap((mutant) => problemsWith(mutant, correct));
+/** The sample has the first of every `stride` mutants. */
+export function assertLawFor({ mutants, correct }, stride) {
+  const problems = sampleOf(mutants, stride).flatMap((mutant) => problemsWith(mutant, correct));
   assert.equal(problems.length, 0, problems.join("\n"));
 }
 

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:net";
-import { test } from "node:test";
-import { launch } from "./serve.mjs";
-import { aLeader, newPage } from "./visit.mjs";
+import { launch } from "../page/serve.mjs";
+import { test } from "../page/test.mjs";
+import { aLeader, newPage } from "../page/visit.mjs";
 
 /** `cargo xtask test release` builds dist/, `serve` and `translate` have tests of their own, and `fmt` would change files. */
 const NOT_RUN_HERE = ["test", "dist", "serve", "translate", "fmt"];
@@ -56,9 +56,12 @@ for (const [line, expected, status = 0] of COMMANDS) {
   });
 }
 
-test("cargo xtask dist can tell the size of each part", () => {
+test("cargo xtask dist can tell the size of each part, and how it has changed", () => {
   const parts = `${process.env.CARGO_TARGET_DIR ?? "target"}/parts`;
-  assert.match(String(execFileSync("node", ["xtask/size.mjs", "dist", parts])), /^first file +\d+ KB[^]*^\+ incidents +\d+ KB/m);
+  assert.match(
+    String(execFileSync("node", ["xtask/size.mjs", "dist", parts])),
+    /^first file +\d+ KB +[+-]?\d+ [^]*^incidents +\d+ KB +[+-]?\d+ /m,
+  );
 });
 
 test("cargo xtask serve prints the address of a page on which a cluster runs", async (t) => {

@@ -70,13 +70,19 @@ async function writeProgram(language, driver, cwd) {
 }
 
 function check(printed) {
-  const events = printed.trimEnd().split("\n").map((line) => plain(JSON.parse(line)));
+  const events = printed
+    .trimEnd()
+    .split("\n")
+    .map((line) => plain(JSON.parse(line)));
   for (const { server, time, state, currentterm, votedfor, log, logstart, commitindex } of events) {
     const found = [server, state, currentterm, votedfor ?? -1, log, logstart, commitindex];
     assert.deepEqual(found, [1, "leader", 3, -1, [1, 3], 0, 1]);
     assert.ok(Math.abs(new Date(time) - Date.now()) < 60_000, `${time} is now`);
   }
-  assert.deepEqual(events.map(({ number }) => number).sort((a, b) => a - b), events.map((_, place) => place + 1));
+  assert.deepEqual(
+    events.map(({ number }) => number).sort((a, b) => a - b),
+    events.map((_, place) => place + 1),
+  );
   const rpc = {
     event: "RequestVote",
     args: { term: 3, candidateid: 1, lastlogindex: 2, lastlogterm: 3 },
@@ -92,15 +98,16 @@ function check(printed) {
 function plain(value) {
   if (Array.isArray(value)) return value.map(plain);
   if (value === null || typeof value !== "object") return value;
-  return Object.fromEntries(
-    Object.entries(value).map(([name, inner]) => [name.toLowerCase().replaceAll(/[_-]/g, ""), plain(inner)]),
-  );
+  return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name.toLowerCase().replaceAll(/[_-]/g, ""), plain(inner)]));
 }
 
 test("the stored traces are what their commands print", async () => {
   const readme = await readFile(`${TRACES}README.md`, "utf8");
   const commands = [...readme.matchAll(/^python3 raft\.py (.*?) +> (\S+)$/gm)].map(([, options, name]) => [name, options]);
-  assert.deepEqual(commands.map(([name]) => name).sort(), (await readdir(TRACES)).filter((name) => name.endsWith(".jsonl")));
+  assert.deepEqual(
+    commands.map(([name]) => name).sort(),
+    (await readdir(TRACES)).filter((name) => name.endsWith(".jsonl")),
+  );
   // One process runs them all: Python takes longer to start than to print a trace.
   const program = `
 import contextlib, io, json, raft, sys

@@ -1,5 +1,4 @@
-// The npm package: on a plain page, with bundlers, on a server, as a command, and with TypeScript; and its declarations
-// match the element.
+// The npm package: on a plain page, with bundlers, on a server, as a command, and with TypeScript.
 import assert from "node:assert/strict";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -7,20 +6,20 @@ import { createServer } from "node:http";
 import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { extname, join, resolve } from "node:path";
-import { after, before, test } from "node:test";
+import { after, before } from "node:test";
 import { fileURLToPath } from "node:url";
 import { build as esbuild } from "esbuild";
 import ts from "typescript";
 import { build, createServer as createVite } from "vite";
-import { launch, serveDist } from "./serve.mjs";
-import { aLeader, holds, look, newPage, ready } from "./visit.mjs";
+import { launch } from "../page/serve.mjs";
+import { test } from "../page/test.mjs";
+import { aLeader, look, newPage } from "../page/visit.mjs";
 
 const REPOSITORY = fileURLToPath(new URL("../../", import.meta.url));
 const EXAMPLES = ["example.ts", "react.tsx"].map((name) => fileURLToPath(new URL(`types/${name}`, import.meta.url)));
 const REACT = fileURLToPath(new URL("node_modules/@types/react/", import.meta.url));
 const TYPES = { ".html": "text/html; charset=utf-8", ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm" };
-const POLICY =
-  "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; img-src data: blob:";
+const POLICY = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; img-src data: blob:";
 const PAGE = (script) => `<!doctype html>
 <html lang="en">
   <head>
@@ -31,12 +30,11 @@ const PAGE = (script) => `<!doctype html>
   <body><raft-playground seed="7" servers="3" speed="1" loading="eager" page="https://raft.example/"></raft-playground></body>
 </html>`;
 
-/** `cargo xtask test` has already built it, and passes its folder. */
+/** `cargo xtask test full` has already built it, and passes its folder. */
 const { LAB_FOR_NODE = "target/raft-lab" } = process.env;
 
 let folder;
 let browser;
-let shipped;
 
 /** Creates a project and installs the package from the files that a registry would get. */
 before(async () => {
@@ -49,11 +47,9 @@ before(async () => {
   await writeFile(join(folder, "main.js"), 'import "raft-playground";\n');
   await writeFile(join(folder, "index.html"), PAGE("./main.js"));
   browser = await launch();
-  shipped = await serveDist();
 });
 after(async () => {
   await browser?.close();
-  shipped?.close();
   if (folder) await rm(folder, { recursive: true });
 });
 
@@ -86,7 +82,10 @@ async function assertLives(url, expected = /^$/) {
   });
   await page.getByRole("button", { name: "Start again" }).click();
   await aLeader(page);
-  assert.deepEqual(errors.filter((error) => !expected.test(error)), []);
+  assert.deepEqual(
+    errors.filter((error) => !expected.test(error)),
+    [],
+  );
   await close();
 }
 
@@ -104,11 +103,10 @@ test("it works after a Vite build, in any folder, and its links lead to the conf
   const site = await serve(join(folder, "built"));
   t.after(site.close);
   await assertLives(`${site.url}below/`);
-  const { page, close } = await newPage(browser);
+  const { page } = await newPage(browser);
   await page.goto(`${site.url}below/`);
   const link = await page.evaluate(() => document.querySelector("raft-playground").link);
   assert.match(link, /^https:\/\/raft\.example\/#r1/);
-  await close();
 });
 
 test("it works after an esbuild build with the files from the README; without a page it creates no links", async (t) => {
@@ -119,13 +117,12 @@ test("it works after an esbuild build with the files from the README; without a 
   await writeFile(join(outdir, "index.html"), PAGE("./main.js").replace(/ page="[^"]*"/, ""));
   const site = await serve(outdir);
   t.after(site.close);
-  const { page, errors, close } = await newPage(browser);
+  const { page, errors } = await newPage(browser);
   await page.goto(site.url);
   await aLeader(page);
   await page.locator("[data-control=share]").click();
   await page.getByText("its author has not set page").waitFor();
   assert.deepEqual(errors, []);
-  await close();
 });
 
 test("servers that render pages can import it", () => {
@@ -170,8 +167,7 @@ test("its command raft-lab tries a Raft in Python, and finds its mistake", async
   assert.notEqual(wrong, right);
   await writeFile(join(folder, "right.py"), right);
   await writeFile(join(folder, "wrong.py"), wrong);
-  const attempt = (file) =>
-    lab("try", "--servers=2", "--faults=none", "--seconds=1", "--seeds=4", "--", "python3", "raft_lab.py", file);
+  const attempt = (file) => lab("try", "--servers=2", "--faults=none", "--seconds=1", "--seeds=4", "--", "python3", "raft_lab.py", file);
   const passed = attempt("right.py");
   assert.match(passed.said, /^nothing went wrong in 4 runs/);
   assert.equal(passed.status, 0);
@@ -185,16 +181,31 @@ test("its command raft-lab tries a Raft in Python, and finds its mistake", async
 
 test("npm installs it from git, too, with the files that cargo builds", async () => {
   const [repository, programs, lesson] = ["repository", "programs", "from-git"].map((name) => join(folder, name));
-  for (const path of ["package.json", ".gitignore", "Cargo.toml", "xtask", "www", "lab/node", "LICENSE-MIT", "LICENSE-APACHE"]) {
+  for (const path of [
+    "package.json",
+    "package-lock.json",
+    ".gitignore",
+    "Cargo.toml",
+    "xtask",
+    "www",
+    "lab/node",
+    "LICENSE-MIT",
+    "LICENSE-APACHE",
+  ]) {
     await cp(join(REPOSITORY, path), join(repository, path), { recursive: true, filter: (path) => !path.endsWith("/target") });
   }
-  const git = (...words) => execFileSync("git", ["-c", "user.name=test", "-c", "user.email=test@raft.example", ...words], { cwd: repository });
+  const git = (...words) =>
+    execFileSync("git", ["-c", "user.name=test", "-c", "user.email=test@raft.example", ...words], { cwd: repository });
   git("init", "--quiet");
   git("add", ".");
   git("commit", "--quiet", "--message", "All");
   // The page is built already: this stand-in for cargo only packages it.
   await mkdir(programs);
-  await writeFile(join(programs, "cargo"), `#!/bin/sh\nexec node xtask/npm.mjs "${REPOSITORY}dist" dist/npm "${resolve(REPOSITORY, LAB_FOR_NODE)}"\n`, { mode: 0o755 });
+  await writeFile(
+    join(programs, "cargo"),
+    `#!/bin/sh\nexec node xtask/npm.mjs "${REPOSITORY}dist" dist/npm "${resolve(REPOSITORY, LAB_FOR_NODE)}"\n`,
+    { mode: 0o755 },
+  );
   await mkdir(lesson);
   await writeFile(join(lesson, "package.json"), JSON.stringify({ name: "lesson", private: true, type: "module" }));
   const env = { ...process.env, PATH: `${programs}:${process.env.PATH}` };
@@ -253,75 +264,3 @@ test("the types and their examples compile in strict mode, with React and withou
   });
   assert.deepEqual(said, []);
 });
-
-// ── The declarations match the element ──
-
-const source = ts.createSourceFile(
-  "raft-playground.d.ts",
-  await readFile(join(REPOSITORY, "www/raft-playground.d.ts"), "utf8"),
-  ts.ScriptTarget.ES2022,
-);
-const interfaces = Object.fromEntries(
-  source.statements.filter(ts.isInterfaceDeclaration).map((one) => [one.name.text, one]),
-);
-const names = (name) => [...new Set(interfaces[name].members.map((member) => member.name.text))];
-
-test("the element has exactly the declared methods, properties and settings", async () => {
-  const { page, close } = await newPage(browser);
-  await page.goto(`${shipped.url}?seed=1`);
-  await ready(page);
-  const there = await page.evaluate(() => {
-    const own = Object.getOwnPropertyNames(customElements.get("raft-playground").prototype);
-    return own.filter((name) => !/^constructor$|Callback$/.test(name));
-  });
-  const declared = [...names("RaftPlaygroundElement"), ...names("RaftPlaygroundSettings")];
-  const inherited = ["addEventListener", "removeEventListener"];
-  assert.deepEqual(there.sort(), declared.filter((name) => !inherited.includes(name)).sort());
-  await close();
-});
-
-test("the state matches its type, at the beginning and later", async () => {
-  const { page, close } = await newPage(browser);
-  await page.goto(`${shipped.url}?seed=1&speed=1&load=250`);
-  await aLeader(page);
-  await holds(page, (state) => state.servers.every(({ log }) => log.length));
-  for (const key of ["1", "c"]) await page.keyboard.press(key);
-  await holds(page, (state) => state.messages.length > 0);
-  const state = await page.evaluate(() => document.querySelector("raft-playground").state);
-  assert.deepEqual(differences(state, ts.factory.createTypeReferenceNode("RaftPlaygroundState"), "state"), []);
-  assert.ok(state.servers[0].log.length && state.branches.length, "there is something to compare");
-  await close();
-});
-
-/** The differences between a value and its declared type. */
-function differences(value, type, where) {
-  const wrong = [`${where} is ${JSON.stringify(value)?.slice(0, 60)}`];
-  const check = (isRight) => (isRight ? [] : wrong);
-  if (ts.isUnionTypeNode(type)) {
-    const all = type.types.map((one) => differences(value, one, where));
-    return all.find((found) => found.length === 0) ?? all.sort((a, b) => a.length - b.length)[0];
-  }
-  if (ts.isLiteralTypeNode(type)) return check(type.literal.kind === ts.SyntaxKind.NullKeyword && value === null);
-  if (ts.isArrayTypeNode(type)) {
-    if (!Array.isArray(value)) return wrong;
-    return value.flatMap((one, i) => differences(one, type.elementType, `${where}[${i}]`));
-  }
-  if (ts.isTupleTypeNode(type)) {
-    if (!Array.isArray(value) || value.length !== type.elements.length) return wrong;
-    return type.elements.flatMap((one, i) => differences(value[i], one, `${where}[${i}]`));
-  }
-  if (ts.isTypeLiteralNode(type)) return membersOf(value, type.members, where);
-  if (ts.isTypeReferenceNode(type) && type.typeName.text === "Record") {
-    return check(value !== null && Object.values(value).every((one) => typeof one === "number"));
-  }
-  if (ts.isTypeReferenceNode(type)) return membersOf(value, interfaces[type.typeName.text].members, where);
-  const primitive = { [ts.SyntaxKind.NumberKeyword]: "number", [ts.SyntaxKind.StringKeyword]: "string", [ts.SyntaxKind.BooleanKeyword]: "boolean" };
-  return check(typeof value === primitive[type.kind]);
-}
-
-function membersOf(value, members, where) {
-  if (value === null || typeof value !== "object") return [`${where} is not an object`];
-  const declared = members.map((member) => member.name.text);
-  const undeclared = Object.keys(value).filter((key) => !declared.includes(key)).map((key) => `${where}.${key} is not declared`);
-  return [...undeclared, ...members.flatMap((member) => differences(value[member.name.text], member.type, `${where}.${member.name.text}`))];
-}

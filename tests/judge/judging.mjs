@@ -2,23 +2,15 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { mock } from "node:test";
-import { fileURLToPath } from "node:url";
+import { explain, unsupportedIn } from "../../www/write/explain.js";
 import { TopicJudge } from "../../www/write/judge/beyond/check.js";
 import { Judge } from "../../www/write/judge/check.js";
 import { Cluster } from "../../www/write/judge/cluster.js";
 import { Server } from "../../www/write/judge/server.js";
+import { asFunction, asScript } from "../../www/write/program.js";
 import { checkOf, fileOf, loadTask, taskOf } from "../../www/write/tasks.js";
-import { bundle } from "../../xtask/esbuild.mjs";
-import { DIST } from "./serve.mjs";
-import { plain } from "./writing.mjs";
-
-// These import the parser, which Node.js wouldn't find from their folder.
-const modules = { "entry.js": ["explain", "program", "syntax"].map((name) => `export * from "./${name}.js";`).join("") };
-const { code } = await bundle(fileURLToPath(new URL("../../www/write", import.meta.url)), "entry.js", { modules });
-const { ERRORS, Outline, asFunction, asScript, explain, unsupportedIn } = await import(
-  `data:text/javascript;base64,${Buffer.from(code).toString("base64")}`
-);
-export { ERRORS, Outline };
+import { DIST } from "../page/serve.mjs";
+import { plain } from "../page/writing.mjs";
 
 const { SANDBOX, fetchFile } = await import(`${DIST}files.js`);
 // Node.js doesn't fetch files.

@@ -9,8 +9,12 @@ export function Lesson(): React.JSX.Element {
   const [servers, setServers] = useState(3);
   return (
     <section>
-      <button type="button" onClick={() => setServers(5)}>Five servers</button>
-      <button type="button" onClick={() => playground.current?.run("crash leader")}>Crash the leader</button>
+      <button type="button" onClick={() => setServers(5)}>
+        Five servers
+      </button>
+      <button type="button" onClick={() => playground.current?.run("crash leader")}>
+        Crash the leader
+      </button>
       <raft-playground
         ref={playground}
         servers={servers}

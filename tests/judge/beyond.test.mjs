@@ -1,0 +1,74 @@
+// The judge of the tasks beyond Figure 2. exercises.test.mjs has their typical mistakes.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { operationsIn } from "../../www/write/beyond/chart.js";
+import { joined } from "../../www/write/raft.js";
+import { fileOf, taskOf } from "../../www/write/tasks.js";
+import { sampleOf } from "../sweep.mjs";
+import { judge } from "./judging.mjs";
+import { OTHER_SOLUTIONS } from "./other_solutions.mjs";
+
+const solution = (number) => taskOf(number).solution;
+const STORE = joined(fileOf("19", solution("19")));
+const changed = (text, old, replacement) => {
+  assert.ok(text.includes(old), old);
+  return text.replace(old, replacement);
+};
+
+for (const [name, text] of Object.entries(OTHER_SOLUTIONS)) {
+  test(`exercise ${name} passes with a solution in another style`, () => {
+    assert.ok(text.split("\n").length <= 15);
+    assert.match(judge(name, text, { isBrief: true }).words, /^It passes/);
+  });
+}
+
+test("a store of all those other solutions passes, with and without onRead", () => {
+  for (const name of ["18", "19"]) {
+    const file = fileOf(name, OTHER_SOLUTIONS[name], { solved: (earlier) => OTHER_SOLUTIONS[earlier] });
+    assert.match(judge("store", joined(file), { runs: 24, isBrief: true }).words, /^It passes/);
+  }
+});
+
+test("the store leads from a whole Raft to the next missing part, step by step", () => {
+  const without = (name) => joined(fileOf(name, taskOf(name).start));
+  for (const [text, words] of [
+    [taskOf("store").start, /^S\d never applies entry 1/],
+    [without("18"), /^C1 asks again and again, and gets no answer[^]*Keep the answer/],
+    [without("17"), /^Client 1 added 5 to x[^]*executes C1's request 1 \(add x 5\) twice/],
+    [without("14"), /^S\d's log is full/],
+    [without("15"), /^S\d tries to send entry \d to S\d, but has deleted it/],
+    [without("16"), /^S\d doesn't install a snapshot/],
+    [changed(STORE, ', "lastIncludedIndex"]', "]"), /^S\d restarts with lastIncludedIndex 0/],
+    [changed(STORE, "  commitIndex = lastApplied = lastIncludedIndex;\n", ""), /onStart must load the snapshot/],
+    [changed(STORE, '"snapshot", ', ""), /Is the snapshot in onDisk/],
+  ])
+    assert.match(judge("store", text, { isBrief: true }).words, words);
+});
+
+test("the store refuses the typical mistakes of its exercises", () => {
+  for (const name of ["14", "15", "16", "17", "18", "19"]) {
+    // A state that is ahead of its index does no harm in a store: its table of clients skips the entries that it has already.
+    const harmful = taskOf(name).mistakes.filter(({ change }) => change[1] !== "data: saveState()");
+    for (const { change } of sampleOf(harmful, 4)) {
+      const { wrong } = judge("store", joined(fileOf(name, solution(name).replace(...change))), { runs: 100, isBrief: true });
+      assert.ok(wrong, `${name}: ${change}`);
+    }
+  }
+});
+
+test("the client alone doesn't tell whose entry has taken an index", () => {
+  const text = changed(
+    changed(solution("18"), "term: currentTerm, answer", "command, answer"),
+    "client?.term === entry.term",
+    "client?.command.client === entry.command.client",
+  );
+  assert.match(judge("18", text, { isBrief: true }).words, /a late copy of its previous request/);
+});
+
+test("a stale read is shown with the one write that it contradicts, and a retry with its servers", () => {
+  const stale = judge("19", taskOf("19").start);
+  const words = (film, ids) => operationsIn(film.log).flatMap(({ id, words }) => (ids.includes(id) ? words : []));
+  assert.deepEqual(words(stale, stale.wrong.operations), ["C1 set x 2", "C2 get x"]);
+  const [repeated] = operationsIn(judge("17", taskOf("17").start).log);
+  assert.ok(1 < repeated.attempts.length && repeated.called < repeated.ended, JSON.stringify(repeated));
+});

@@ -1,0 +1,56 @@
+// `test` for pages: it has a time limit, closes the pages that it has opened, and keeps what they showed if it fails.
+import { mkdir, writeFile } from "node:fs/promises";
+import { basename, join } from "node:path";
+import { test as nodeTest } from "node:test";
+import { setTimeout as timer } from "node:timers/promises";
+import { IS_WHOLE } from "../sweep.mjs";
+import { LIMIT_MS, visits } from "./visit.mjs";
+
+/** Longer than one wait, whose message says more. */
+const TEST_LIMIT_MS = (IS_WHOLE ? 10 : 3) * LIMIT_MS;
+/** A page that hangs gives no screenshot. */
+const EVIDENCE_LIMIT_MS = 10_000;
+/** `cargo xtask test` empties this folder when it begins. */
+const FAILURES = join(process.env.CARGO_TARGET_DIR ?? "target", "test-failures");
+
+/** As in `node:test`. */
+export function test(name, body, { limitMs = TEST_LIMIT_MS } = {}) {
+  nodeTest(name, async (t) => {
+    try {
+      await within(limitMs, body(t));
+    } catch (error) {
+      const folder = join(FAILURES, basename(process.argv[1], ".test.mjs"), name.replace(/\W+/g, "-").slice(0, 100));
+      await keepEvidence(folder);
+      t.diagnostic(`The screenshot, the console and the state of each open page are in ${folder}`);
+      throw error;
+    } finally {
+      await Promise.all([...visits].map(({ close }) => close()));
+    }
+  });
+}
+
+/** The result of `work`, or an error if it takes longer than this. */
+async function within(ms, work) {
+  const over = new AbortController();
+  const late = timer(ms, null, { signal: over.signal }).then(() => Promise.reject(new Error(`timed out after ${ms} ms`)));
+  return Promise.race([work, late]).finally(() => over.abort());
+}
+
+async function keepEvidence(folder) {
+  await mkdir(folder, { recursive: true });
+  const pages = [...visits].flatMap(({ context, printed }) => context.pages().map((page) => ({ page, printed })));
+  const files = pages.flatMap(({ page, printed }, index) =>
+    Object.entries({
+      "console.txt": [page.url(), ...printed].join("\n"),
+      "screenshot.png": page.screenshot(),
+      "state.json": page.locator("raft-playground").evaluateAll((all) =>
+        JSON.stringify(
+          all.map(({ state }) => state),
+          null,
+          2,
+        ),
+      ),
+    }).map(async ([name, content]) => writeFile(join(folder, `${index + 1}-${name}`), await within(EVIDENCE_LIMIT_MS, content))),
+  );
+  await Promise.allSettled(files);
+}

@@ -1,0 +1,237 @@
+//! The three groups of tests and their parts. `CONTRIBUTING.md` has the same as a table.
+
+use super::suites::{self, Runner};
+use crate::Result;
+use crate::lint;
+use crate::needs::Need;
+use crate::node::Packages;
+use crate::tally::Tally;
+
+/// Which command runs a part.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Group {
+    /// `cargo xtask test`: what finds most mistakes soonest.
+    Test,
+    /// `cargo xtask test release`: the page as it ships, with a sample of each sweep.
+    Release,
+    /// `cargo xtask test full`: the whole sweeps, and other people's tools.
+    Full,
+}
+
+impl Group {
+    /// Its parts, in the order in which they run.
+    pub fn parts(self) -> impl Iterator<Item = &'static Part> {
+        PARTS.iter().filter(move |part| part.group == self)
+    }
+}
+
+/// A part of the tests that you can run separately.
+pub struct Part {
+    /// The command that runs it.
+    pub group: Group,
+    /// Its name on the command line.
+    pub name: &'static str,
+    /// What it checks, in a few words.
+    pub about: &'static str,
+    /// Its tools.
+    pub needs: &'static [Need],
+    /// Runs it, once those are installed.
+    pub run: fn(&mut Runner) -> Result<Tally>,
+}
+
+impl Part {
+    /// Whether it needs the release build of the page.
+    pub fn uses_shipped_page(&self) -> bool {
+        self.group != Group::Test && self.needs.contains(&Need::Trunk)
+    }
+}
+
+const PRODUCT: Need = Need::Packages(Packages::Product);
+const TESTS: Need = Need::Packages(Packages::Tests);
+const FOR_PAGE: &[Need] = &[Need::Chromium, PRODUCT, TESTS, Need::Trunk, Need::WasmBindgen];
+const FOR_CHINESE_PAGE: &[Need] =
+    &[Need::Chromium, Need::ChineseFont, PRODUCT, TESTS, Need::Trunk, Need::WasmBindgen];
+
+/// In each group the fast ones come first, so that simple mistakes show up early, and the page compiles meanwhile.
+pub static PARTS: [Part; 24] = [
+    Part {
+        group: Group::Test,
+        name: "format",
+        about: "code formatting (cargo fmt)",
+        needs: &[],
+        run: suites::format,
+    },
+    Part {
+        group: Group::Test,
+        name: "exceptions",
+        about: "the list of unchecked files has not grown",
+        needs: &[],
+        run: |_| lint::exceptions(),
+    },
+    Part {
+        group: Group::Test,
+        name: "javascript",
+        about: "formatting, lints (Biome) and types (TypeScript) of JavaScript",
+        needs: &[PRODUCT, TESTS],
+        run: |runner| lint::javascript(&mut runner.tools),
+    },
+    Part {
+        group: Group::Test,
+        name: "node",
+        about: "the translations and the styles",
+        needs: &[PRODUCT],
+        run: |runner| runner.run_node(&["tests/node"]),
+    },
+    Part {
+        group: Group::Test,
+        name: "clippy",
+        about: "lints, while compiling the native tests",
+        needs: &[],
+        run: suites::clippy,
+    },
+    Part {
+        group: Group::Test,
+        name: "native",
+        about: "the native tests, except slow ones",
+        needs: &[],
+        run: suites::native,
+    },
+    Part {
+        group: Group::Test,
+        name: "doctest",
+        about: "examples in the documentation",
+        needs: &[],
+        run: suites::doctest,
+    },
+    Part {
+        group: Group::Test,
+        name: "clippy-wasm",
+        about: "lints for the page as wasm",
+        needs: &[],
+        run: suites::clippy_wasm,
+    },
+    Part {
+        group: Group::Test,
+        name: "browser",
+        about: "tests in a browser (wasm-pack)",
+        needs: &[Need::Chromium, Need::WasmPack, Need::WasmBindgenTests],
+        run: suites::browser,
+    },
+    Part {
+        group: Group::Test,
+        name: "page",
+        about: "a timeout, a request, a lesson and an embed, in a debug build (Playwright)",
+        needs: FOR_PAGE,
+        run: suites::page,
+    },
+    Part {
+        group: Group::Release,
+        name: "python",
+        about: "formatting, lints (Ruff) and types (mypy) of Python",
+        needs: &[],
+        run: |runner| lint::python(&mut runner.tools),
+    },
+    Part {
+        group: Group::Release,
+        name: "deny",
+        about: "licenses, sources and duplicates of crates (cargo deny)",
+        needs: &[Need::CargoDeny],
+        run: |runner| lint::deny(&mut runner.tools),
+    },
+    Part {
+        group: Group::Release,
+        name: "workflows",
+        about: "the workflows for GitHub (actionlint)",
+        needs: &[Need::Actionlint],
+        run: |runner| lint::workflows(&mut runner.tools),
+    },
+    Part {
+        group: Group::Release,
+        name: "swarm",
+        about: "random faults break nothing",
+        needs: &[],
+        run: suites::swarm,
+    },
+    Part {
+        group: Group::Release,
+        name: "doc",
+        about: "the documentation builds without warnings",
+        needs: &[],
+        run: suites::doc,
+    },
+    Part {
+        group: Group::Release,
+        name: "shipped",
+        about: "the page as it ships and the judge of Write Raft, with a sample of each sweep",
+        needs: FOR_CHINESE_PAGE,
+        run: suites::shipped,
+    },
+    Part {
+        group: Group::Full,
+        name: "go",
+        about: "formatting (gofmt) and lints (go vet) of Go",
+        needs: &[Need::Go],
+        run: |runner| lint::go(&mut runner.tools),
+    },
+    Part {
+        group: Group::Full,
+        name: "adapters",
+        about: "raft-lab with Rafts in Go, Java and JavaScript",
+        needs: &[Need::Go, Need::Java, PRODUCT],
+        run: suites::adapters,
+    },
+    Part {
+        group: Group::Full,
+        name: "explore",
+        about: "the model checker on larger clusters",
+        needs: &[],
+        run: suites::explore,
+    },
+    Part {
+        group: Group::Full,
+        name: "slow",
+        about: "the other slow native tests",
+        needs: &[],
+        run: suites::slow,
+    },
+    Part {
+        group: Group::Full,
+        name: "lessons",
+        about: "every lesson on every screen, from its first picture, and in the pseudo-language",
+        needs: FOR_CHINESE_PAGE,
+        run: suites::lessons,
+    },
+    Part {
+        group: Group::Full,
+        name: "site",
+        about: "every kind of page under the security policy, and axe on the whole manual",
+        needs: FOR_CHINESE_PAGE,
+        run: suites::site,
+    },
+    Part {
+        group: Group::Full,
+        name: "mutants",
+        about: "the judge of Write Raft with all mutants and all typical mistakes",
+        needs: &[PRODUCT, Need::Trunk, Need::WasmBindgen],
+        run: suites::mutants,
+    },
+    Part {
+        group: Group::Full,
+        name: "tools",
+        about: "npm, site generators, other compilers, Firefox, WebKit, and xtask's commands",
+        needs: &[
+            Need::Chromium,
+            PRODUCT,
+            TESTS,
+            Need::Packages(Packages::Tools),
+            Need::Trunk,
+            Need::WasmBindgen,
+            Need::Go,
+            Need::Java,
+            Need::MdBook,
+            Need::Hugo,
+            Need::OtherBrowsers,
+        ],
+        run: suites::tools,
+    },
+];

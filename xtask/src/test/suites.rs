@@ -1,0 +1,257 @@
+//! What the parts of the tests run.
+//!
+//! * Clippy compiles the native tests, so that the lints need no build of their own. A plain `cargo test` compiles them
+//!   again.
+//! * Slow native tests, and those that need Go or Java, are marked `#[ignore]`, and only `test full` runs them. Tests whose
+//!   names start with `by_hand` run only on request.
+
+use std::env;
+use std::io;
+use std::path::Path;
+use std::process::Command;
+
+use super::jobs::{self, Job};
+use super::times::Times;
+use crate::Result;
+use crate::dist::{self, BUILT_PAGE};
+use crate::lab;
+use crate::lint;
+use crate::run::{self, check};
+use crate::setup::{self, Toolbox, WASM};
+use crate::sources;
+use crate::tally::Tally;
+
+const XTASK: [&str; 2] = ["--manifest-path", "xtask/Cargo.toml"];
+
+/// What the parts of a run share.
+pub struct Runner {
+    /// The installed tools.
+    pub tools: Toolbox,
+    /// How long parts and files take.
+    pub times: Times,
+    /// Whether sweeps run whole, and not as a sample (`tests/sweep.mjs`).
+    pub is_whole: bool,
+    /// The files on the command line, which replace a part's own.
+    files: Vec<String>,
+    has_shipped_page: bool,
+}
+
+impl Runner {
+    /// A runner without tools.
+    pub fn new(files: &[&str], times: Times) -> Runner {
+        let files = files.iter().map(|file| file.to_string()).collect();
+        let has_shipped_page = env::var_os(BUILT_PAGE).is_some();
+        Runner { tools: Toolbox::new(), times, is_whole: false, files, has_shipped_page }
+    }
+
+    /// Runs the tests in JavaScript whose paths begin like one of these.
+    pub fn run_node(&mut self, paths: &[&str]) -> Result<Tally> {
+        let mut files = self.files.clone();
+        if files.is_empty() {
+            files = sources::all(&["mjs"])?;
+            files.retain(|file| {
+                file.ends_with(".test.mjs") && paths.iter().any(|path| file.starts_with(path))
+            });
+        }
+        let job = |file: String| {
+            let mut node = self.tools.command("node");
+            node.args(["--test-reporter=spec", &file])
+                .env("SWEEP", if self.is_whole { "whole" } else { "sample" });
+            Job { name: file, command: node }
+        };
+        self.run_jobs(files.into_iter().map(job).collect())
+    }
+
+    /// Runs those with the page as it ships, which is built once.
+    fn run_shipped(&mut self, paths: &[&str]) -> Result<Tally> {
+        self.tools.set(lab::BUILT, native_program(&self.tools, "lab")?);
+        if !self.has_shipped_page {
+            let prerender = native_program(&self.tools, "prerender")?;
+            dist::build(&mut self.tools, Some(&prerender), None)?;
+            self.has_shipped_page = true;
+        }
+        // Otherwise xtask's commands would build the page again while other tests use it.
+        self.tools.set(BUILT_PAGE, env::var(BUILT_PAGE).unwrap_or(dist::FOLDER.into()));
+        self.run_node(paths)
+    }
+
+    /// Runs the native test programs of the workspace whose source files are chosen. Cargo would run one after the other.
+    fn run_native(&mut self, is_chosen: fn(&str) -> bool, options: &[&str]) -> Result<Tally> {
+        let mut build = setup::build_tests_command(&self.tools);
+        let messages = run::output_of(build.arg("--message-format=json"))
+            .ok_or("The native tests don't compile; `cargo xtask test clippy` shows why.")?;
+        let root = env::current_dir().unwrap_or_default();
+        let job = |(program, manifest, source): (&str, &str, &str)| {
+            let name = Path::new(source).strip_prefix(&root).ok()?.to_string_lossy().into_owned();
+            let mut command = self.tools.command(program);
+            command.arg("--quiet").args(options).current_dir(Path::new(manifest).parent()?);
+            is_chosen(&name).then_some(Job { name, command })
+        };
+        self.run_jobs(messages.lines().filter_map(test_program).filter_map(job).collect())
+    }
+
+    fn run_jobs(&mut self, jobs: Vec<Job>) -> Result<Tally> {
+        jobs::run_all(jobs, self.is_whole, &mut self.times)
+    }
+}
+
+/// The program, its manifest and its source file, if this message of cargo is about a test program.
+fn test_program(message: &str) -> Option<(&str, &str, &str)> {
+    let after = |name: &str, opening: &str| Some(message.split_once(&format!("\"{name}\":{opening}"))?.1);
+    let text = |name| after(name, "\"")?.split('"').next();
+    after("profile", "{")?.split('}').next()?.contains("\"test\":true").then_some(())?;
+    Some((text("executable")?, text("manifest_path")?, text("src_path")?))
+}
+
+/// The path of a program in the debug build of the tests, which is fast enough, and avoids another build.
+fn native_program(tools: &Toolbox, name: &str) -> Result<String> {
+    run::pass_through(setup::build_tests_command(tools).arg("--quiet"))?;
+    Ok(run::target_directory().join("debug").join(name).to_string_lossy().into_owned())
+}
+
+/// Checks the formatting of Rust.
+pub fn format(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
+    setup::ensure_component(tools, "rustfmt", "fmt")?;
+    let format = ["fmt", "--all", "--check"];
+    let checks = lint::WORKSPACES.map(|folder| check(tools.cargo().args(format).current_dir(folder)));
+    checks.into_iter().sum::<Result<Tally>>().map(lint::with_format_hint)
+}
+
+/// Compiles all native tests, so that the other parts only run them.
+pub fn clippy(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
+    Ok(lint(&mut setup::build_tests_command(tools))?
+        + lint(tools.cargo().args(["test", "--no-run"]).args(XTASK))?)
+}
+
+/// Compiles the tests for wasm.
+pub fn clippy_wasm(runner: &mut Runner) -> Result<Tally> {
+    lint(&mut build_wasm_tests_command(&runner.tools))
+}
+
+/// The build that wasm-pack begins with.
+pub fn build_wasm_tests_command(tools: &Toolbox) -> Command {
+    let mut build = tools.cargo();
+    setup::with_clippy(&mut build).args(["build", "--tests", "--target", WASM]);
+    build
+}
+
+/// Compiles with Clippy. A warning doesn't stop the build, but fails the check.
+fn lint(build: &mut Command) -> Result<Tally> {
+    let is_warning = |found: &mut bool, line: &str| *found |= line.starts_with("warning");
+    let (status, warned) = run::tee(setup::with_clippy(build), io::stdout(), is_warning)?;
+    Ok(Tally::check(status.success() && !warned))
+}
+
+/// Runs the native tests that aren't ignored, and those of xtask.
+pub fn native(runner: &mut Runner) -> Result<Tally> {
+    Ok(runner.run_native(|_| true, &[])? + cargo_test(&runner.tools, &XTASK)?)
+}
+
+const IGNORED: &[&str] = &["--ignored", "--skip", "by_hand"];
+const LAB: &str = "lab/";
+const EXPLORE: &str = "crates/explore/";
+
+/// Runs the ignored tests of `raft-lab`.
+pub fn adapters(runner: &mut Runner) -> Result<Tally> {
+    runner.run_native(|file| file.starts_with(LAB), IGNORED)
+}
+
+/// Runs the ignored tests of the model checker.
+pub fn explore(runner: &mut Runner) -> Result<Tally> {
+    runner.run_native(|file| file.starts_with(EXPLORE), IGNORED)
+}
+
+/// Runs all other ignored tests.
+pub fn slow(runner: &mut Runner) -> Result<Tally> {
+    runner.run_native(|file| !file.starts_with(LAB) && !file.starts_with(EXPLORE), IGNORED)
+}
+
+/// Runs the examples in the documentation.
+pub fn doctest(runner: &mut Runner) -> Result<Tally> {
+    cargo_test(&runner.tools, &["--doc"])
+}
+
+fn cargo_test(tools: &Toolbox, options: &[&str]) -> Result<Tally> {
+    count(setup::with_clippy(
+        tools.cargo().args(["test", "--quiet", "--workspace", "--no-fail-fast"]).args(options),
+    ))
+}
+
+/// Builds the documentation.
+pub fn doc(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
+    check(tools.cargo().args(["doc", "--workspace", "--no-deps"]).env("RUSTDOCFLAGS", "--deny warnings"))
+}
+
+/// Runs the swarm. 2,000 seeds without a failure count as one test, and 300 long ones as another.
+pub fn swarm(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
+    let lab = native_program(tools, "lab")?;
+    let swarm =
+        |seeds, seconds| check(tools.command(&lab).args(["swarm", "--seeds", seeds, "--seconds", seconds]));
+    Ok(swarm("2000", "10")? + swarm("300", "60")?)
+}
+
+/// Runs `wasm-pack test`.
+pub fn browser(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
+    count(setup::with_clippy(tools.command("wasm-pack").args(["test", "--headless", "--chrome"])))
+}
+
+/// Runs the main job in a debug build. With the profile and the compiler of `browser`, trunk has little left to compile.
+pub fn page(runner: &mut Runner) -> Result<Tally> {
+    let folder = run::target_directory().join("tested-site");
+    let mut trunk = runner.tools.command("trunk");
+    trunk.args(["build", "--offline=true", "--skip-version-check", "--dist"]).arg(&folder);
+    run::pass_through(setup::with_clippy(&mut trunk))?;
+    runner.tools.set(BUILT_PAGE, folder.to_string_lossy().into_owned());
+    runner.run_node(&["tests/page/main_job"])
+}
+
+/// Lints the program that splits the page, and runs all tests of the page and of the judge.
+pub fn shipped(runner: &mut Runner) -> Result<Tally> {
+    Ok(lint(&mut dist::splitter(&runner.tools, "build"))?
+        + runner.run_shipped(&["tests/page/", "tests/judge/"])?)
+}
+
+/// Runs the sweeps over the lessons.
+pub fn lessons(runner: &mut Runner) -> Result<Tally> {
+    runner.run_shipped(&["tests/page/layout.", "tests/page/poster.", "tests/page/pseudo_language."])
+}
+
+/// Runs the sweeps over the pages of the site.
+pub fn site(runner: &mut Runner) -> Result<Tally> {
+    runner.run_shipped(&["tests/page/pages.", "tests/page/policy."])
+}
+
+/// Runs the sweeps over wrong programs.
+pub fn mutants(runner: &mut Runner) -> Result<Tally> {
+    runner.run_shipped(&["tests/judge/"])
+}
+
+/// Runs the tests that need other people's tools.
+pub fn tools(runner: &mut Runner) -> Result<Tally> {
+    let lab_for_node = lab::build_for_node(&runner.tools, false)?;
+    runner.tools.set("LAB_FOR_NODE", lab_for_node.to_string_lossy().into_owned());
+    runner.run_shipped(&["tests/tools/"])
+}
+
+/// Runs a command that prints how many tests passed and failed.
+fn count(command: &mut Command) -> Result<Tally> {
+    let (status, tally) = run::counted(command, io::stdout())?;
+    Ok(tally.with_success(status.success()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::test_program;
+
+    #[test]
+    fn only_a_program_that_was_built_as_a_test_is_run() {
+        let message = |is_test| {
+            format!(
+                r#"{{"manifest_path":"/a/Cargo.toml","target":{{"src_path":"/a/lib.rs","test":true}},
+                "profile":{{"opt_level":"0","test":{is_test}}},"executable":"/a/program"}}"#
+            )
+        };
+        assert_eq!(test_program(&message(true)), Some(("/a/program", "/a/Cargo.toml", "/a/lib.rs")));
+        assert_eq!(test_program(&message(false)), None);
+    }
+}
