@@ -499,8 +499,21 @@ fn answer_through(page: &mut Page, which: usize) {
 
 #[test]
 #[ignore = "slow"]
-fn every_way_through_every_lesson_ends_with_a_code_that_the_checker_accepts() {
-    for lesson in LESSONS {
+fn every_way_through_a_lesson_ends_with_a_code_that_the_checker_accepts() {
+    check_every_way(12);
+}
+
+#[test]
+#[ignore = "slow"]
+fn whole_every_way_through_every_lesson_ends_with_a_code_that_the_checker_accepts() {
+    check_every_way(1);
+}
+
+/// Takes the first of every `stride` lessons, and of the tasks.
+fn check_every_way(stride: usize) {
+    let kind =
+        |is_task: bool| LESSONS.iter().filter(move |lesson| lesson.is_task() == is_task).step_by(stride);
+    for lesson in kind(false).chain(kind(true)) {
         let open = || page(&format!("scenario={}&for=4711&seed=1&speed=1", lesson.name));
         let mut page = open();
         assert_eq!((page.lesson(), page.completion_code()), (Some(lesson.name), None));

@@ -17,16 +17,10 @@ const ENGINE: &str = "crates/raft/ crates/sim/ crates/check/ crates/scenario/ cr
     crates/language/ crates/tr/";
 
 /// The files that each part of `test full` depends on, besides [`BUILD`].
-const INPUTS: [(&str, &[&str]); 8] = [
+const INPUTS: [(&str, &[&str]); 7] = [
     ("go", &["lab/adapters/go/ lab/examples/go/ tests/trace/loggers/"]),
     ("adapters", &[ENGINE, "lab/ crates/guests/ crates/swarm/"]),
-    ("explore", &[ENGINE, "crates/explore/"]),
-    (
-        "slow",
-        &[
-            "crates/ src/ player/ scenarios/ docs/scenario-language.md tests/ !tests/page/ !tests/judge/ !tests/node/ !tests/tools/",
-        ],
-    ),
+    ("sweeps", &["crates/ src/ player/ scenarios/ !scenarios/regressions/"]),
     (
         "lessons",
         &[
@@ -126,13 +120,13 @@ mod tests {
 
     #[test]
     fn a_change_runs_the_parts_that_depend_on_it() {
-        assert_eq!(parts_for("scenarios/log-figure-8.raft"), ["slow", "lessons"]);
+        assert_eq!(parts_for("scenarios/log-figure-8.raft"), ["sweeps", "lessons"]);
         assert_eq!(parts_for("www/panels.css"), ["lessons", "site", "tools"]);
         assert_eq!(parts_for("www/write/judge/rules.js"), ["site", "mutants", "tools"]);
         assert_eq!(parts_for("lab/examples/go/go.mod"), ["go", "adapters", "tools"]);
         assert_eq!(
             parts_for("crates/raft/src/lib.rs"),
-            ["adapters", "explore", "slow", "lessons", "mutants", "tools"]
+            ["adapters", "sweeps", "lessons", "mutants", "tools"]
         );
         assert_eq!(parts_for("Cargo.lock").len(), Group::Full.parts().count());
         assert_eq!(parts_for("tests/page/crash.test.mjs"), [""; 0]);

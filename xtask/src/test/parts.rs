@@ -154,6 +154,13 @@ pub static PARTS: [Part; 24] = [
     },
     Part {
         group: Group::Release,
+        name: "slow",
+        about: "the slow native tests, with the model checker",
+        needs: &[],
+        run: suites::slow,
+    },
+    Part {
+        group: Group::Release,
         name: "doc",
         about: "the documentation builds without warnings",
         needs: &[],
@@ -182,17 +189,10 @@ pub static PARTS: [Part; 24] = [
     },
     Part {
         group: Group::Full,
-        name: "explore",
-        about: "the model checker on larger clusters",
+        name: "sweeps",
+        about: "the whole native sweeps",
         needs: &[],
-        run: suites::explore,
-    },
-    Part {
-        group: Group::Full,
-        name: "slow",
-        about: "the other slow native tests",
-        needs: &[],
-        run: suites::slow,
+        run: suites::sweeps,
     },
     Part {
         group: Group::Full,

@@ -2,8 +2,8 @@
 //!
 //! * Clippy compiles the native tests, so that the lints need no build of their own. A plain `cargo test` compiles them
 //!   again.
-//! * Slow native tests, and those that need Go or Java, are marked `#[ignore]`, and only `test full` runs them. Tests whose
-//!   names start with `by_hand` run only on request.
+//! * Slow native tests are marked `#[ignore]`, and `test release` runs them. It leaves to `test full` those of `raft-lab`, which
+//!   need Go or Java, and those whose names start with `whole_`. Tests whose names start with `by_hand` run only on request.
 
 use std::env;
 use std::io;
@@ -85,7 +85,8 @@ impl Runner {
             let name = Path::new(source).strip_prefix(&root).ok()?.to_string_lossy().into_owned();
             let mut command = self.tools.command(program);
             command.arg("--quiet").args(options).current_dir(Path::new(manifest).parent()?);
-            is_chosen(&name).then_some(Job { name, command })
+            let suffix = if options.is_empty() || self.is_whole { "" } else { " (slow)" };
+            is_chosen(&name).then(|| Job { name: name + suffix, command })
         };
         self.run_jobs(messages.lines().filter_map(test_program).filter_map(job).collect())
     }
@@ -147,23 +148,20 @@ pub fn native(runner: &mut Runner) -> Result<Tally> {
     Ok(runner.run_native(|_| true, &[])? + cargo_test(&runner.tools, &XTASK)?)
 }
 
-const IGNORED: &[&str] = &["--ignored", "--skip", "by_hand"];
-const LAB: &str = "lab/";
-const EXPLORE: &str = "crates/explore/";
+/// Runs the ignored tests, except the whole sweeps and those of `raft-lab`.
+pub fn slow(runner: &mut Runner) -> Result<Tally> {
+    runner
+        .run_native(|file| !file.starts_with("lab/"), &["--ignored", "--skip", "by_hand", "--skip", "whole_"])
+}
 
 /// Runs the ignored tests of `raft-lab`.
 pub fn adapters(runner: &mut Runner) -> Result<Tally> {
-    runner.run_native(|file| file.starts_with(LAB), IGNORED)
+    runner.run_native(|file| file.starts_with("lab/"), &["--ignored", "--skip", "by_hand"])
 }
 
-/// Runs the ignored tests of the model checker.
-pub fn explore(runner: &mut Runner) -> Result<Tally> {
-    runner.run_native(|file| file.starts_with(EXPLORE), IGNORED)
-}
-
-/// Runs all other ignored tests.
-pub fn slow(runner: &mut Runner) -> Result<Tally> {
-    runner.run_native(|file| !file.starts_with(LAB) && !file.starts_with(EXPLORE), IGNORED)
+/// Runs the whole native sweeps.
+pub fn sweeps(runner: &mut Runner) -> Result<Tally> {
+    runner.run_native(|_| true, &["--ignored", "--skip", "by_hand", "whole_"])
 }
 
 /// Runs the examples in the documentation.

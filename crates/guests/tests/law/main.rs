@@ -112,13 +112,20 @@ fn events(log: &str) -> Vec<String> {
 #[test]
 #[ignore = "slow"]
 fn a_correct_program_is_never_accused() {
-    check_whole(0..70);
+    check_whole(0..10);
 }
 
 #[test]
 #[ignore = "slow"]
 fn a_correct_program_is_never_accused_when_its_log_lacks_something() {
-    check_damaged(0..20);
+    check_damaged(0..4);
+}
+
+#[test]
+#[ignore = "slow"]
+fn whole_a_correct_program_is_accused_in_none_of_many_runs() {
+    check_whole(10..70);
+    check_damaged(4..20);
 }
 
 #[test]

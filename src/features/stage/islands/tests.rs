@@ -79,9 +79,18 @@ fn an_island_contains_its_servers_and_touches_no_other() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn every_island_has_a_label_that_covers_nothing() {
-    for servers in 2..=MAX_SERVERS {
+    check_labels(2..=5);
+}
+
+#[test]
+#[ignore = "slow"]
+fn whole_every_island_of_a_large_cluster_has_a_label_that_covers_nothing() {
+    check_labels(6..=MAX_SERVERS);
+}
+
+fn check_labels(sizes: std::ops::RangeInclusive<u8>) {
+    for servers in sizes {
         let ring = ring(servers);
         for groups in partitions(servers, groups_of(servers)) {
             let (names, half) = (names(ring, &groups), NAME);
