@@ -111,7 +111,7 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
     #stopWatching = null;
     #stopTranslating = null;
     #stopFollowing = null;
-    /** The top folder of the site in the page's language, if each place has a folder in it (xtask/src/pages.rs). */
+    /** The top folder of the site in the page's language, if each place has a folder in it (xtask/site/places.mjs). */
     #folder;
     /** The language of this run. */
     #language = "en";

@@ -1,12 +1,13 @@
 // Creates an npm package from the built page, with the element, the page, a command that serves it, and `raft-lab`.
 //
-//     node xtask/npm.mjs DIRECTORY PACKAGE LAB
+//     node xtask/npm.mjs DIRECTORY PACKAGE LAB [URL]
 //
 // Reads the built page in DIRECTORY and `raft-lab` for Node.js in LAB, writes the folder PACKAGE, and prints its size.
 import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { OF_TWINS } from "./site/html.mjs";
+import { addTeachersPages, startPage } from "./site/places.mjs";
+import { render } from "./site/template.mjs";
 import { unversioned, versionOf } from "./version.mjs";
 
 /** What is added to the built page, and where it is in the repository. */
@@ -22,7 +23,7 @@ const OURS = {
 /** The single file holds everything a second time, and the pages of text are for a website (xtask/site.mjs). */
 const LEFT_OUT = /^(npm|raft-playground\.html|\..*|site|zh|manual|glossary|paxos|404\.html|sitemap\.xml|robots\.txt)$/;
 
-const [dist, folder, lab] = process.argv.slice(2);
+const [dist, folder, lab, url] = process.argv.slice(2);
 const repository = fileURLToPath(new URL("..", import.meta.url));
 
 try {
@@ -45,9 +46,13 @@ function make() {
   rmSync(join(inner, "lessons"), { recursive: true });
   for (const name of readdirSync(inner)) renameSync(join(inner, name), join(folder, name));
   rmdirSync(inner);
-  for (const name of readdirSync(folder, { recursive: true }).filter((name) => /\.(js|html)$/.test(name))) {
-    writeFileSync(join(folder, name), withoutPlaces(unversioned(readFileSync(join(folder, name), "utf8"))));
+  for (const name of readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".js"))) {
+    writeFileSync(join(folder, name), unversioned(readFileSync(join(folder, name), "utf8")));
   }
+  // The package has no folder for each place of the site.
+  const site = { url, hasFolders: false };
+  writeFileSync(join(folder, "index.html"), render(site, startPage()));
+  addTeachersPages(folder, site);
   cpSync(lab, join(folder, "raft-lab"), { recursive: true });
   for (const [name, from] of Object.entries(OURS)) cpSync(join(repository, from), join(folder, name));
   for (const command of ["serve.mjs", "raft-lab/raft-lab.mjs"]) chmodSync(join(folder, command), 0o755);
@@ -55,11 +60,6 @@ function make() {
   const files = readdirSync(folder, { recursive: true }).map((name) => statSync(join(folder, name))).filter((file) => file.isFile());
   const bytes = files.reduce((sum, { size }) => sum + size, 0);
   console.log(`${folder} is an npm package: ${files.length} files, ${bytes.toLocaleString("en")} bytes`);
-}
-
-/** The package has no folder for each place of the site (xtask/src/pages.rs), so its pages lead there with `?at=`. */
-function withoutPlaces(text) {
-  return text.replace(OF_TWINS, "").replace(' data-root="./"', "").replace(/(\w+\/)" data-at="\1"/g, '?at=$1" data-at="$1"');
 }
 
 /** That of the repository, which npm reads when it installs from git, seen from within the package. */

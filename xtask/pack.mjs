@@ -1,16 +1,16 @@
 // Turns what trunk has built into the page as it ships: the program in parts and in the folder of its version, bundled
 // scripts, short styles, and the single file.
 //
-//     node xtask/pack.mjs DIRECTORY PARTS
+//     node xtask/pack.mjs DIRECTORY PARTS [URL]
 //
-// PARTS has the output of xtask/split, and what wasm-bindgen has made of the first file.
+// PARTS has the output of xtask/split, and what wasm-bindgen has made of the first file. URL is where the site is published.
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { asScript, bundle, minifyScript, minifyStyle } from "./esbuild.mjs";
+import { asScript, bundle, minifyStyle } from "./esbuild.mjs";
 import { TRANSLATED, WRITE_FOLDERS } from "./language/po.mjs";
 import { oneFile } from "./one_file.mjs";
-import { digestOf, write as writeFile } from "./site/html.mjs";
+import { write as writeFile } from "./site/html.mjs";
 
 /** The scripts that pages and other scripts load by their address. */
 const ENTRIES = [
@@ -29,10 +29,8 @@ const ENTRIES = [
 ];
 const CATALOGS = TRANSLATED.map((language) => `${language}.txt`);
 const STYLES = ["playground.css", "panels.css"];
-/** A style or a script in a page. */
-const INLINE = /<(style|script)>([^]*?)<\/\1>/g;
 
-const [dist, split] = process.argv.slice(2);
+const [dist, split, url] = process.argv.slice(2);
 /** @param {string} name */
 const read = (name) => readFileSync(join(dist, name), "utf8");
 
@@ -106,27 +104,13 @@ function writeVersion(files) {
   const pathOf = (name) => folder + (/^(playground|panels)/.test(name) ? name : `playground-${name}`);
   for (const [name, content] of Object.entries(files)) write(pathOf(name), content);
   for (const name of lessons) write(`${folder}lessons/${name}`, readFileSync(join("scenarios", name)));
-  write("index.html", read("index.html").replace(/(?<=href=")playground(_bg\.wasm|\.js)"/g, `${folder}$&`));
   const addresses = Object.keys(files).map((name) => `"${name}": new URL("./${pathOf(name)}", import.meta.url)`);
   return `export const ADDRESSES = { ${addresses.join(", ")} };\nexport const FOLDER = "${folder}";`;
 }
 
-/**
- * Minifies the styles and scripts in a page, and updates their digests in its security policy.
- *
- * @param {string} page
- */
-function withShortInlines(page) {
-  return [...page.matchAll(INLINE)].reduce((page, [, tag, long]) => {
-    const short = tag === "style" ? minifyStyle(long) : minifyScript(long);
-    return page.replace(long, () => short).replace(digestOf(long), digestOf(short));
-  }, page);
-}
-
 for (const name of [...STYLES, "tools.css", "header.css", "homework.css", "write/write.css"]) write(name, minifyStyle(read(name)));
-write("index.html", withShortInlines(read("index.html")).replace(/\n\s+/g, "\n"));
 const { files, modules, sandbox } = await program();
-write("raft-playground.html", await oneFile(dist, files, { ...modules, "addresses.js": sandbox }));
+write("raft-playground.html", await oneFile(dist, files, { ...modules, "addresses.js": sandbox }, url));
 
 const script = await bundle(dist, "playground.js", { modules });
 const styles = Object.fromEntries(STYLES.map((name) => [name, read(name)]));

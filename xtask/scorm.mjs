@@ -7,7 +7,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { deflateRawSync } from "node:zlib";
+import { zipSync } from "fflate";
+import { escaped } from "./site/html.mjs";
 
 const repository = join(dirname(fileURLToPath(import.meta.url)), "..");
 const PAGE = "raft-playground.html";
@@ -33,8 +34,6 @@ function topics() {
 function titleOf(name) {
   return readFileSync(join(repository, "scenarios", `${name}.raft`), "utf8").match(/^title +(.*)/m)[1];
 }
-
-const escaped = (text) => text.replace(/[&<>"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
 
 const item = (name) =>
   `<item identifier="${name}" identifierref="page" parameters="?scenario=${name}"><title>${escaped(titleOf(name))}</title></item>`;
@@ -62,43 +61,7 @@ ${items.join("\n")}
 }
 
 /** A zip archive. All entries have the same date, so that the same files always give the same archive. */
-export function zip(files) {
-  const [DOS_DATE, DEFLATED] = [0x21, 8];
-  const [parts, entries] = [[], []];
-  let at = 0;
-  for (const [name, bytes] of Object.entries(files)) {
-    const data = deflateRawSync(bytes, { level: 9 });
-    const common = Buffer.alloc(26);
-    common.writeUInt16LE(20, 0);
-    common.writeUInt16LE(DEFLATED, 4);
-    common.writeUInt16LE(DOS_DATE, 8);
-    common.writeUInt32LE(crc32(bytes), 10);
-    common.writeUInt32LE(data.length, 14);
-    common.writeUInt32LE(bytes.length, 18);
-    common.writeUInt16LE(name.length, 22);
-    const place = Buffer.alloc(14);
-    place.writeUInt32LE(at, 10);
-    parts.push(Buffer.from("PK\x03\x04"), common, Buffer.from(name), data);
-    entries.push(Buffer.from("PK\x01\x02\x14\x00"), common, place, Buffer.from(name));
-    at += 30 + name.length + data.length;
-  }
-  const end = Buffer.alloc(18);
-  const count = Object.keys(files).length;
-  end.writeUInt16LE(count, 4);
-  end.writeUInt16LE(count, 6);
-  end.writeUInt32LE(Buffer.concat(entries).length, 8);
-  end.writeUInt32LE(at, 12);
-  return Buffer.concat([...parts, ...entries, Buffer.from("PK\x05\x06"), end]);
-}
-
-function crc32(bytes) {
-  let crc = ~0;
-  for (const byte of bytes) {
-    crc ^= byte;
-    for (let bit = 0; bit < 8; bit += 1) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
-  }
-  return ~crc >>> 0;
-}
+export const zip = (files) => Buffer.from(zipSync(files, { level: 9, mtime: new Date(1980, 0, 1, 12) }));
 
 const [, called, dist, archive, ...lessons] = process.argv;
 if (called === fileURLToPath(import.meta.url)) {

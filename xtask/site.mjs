@@ -1,34 +1,42 @@
-// Adds to a built page what can be read without the program: the text of each lesson, the manual, and the 404 page. Adds the
-// folder of each other language, too.
+// Writes the pages of the site into a built page, in every language: one for each place, the manual, and the 404 page.
 //
-//     node xtask/site.mjs DIRECTORY [PRERENDERED]
+//     node xtask/site.mjs DIRECTORY [--prerendered FILE] [--url URL] [--served]
 //
-// PRERENDERED has the output of src/bin/prerender.rs. Without it, as in `cargo xtask serve`, lessons have no text.
+// FILE has the output of src/bin/prerender.rs. Without it, as in `cargo xtask serve`, lessons have no text. With `--served`, the
+// pages have Trunk's script that reloads them, and no policy, which would block it.
 import { join } from "node:path";
-import { bundle, minifyStyle } from "./esbuild.mjs";
-import { TRANSLATED } from "./language/po.mjs";
+import { parseArgs } from "node:util";
+import { bundle } from "./esbuild.mjs";
 import { translatedModules } from "./language/scripts.mjs";
 import { read, write } from "./site/html.mjs";
-import { addTwins, ENGLISH, languageOf, linkTwins, placesOfSite } from "./site/languages.mjs";
 import { addGlossary, addManual } from "./site/manual.mjs";
 import { addNotFound } from "./site/not_found.mjs";
-import { fillPlaces } from "./site/places.mjs";
+import { addPlaces, addTeachersPages } from "./site/places.mjs";
+import { LANGUAGES, styleOf } from "./site/template.mjs";
+import { versionOf } from "./version.mjs";
 
-const [dist, prerendered] = process.argv.slice(2);
-/** @type {Record<string, { start: string, glossary: string, places: import("./site/places.mjs").Place[] } | undefined>} */
-const drawn = prerendered ? JSON.parse(read(prerendered)) : {};
-const others = TRANSLATED.map(languageOf);
-
-for (const language of others) addTwins(dist, language, drawn[language.tag]?.start ?? "");
-for (const { tag, folder, translationOf } of [ENGLISH, ...others]) {
-  const [site, modules] = [join(dist, folder, "site"), translatedModules("www/site", translationOf)];
-  write(join(site, "text.css"), minifyStyle(read("www/site/text.css")));
-  for (const name of ["texts.js", "search.js"]) write(join(site, name), (await bundle("www/site", name, { modules })).code);
-  fillPlaces(join(dist, folder), drawn[tag]?.places ?? []);
+const { positionals, values } = parseArgs({
+  allowPositionals: true,
+  options: { prerendered: { type: "string" }, url: { type: "string" }, served: { type: "boolean" } },
+});
+const [dist] = positionals;
+/** @type {Record<string, import("./site/places.mjs").Drawn | undefined>} */
+const drawn = values.prerendered ? JSON.parse(read(values.prerendered)) : {};
+/** @type {import("./site/template.mjs").Site} */
+const site = { program: `${versionOf(dist)}/`.replace("./", ""), url: values.url };
+if (values.served) {
+  const built = read(join(dist, "index.html"));
+  Object.assign(site, { policy: "", tail: built.slice(built.lastIndexOf("<script"), built.lastIndexOf("</body>")) });
 }
-addManual(dist);
-await addNotFound(dist);
-for (const language of others) {
-  addGlossary(dist, language, drawn[language.tag]?.glossary ?? read("docs/glossary.md"));
-  for (const path of [...placesOfSite(), "glossary/"]) linkTwins(dist, path, language);
+
+addTeachersPages(dist, site);
+addManual(dist, site);
+await addNotFound(dist, site);
+for (const language of LANGUAGES) {
+  const { tag, folder, translationOf } = language;
+  const [scripts, modules] = [join(dist, folder, "site"), translatedModules("www/site", translationOf)];
+  write(join(scripts, "text.css"), styleOf("site/text"));
+  for (const name of ["texts.js", "search.js"]) write(join(scripts, name), (await bundle("www/site", name, { modules })).code);
+  addPlaces(dist, site, language, drawn[tag]);
+  if (folder) addGlossary(dist, site, language, drawn[tag]?.glossary ?? read("docs/glossary.md"));
 }

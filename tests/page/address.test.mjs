@@ -6,13 +6,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before } from "node:test";
 import { fileURLToPath } from "node:url";
+import { LESSONS } from "../sweep.mjs";
 import { DIST, launch, serveDist, serveFolder } from "./serve.mjs";
 import { test } from "./test.mjs";
 import { inShare, newPage, ready, shows } from "./visit.mjs";
 
 const REPOSITORY = fileURLToPath(new URL("../../", import.meta.url));
-/** Two lessons are enough: each takes a while to photograph. */
-const LEFT_OUT = /(npm|raft-playground\.html|learn\/(?!log-figure-[78]$)[\w-]+)$/;
+const PRERENDERED = `${process.env.CARGO_TARGET_DIR ?? "target"}/prerendered.json`;
 const PUBLISHED = "https://raft.example/play/";
 
 let folder;
@@ -20,9 +20,14 @@ let browser;
 
 before(async () => {
   folder = await mkdtemp(join(tmpdir(), "address-"));
-  await cp(DIST, folder, { recursive: true, filter: (path) => !LEFT_OUT.test(path) });
+  await cp(DIST, folder, { recursive: true, filter: (path) => !/\/(npm|learn|zh)$/.test(path) });
   // As `cargo xtask dist --url` does.
-  for (const script of ["address", "publish"]) execFileSync("node", [`xtask/${script}.mjs`, folder, PUBLISHED], { cwd: REPOSITORY });
+  const run = (script, ...options) => execFileSync("node", [`xtask/${script}.mjs`, folder, ...options], { cwd: REPOSITORY });
+  run("address", PUBLISHED);
+  run("site", "--prerendered", PRERENDERED, "--url", PUBLISHED);
+  // Two lessons are enough: each takes a while to photograph.
+  for (const lesson of LESSONS.filter((name) => !/^log-figure-[78]$/.test(name))) await rm(join(folder, "learn", lesson), { recursive: true });
+  run("publish", PUBLISHED);
   browser = await launch();
 });
 after(async () => {

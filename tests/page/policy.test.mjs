@@ -71,10 +71,6 @@ test("the policy allows only its own two inline scripts, no style attribute, no 
     return digestOf(text);
   };
   const sandbox = digest("write/frame.html", /(?<=<script>)[^]*(?=<\/script>)/);
-  const source = readFileSync("index.html", "utf8");
-  assert.ok(source.includes(`script-src 'self' ${digest("poster.js")} ${sandbox} '`), "index.html has the current hash");
-  assert.ok(source.includes(`style-src 'self' ${digest("page.css")} ${digest("header.css")};`), "index.html has the current hash");
-  // The build minifies them.
   const built = readFileSync(`${DIST}index.html`, "utf8").replace(/<template[^]*<\/template>/, "");
   const inline = (pattern) => built.match(pattern).map(digestOf).join(" ");
   assert.equal(directives["script-src"], `'self' ${inline(/(?<=<script>)[^]*?(?=<\/script>)/g)} ${sandbox} 'wasm-unsafe-eval'`);

@@ -1,9 +1,9 @@
 // The package for learning platforms (SCORM 1.2), played in scorm-again, the run-time of several platforms.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { after } from "node:test";
-import { inflateRawSync } from "node:zlib";
 import { files, zip } from "../../xtask/scorm.mjs";
 import { DIST } from "./serve.mjs";
 import { test } from "./test.mjs";
@@ -222,14 +222,9 @@ test("a package has the chosen lessons, in their order", () => {
   assert.deepEqual(lessons().slice(0, 2), ["basics-1-crash", "basics-2-majority"]);
 });
 
-test("the package is a valid zip archive", () => {
-  const archive = zip({ "a.txt": Buffer.from("a".repeat(1_000)), "b.txt": Buffer.from("b") });
-  const end = archive.subarray(-22);
-  assert.deepEqual([end.readUInt32LE(0), end.readUInt16LE(10)], [0x06054b50, 2]);
-  const [size, start] = [end.readUInt32LE(12), end.readUInt32LE(16)];
-  assert.equal(start + size + 22, archive.length);
-  const first = archive.subarray(start);
-  assert.deepEqual([first.readUInt32LE(0), first.readUInt32LE(42), String(first.subarray(46, 51))], [0x02014b50, 0, "a.txt"]);
-  assert.equal(first.readUInt32LE(16), 0x9a38da03, "the checksum of a thousand a");
-  assert.equal(String(inflateRawSync(archive.subarray(35, 35 + first.readUInt32LE(20)))), "a".repeat(1_000));
+test("the package is a zip archive that another library reads, and the same each time", () => {
+  const archive = zip(files(DIST));
+  const list = "import io, sys, zipfile; z = zipfile.ZipFile(io.BytesIO(sys.stdin.buffer.read())); print(z.testzip(), *z.namelist())";
+  assert.equal(String(execFileSync("python3", ["-c", list], { input: archive })), "None imsmanifest.xml scorm.html raft-playground.html\n");
+  assert.ok(archive.equals(zip(files(DIST))));
 });

@@ -186,6 +186,8 @@ test("npm installs it from git, too, with the files that cargo builds", async ()
     "package-lock.json",
     ".gitignore",
     "Cargo.toml",
+    "index.html",
+    "po",
     "xtask",
     "www",
     "lab/node",

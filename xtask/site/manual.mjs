@@ -1,22 +1,26 @@
 // Makes a page of each file in docs/. The table of documents in README.md is the manual's table of contents.
 import { copyFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { DESCRIPTION, escaped, part, plainPage, read, replace, rootOf, TITLE, write } from "./html.mjs";
-import { twinOf } from "./languages.mjs";
-import { pathOf, render, sectionsOf, textOf } from "./markdown.mjs";
+import { escaped, part, read, rootOf, write } from "./html.mjs";
+import { htmlOf, pathOf, sectionsOf, textOf } from "./markdown.mjs";
+import { render } from "./template.mjs";
+/** @import { Language, Page, Site } from "./template.mjs" */
 
 /** A shorter page is its own overview. */
 const MIN_HEADINGS_FOR_CONTENTS = 5;
 /** The search must not show the answers to the lessons' questions. */
 const ANSWERS = /<!-- questions:[^]*<!-- \/questions -->/;
 
-/** @param {string} dist */
-export function addManual(dist) {
+/**
+ * @param {string} dist
+ * @param {Site} site
+ */
+export function addManual(dist, site) {
   const groups = contents();
   const files = readdirSync("docs").sort();
   const pages = files.filter((file) => file.endsWith(".md")).map((file) => [pathOf(file.slice(0, -3)), read(`docs/${file}`)]);
   const all = [["manual/", overview(groups)], ...pages];
-  for (const [path, markdown] of all) write(join(dist, path, "index.html"), page(dist, path, markdown, groups));
+  for (const [path, markdown] of all) write(join(dist, path, "index.html"), render(site, page(path, markdown, groups)));
   for (const file of files.filter((file) => file.endsWith(".png"))) copyFileSync(`docs/${file}`, join(dist, "manual", file));
   write(join(dist, "site/sections.json"), JSON.stringify(all.flatMap(([path, markdown]) => searchable(path, markdown))));
 }
@@ -25,17 +29,16 @@ export function addManual(dist) {
  * Adds the glossary in another language, and lets that language's search find it before the English manual.
  *
  * @param {string} dist
- * @param {import("./languages.mjs").Language} language
+ * @param {Site} site
+ * @param {Language} language
  * @param {string} markdown
  */
-export function addGlossary(dist, language, markdown) {
+export function addGlossary(dist, site, language, markdown) {
   const [path, top] = ["glossary/", join(dist, language.folder)];
-  const html = render(markdown, rootOf(path));
-  const main = `<main class="manual">\n<article id="text">${html}</article>\n</main>`;
-  const page = twinOf(read(join(dist, path, "index.html")), path, language);
+  const html = htmlOf(markdown, rootOf(path));
   const [{ heading, body }] = sectionsOf(html);
-  const named = replace(replace(page, TITLE, heading), DESCRIPTION, escaped(textOf(part(body, /<p>[^]*?<\/p>/))));
-  write(join(top, path, "index.html"), replace(named, /<main[^]*<\/main>/, main));
+  const glossary = textPage(path, heading, textOf(part(body, /<p>[^]*?<\/p>/)), `<article id="text">${html}</article>`);
+  write(join(top, path, "index.html"), render(site, { ...glossary, language }));
   /** @type {ReturnType<typeof searchable>} */
   const english = JSON.parse(read(join(dist, "site/sections.json")));
   const manual = english.filter(({ id }) => !id.startsWith(path)).map((section) => ({ ...section, id: `../${section.id}` }));
@@ -69,32 +72,33 @@ function overview(groups) {
   return ["# Manual", "How to learn, teach, embed, implement and operate Raft with Raft Playground.", ...lists].join("\n\n");
 }
 
+/** @type {(path: string, heading: string, description: string, content: string) => Page} */
+const textPage = (path, heading, description, content) => ({
+  path,
+  isTranslated: path === "glossary/",
+  title: `${heading} · Raft Playground`,
+  description,
+  head: `<link rel="stylesheet" href="${rootOf(path)}site/text.css">`,
+  content,
+});
+
 /**
- * @param {string} dist
  * @param {string} path
  * @param {string} markdown
  * @param {Group[]} groups
  */
-function page(dist, path, markdown, groups) {
+function page(path, markdown, groups) {
   const root = rootOf(path);
-  const html = render(markdown, root);
+  const html = htmlOf(markdown, root);
   const [first, ...sections] = sectionsOf(html);
   const headings = sections.filter(({ depth }) => depth === 2).map(({ id, heading }) => `<a href="#${id}">${escaped(heading)}</a>`);
   const hasContents = headings.length >= MIN_HEADINGS_FOR_CONTENTS && path !== "manual/";
   const links = hasContents ? `<nav class="contents" aria-label="On this page">${headings.join(" ")}</nav>\n` : "";
   // The list of all pages comes last, which is far away by keyboard and on a phone.
   const above = path === "manual/" ? "" : `<p class="above"><a href="${root}manual/">Manual</a></p>`;
-  return plainPage(dist, {
-    root,
-    title: first.heading,
-    description: part(textOf(part(first.body, /<p>[^]*?<\/p>/)), /^.*?([.?](?= )|$)/),
-    head: [
-      `<link rel="stylesheet" href="${root}header.css">`,
-      `<link rel="stylesheet" href="${root}site/text.css">`,
-      `<script type="module" src="${root}header.js"></script>`,
-    ].join("\n"),
-    main: `<article id="text">${above}${html.replace(/(?<=<\/p>\n)/, () => links)}</article>\n${navigation(groups, path)}`,
-  });
+  const description = part(textOf(part(first.body, /<p>[^]*?<\/p>/)), /^.*?([.?](?= )|$)/);
+  const article = `<article id="text">${above}${html.replace(/(?<=<\/p>\n)/, () => links)}</article>`;
+  return textPage(path, first.heading, description, `${article}\n${navigation(groups, path)}`);
 }
 
 /**
@@ -118,7 +122,7 @@ function navigation(groups, path) {
  * @param {string} markdown
  */
 function searchable(path, markdown) {
-  const all = sectionsOf(render(markdown.replace(ANSWERS, ""), "./"));
+  const all = sectionsOf(htmlOf(markdown.replace(ANSWERS, ""), "./"));
   // The rest of the manual's first page only repeats the titles of the others.
   const sections = path === "manual/" ? all.slice(0, 1) : all;
   return sections.map(({ depth, id, heading, body }) => ({

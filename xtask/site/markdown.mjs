@@ -44,7 +44,7 @@ export function textOf(html) {
  * @param {string} markdown
  * @param {string} root the way from its page to the top folder
  */
-export function render(markdown, root) {
+export function htmlOf(markdown, root) {
   // The anchors are those that GitHub makes, so that a link works in both places.
   const slugger = new Slugger();
   let isLive = false;

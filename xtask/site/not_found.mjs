@@ -1,28 +1,34 @@
 // The page that a server shows for an address that doesn't exist. It doesn't know its folder, so it needs no other file.
 import { join } from "node:path";
 import { bundle, minifyStyle } from "../esbuild.mjs";
-import { digestOf, plainPage, read, write } from "./html.mjs";
+import { read, write } from "./html.mjs";
+import { inlineSources, policyOf, render } from "./template.mjs";
 
-/** @param {string} dist */
-export async function addNotFound(dist) {
+/**
+ * @param {string} dist
+ * @param {import("./template.mjs").Site} site
+ */
+export async function addNotFound(dist, site) {
   const style = minifyStyle(read("www/header.css") + read("www/site/text.css"));
-  const script = (await bundle("www/site", "not-found.js")).code;
-  const page = plainPage(dist, {
-    root: "/",
-    title: "Page not found",
+  // With its address, it needs no script to find the site.
+  const [root, scripts] = site.url ? [site.url, []] : ["/", [(await bundle("www/site", "not-found.js")).code]];
+  const page = {
+    path: "404.html",
+    root,
+    isMissing: true,
+    title: "Page not found · Raft Playground",
     description: "Raft Playground has no page with this address.",
-    head: `<meta name="robots" content="noindex">\n<style>${style}</style>\n<script type="module">${script}</script>`,
-    main: `<article id="text">
+    styles: [style],
+    head: `<meta name="robots" content="noindex">${scripts.map((script) => `<script type="module">${script}</script>`).join("")}`,
+    content: `<article id="text">
 <h1>Page not found</h1>
 <p>There is no page with this address. Check it for a typo, or go on from here:</p>
 <ul>
-<li><a href="/learn/">All lessons</a></li>
-<li><a href="/search/">Search the lessons and the manual</a></li>
-<li><a href="/manual/">The manual</a></li>
+<li><a href="${root}learn/">All lessons</a></li>
+<li><a href="${root}search/">Search the lessons and the manual</a></li>
+<li><a href="${root}manual/">The manual</a></li>
 </ul>
 </article>`,
-  });
-  const allowed = page.replace("script-src ", `$&${digestOf(script)} `).replace("style-src ", `$&${digestOf(style)} `);
-  // There is nothing to share.
-  write(join(dist, "404.html"), allowed.replace(/<button[^>]*data-control="share".*/, ""));
+  };
+  write(join(dist, page.path), render({ policy: policyOf(inlineSources(scripts, [style])), ...site }, page));
 }

@@ -1,47 +1,75 @@
-// Fills the page of each lesson and list (xtask/src/pages.rs) with its first picture and its text (src/prerender.rs).
+// The pages with a playground: the start page, and one for each place of the site, so that its address works on any static host.
 import { join } from "node:path";
-import { minifyStyle } from "../esbuild.mjs";
-import { DESCRIPTION, escaped, PICTURE, part, read, replace, rootOf, write } from "./html.mjs";
+import { DESCRIPTION, read, write } from "./html.mjs";
+import { LANGUAGES, render, styleOf } from "./template.mjs";
+/** @import { Language, Page, Site } from "./template.mjs" */
 
 /**
- * @typedef {object} Place
- * @property {string} path
- * @property {string} description
- * @property {string} picture
- * @property {{ width: number, height: number, html: string }[]} shapes
- * @property {string} text
+ * What src/prerender.rs has drawn in a language.
+ *
+ * @typedef {object} Drawn
+ * @property {string} start the first picture of the start page
+ * @property {string} glossary
+ * @property {{ path: string, description: string, picture: string, shapes: NonNullable<Page["shapes"]>, text: string }[]} places
  */
 
-/** @param {string} name */
-const style = (name) => minifyStyle(read(`www/${name}.css`));
+/** The pages of www/ that fill the template's blocks. */
+const FOR_TEACHERS = ["homework", "check", "course", "course/elections", "course/replication", "course/recipes"];
 
 /**
- * @param {string} dist the top folder in their language
- * @param {Place[]} places
+ * The start page.
+ *
+ * @param {Language} [language]
+ * @param {string} [picture]
+ * @returns {Page}
  */
-export function fillPlaces(dist, places) {
-  // www/site/texts.js asks for it, also where nothing is prerendered.
-  for (const path of read("www/routes.txt").match(/^(learn|chapter)\/[\w-]+\//gm) ?? []) {
-    write(join(dist, path, "text.html"), places.find((place) => place.path === path)?.text ?? "");
+export const startPage = (language = LANGUAGES[0], picture = read("www/first-picture.html")) => ({
+  path: "",
+  language,
+  isTranslated: true,
+  playground: true,
+  title: "Raft Playground",
+  description: language.translationOf(DESCRIPTION) ?? DESCRIPTION,
+  picture,
+});
+
+/**
+ * Writes the page of each place in a language. Without `drawn`, lessons have no picture and no text.
+ *
+ * @param {string} dist
+ * @param {Site} site
+ * @param {Language} language
+ * @param {Drawn} [drawn]
+ */
+export function addPlaces(dist, site, language, drawn) {
+  const [top, panels, tools] = [join(dist, language.folder), styleOf("panels"), styleOf("tools")];
+  const start = language.folder ? startPage(language, drawn?.start ?? "<div></div>") : startPage();
+  write(join(top, "index.html"), render(site, start));
+  for (const [, path, name] of read("www/routes.txt").matchAll(/^(\S+) (.*) · Raft Playground$/gm)) {
+    const place = drawn?.places.find((place) => place.path === path);
+    const title = `${(path.startsWith("learn/") && language.translationOf(name, "lesson")) || language.translationOf(name) || name} · Raft Playground`;
+    /** @type {Partial<Page>} */
+    const more = place
+      ? { ...place, section: "learn", content: place.text, moreStyle: panels + (place.shapes.length ? rulesFor(place.picture) : tools) }
+      : { picture: "" };
+    write(join(top, path, "index.html"), render(site, { ...start, path, title, ...more }));
+    // www/site/texts.js asks for it, also where nothing is prerendered.
+    if (/^(learn|chapter)\/./.test(path)) write(join(top, path, "text.html"), place?.text ?? "");
   }
-  const [panels, tools] = ["panels", "tools"].map(style);
-  const template = part(read(join(dist, "index.html")), /<template id="poster">[^]*?(?=<\/template>)/);
-  for (const { path, description, picture, shapes, text } of places) {
-    const poster = [
-      replace(template, PICTURE, picture),
-      `<style>${panels}${shapes.length ? rulesFor(picture) : tools}</style>`,
-      ...shapes.map(({ width, height, html }) => `<template data-size="${width} ${height}">${html}</template>`),
-    ];
-    const file = join(dist, path, "index.html");
-    let page = replace(read(file), DESCRIPTION, escaped(description));
-    page = replace(page, /(?<=<noscript>\s*<p>)[^<]*/, "Without JavaScript you can read the lessons, but not run their clusters.");
-    page = replace(page, /(?= data-for="learn )/, ' aria-current="true"');
-    page = replace(page, /(?=<\/head>)/, `${poster.join("")}</template>\n`);
-    // In the body, so that the first picture doesn't wait for it.
-    write(file, replace(page, /(?=<\/main>)/, `<link rel="stylesheet" href="${rootOf(path)}site/text.css">${text}\n`));
+  const figures = rulesFor(drawn?.places.map(({ text }) => text).join("") ?? "");
+  write(join(top, "site/figure.css"), styleOf("playground") + panels + styleOf("site/figure") + figures);
+}
+
+/**
+ * Writes the pages for homework, and the example courses. They have their own policies.
+ *
+ * @param {string} dist
+ * @param {Site} site
+ */
+export function addTeachersPages(dist, site) {
+  for (const path of FOR_TEACHERS.map((name) => `${name}.html`)) {
+    write(join(dist, path), render({ ...site, policy: "", tail: "" }, { path, section: "teach" }, read(`www/${path}`)));
   }
-  const figures = rulesFor(places.map(({ text }) => text).join(""));
-  write(join(dist, "site/figure.css"), style("playground") + panels + style("site/figure") + figures);
 }
 
 /**

@@ -6,9 +6,8 @@
 //!    JavaScript for the first file.
 //! 3. `xtask/pack.mjs` bundles each script with esbuild, so that a host page requests the program one round trip earlier.
 //!    It also writes the single file.
-//! 4. [`pages`] writes a page for each place of the site, and `xtask/site.mjs` adds what `src/prerender.rs` has drawn, and the
-//!    manual.
-//! 5. With `--url`, `xtask/publish.mjs` adds a sitemap, canonical addresses and previews.
+//! 4. `xtask/site.mjs` writes the pages of the site from their template, `index.html`, with what `src/prerender.rs` has drawn.
+//! 5. With `--url`, `xtask/publish.mjs` adds a sitemap and the pictures for previews.
 //!
 //! The address of each file of the program has the version in it: a part fits only its own first file, and a 404 tells
 //! the page that the site was updated.
@@ -22,7 +21,6 @@ use crate::lab;
 use crate::lessons;
 use crate::needs::{self, Need};
 use crate::node::Packages;
-use crate::pages;
 use crate::run;
 use crate::setup::{self, Toolbox, WASM};
 
@@ -95,7 +93,9 @@ pub fn dist(tools: &mut Toolbox, options: &Options) -> Result<()> {
     build(tools, None, options.url.as_deref())?;
     if options.npm {
         let lab = lab::build_for_node(tools, true)?;
-        run::pass_through(tools.command("node").args(["xtask/npm.mjs", FOLDER, PACKAGE]).arg(lab))?;
+        run::pass_through(
+            tools.command("node").args(["xtask/npm.mjs", FOLDER, PACKAGE]).arg(lab).args(&options.url),
+        )?;
     }
     if let Some(lessons) = &options.scorm {
         run::pass_through(tools.command("node").args(["xtask/scorm.mjs", FOLDER, SCORM]).args(lessons))?;
@@ -127,10 +127,23 @@ pub fn build(tools: &mut Toolbox, prerenderer: Option<&str>, url: Option<&str>) 
     let prerendered = prerender(
         prerenderer.map_or_else(|| prerender_command(tools, "run"), |program| tools.command(program)),
     )?;
-    run::pass_through(tools.command("node").args(["xtask/pack.mjs", FOLDER]).arg(parts()))?;
-    pages::add_places(FOLDER.as_ref())?;
-    run::pass_through(tools.command("node").args(["xtask/site.mjs", FOLDER]).arg(prerendered))?;
-    url.map_or(Ok(()), |url| publish(tools, url))
+    run::pass_through(tools.command("node").args(["xtask/pack.mjs", FOLDER]).arg(parts()).args(url))?;
+    let site = |tools: &Toolbox, options: &[&str]| {
+        run::pass_through(
+            tools
+                .command("node")
+                .args(["xtask/site.mjs", FOLDER, "--prerendered"])
+                .arg(&prerendered)
+                .args(options),
+        )
+    };
+    let Some(url) = url else { return site(tools, &[]) };
+    // For the previews. The site works without them, and the script says what is missing then.
+    if let Err(problem) = needs::install_missing(tools, &[Need::Chromium, Need::Packages(Packages::Tests)]) {
+        run::print(&problem);
+    }
+    site(tools, &["--url", url])?;
+    run::pass_through(tools.command("node").args(["xtask/publish.mjs", FOLDER, url]))
 }
 
 /// A cargo command for the program that draws the pages of the site. This profile compiles fastest.
@@ -149,14 +162,6 @@ fn prerender(mut prerenderer: Command) -> Result<PathBuf> {
     let catalogs = languages.map(|po| Path::new(FOLDER).join(po.file_name()).with_extension("txt"));
     run::pass_through(prerenderer.arg(&file).args(catalogs))?;
     Ok(file)
-}
-
-fn publish(tools: &mut Toolbox, url: &str) -> Result<()> {
-    // For the previews. The site works without them, and the script says what is missing then.
-    if let Err(problem) = needs::install_missing(tools, &[Need::Chromium, Need::Packages(Packages::Tests)]) {
-        run::print(&problem);
-    }
-    run::pass_through(tools.command("node").args(["xtask/publish.mjs", FOLDER, url]))
 }
 
 /// Splits the page's program into the first file and the parts.

@@ -21,7 +21,6 @@ mod lessons;
 mod lint;
 mod needs;
 mod node;
-mod pages;
 mod python;
 mod run;
 mod serve;
@@ -167,18 +166,16 @@ fn ensure_page(tools: &mut Toolbox) -> Result<()> {
     if env::var_os(dist::BUILT_PAGE).is_some() { Ok(()) } else { dist::build(tools, None, None) }
 }
 
-/// Trunk runs this after each build. `dist` adds the places and the manual itself, when the page is packed.
+/// Trunk runs this after each build. `dist` writes the pages itself, when the page is packed.
 fn after_build() -> Result<()> {
     let folder =
         env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from).ok_or("only trunk runs `after-build`.")?;
-    serve::allow_reload(&folder)?;
     run::pass_through(Toolbox::new().command("node").arg("xtask/write.mjs").arg(&folder))?;
-    pages::add_headers(&folder)?;
     if env::var_os(dist::PACKED).is_some() {
         return Ok(());
     }
-    pages::add_places(&folder)?;
-    run::pass_through(Toolbox::new().command("node").arg("xtask/site.mjs").arg(&folder))
+    let served = env::var_os(serve::SERVED).map(|_| "--served");
+    run::pass_through(Toolbox::new().command("node").arg("xtask/site.mjs").arg(&folder).args(served))
 }
 
 /// Brings the translations up to date with the English texts.

@@ -1,7 +1,6 @@
 //! Serves the page on this machine and rebuilds it when a file changes.
 
 use std::env;
-use std::fs;
 use std::io::{self, ErrorKind, Read, Write};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::path::Path;
@@ -16,10 +15,8 @@ use crate::setup::{self, Toolbox};
 
 /// Where the served page is built. It is not dist/, so that tests can run at the same time.
 const FOLDER: &str = "target/site";
-/// Tells `allow_reload` that trunk was started by us.
-const SERVED: &str = "RAFT_PLAYGROUND_SERVED";
-/// The page's security policy.
-const POLICY: &str = "<meta\n      http-equiv=\"Content-Security-Policy\"";
+/// Tells trunk's hook that the page is served, and so reloads itself.
+pub const SERVED: &str = "RAFT_PLAYGROUND_SERVED";
 
 /// The options of `cargo xtask serve`.
 #[derive(Debug, PartialEq, Eq)]
@@ -89,24 +86,6 @@ pub fn serve(options: &Options) -> Result<ExitCode> {
     start_announcing(options.port)?;
     let mut trunk = tools.command("trunk");
     exec_trunk(trunk.env(SERVED, "1").args(trunk_arguments(options)))
-}
-
-/// Removes the page's security policy from the built page if it is served by us, because it blocks the script that reloads
-/// the page.
-pub fn allow_reload(folder: &Path) -> Result<()> {
-    if env::var_os(SERVED).is_none() {
-        return Ok(());
-    }
-    let file = folder.join("index.html");
-    let cannot = |error: io::Error| format!("can't change {}: {error}.", file.display());
-    let page = fs::read_to_string(&file).map_err(cannot)?;
-    fs::write(&file, without_policy(&page)?).map_err(cannot)
-}
-
-fn without_policy(page: &str) -> Result<String> {
-    let parts = page.split_once(POLICY).and_then(|(before, rest)| Some((before, rest.split_once("/>")?.1)));
-    let (before, after) = parts.ok_or("index.html has no policy where xtask/src/serve.rs looks for it.")?;
-    Ok(format!("{before}{after}"))
 }
 
 fn trunk_arguments(options: &Options) -> Vec<String> {
@@ -200,7 +179,7 @@ fn is_served(port: u16) -> io::Result<bool> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Options, ensure_port, without_policy};
+    use super::{Options, ensure_port};
     use std::net::TcpListener;
 
     #[test]
@@ -218,14 +197,6 @@ mod tests {
         for args in [vec!["--port"], vec!["--port", "x"], vec!["--port", "0"], vec!["--prot"]] {
             assert!(Options::parse(&args).is_err(), "{args:?}");
         }
-    }
-
-    #[test]
-    fn a_page_that_reloads_itself_has_no_policy() {
-        let page = include_str!("../../index.html");
-        let without = without_policy(page).unwrap();
-        assert!(page.contains("default-src 'none'") && !without.contains("Content-Security-Policy"));
-        assert!(without_policy(&without).is_err());
     }
 
     #[test]

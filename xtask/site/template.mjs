@@ -1,0 +1,122 @@
+// Makes a page from index.html, the template of all of them.
+import { Liquid } from "liquidjs";
+import { minifyScript, minifyStyle } from "../esbuild.mjs";
+import { TRANSLATED, translatorFor } from "../language/po.mjs";
+import { digestOf, escaped, part, read, rootOf } from "./html.mjs";
+import { previewOf } from "./previews.mjs";
+
+/**
+ * @typedef {object} Language
+ * @property {string} tag
+ * @property {string} name in the language itself
+ * @property {string} folder from the top folder; empty for English
+ * @property {(text: string, context?: string) => string | undefined} translationOf
+ */
+
+/**
+ * What the pages of one copy of the site have in common.
+ *
+ * @typedef {object} Site
+ * @property {string} [program] the folder of the program's version
+ * @property {string} [url] where the site is published
+ * @property {boolean} [hasFolders] whether each place has a folder; otherwise links lead there with `?at=`
+ * @property {boolean} [isSingleFile]
+ * @property {string} [policy] the Content Security Policy; empty for none
+ * @property {string} [tail] HTML at the end of the body
+ */
+
+/**
+ * @typedef {object} Page
+ * @property {string} path from the top folder of its language
+ * @property {Language} [language]
+ * @property {boolean} [isTranslated] whether it exists in every language
+ * @property {boolean} [isMissing] whether it stands for an address that doesn't exist
+ * @property {string} [root] the way to the top folder, if the path doesn't tell it
+ * @property {string} [title]
+ * @property {string} [description]
+ * @property {"learn" | "teach"} [section] what the header marks
+ * @property {string} [head] HTML
+ * @property {string[]} [styles] inline, instead of the header's style and script
+ * @property {string} [content] HTML: below the playground, or instead of it
+ * @property {boolean} [playground]
+ * @property {string} [picture] HTML that the playground shows until the program has loaded
+ * @property {string} [moreStyle] for a picture other than the start page's
+ * @property {{ width: number, height: number, html: string }[]} [shapes] of the cluster in that picture
+ */
+
+/** @type {Language[]} English is the first. */
+export const LANGUAGES = ["en", ...TRANSLATED].map((tag) => {
+  const [base] = tag.split("-");
+  const name = new Intl.DisplayNames(tag, { type: "language" }).of(base) ?? tag;
+  return tag === "en"
+    ? { tag, name, folder: "", translationOf: () => undefined }
+    : { tag, name, folder: `${base}/`, translationOf: translatorFor(tag) };
+});
+
+/** A style sheet of www/, minified. @param {string} name */
+export const styleOf = (name) => minifyStyle(read(`www/${name}.css`));
+
+/** Inline, so that the first picture appears without waiting. */
+const [POSTER_SCRIPT, PICTURE_STYLE, PAGE_STYLES] = [
+  minifyScript(read("www/poster.js")),
+  styleOf("playground"),
+  ["page", "header"].map(styleOf),
+];
+/** The frame of the sandbox may inherit the page's policy. */
+const SANDBOX_SCRIPT = part(read("www/write/frame.html"), /(?<=<script>)[^]*(?=<\/script>)/);
+
+/**
+ * The sources of a policy that allow the inline scripts and styles of a page with a playground, after these.
+ *
+ * @param {string[]} scripts
+ * @param {string[]} [styles]
+ */
+export const inlineSources = (scripts, styles = []) => ({
+  scripts: `${[...scripts, POSTER_SCRIPT, SANDBOX_SCRIPT].map(digestOf).join(" ")} 'wasm-unsafe-eval'`,
+  styles: [...styles, ...PAGE_STYLES].map(digestOf).join(" "),
+});
+
+/** Everything that the site needs. docs/embedding.md has the same for a server's header. */
+export const policyOf = ({ scripts, styles } = inlineSources([])) =>
+  `default-src 'none'; script-src 'self' ${scripts}; style-src 'self' ${styles}; connect-src 'self'; frame-src 'self'; worker-src 'self' blob:; img-src 'self' data: blob:; base-uri 'none'; form-action 'none'`;
+
+/** Its indentation is for its readers. */
+const TEMPLATE = read("index.html").replace(/\n\s+/g, "\n");
+const liquid = new Liquid({
+  templates: { "index.html": TEMPLATE },
+  jsTruthy: true,
+  strictFilters: true,
+  outputEscape: (value) => escaped(String(value ?? "")),
+});
+liquid.registerFilter("tr", function (text) {
+  return /** @type {Language} */ (this.context.getSync(["language"])).translationOf(text) ?? text;
+});
+const PARSED = liquid.parse(TEMPLATE);
+
+/**
+ * The HTML of a page.
+ *
+ * @param {Site} site
+ * @param {Page} page
+ * @param {string} [source] a template that fills the blocks of index.html
+ * @returns {string}
+ */
+export function render(site, { language = LANGUAGES[0], ...page }, source) {
+  const root = page.root ?? rootOf(page.path);
+  return liquid.renderSync(source ? liquid.parse(source) : PARSED, {
+    program: "",
+    hasFolders: true,
+    policy: policyOf(),
+    ...site,
+    styles: page.playground ? PAGE_STYLES : [],
+    posterScript: POSTER_SCRIPT,
+    pictureStyle: PICTURE_STYLE,
+    ...page,
+    language,
+    root,
+    top: page.root ?? rootOf(language.folder + page.path),
+    other: LANGUAGES.find((other) => other !== language),
+    alternates: page.isTranslated && site.hasFolders !== false ? LANGUAGES : [],
+    preview: site.url && site.hasFolders !== false && !source && !page.isMissing && previewOf(page.path),
+  });
+}
