@@ -249,8 +249,7 @@ fn damage(text: &str, dice: &mut Dice) -> String {
 /// Gives a text a correct checksum, like a different version or an attacker would.
 fn signed(text: &str) -> String {
     let (_, body) = text.split_once("sum ").and_then(|(_, rest)| rest.split_once('\n')).expect("a sum");
-    let step = |sum: u32, _| if sum & 1 == 1 { sum >> 1 ^ 0xEDB8_8320 } else { sum >> 1 };
-    let sum = !body.bytes().fold(!0, |sum, byte| (0..8).fold(sum ^ u32::from(byte), step));
+    let sum = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC).checksum(body.as_bytes());
     format!("raft-session 1\nsum {sum:08x}\n{body}")
 }
 

@@ -5,6 +5,7 @@ import { readFile } from "node:fs/promises";
 import { after } from "node:test";
 import { promisify } from "node:util";
 import { inflateRawSync } from "node:zlib";
+import { reSigned } from "./sessions.mjs";
 import { test } from "./test.mjs";
 import { allThere, holds, newPage, start, state, until } from "./visit.mjs";
 
@@ -76,16 +77,4 @@ async function visit(name) {
   site.pages.set(`/${name}`, await released(name));
   await opened.page.goto(site.url + name);
   return opened;
-}
-
-/** A session with a changed body and a matching checksum. */
-function reSigned(session, change) {
-  const [first, , ...body] = session.split("\n");
-  const changed = change(body.join("\n"));
-  let sum = ~0;
-  for (const byte of Buffer.from(changed)) {
-    sum ^= byte;
-    for (let bit = 0; bit < 8; bit += 1) sum = sum & 1 ? (sum >>> 1) ^ 0xedb88320 : sum >>> 1;
-  }
-  return `${first}\nsum ${(~sum >>> 0).toString(16).padStart(8, "0")}\n${changed}`;
 }

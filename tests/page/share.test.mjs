@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
+import { reSigned } from "./sessions.mjs";
 import { test } from "./test.mjs";
 import { aLeader, chooseFile, control, holds, inShare, look, newPage, notice, pass, ready, saved, shows, start, state } from "./visit.mjs";
 
@@ -379,18 +380,6 @@ const packed = (text) => `#r1z.${deflateRawSync(Buffer.from(text)).toString("bas
 const text = (text) => `#r1t.${Buffer.from(text).toString("base64url")}`;
 /** A few bytes that unpack to a hundred megabytes. */
 const bomb = () => packed(`raft-session 1\n${"x".repeat(100 << 20)}`);
-
-/** A session with a changed body and a matching checksum. */
-function reSigned(session, change) {
-  const [first, , ...body] = session.split("\n");
-  const changed = change(body.join("\n"));
-  let sum = ~0;
-  for (const byte of Buffer.from(changed)) {
-    sum ^= byte;
-    for (let bit = 0; bit < 8; bit += 1) sum = sum & 1 ? (sum >>> 1) ^ 0xedb88320 : sum >>> 1;
-  }
-  return `${first}\nsum ${(~sum >>> 0).toString(16).padStart(8, "0")}\n${changed}`;
-}
 
 /** Sends the event of a file that is dragged over the page or dropped on it. */
 const drag = (page, event, text) =>

@@ -174,8 +174,8 @@ const OBSERVED: &str = " observed";
 
 /// The CRC-32 of Ethernet and ZIP. It detects any error within 32 bits.
 fn crc32(text: &str) -> u32 {
-    let step = |sum: u32, _| if sum & 1 == 1 { sum >> 1 ^ 0xEDB8_8320 } else { sum >> 1 };
-    !text.bytes().fold(!0, |sum, byte| (0..8).fold(sum ^ u32::from(byte), step))
+    static CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC);
+    CRC.checksum(text.as_bytes())
 }
 
 const OTHER_VERSION: &str = "it is from a different version of Raft Playground";

@@ -2,6 +2,9 @@
 
 use formats::zip;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
+use quick_xml::Reader;
+use quick_xml::escape::unescape;
+use quick_xml::events::{BytesStart, Event};
 
 /// The largest table that is read, and the most that the sheets of a workbook may have together.
 const MAX_BYTES: usize = 50_000_000;
@@ -14,6 +17,7 @@ const MAX_PACKING: usize = 200;
 /// How many times larger than the sheets their table can be. Many cells can name one long text.
 const MAX_GROWTH: usize = 20;
 const TOO_REPETITIVE: &str = "the workbook repeats its texts too often. Save it as CSV";
+const DAMAGED: &str = "the workbook is damaged. Save it again, as .xlsx or CSV";
 /// Cells further to the right are read, too, but without the empty ones before.
 const MAX_COLUMNS: usize = 200;
 /// The most empty rows in a row that keep their place. They only matter for the numbers of the rows in the results.
@@ -47,10 +51,13 @@ pub fn table_of(file: Vec<u8>) -> Result<Vec<u8>, &'static str> {
 fn table(file: &[u8]) -> Result<String, &'static str> {
     let parts = unpack(file)?;
     let limit = MAX_BYTES.min(MAX_GROWTH.saturating_mul(parts.iter().map(|(_, xml)| xml.len()).sum()));
-    let shared: Vec<String> = match parts.iter().find(|(name, _)| name.ends_with("sharedStrings.xml")) {
-        Some((_, xml)) => elements(xml, "si").map(|(_, text)| cell_text(text)).collect(),
-        None => Vec::new(),
-    };
+    let mut shared = Vec::new();
+    if let Some((_, xml)) = parts.iter().find(|(name, _)| name.ends_with("sharedStrings.xml")) {
+        let mut xml = Xml::new(xml);
+        while xml.find("si", "sst")?.is_some() {
+            shared.push(xml.text("si")?);
+        }
+    }
     let sheets: Vec<&String> =
         parts.iter().filter(|(name, _)| name.starts_with("xl/worksheets/")).map(|(_, xml)| xml).collect();
     if sheets.is_empty() {
@@ -58,112 +65,100 @@ fn table(file: &[u8]) -> Result<String, &'static str> {
     }
     let mut table = String::new();
     for sheet in sheets {
-        let mut previous: usize = 0;
-        for (head, row) in elements(sheet, "row") {
+        let (mut xml, mut previous) = (Xml::new(sheet), 0_usize);
+        while let Some(row) = xml.find("row", "sheetData")? {
             // Empty rows are left out, but the results name the row.
-            let number = attribute(head, "r")
-                .and_then(|number| number.parse().ok())
-                .unwrap_or(previous.saturating_add(1));
+            let number = attribute(&row, "r").parse().unwrap_or(previous.saturating_add(1));
             table += &"\n".repeat(number.saturating_sub(previous).saturating_sub(1).min(MAX_GAP));
-            let room = limit.checked_sub(table.len());
-            table += &room.and_then(|room| line(row, &shared, room)).ok_or(if limit == MAX_BYTES {
-                TOO_LARGE
-            } else {
-                TOO_REPETITIVE
-            })?;
+            let too_much = if limit == MAX_BYTES { TOO_LARGE } else { TOO_REPETITIVE };
+            table +=
+                &line(&mut xml, &shared, limit.checked_sub(table.len()).ok_or(too_much)?)?.ok_or(too_much)?;
             previous = number;
         }
     }
     Ok(table)
 }
 
-/// A row as CSV. `None` if its texts have more bytes than there is room for.
-fn line(row: &str, shared: &[String], mut room: usize) -> Option<String> {
+/// The rest of a row as CSV. `None` if its texts have more bytes than there is room for.
+fn line(xml: &mut Xml, shared: &[String], mut room: usize) -> Result<Option<String>, &'static str> {
     let mut cells: Vec<String> = Vec::new();
-    for (head, content) in elements(row, "c") {
-        let letters = attribute(head, "r").unwrap_or_default().bytes().take_while(u8::is_ascii_uppercase);
+    while let Some(cell) = xml.find("c", "row")? {
+        let letters = attribute(&cell, "r").into_bytes().into_iter().take_while(u8::is_ascii_uppercase);
         let column = letters.fold(0, |column: usize, letter| {
             column.saturating_mul(26).saturating_add(usize::from(letter - b'A') + 1)
         });
         while cells.len() + 1 < column.min(MAX_COLUMNS) {
             cells.push(String::new());
         }
-        let value = || elements(content, "v").map(|(_, value)| unescaped(value)).collect::<String>();
-        cells.push(match attribute(head, "t") {
-            Some("s") => {
-                value().parse().ok().and_then(|at: usize| shared.get(at).cloned()).unwrap_or_default()
-            }
-            Some("inlineStr") => cell_text(content),
-            _ => value(),
-        });
-        room = room.checked_sub(cells.last()?.len())?;
+        let own = xml.text("c")?;
+        let text = match &*attribute(&cell, "t") {
+            "s" => own.parse().ok().and_then(|at: usize| shared.get(at)).map_or("", String::as_str),
+            _ => &own,
+        };
+        let Some(left) = room.checked_sub(text.len()) else { return Ok(None) };
+        room = left;
+        cells.push(text.replace('"', "\"\""));
     }
-    let cells: Vec<String> = cells.iter().map(|cell| format!("\"{}\"", cell.replace('"', "\"\""))).collect();
-    Some(cells.join(",") + "\n")
+    let cells: Vec<String> = cells.iter().map(|cell| format!("\"{cell}\"")).collect();
+    Ok(Some(cells.join(",") + "\n"))
 }
 
-/// The text in a cell, without the pronunciation of Japanese words after it.
-fn cell_text(text: &str) -> String {
-    let text = text.split("<rPh").next().unwrap_or_default();
-    elements(text, "t").map(|(_, text)| unescaped(text)).collect()
-}
+/// Reads a file from its beginning to its end, without a tree: a sheet can have millions of cells. Prefixes of names are ignored.
+struct Xml<'a>(Reader<&'a [u8]>);
 
-/// The attributes and the content of all elements with this name.
-fn elements<'a>(xml: &'a str, name: &str) -> impl Iterator<Item = (&'a str, &'a str)> {
-    let (start, end) = (format!("<{name}"), format!("</{name}>"));
-    let mut rest = xml;
-    std::iter::from_fn(move || {
+impl<'a> Xml<'a> {
+    fn new(text: &'a str) -> Xml<'a> {
+        let mut reader = Reader::from_str(text);
+        reader.config_mut().expand_empty_elements = true;
+        Xml(reader)
+    }
+
+    /// The next element that begins before `parent` ends.
+    fn next(&mut self, parent: &str) -> Result<Option<BytesStart<'a>>, &'static str> {
         loop {
-            let at = rest.find(&start)? + start.len();
-            rest = &rest[at..];
-            // `<c` begins `<cols>`, too.
-            if rest.starts_with([' ', '\n', '\r', '\t', '>', '/']) {
-                let (head, content) = rest.split_once('>')?;
-                if let Some(head) = head.strip_suffix('/') {
-                    rest = content;
-                    return Some((head, ""));
-                }
-                let (content, after) = content.split_once(&end)?;
-                rest = after;
-                return Some((head, content));
+            match self.0.read_event().or(Err(DAMAGED))? {
+                Event::Start(element) => return Ok(Some(element)),
+                Event::End(element) if element.local_name().as_ref() == parent.as_bytes() => return Ok(None),
+                Event::Eof => return Ok(None),
+                _ => {}
             }
         }
-    })
-}
-
-fn attribute<'a>(head: &'a str, name: &str) -> Option<&'a str> {
-    let (_, value) = head.split_once(&format!(" {name}=\""))?;
-    value.split('"').next()
-}
-
-/// A text of XML or HTML without its entities. One that is unknown stays.
-pub(crate) fn unescaped(text: &str) -> String {
-    let mut parts = text.split('&');
-    let mut plain = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        let (name, after) = part.split_once(';').unwrap_or(("", part));
-        let code = match name.strip_prefix("#x") {
-            Some(digits) => u32::from_str_radix(digits, 16).ok(),
-            None => name.strip_prefix('#').and_then(|digits| digits.parse().ok()),
-        };
-        let character = match name {
-            "amp" => Some('&'),
-            "lt" => Some('<'),
-            "gt" => Some('>'),
-            "quot" => Some('"'),
-            "apos" => Some('\''),
-            "nbsp" => Some(' '),
-            _ => code.and_then(char::from_u32),
-        };
-        plain.push(character.unwrap_or('&'));
-        plain += if character.is_some() { after } else { part };
     }
-    plain
+
+    /// The next such element with this name.
+    fn find(&mut self, name: &str, parent: &str) -> Result<Option<BytesStart<'a>>, &'static str> {
+        loop {
+            let next = self.next(parent)?;
+            if next.as_ref().is_none_or(|element| element.local_name().as_ref() == name.as_bytes()) {
+                return Ok(next);
+            }
+        }
+    }
+
+    /// The value or the text up to the end of `parent`, without the pronunciation of Japanese words.
+    fn text(&mut self, parent: &str) -> Result<String, &'static str> {
+        let mut text = String::new();
+        while let Some(element) = self.next(parent)? {
+            match element.local_name().as_ref() {
+                b"v" | b"t" => {
+                    text += &unescape(&self.0.read_text(element.name()).or(Err(DAMAGED))?).or(Err(DAMAGED))?
+                }
+                b"rPh" => _ = self.0.read_to_end(element.name()).or(Err(DAMAGED))?,
+                _ => {}
+            }
+        }
+        Ok(text)
+    }
+}
+
+/// The value of an attribute, or nothing.
+fn attribute(element: &BytesStart, name: &str) -> String {
+    let found = element.try_get_attribute(name).ok().flatten();
+    found.map_or(String::new(), |found| String::from_utf8_lossy(&found.value).into_owned())
 }
 
 /// The names and texts of the XML files with cells.
 fn unpack(file: &[u8]) -> Result<Vec<(String, String)>, &'static str> {
-    const DAMAGED: &str = "the workbook is damaged. Save it again, as .xlsx or CSV";
     let mut room = MAX_BYTES.min(MAX_PACKING.saturating_mul(file.len()));
     let too_much = if room == MAX_BYTES { TOO_LARGE } else { TOO_REPETITIVE };
     let mut unpacked = Vec::new();
@@ -176,8 +171,7 @@ fn unpack(file: &[u8]) -> Result<Vec<(String, String)>, &'static str> {
             .map_err(|error| if error.status == TINFLStatus::HasMoreOutput { too_much } else { DAMAGED })?;
         // Several names can lead to the same data.
         room = room.checked_sub(bytes.len().max(data.len())).ok_or(too_much)?;
-        // Some programs write a prefix before each name.
-        unpacked.push((name, String::from_utf8_lossy(&bytes).replace("<x:", "<").replace("</x:", "</")));
+        unpacked.push((name, String::from_utf8_lossy(&bytes).into_owned()));
     }
     Ok(unpacked)
 }
@@ -228,7 +222,10 @@ mod tests {
     #[test]
     fn a_shared_text_is_copied_only_as_far_as_there_is_room() {
         let (row, shared) = ("<c t=\"s\"><v>0</v></c>".repeat(3), ["a".repeat(10)]);
-        assert_eq!([29, 30].map(|room| super::line(&row, &shared, room).is_some()), [false, true]);
+        assert_eq!(
+            [29, 30].map(|room| super::line(&mut super::Xml::new(&row), &shared, room).unwrap().is_some()),
+            [false, true]
+        );
     }
 
     #[test]

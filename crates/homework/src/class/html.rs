@@ -1,7 +1,5 @@
 //! Tables in HTML. Learning platforms export them with the ending `.xls`.
 
-use crate::workbook::unescaped;
-
 /// The rows of all tables in a text. `None` if it isn't HTML with a table.
 pub(super) fn rows(text: &str) -> Option<Vec<Vec<String>>> {
     let tags = text.trim_start().strip_prefix('<')?.split('<');
@@ -31,6 +29,31 @@ pub(super) fn rows(text: &str) -> Option<Vec<Vec<String>>> {
         row.iter().map(|cell| cell.split_whitespace().collect::<Vec<_>>().join(" ")).collect()
     };
     rows.iter().any(|row| !row.is_empty()).then(|| rows.into_iter().map(cells).collect())
+}
+
+/// A text without its entities. One that is unknown stays.
+fn unescaped(text: &str) -> String {
+    let mut parts = text.split('&');
+    let mut plain = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let (name, after) = part.split_once(';').unwrap_or(("", part));
+        let code = match name.strip_prefix("#x") {
+            Some(digits) => u32::from_str_radix(digits, 16).ok(),
+            None => name.strip_prefix('#').and_then(|digits| digits.parse().ok()),
+        };
+        let character = match name {
+            "amp" => Some('&'),
+            "lt" => Some('<'),
+            "gt" => Some('>'),
+            "quot" => Some('"'),
+            "apos" => Some('\''),
+            "nbsp" => Some(' '),
+            _ => code.and_then(char::from_u32),
+        };
+        plain.push(character.unwrap_or('&'));
+        plain += if character.is_some() { after } else { part };
+    }
+    plain
 }
 
 #[cfg(test)]
