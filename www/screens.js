@@ -93,8 +93,16 @@ export function save(download, text) {
   URL.revokeObjectURL(href);
 }
 
-export function element(name, properties) {
-  return Object.assign(document.createElement(name), properties);
+/**
+ * @template {keyof HTMLElementTagNameMap} Name
+ * @param {Name} name
+ * @param {Partial<HTMLElementTagNameMap[Name]>} [properties]
+ * @param {(Node | string)[]} [children]
+ */
+export function element(name, properties, children = []) {
+  const made = Object.assign(document.createElement(name), properties);
+  made.append(...children);
+  return made;
 }
 
 function waiting(title, last) {

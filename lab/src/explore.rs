@@ -85,7 +85,7 @@ pub(crate) fn run(options: &Options, input: &mut dyn Read, terminal: &mut Termin
 /// Runs a scenario, and returns its final state as the start of a search.
 fn final_state(file: &str, input: &mut dyn Read) -> Result<Start, String> {
     let scenario = run::load_scenario(file, input)?;
-    let mut run = Experiment::guided(scenario).map_err(|why| format!("{file}: {why}"))?;
+    let mut run = Experiment::unchecked(scenario).map_err(|why| format!("{file}: {why}"))?;
     run.finish(|_| {});
     if let Some(failure) = run.watch().director().failure() {
         return Err(format!("{file}:{}: {}", failure.line, failure.message));

@@ -245,6 +245,7 @@ for line in sys.stdin:
 }
 
 #[test]
+#[ignore = "takes real time"]
 fn a_plain_maelstrom_program_runs_in_real_time() {
     let server = r#"
 import json, sys

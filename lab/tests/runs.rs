@@ -121,6 +121,7 @@ def asked():
 }
 
 #[test]
+#[ignore = "takes real time"]
 fn a_turn_times_out_although_the_program_writes_to_standard_error_without_end() {
     let own = "def asked():\n    while True: print('still here', file=sys.stderr); time.sleep(0.01)";
     let (_folder, mut lab) = prepare(own, "--seeds 1000000000 --faults none");

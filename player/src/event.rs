@@ -81,7 +81,7 @@ pub enum SessionSource {
     /// This element, before it was removed from the host page and put back. It can't have been changed.
     Return,
     /// The host page, which may do everything.
-    Page,
+    HostPage,
 }
 
 impl SessionSource {

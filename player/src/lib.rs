@@ -98,20 +98,17 @@ pub use spotlight::{Cause, Highlight, Spotlight, Story, broken, broken_later, mo
 pub struct Player {
     /// The cluster and its history.
     pub run: Experiment,
-    /// The number of earlier runs.
-    pub runs: u64,
+    runs: u64,
     /// Where the visitor started.
     start: Moment,
-    /// The changes of the latest step.
-    pub changed: Changed,
+    changed: Changed,
     /// What the visitor sees.
     pub scene: Scene,
     /// Whether a class watches.
     pub is_presenting: bool,
     /// What is visible of a lesson.
     pub shows: LessonParts,
-    /// The server or message that the visitor looks at.
-    pub selection: Option<Selected>,
+    selection: Option<Selected>,
     /// The entry that the visitor looks at.
     pub cell: Option<LogCell>,
     /// What the visitor asks under *Why not?*; `None` asks about the selection.
@@ -124,8 +121,7 @@ pub struct Player {
     pub caption: Caption,
     /// The event or the broken guarantee that is explained.
     pub spotlight: Spotlight,
-    /// The open scenario, and the position in it.
-    pub reading: Reading,
+    reading: Reading,
     /// What the visitor has learned.
     pub progress: LearningProgress,
     /// The setup of free play, which the visitor returns to after a lesson.
@@ -181,5 +177,25 @@ impl Player {
             playback: Default::default(),
             undo: Default::default(),
         }
+    }
+
+    /// The number of earlier runs.
+    pub fn runs(&self) -> u64 {
+        self.runs
+    }
+
+    /// The changes of the latest step.
+    pub fn changed(&self) -> &Changed {
+        &self.changed
+    }
+
+    /// The server or message that the visitor looks at.
+    pub fn selection(&self) -> Option<Selected> {
+        self.selection
+    }
+
+    /// The open scenario, and the position in it.
+    pub fn reading(&self) -> &Reading {
+        &self.reading
     }
 }

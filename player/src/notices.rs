@@ -20,14 +20,13 @@ pub struct Notice {
 enum Until {
     /// Until the visitor's next action.
     NextAction,
+    /// Until the next action, or until a notice says how the run differs from that of another version.
+    Compared,
     /// Until the next action, but an error in what was typed stays until it is corrected.
     Corrected(Unavailable),
     /// It stays, such as a notice about a wrong setting in the address.
     Dismissed,
 }
-
-/// The end of a notice about a run that was made with another version.
-pub(crate) const MAY_DIFFER: &str = "so this run may differ";
 
 const MAX_NOTICES: usize = 6;
 
@@ -62,7 +61,7 @@ impl Notices {
 
     /// Drops the notice about a run that may differ, because another one says more.
     pub(crate) fn drop_version_warning(&mut self) {
-        self.list.retain(|notice| !notice.text.ends_with(MAY_DIFFER));
+        self.list.retain(|notice| notice.until != Until::Compared);
     }
 
     /// Drops all notices.
@@ -85,6 +84,11 @@ impl Player {
     /// Reports a success or a new state.
     pub fn inform(&mut self, text: &str) {
         self.push_notice(text.to_owned(), false, Until::NextAction);
+    }
+
+    /// Says that a run of another version may differ, unless a comparison says more.
+    pub(crate) fn warn_of_version(&mut self, text: String) {
+        self.push_notice(text, false, Until::Compared);
     }
 
     /// Reports why something is not available.
@@ -116,7 +120,7 @@ impl Player {
         let is_request_wrong = self.request.error().is_some();
         self.notices.list.retain(|notice| match notice.until {
             Until::Corrected(Unavailable::Request) if is_request_wrong => true,
-            Until::NextAction | Until::Corrected(_) => count < notice.id,
+            Until::NextAction | Until::Compared | Until::Corrected(_) => count < notice.id,
             Until::Dismissed => true,
         });
     }

@@ -14,7 +14,6 @@ use scenario::Instruction;
 
 use crate::Player;
 use crate::event::SessionSource;
-use crate::notices::MAY_DIFFER;
 use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
 use crate::seek::StartPosition;
 use crate::text::seconds;
@@ -126,6 +125,7 @@ impl Player {
 
     fn show_session(&mut self, SessionReplay { source, opening, view }: SessionReplay) {
         let warning = opening.has_changed().then(|| version_warning(source, opening.skipped()));
+        let has_skipped = !opening.skipped().is_empty();
         // Host requests that wait for the session run there.
         let host_requests = std::mem::take(&mut self.host_requests);
         self.reopen(opening.finish());
@@ -134,7 +134,8 @@ impl Player {
         self.restore_view(view, source);
         self.arrive(None);
         match warning {
-            Some(warning) => self.inform(&warning),
+            Some(warning) if has_skipped => self.inform(&warning),
+            Some(warning) => self.warn_of_version(warning),
             // The sender's note says more.
             None if source.is_restore() || notices < self.notices.count() => {}
             None => self.inform(OPENED),
@@ -148,7 +149,7 @@ impl Player {
     /// Reports why a session can't be opened.
     pub fn refuse_to_open(&mut self, source: SessionSource, error: &str) {
         let what = match source {
-            SessionSource::Link | SessionSource::Page => "this link",
+            SessionSource::Link | SessionSource::HostPage => "this link",
             SessionSource::File => "this file",
             SessionSource::Reload => "your session from before the reload",
             SessionSource::Return => "your earlier session",
@@ -160,11 +161,11 @@ impl Player {
 /// A warning that the run may differ from the original, and which actions were skipped.
 fn version_warning(source: SessionSource, skipped: &[(Time, Instruction)]) -> String {
     let since = match source {
-        SessionSource::Link | SessionSource::Page => "this link was made",
+        SessionSource::Link | SessionSource::HostPage => "this link was made",
         SessionSource::File => "this file was saved",
         SessionSource::Reload | SessionSource::Return => "this page was last loaded",
     };
-    let mut text = format!("Raft Playground has changed since {since}, {MAY_DIFFER}");
+    let mut text = format!("Raft Playground has changed since {since}, so this run may differ");
     if let Some(more) = skipped.len().checked_sub(1) {
         let listed =
             skipped.iter().take(MAX_LISTED).map(|(at, what)| format!("{what} at {} s", seconds(*at)));

@@ -124,11 +124,6 @@ impl Reading {
         self.opened.as_ref().filter(|opened| opened.name.is_none()).map(|opened| &*opened.text)
     }
 
-    /// Whether the open scenario explains the arcs around the servers.
-    pub fn explains_timers(&self) -> bool {
-        self.opened.as_ref().is_some_and(|opened| opened.text.contains(" arc"))
-    }
-
     /// What the reader knows at the end of the open scenario; empty if it doesn't say.
     pub fn known(&self) -> String {
         self.opened.as_ref().map_or_else(String::new, |opened| lessons::known(&opened.text))

@@ -55,7 +55,8 @@ impl Player {
     /// Restores the view from the lines of a session. Unknown lines are ignored, because the view does not change the run.
     pub fn restore_view(&mut self, lines: Vec<String>, source: SessionSource) {
         // A shared moment opens paused, so that the reader can see it. A host page names its panels itself.
-        let has_scene = source != SessionSource::Page && lines.iter().any(|line| line.starts_with("scene "));
+        let has_scene =
+            source != SessionSource::HostPage && lines.iter().any(|line| line.starts_with("scene "));
         (self.selection, self.playback.motion) = (None, Motion::Paused);
         self.scene = Scene::Frame;
         self.is_presenting &= !source.is_restore();

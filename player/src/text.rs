@@ -49,9 +49,8 @@ pub fn capitalize(text: &str) -> String {
 }
 
 /// The name of a landmark: *election*.
-// Translated where it is shown.
 pub fn landmark(landmark: Landmark) -> &'static str {
-    match landmark {
+    translatable(match landmark {
         Landmark::Election => "election",
         Landmark::Commit => "commit",
         Landmark::Term => "term",
@@ -60,7 +59,7 @@ pub fn landmark(landmark: Landmark) -> &'static str {
         Landmark::Line => "line of the scenario",
         Landmark::Sentence => "step of the lesson",
         Landmark::Change => "change",
-    }
+    })
 }
 
 /// A number with its noun, for texts that stay English: *1 entry*, *1,204 entries*.

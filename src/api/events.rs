@@ -132,7 +132,7 @@ impl HostSnapshot {
 
     /// Starts again for another run or branch.
     fn reset_for_new_run(&mut self, page: &Page) {
-        let here = (page.runs, page.run.branch().id());
+        let here = (page.player.runs(), page.player.run.branch().id());
         if self.shown.is_some_and(|shown| (shown.run, shown.branch) != here) {
             self.goals.clear();
             self.violations.clear();
@@ -141,38 +141,38 @@ impl HostSnapshot {
     }
 
     fn diff_leader(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
-        let leader = page.world().leader();
-        let term = leader.and_then(|leader| page.world().host(leader)).map(sim::Host::term);
+        let leader = page.player.world().leader();
+        let term = leader.and_then(|leader| page.player.world().host(leader)).map(sim::Host::term);
         let known = (leader, term.unwrap_or_default());
         if self.leader != Some(known) {
             self.leader = Some(known);
-            let term = term.unwrap_or_else(|| page.world().highest_term()).0;
+            let term = term.unwrap_or_else(|| page.player.world().highest_term()).0;
             let detail = object! { leader: leader.map(number), term, now_us: now_us(page) };
             events.push((HostEvent::Leader, json(detail)));
         }
     }
 
     fn diff_commit(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
-        let index = page.world().highest_commit();
+        let index = page.player.world().highest_commit();
         // Going back lowers the commit index. That is not an event, but the next rise is.
         if std::mem::replace(&mut self.commit, index) < index {
-            let term = page.world().highest_term().0;
-            let leader = page.world().leader().map(number);
+            let term = page.player.world().highest_term().0;
+            let leader = page.player.world().leader().map(number);
             let detail = object! { index: index.0, leader, term, now_us: now_us(page) };
             events.push((HostEvent::Commit, json(detail)));
         }
     }
 
     fn diff_line(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
-        let line = page.run.director().line();
-        let known = line.map(|line| (page.runs, line.number));
+        let line = page.player.run.director().line();
+        let known = line.map(|line| (page.player.runs(), line.number));
         if std::mem::replace(&mut self.line, known) != known {
             events.extend(line.map(|line| line_event(page, line)));
         }
     }
 
     fn diff_goals(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
-        let goals = page.run.director().goals();
+        let goals = page.player.run.director().goals();
         let reached = goals.iter().filter(|goal| goal.reached);
         let new = reached.clone().filter(|goal| !self.goals.contains(&goal.line));
         events.extend(new.map(|goal| goal_event(page, goal, goals.iter().all(|goal| goal.reached))));
@@ -181,7 +181,7 @@ impl HostSnapshot {
 
     fn diff_violations(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
         let name = |verdict: &check::Verdict| (verdict.property, verdict.events.last().copied().unwrap_or(0));
-        let violations = page.run.judges().violations();
+        let violations = page.player.run.judges().violations();
         if violations.len() == self.violations.len()
             && violations.last().map(name) == self.violations.last().copied()
         {
@@ -194,22 +194,24 @@ impl HostSnapshot {
     }
 
     fn diff_answers(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
-        let given = page.answers_given();
+        let given = page.player.answers_given();
         if std::mem::replace(&mut self.answers, given) < given {
-            events.push((HostEvent::Answer, json(object! { answers: page.answers_so_far() })));
+            events.push((HostEvent::Answer, json(object! { answers: page.player.answers_so_far() })));
         }
     }
 
     fn diff_completion(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
-        let code = page.completion_code().map(|(_, code)| code);
+        let code = page.player.completion_code().map(|(_, code)| code);
         if self.code.as_deref() == code {
             return;
         }
         self.code = code.map(str::to_owned);
         if let Some(code) = code {
-            let (right, questions) = page.first_answers();
-            let task =
-                page.completed_task().map(|task| if task == Task::Solved { "solved" } else { "shown" });
+            let (right, questions) = page.player.first_answers();
+            let task = page
+                .player
+                .completed_task()
+                .map(|task| if task == Task::Solved { "solved" } else { "shown" });
             events.push((HostEvent::Complete, json(object! { code, right, questions, task })));
         }
     }
@@ -222,41 +224,45 @@ impl HostSnapshot {
     }
 
     fn diff_notices(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
-        let new =
-            page.notices.list().iter().filter(|notice| self.notice_count < notice.id && notice.is_error);
+        let new = page
+            .player
+            .notices
+            .list()
+            .iter()
+            .filter(|notice| self.notice_count < notice.id && notice.is_error);
         events.extend(new.map(|notice| error(&notice.text)));
-        self.notice_count = page.notices.count();
+        self.notice_count = page.player.notices.count();
     }
 
     fn diff_shown(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
-        let is_still = !page.is_playing() && !page.is_under_way();
+        let is_still = !page.player.is_playing() && !page.player.is_under_way();
         let shown = ViewState {
-            run: page.runs,
-            branch: page.run.branch().id(),
-            playing: page.is_playing(),
-            speed: page.speed(),
-            selection: page.selection,
+            run: page.player.runs(),
+            branch: page.player.run.branch().id(),
+            playing: page.player.is_playing(),
+            speed: page.player.speed(),
+            selection: page.player.selection(),
             tab: page.screen.tab,
-            rest: is_still.then(|| page.run.moment()),
+            rest: is_still.then(|| page.player.run.moment()),
         };
         // During a jump there is no resting position.
         let known = self
             .shown
-            .map(|known| if page.is_under_way() { ViewState { rest: None, ..known } } else { known });
+            .map(|known| if page.player.is_under_way() { ViewState { rest: None, ..known } } else { known });
         if known == Some(shown) {
             return;
         }
         self.shown = Some(shown);
         let detail = object! {
-            seed: page.seed(),
-            playing: page.is_playing(),
-            speed: page.speed().to_string(),
+            seed: page.player.seed(),
+            playing: page.player.is_playing(),
+            speed: page.player.speed().to_string(),
             now_us: now_us(page),
-            events: page.world().events(),
-            branch: u64::from(page.run.branch().id().0),
-            is_at_end: page.run.is_at_end(),
+            events: page.player.world().events(),
+            branch: u64::from(page.player.run.branch().id().0),
+            is_at_end: page.player.run.is_at_end(),
             scenario: scenario_name(page),
-            selected: match page.selection {
+            selected: match page.player.selection() {
                 Some(Selected::Server(server)) => Some(server.to_string()),
                 Some(Selected::Message(id)) => Some(format!("#{}", id.0)),
                 None => None,
@@ -274,23 +280,23 @@ pub fn error(message: &str) -> OutgoingEvent {
 
 fn line_event(page: &Page, line: &scenario::Line) -> OutgoingEvent {
     let says = line.statement.prose().map(|text| text.as_str().to_owned());
-    let number = u64::from(page.line_in_text(line.number));
+    let number = u64::from(page.player.line_in_text(line.number));
     let statement = line.statement.to_string();
     (HostEvent::Line, json(object! { line: number, statement, says, now_us: now_us(page) }))
 }
 
 fn goal_event(page: &Page, goal: &scenario::Goal, is_last: bool) -> OutgoingEvent {
-    let line = u64::from(page.line_in_text(goal.line));
+    let line = u64::from(page.player.line_in_text(goal.line));
     let condition = goal.condition.to_string();
     (HostEvent::Goal, json(object! { line, condition, now_us: now_us(page), is_last }))
 }
 
 fn now_us(page: &Page) -> u64 {
-    page.world().now().as_micros()
+    page.player.world().now().as_micros()
 }
 
 fn scenario_name(page: &Page) -> Option<&str> {
-    page.lesson().or(page.scenario_title())
+    page.player.lesson().or(page.player.scenario_title())
 }
 
 #[cfg(test)]
@@ -326,7 +332,7 @@ mod tests {
         /// Performs an action. Returns all events until the model is idle again.
         fn all(&mut self, action: impl Into<Command>) -> Vec<OutgoingEvent> {
             let mut sent = self.act(action);
-            while self.page.is_under_way() {
+            while self.page.player.is_under_way() {
                 sent.extend(self.frame());
             }
             sent
@@ -376,9 +382,9 @@ mod tests {
         let kinds = kinds(&sent);
         assert!(kinds.contains(&HostEvent::Leader) && kinds.contains(&HostEvent::Commit), "{kinds:?}");
         assert!(!kinds.contains(&HostEvent::Change) && kinds.len() < 20, "{kinds:?}");
-        let leader = page.page.world().leader().expect("one leads").number();
+        let leader = page.page.player.world().leader().expect("one leads").number();
         assert_eq!(detail(&sent, HostEvent::Leader)["leader"], leader);
-        assert_eq!(detail(&sent, HostEvent::Commit)["index"], page.page.world().highest_commit().0);
+        assert_eq!(detail(&sent, HostEvent::Commit)["index"], page.page.player.world().highest_commit().0);
     }
 
     #[test]
@@ -431,7 +437,7 @@ mod tests {
                 page.all(Command::Time(time::Command::Beginning));
             }
             let mut sent = Vec::new();
-            while !page.page.is_over() {
+            while !page.page.player.is_over() {
                 sent.extend(page.act(Command::Time(time::Command::NextEvent)));
             }
             let lines: Vec<_> = sent
@@ -459,7 +465,7 @@ mod tests {
         page.events();
         let end = Command::Time(time::Command::To(time::Step::Next(experiment::Landmark::Violation)));
         let sent = page.all(end.clone());
-        let found = page.page.run.judges().violations().len();
+        let found = page.page.player.run.judges().violations().len();
         let count = |events: &[OutgoingEvent]| {
             kinds(events).iter().filter(|event| **event == HostEvent::Violation).count()
         };
@@ -467,7 +473,7 @@ mod tests {
         assert!(0 < found);
         assert_eq!(
             detail(&sent, HostEvent::Violation)["property"],
-            page.page.run.judges().violations()[found - 1].property.name()
+            page.page.player.run.judges().violations()[found - 1].property.name()
         );
         page.all(Command::Time(time::Command::Beginning));
         assert_eq!(count(&page.all(end)), found);

@@ -16,33 +16,33 @@ use crate::features::prelude::*;
 
 /// The current state as JSON.
 pub fn to_json(page: &Page) -> String {
-    let world = page.world();
+    let world = page.player.world();
     json(object! {
         version: 1_u64,
         // The exact value; JavaScript rounds numbers above 2^53.
-        seed: page.seed(),
+        seed: page.player.seed(),
         now_us: world.now().as_micros(),
         events: world.events(),
         digest: format!("{:016x}", world.digest()),
-        playing: page.is_playing(),
-        speed: page.speed().to_string(),
+        playing: page.player.is_playing(),
+        speed: page.player.speed().to_string(),
         leader: world.leader().map(number),
         servers: list(world.hosts().iter().map(|host| server(host, world))),
         // The links that are cut: from one server to another.
         cut: list(cut(world).map(|(from, to)| (number(from), number(to)))),
         messages: list(world.flights().map(|(id, flight)| message(id, flight))),
-        violations: list(page.run.judges().violations().iter().map(violation)),
-        notices: list(page.notices.list().iter().map(|notice| notice.text.clone())),
+        violations: list(page.player.run.judges().violations().iter().map(violation)),
+        notices: list(page.player.notices.list().iter().map(|notice| notice.text.clone())),
         // The caption above the stage.
-        caption: page.headline().map(|sentence| sentence.headline.clone()),
+        caption: page.player.headline().map(|sentence| sentence.headline.clone()),
         // The current branch.
-        branch: u64::from(page.run.branch().id().0),
-        branches: list(page.run.history().branches().iter().map(branch)),
+        branch: u64::from(page.player.run.branch().id().0),
+        branches: list(page.player.run.history().branches().iter().map(branch)),
         // The end of that branch.
-        end_us: page.run.end().at.as_micros(),
+        end_us: page.player.run.end().at.as_micros(),
         // Whether this is its end. Elsewhere, an action creates a new branch.
-        is_at_end: page.run.is_at_end(),
-        scenario: page.scenario_title().map(|title| scenario(page, title)),
+        is_at_end: page.player.run.is_at_end(),
+        scenario: page.player.scenario_title().map(|title| scenario(page, title)),
     })
 }
 
@@ -148,13 +148,13 @@ fn scenario(page: &Page, title: &str) -> impl Serialize {
     object! {
         title,
         // Its name, if it is a lesson.
-        name: page.lesson(),
+        name: page.player.lesson(),
         // The number of steps, and the number of the current one; 0 before the first.
-        sentences: page.sentences().count() as u64,
-        sentence: page.sentence().map_or(0, |index| index as u64 + 1),
-        over: page.is_over(),
+        sentences: page.player.sentences().count() as u64,
+        sentence: page.player.sentence().map_or(0, |index| index as u64 + 1),
+        over: page.player.is_over(),
         // What went differently than expected.
-        failures: list(page.run.failures().iter().map(ToString::to_string)),
+        failures: list(page.player.run.failures().iter().map(ToString::to_string)),
     }
 }
 
@@ -184,10 +184,10 @@ mod tests {
             page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
         }
         let json = to_json(&page);
-        let leader = page.world().leader().unwrap().number();
+        let leader = page.player.world().leader().unwrap().number();
         for part in [
             r#"{"version":1,"seed":3,"now_us":"#.to_owned(),
-            format!(r#""digest":"{:016x}""#, page.world().digest()),
+            format!(r#""digest":"{:016x}""#, page.player.world().digest()),
             format!(r#""playing":true,"speed":"1","leader":{leader}"#),
             r#""log":[{"index":1,"term":1,"command":""#.to_owned(),
             r#""violations":[],"notices":["“color” is not a setting"#.to_owned(),

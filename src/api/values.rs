@@ -33,43 +33,49 @@ pub const WHOLE: &[Named<Page>] = &[
     named(
         "leader",
         "the leader, `S3` or `none`; if there are several, the one with the highest term",
-        |page| text::server(page.world().leader()),
+        |page| text::server(page.player.world().leader()),
     ),
-    named("term", "the highest term of any server", |page| page.world().highest_term().to_string()),
+    named("term", "the highest term of any server", |page| page.player.world().highest_term().to_string()),
     named("time", "the virtual time in seconds: `2.4 s`", |page| {
-        format!("{} s", decimal(page.world().now().as_micros() / 1_000))
+        format!("{} s", decimal(page.player.world().now().as_micros() / 1_000))
     }),
     named("commit", "the highest commit index of a running server", |page| {
-        page.world().highest_commit().to_string()
+        page.player.world().highest_commit().to_string()
     }),
-    named("servers", "the number of servers", |page| page.world().hosts().len().to_string()),
+    named("servers", "the number of servers", |page| page.player.world().hosts().len().to_string()),
     named("running", "the number of running servers", |page| {
-        page.world().hosts().iter().filter_map(Host::server).count().to_string()
+        page.player.world().hosts().iter().filter_map(Host::server).count().to_string()
     }),
     // In a joint configuration, those of the new voters.
     named("majority", "the number of voters in a majority", |page| {
-        raft::majority(membership(page.world()).voters).to_string()
+        raft::majority(membership(page.player.world()).voters).to_string()
     }),
-    named("messages", "the number of messages in flight", |page| page.world().flights().count().to_string()),
-    named("requests", "the number of client requests", |page| page.run.operations().count().to_string()),
-    named("answered", "the number of answered requests", |page| page.run.operations().answered().to_string()),
-    named("events", "the number of events", |page| page.world().events().to_string()),
+    named("messages", "the number of messages in flight", |page| {
+        page.player.world().flights().count().to_string()
+    }),
+    named("requests", "the number of client requests", |page| {
+        page.player.run.operations().count().to_string()
+    }),
+    named("answered", "the number of answered requests", |page| {
+        page.player.run.operations().answered().to_string()
+    }),
+    named("events", "the number of events", |page| page.player.world().events().to_string()),
     named("violations", "the number of broken guarantees", |page| {
-        broken(page.run.judges().violations()).len().to_string()
+        broken(page.player.run.judges().violations()).len().to_string()
     }),
-    named("seed", "the seed of the run", |page| page.seed().to_string()),
-    named("speed", "the playback speed: `1/50`", |page| page.speed().to_string()),
+    named("seed", "the seed of the run", |page| page.player.seed().to_string()),
+    named("speed", "the playback speed: `1/50`", |page| page.player.speed().to_string()),
     named("branch", "the name of the current branch", |page| {
-        page.branch_name(page.run.branch().id()).to_owned()
+        page.player.branch_name(page.player.run.branch().id()).to_owned()
     }),
     named("scenario", "the title of the scenario, or `none`", |page| {
-        page.scenario_title().unwrap_or(NONE).to_owned()
+        page.player.scenario_title().unwrap_or(NONE).to_owned()
     }),
     named("line", "the line number of the current statement of the scenario, or `none`", |page| {
-        page.current_line_number().map_or(NONE.to_owned(), |line| line.to_string())
+        page.player.current_line_number().map_or(NONE.to_owned(), |line| line.to_string())
     }),
     named("goals", "the number of reached goals of the scenario: `1 of 2`", |page| {
-        let goals = page.run.director().goals();
+        let goals = page.player.run.director().goals();
         format!("{} of {}", goals.iter().filter(|goal| goal.reached).count(), goals.len())
     }),
 ];
@@ -123,8 +129,9 @@ impl NamedValue {
 
     /// The value at the current moment.
     pub fn read(self, page: &Page) -> String {
-        let host =
-            |server_id: Option<ServerId>| page.world().host(server_id.or_else(|| page.world().leader())?);
+        let host = |server_id: Option<ServerId>| {
+            page.player.world().host(server_id.or_else(|| page.player.world().leader())?)
+        };
         let value = match self {
             NamedValue::Whole(read) => Some(read(page)),
             NamedValue::Server(server_id, read) => host(server_id).map(read),
@@ -143,7 +150,7 @@ impl NamedValue {
 /// If it is invalid: what is wrong, where, and the closest word.
 pub fn holds(condition: &str, page: &Page) -> Result<bool, String> {
     let condition = Condition::parse(condition.trim()).map_err(|error| error.to_string())?;
-    Ok(page.run.holds(&condition))
+    Ok(page.player.run.holds(&condition))
 }
 
 fn server(word: &str) -> Option<ServerId> {
@@ -179,7 +186,7 @@ mod tests {
         for line in ["elect S1", "request set x 7", "until all value x 7 and C1 answered", "crash S3"] {
             let request = player::HostRequest::read(line, true).expect(line);
             page.update(Command::Cluster(cluster::Command::CarryOut(request)), &mut Vec::new());
-            while page.is_under_way() {
+            while page.player.is_under_way() {
                 page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
             }
         }
@@ -227,13 +234,13 @@ mod tests {
         }
         let time = value(&page, "time");
         assert!(time.starts_with("0.") && time.ends_with(" s"), "{time}");
-        assert_eq!(value(&page, "events"), page.world().events().to_string());
+        assert_eq!(value(&page, "events"), page.player.world().events().to_string());
     }
 
     #[test]
     fn every_name_is_parsed_and_unique() {
         let page = page();
-        let server = page.world().host(ServerId::new(2)).expect("there are three");
+        let server = page.player.world().host(ServerId::new(2)).expect("there are three");
         for (name, read, _) in WHOLE {
             assert_eq!(WHOLE.iter().filter(|(other, ..)| other == name).count(), 1, "{name}");
             assert_eq!(value(&page, name), read(&page), "{name}");

@@ -214,6 +214,7 @@ fn of_statement(statement: &Statement) -> Requirements {
         | Statement::Expect(_)
         | Statement::Never(_)
         | Statement::Goal(_)
+        | Statement::ShowTimers
         | Statement::Hint(_)
         | Statement::Solution
         | Statement::Quiz(_)

@@ -3,8 +3,6 @@
 mod keys;
 mod waiting;
 
-use std::ops::Deref;
-
 use experiment::SessionError;
 use player::ANSWER_FIRST;
 use scenario::Scenario;
@@ -16,14 +14,6 @@ use super::shared::options::Options;
 use super::{Features, Page, files, plan, scenarios, time};
 use crate::features::shared::availability::CheckedCommand;
 use crate::features::shared::screen::Redraw;
-
-impl Deref for Page {
-    type Target = Player;
-
-    fn deref(&self) -> &Player {
-        &self.player
-    }
-}
 
 impl Page {
     /// A new playground.
@@ -55,7 +45,7 @@ impl Page {
     /// visitor is told why.
     pub fn update(&mut self, command: impl Into<Command>, out: &mut Vec<SideEffect>) {
         let command = command.into();
-        let (notice_count, is_idle) = (self.notices.count(), is_idle(&command));
+        let (notice_count, is_idle) = (self.player.notices.count(), is_idle(&command));
         // Nothing is downloaded for a locked control.
         let is_locked = self.screen.allowed.missing(command.control()).is_some();
         let Some(command) =
@@ -71,9 +61,9 @@ impl Page {
                 (why == Unavailable::Message(ANSWER_FIRST)).then_some(SideEffect::Focus(Focus::Answers)),
             );
         } else {
-            let (is_action, events) = (is_action(&command), self.world().events());
-            self.update_for_page(command, out);
-            if is_action && events < self.world().events() {
+            let (is_action, events) = (is_action(&command), self.player.world().events());
+            self.update_for_host(command, out);
+            if is_action && events < self.player.world().events() {
                 self.show_consequences(out);
             }
         }
@@ -84,19 +74,21 @@ impl Page {
 
     /// After an action of the visitor on the cluster, the menu gets out of the way. Time runs if no lesson goes on.
     fn show_consequences(&mut self, out: &mut Vec<SideEffect>) {
-        let has_tools = self.screen.detail(self) == Detail::Tools;
-        if let Some(server) = self.selected_server().filter(|_| !has_tools) {
+        let has_tools = self.screen.detail(&self.player) == Detail::Tools;
+        if let Some(server) = self.player.selected_server().filter(|_| !has_tools) {
             self.player.deselect();
             out.push(SideEffect::Focus(Focus::On(Selected::Server(server))));
         }
-        if self.is_hands_on_task() || !has_tools && self.has_scenario() && !self.has_next_step() {
+        if self.player.is_hands_on_task()
+            || !has_tools && self.player.has_scenario() && !self.player.has_next_step()
+        {
             self.change(|player| player.set_playing(true));
         }
     }
 
     /// Runs a command of the host page and adds its side effects to `out`. Locks and availability aren't checked.
-    pub fn update_for_page(&mut self, command: impl Into<Command>, out: &mut Vec<SideEffect>) {
-        let scene = self.scene;
+    pub fn update_for_host(&mut self, command: impl Into<Command>, out: &mut Vec<SideEffect>) {
+        let scene = self.player.scene;
         let command = command.into();
         let has_ended = matches!(command, Command::Loading(loading::Command::Ended(..)));
         match command {
@@ -111,7 +103,7 @@ impl Page {
             self.release(out);
         }
         if scene != Scene::Frame
-            && self.scene == Scene::Frame
+            && self.player.scene == Scene::Frame
             && self.screen.effects.iter().all(|effect| !matches!(effect, SideEffect::Focus(_)))
         {
             // All of the page is new, so a screen reader would read nothing of it.
@@ -134,14 +126,14 @@ impl Page {
     }
 
     fn tick(&mut self, elapsed_us: u64) {
-        let (was_under_way, wanted_frames) = (self.is_under_way(), self.wants_frames());
+        let (was_under_way, wanted_frames) = (self.player.is_under_way(), self.wants_frames());
         let Page { player, screen, features } = self;
         player.frame(elapsed_us, &mut |run| features.on_step(run));
         features.each_mut().for_each(|feature| feature.tick(elapsed_us, player, screen));
         self.settle();
         self.screen.redraw = match () {
             // During a jump, the moments pass too fast to read, and drawing each one would slow the jump down.
-            () if self.is_under_way() => Redraw::Played(0),
+            () if self.player.is_under_way() => Redraw::Played(0),
             // There may be no later frame to show the result.
             () if was_under_way || wanted_frames && !self.wants_frames() => Redraw::All,
             () => Redraw::Played(elapsed_us),
@@ -195,7 +187,7 @@ impl Page {
 
     /// Shows the start page, for a visit without settings.
     pub fn welcome(&mut self) {
-        let setup = self.world().setup().clone();
+        let setup = self.player.world().setup().clone();
         self.change(|player| player.welcome(&setup));
     }
 
@@ -215,7 +207,7 @@ impl Page {
     ///
     /// If the beginning of the run is no longer in memory.
     pub fn session(&self) -> Result<String, SessionError> {
-        self.screen.session(self)
+        self.screen.session(&self.player)
     }
 
     /// Where the focus goes if its element is gone: from a message that has arrived to its receiver, with tools to the
@@ -223,7 +215,7 @@ impl Page {
     pub fn focus_after_loss(&self) -> Focus {
         match self.features.message.focus_next {
             Some(server) => Focus::On(Selected::Server(server)),
-            None if self.screen.detail(self) == Detail::Tools => Focus::Root,
+            None if self.screen.detail(&self.player) == Detail::Tools => Focus::Root,
             None => Focus::Turn,
         }
     }
@@ -237,7 +229,7 @@ impl Page {
     pub fn availability(&self, command: &Command) -> Availability {
         let control = command.control();
         let is_hidden =
-            control.panel.is_some_and(|panel| self.is_presenting || !self.screen.panels.has(panel));
+            control.panel.is_some_and(|panel| self.player.is_presenting || !self.screen.panels.has(panel));
         if is_hidden || self.screen.allowed.missing(control).is_some() {
             Availability::Hidden
         } else {

@@ -77,7 +77,7 @@ pub(super) fn about(lesson: &Lesson) -> Option<String> {
 impl Transcript {
     pub(super) fn of(lesson: &'static Lesson, site: &Site, pictures: Pictures) -> Transcript {
         let mut page = picture::visit(Route::Lesson(lesson), &site.root);
-        let height = if page.is_for_beginners() { 400 } else { 300 };
+        let height = if page.player.is_for_beginners() { 400 } else { 300 };
         page.update(stage::Command::Resize(420, height), &mut Vec::new());
         let mut reader = Reader {
             parts: vec![Vec::new()],
@@ -88,22 +88,22 @@ impl Transcript {
             drawn: None,
             ends_with_picture: false,
         };
-        let first_step = step::said(&page, 0);
+        let first_step = step::said(&page.player, 0);
         loop {
             reader.read(&page);
             let commands: &[_] = match () {
-                () if page.is_hands_on_task() && page.has_open_task() => {
+                () if page.player.is_hands_on_task() && page.player.has_open_task() => {
                     reader.set_task(&mut page);
                     &[lesson::Command::ShowMe]
                 }
-                () if page.waits_for_answer() => &[lesson::Command::ShowMe],
-                () if page.has_next_step() => &[lesson::Command::Next],
+                () if page.player.waits_for_answer() => &[lesson::Command::ShowMe],
+                () if page.player.has_next_step() => &[lesson::Command::Next],
                 () => break,
             };
             play(&mut page, commands);
         }
         // A task has answered it.
-        if let Some(question) = reader.asked.and_then(|line| page.run.director().question_of(line)) {
+        if let Some(question) = reader.asked.and_then(|line| page.player.run.director().question_of(line)) {
             reader.add(answer(&page, &Quiz { question, stage: QuizStage::Decided, given: None }));
         }
         reader.draw(&page);
@@ -113,14 +113,14 @@ impl Transcript {
 }
 
 /// Carries out commands, and lets the cluster play to the next step.
-fn play(page: &mut Page, commands: &[lesson::Command]) {
+pub(super) fn play(page: &mut Page, commands: &[lesson::Command]) {
     const FRAME_US: u64 = 100_000;
     for command in commands {
         page.update(command.clone(), &mut Vec::new());
     }
-    while page.is_moving() && !page.is_hands_on_task() {
+    while page.player.is_moving() && !page.player.is_hands_on_task() {
         // A solution would play on by itself.
-        page.change(|player| player.reading.is_auto_playing().then(|| player.set_auto_play(false)));
+        page.change(|player| player.reading().is_auto_playing().then(|| player.set_auto_play(false)));
         page.update(time::Command::Pass(FRAME_US), &mut Vec::new());
     }
 }
@@ -141,7 +141,7 @@ struct Reader<'a> {
 
 impl Reader<'_> {
     fn read(&mut self, page: &Page) {
-        let quiz = page.quiz();
+        let quiz = page.player.quiz();
         let answered =
             quiz.as_ref().filter(|quiz| quiz.stage == QuizStage::Decided && self.asked.take().is_some());
         let is_answer = answered.is_some();
@@ -150,14 +150,14 @@ impl Reader<'_> {
         }
         let is_first = self.sentence.is_none();
         let asked = quiz.filter(|quiz| quiz.stage == QuizStage::Open);
-        if page.sentence() > self.sentence {
-            self.sentence = page.sentence();
+        if page.player.sentence() > self.sentence {
+            self.sentence = page.player.sentence();
             if asked.is_none() {
                 // A sentence stands before its picture.
                 let is_drawn =
                     self.ends_with_picture && self.drawn.as_ref().is_some_and(|(at, _)| *at == moment(page));
                 let picture = is_drawn.then(|| self.part().pop()).flatten();
-                self.add(html! { <p>{ step::said(page, 0) }</p> });
+                self.add(html! { <p>{ step::said(&page.player, 0) }</p> });
                 self.part().extend(picture);
                 self.ends_with_picture = is_drawn;
             }
@@ -168,7 +168,7 @@ impl Reader<'_> {
         if let Some(Quiz { question, .. }) = asked {
             self.asked = Some(question.line);
             self.draw(page);
-            let options = question::labels(page, &question);
+            let options = question::labels(&page.player, &question);
             self.add(html! {
                 <div class="question">
                     <p><b>{ lesson_line(question.text.as_str()) }</b></p>
@@ -192,9 +192,9 @@ impl Reader<'_> {
     fn set_task(&mut self, page: &mut Page) {
         self.draw(page);
         self.end_part();
-        while page.has_hint_left() {
+        while page.player.has_hint_left() {
             page.update(lesson::Command::Hint, &mut Vec::new());
-            self.add(lesson::task::hint(page));
+            self.add(lesson::task::hint(&page.player));
         }
     }
 
@@ -230,14 +230,14 @@ impl Reader<'_> {
 type Moment = (raft::Time, u64);
 
 fn moment(page: &Page) -> Moment {
-    (page.world().now(), page.world().events())
+    (page.player.world().now(), page.player.world().events())
 }
 
 /// For each server: whether it leads, and the terms of its entries.
 type Outline = Vec<(bool, Vec<raft::Term>)>;
 
 fn outline(page: &Page) -> Outline {
-    let hosts = page.world().hosts().iter();
+    let hosts = page.player.world().hosts().iter();
     hosts
         .map(|host| (host.leading().is_some(), host.log().iter().map(|entry| entry.term).collect()))
         .collect()
@@ -250,7 +250,7 @@ fn answer(page: &Page, quiz: &Quiz) -> Html {
     html! {
         <>
             <p class="right"><small>{ translated("The answer") }</small>{ " " }{ question::right_answer(quiz) }</p>
-            { question::rule(page, quiz).filter(|_| !page.is_for_beginners()) }
+            { question::rule(&page.player, quiz).filter(|_| !page.player.is_for_beginners()) }
             for (_, given, reply) in wrong {
                 <p class="wrong"><b>{ tr!("Why not “{}”?", question::words(question, *given)) }</b>{ gap() }{ lesson_line(reply.as_str()) }</p>
             }

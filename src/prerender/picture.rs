@@ -20,7 +20,7 @@ use crate::features::shared::classes::Extent;
 use crate::features::shared::options::Options;
 use crate::features::shared::route::Route;
 use crate::features::{Page, stage};
-use crate::page::{Drawings, PaneSlot, layout, shows_logs, summary};
+use crate::layout::{Drawings, PaneSlot, layout, shows_logs, summary};
 
 /// The seed of the first visit: S1 is elected in the first election, without a rival.
 const SEED: u64 = 198;
@@ -29,7 +29,7 @@ const SEED: u64 = 198;
 pub fn start_page() -> String {
     let element = include_str!("../../index.html")
         .split_once("<raft-playground ")
-        .and_then(|(_, rest)| rest.split_once('>'));
+        .and_then(|(_, rest)| rest.split_once('\n'));
     let attributes = element.expect("index.html has a playground").0.replace('"', "");
     let is_setting = |word: &&str| Options::names().contains(&word.split('=').next().unwrap_or_default());
     let query: Vec<&str> = attributes.split_whitespace().filter(is_setting).collect();
@@ -88,15 +88,15 @@ pub(super) fn shapes(page: &mut Page) -> Vec<Shape> {
 pub(super) fn figure(page: &Page, root: &str) -> Html {
     let (cx, drawings) = (&page.view_context(), drawings(page));
     // Beginners see the entries on the servers.
-    let has_logs = shows_logs(cx) && !page.is_for_beginners();
+    let has_logs = shows_logs(cx) && !page.player.is_for_beginners();
     html! {
-        <div class={classes!("figure", has_logs.then_some("with-logs"))} role="img" aria-label={summary(cx).unwrap_or_else(|| stage::state::sentence(page.world()))}>
+        <div class={classes!("figure", has_logs.then_some("with-logs"))} role="img" aria-label={summary(cx).unwrap_or_else(|| stage::state::sentence(page.player.world()))}>
             <div inert=true>
                 <template shadowrootmode="closed">
                     <link rel="stylesheet" href={format!("{root}site/figure.css")} />
                     <div class="mount">
                         // The style sheet hides what would answer an open question.
-                        <div class={page.waits_for_answer().then_some("asks")} />
+                        <div class={page.player.waits_for_answer().then_some("asks")} />
                         <div class="scene"><div class="views">
                             <div class="stage"><div class="pictures">{ drawings.show(PaneSlot::Stage, cx) }</div></div>
                             { has_logs.then(|| drawings.show(PaneSlot::Logs, cx)) }

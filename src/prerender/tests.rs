@@ -1,7 +1,10 @@
 use lessons::LESSONS;
+use player::Scene;
 use scenario::{QuizLine, Scenario, Statement};
 
 use super::*;
+use crate::features::shared::options::Options;
+use crate::features::{self, Page};
 
 /// A text as it stands in HTML.
 fn escaped(text: &str) -> String {
@@ -52,4 +55,66 @@ fn a_question_about_timers_has_the_picture_of_its_own_moment() {
     let text = place(Route::Lesson(lessons::Lesson::named("basics-3-leader").unwrap())).unwrap().text;
     let (_, rest) = text.split_once("The arc around each server").unwrap();
     assert!(rest.split_once("class=\"question").unwrap().0.contains("class=\"figure"));
+}
+
+/// A scenario with other words for the reader. A step marks the servers and entries that it names, so those stay.
+fn reworded(text: &str) -> String {
+    let is_name = |word: &str| {
+        word.contains(|letter: char| letter.is_ascii_digit())
+            || ["entry", "entries", "index", "and", "or", "to"]
+                .contains(&word.to_lowercase().trim_end_matches([',', '.']))
+    };
+    let reword = |line: &str| {
+        let (head, words) = match line.split(' ').next() {
+            Some("title" | "say" | "ask" | "hint") => line.split_at(line.find(' ')?),
+            Some("choice" | "reply") => line.split_at(line.find(": ")? + 1),
+            _ => return None,
+        };
+        let words = words
+            .split_whitespace()
+            .map(|word| if is_name(word) { word.to_owned() } else { word.to_uppercase() + "z" });
+        Some(format!("{head} {} arcs", words.collect::<Vec<_>>().join(" ")))
+    };
+    text.lines().map(|line| reword(line).unwrap_or(line.to_owned()) + "\n").collect()
+}
+
+/// At each step of a scenario: the run, and the classes of all that is drawn except explained words, also for beginners.
+fn behavior(text: &str) -> Vec<(u64, Vec<String>)> {
+    // With a comment it is no lesson, and neither is a reworded one.
+    let mut page =
+        Page::new(&Options { text: Some(format!("{text}#\n")), ..Options::default() }, 1, Vec::new());
+    let mut steps = Vec::new();
+    loop {
+        let (own, scene) =
+            (picture::first_picture(&page, None), std::mem::replace(&mut page.player.scene, Scene::Welcome));
+        let html = own + &picture::first_picture(&page, None);
+        page.player.scene = scene;
+        let classes = html.split(" class=\"").skip(1).filter_map(|rest| rest.split('"').next());
+        steps.push((
+            page.player.world().digest(),
+            classes.filter(|class| *class != "word").map(str::to_owned).collect(),
+        ));
+        let next = match () {
+            () if page.player.waits_for_answer() => features::lesson::Command::ShowMe,
+            () if page.player.has_next_step() && !page.player.is_hands_on_task() => {
+                features::lesson::Command::Next
+            }
+            () => return steps,
+        };
+        lesson::play(&mut page, &[next]);
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn other_words_change_nothing_that_a_lesson_does_or_draws() {
+    for lesson in LESSONS.iter().step_by(12) {
+        assert_eq!(behavior(&reworded(lesson.text())), behavior(lesson.text()), "{}", lesson.name);
+    }
+}
+
+#[test]
+fn a_statement_changes_what_a_lesson_draws() {
+    let lesson = lessons::Lesson::named("basics-3-leader").expect("it exists");
+    assert_ne!(behavior(&lesson.text().replace("show timers", "")), behavior(lesson.text()));
 }

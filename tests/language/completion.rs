@@ -135,7 +135,10 @@ fn completions_name_the_servers_and_messages_of_the_world() {
     assert_eq!(offered("timers "), ["spread", "together"]);
     assert_eq!(offered("CRA"), ["crash"], "capitals are as good as small letters");
     assert_eq!(offered("s"), ["state", "say"], "nothing of the setup");
-    assert_eq!(complete("s", 1, None).words, ["servers", "seed", "start", "state", "say", "solution"]);
+    assert_eq!(
+        complete("s", 1, None).words,
+        ["servers", "seed", "start", "state", "say", "show", "solution"]
+    );
     let until = offered("until S1 leads ");
     for word in ["term", "and", "within"] {
         assert!(until.iter().any(|other| other == word), "{word}: {until:?}");

@@ -62,7 +62,7 @@ test("the site's own page fetches the likely parts by itself, and no tool for sp
   const { page } = await newPage(browser, { firstVisit: true, prefetches: true });
   const asked = [];
   page.on("request", (request) => asked.push(request.url()));
-  const last = page.waitForResponse(fileOf("guides"));
+  const last = page.waitForResponse(fileOf("info"));
   await page.goto(site.url);
   await ready(page);
   await elapse(page, 1_000);

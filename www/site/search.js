@@ -1,5 +1,7 @@
 // Searches the manual, the glossary and Raft and Paxos. xtask/site/manual.mjs lists their sections.
 import MiniSearch from "minisearch";
+import stopWords from "../../crates/lessons/stop-words.txt";
+import { element } from "../screens.js";
 import { tr } from "../tr.js";
 
 /** @typedef {{ id: string, page: string, heading: string, text: string }} Section its id is its address */
@@ -7,9 +9,7 @@ import { tr } from "../tr.js";
 const MAX_RESULTS = 6;
 const EXCERPT_LENGTH = 170;
 /** People ask questions, and these words of a question are everywhere. */
-const STOP_WORDS = new Set(
-  "a an and are between can do does explain explained for from how i in is it my of on or raft the to vs what when why with".split(" "),
-);
+const STOP_WORDS = new Set(stopWords.split(/\s/));
 
 /** @type {Promise<MiniSearch<Section>> | undefined} */
 let index;
@@ -88,15 +88,4 @@ function excerpt(text, word) {
   const sentence = text.lastIndexOf(". ", at);
   const rest = text.slice(sentence < 0 ? 0 : sentence + 2);
   return rest.length <= EXCERPT_LENGTH ? rest : `${rest.slice(0, rest.lastIndexOf(" ", EXCERPT_LENGTH))} …`;
-}
-
-/**
- * @param {string} name
- * @param {object} properties
- * @param {(Node | string)[]} children
- */
-function element(name, properties, children) {
-  const made = Object.assign(document.createElement(name), properties);
-  made.append(...children);
-  return made;
 }

@@ -36,14 +36,17 @@ export const button = (words, onclick, properties = {}) => make("button", { type
 
 /** @typedef {(line: number) => void} GoTo */
 
-/** How a text names a line, or one of several, in each language. */
-const LINE = /(\b[Ll]ine \d+|\blines \d+|(?<=\blines [\d, ]+(?:and )?)\b\d+|第 \d+ 行|\d+(?=[\d、 和]* 行))/;
+/** A text marks what names a line of the code: `⟦line 72⟧`. */
+const LINE = /⟦(.*?)⟧/;
+
+/** A text without its marks. @param {string} text */
+export const plain = (text) => text.replace(/[`⟦⟧]/g, "");
 
 /** One after the other, without the empty ones. @param {string[]} all */
 export const sentences = (all) => all.reduce((first, second) => (first && second ? tr(`${first} ${second}`) : first || second), "");
 
 /**
- * A text with `code` in backticks. With `goTo`, *line 72* leads there.
+ * A text with `code` in backticks. With `goTo`, a marked line leads there.
  *
  * @param {string} text
  * @param {GoTo} [goTo]

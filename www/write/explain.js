@@ -5,10 +5,11 @@ import { Outline } from "./syntax.js";
 /** @import { DescribedCall, Fact, Piece, Seen, Task, Wrong } from "./types.js" */
 
 /**
- * Texts with `code` in backticks.
+ * Texts with `code` in backticks, and with ⟦lines⟧ that the learner can go to.
  *
  * @typedef {object} Explanation
  * @property {string} headline
+ * @property {string} [note] the headline without its line, if it names one
  * @property {string} [detail]
  * @property {string} [reply] to a typical mistake
  * @property {string} [aside] about a slip that JavaScript doesn't notice
@@ -55,12 +56,18 @@ function text(value, longest = 600) {
 
 /** @param {number[]} lines */
 function numbers(lines) {
-  const [others, last] = [lines.slice(0, -1).join(tr(", ")), lines.at(-1)];
-  return others ? tr(`lines ${others} and ${last}`) : tr(`line ${last}`);
+  const [others, last] = [
+    lines
+      .slice(0, -1)
+      .map((line) => `⟦${line}⟧`)
+      .join(tr(", ")),
+    lines.at(-1),
+  ];
+  return others ? tr(`lines ${others} and ⟦${last}⟧`) : tr(`⟦line ${last}⟧`);
 }
 
-/** A headline about one line. @type {(line: number, headline: string) => string} */
-export const atLine = (line, headline) => tr(`Line ${line}: ${headline}`);
+/** What is wrong in one line. @param {number} line @param {string} headline */
+const atLine = (line, headline) => ({ headline: tr(`⟦Line ${line}⟧: ${headline}`), note: headline, lines: [line] });
 
 /** A file with the numbers of its lines. */
 class File {
@@ -87,7 +94,7 @@ export function unsupportedIn(file) {
   return (
     first && {
       sign: "Unsupported",
-      headline: atLine(first.line, tr(`\`${first.word}\` can't work here`)),
+      headline: tr(`\`${first.word}\` can't work here`),
       detail: first.instead,
       lines: [first.line],
     }
@@ -105,14 +112,14 @@ export function explain(wrong, task, pieces) {
     const file = new File(pieces);
     const told = { headline: text(wrong.headline), detail: text(wrong.detail), facts: [], lines: [] };
     if (wrong.sign === "Broken") return { ...told, headline: tr("Your code can't run here"), detail: told.headline };
-    if (wrong.sign === "Unsupported") return { ...told, lines: (wrong.lines ?? []).map(Number) };
+    if (wrong.sign === "Unsupported") return { ...told, ...atLine(Number(wrong.lines?.[0]), told.headline) };
     if (wrong.sign === "Syntax") return { ...told, ...syntaxError(wrong, file) };
     if (wrong.sign === "Endless") return { ...told, ...endless(wrong, file) };
     const isUnchanged = file.part === task.start;
     const reply = isUnchanged ? "" : task.mistakes.find((mistake) => fits(mistake, wrong, file.part))?.reply;
     const variable = text(wrong.variable) || VARIABLES.find(([sign]) => sign.test(wrong.sign))?.[1];
     const section = text(wrong.section);
-    const detail = sentences([told.detail.replace(/([Tt])he trace/g, "$1his run"), section && tr(`(${section})`), text(wrong.about)]);
+    const detail = sentences([told.detail, section && tr(`(${section})`), text(wrong.about)]);
     const found = { ...told, detail, reply, aside: hidden(wrong, file, variable) ?? sortsAsText(file, variable) };
     return wrong.call
       ? located(found, wrong, wrong.call, file, isUnchanged ? undefined : variable)
@@ -142,17 +149,15 @@ function syntaxError(wrong, { open, part }) {
   if (lonely) {
     const { bracket, partner, isOpening } = lonely;
     const line = open[lonely.line - 1];
-    const headline = isOpening
-      ? tr(`A \`${partner}\` is missing: the \`${bracket}\` in line ${line} is never closed`)
-      : atLine(line, tr(`this \`${bracket}\` has no \`${partner}\` to close`));
-    return { headline, lines: [line] };
+    if (!isOpening) return atLine(line, tr(`this \`${bracket}\` has no \`${partner}\` to close`));
+    return { headline: tr(`A \`${partner}\` is missing: the \`${bracket}\` in ⟦line ${line}⟧ is never closed`), lines: [line] };
   }
   const line = open.find((number) => number === wrong.lines?.[0]);
   const last = open[open.length - 1];
-  if (line) return { headline: atLine(line, text(wrong.headline)), lines: [line] };
+  if (line) return atLine(line, text(wrong.headline));
   // The browser would name a token of ours.
   const headline = /Unexpected|Invalid|unterminated|missing|expected/i.test(wrong.headline)
-    ? tr(`Something before the end of line ${last} is not finished`)
+    ? tr(`Something before the end of ⟦line ${last}⟧ is not finished`)
     : text(wrong.headline);
   return { headline, lines: [last] };
 }
@@ -183,7 +188,7 @@ function hidden({ sign, headline }, { outline, own }, variable) {
   return (
     found &&
     tr(
-      `Line ${found.line} declares a second \`${found.name}\`, which hides the server's. To change that one, leave out \`${found.keyword}\`.`,
+      `⟦Line ${found.line}⟧ declares a second \`${found.name}\`, which hides the server's. To change that one, leave out \`${found.keyword}\`.`,
     )
   );
 }
@@ -192,7 +197,7 @@ function hidden({ sign, headline }, { outline, own }, variable) {
 function sortsAsText({ part, open }, variable) {
   const at = part.split("\n").findIndex((line) => /^[^/]*\.(sort|toSorted)\(\)/.test(line));
   return variable === "commitIndex" && 0 <= at
-    ? tr(`Line ${open[at]} sorts numbers as texts, so 10 comes before 9. Use \`sort((a, b) => a - b)\`.`)
+    ? tr(`⟦Line ${open[at]}⟧ sorts numbers as texts, so 10 comes before 9. Use \`sort((a, b) => a - b)\`.`)
     : undefined;
 }
 
@@ -208,7 +213,7 @@ function beginning({ cause, suspects = [] }, { outline, isWhole }) {
     return body?.name === "Block" && !body.getChild("Statement");
   };
   const found = isWhole && outline.find(cause ?? suspects.find(isEmpty) ?? "");
-  return found ? { where: tr(`Begin with \`${found.name}\`, in line ${found.line}.`), lines: [found.line] } : {};
+  return found ? { where: tr(`Begin with \`${found.name}\`, in ⟦line ${found.line}⟧.`), lines: [found.line] } : {};
 }
 
 /**
@@ -224,14 +229,14 @@ function beginning({ cause, suspects = [] }, { outline, isWhole }) {
 function located(told, { lines: stack = [] }, call, { outline, open, own, isWhole }, variable) {
   const [name, server] = [text(call.name), `S${Number(call.server)}`];
   const begins = outline.find(name)?.line;
-  const inFunction = begins ? tr(`On ${server}, in \`${name}\` (line ${begins}):`) : tr(`On ${server}, in \`${name}\`:`);
+  const inFunction = begins ? tr(`On ${server}, in \`${name}\` (⟦line ${begins}⟧):`) : tr(`On ${server}, in \`${name}\`:`);
   const facts = factsOf(call, variable);
   const inCall = facts.length ? (name === "start" ? tr(`When ${server} starts:`) : inFunction) : "";
   // The innermost line of the learner's own code says the most.
   const line = stack.find((line) => own.includes(line)) ?? stack[0];
   if (line) {
     const detail = own.includes(line) ? told.detail : tr("This line is given. It fails because of a value that comes from your part.");
-    return { ...told, headline: atLine(Number(line), told.headline), detail, where: inCall, facts, lines: [line] };
+    return { ...told, ...atLine(Number(line), told.headline), detail, where: inCall, facts };
   }
   const isBlank = !isWhole && call.facts.some(([label, value]) => label === "returned" && /(voteGranted|success): undefined/.test(value));
   const aside = told.aside ?? (isBlank ? tr("Your function has returned nothing here, which counts as no.") : undefined);

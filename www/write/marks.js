@@ -1,4 +1,5 @@
 // What the editor marks in place: syntax errors while the learner types, and the lines of a result.
+import { plain } from "./dom.js";
 import { tr } from "../tr.js";
 import { Decoration, EditorView, StateEffect, StateField, syntaxTree } from "./libraries.js";
 import { Outline } from "./syntax.js";
@@ -24,9 +25,7 @@ function underlined(state) {
   const [text, tree] = [String(state.doc), syntaxTree(state)];
   /** @type {(from: number, to: number, title: string) => import("@codemirror/state").Range<import("@codemirror/view").Decoration>} */
   const underline = (from, to, title) => Decoration.mark({ class: "squiggle", attributes: { title } }).range(from, to);
-  const all = new Outline(text, tree).unsupported.map(({ from, word, instead }) =>
-    underline(from, from + word.length, instead.replaceAll("`", "")),
-  );
+  const all = new Outline(text, tree).unsupported.map(({ from, word, instead }) => underline(from, from + word.length, plain(instead)));
   tree.iterate({
     enter({ type, from, to }) {
       if (!type.isError) return;

@@ -1,9 +1,9 @@
 // The work on one task: its words, its code, and the runs of that code.
 import { choicesOf } from "./choices.js";
-import { button, fill, make, paragraph, sentences, worded } from "./dom.js";
+import { button, fill, make, paragraph, plain, sentences, worded } from "./dom.js";
 import { Draft } from "./draft.js";
 import { Editor } from "./editor.js";
-import { atLine, ERRORS, explain, unsupportedIn } from "./explain.js";
+import { ERRORS, explain, unsupportedIn } from "./explain.js";
 import { passes } from "./grading.js";
 import { tr } from "../tr.js";
 import { joined } from "./raft.js";
@@ -289,7 +289,7 @@ export class Work {
       Number(wrong.call?.server),
     );
     const hasNote = ["Syntax", "Unsupported", "Thrown"].includes(wrong.sign);
-    const note = hasNote ? told.headline.replace(atLine(told.lines[0], ""), "").replaceAll("`", "") : undefined;
+    const note = hasNote ? plain(told.note ?? told.headline) : undefined;
     // The lines may have moved since.
     if (text === this.#draft.text) this.#editor.mark(isStart || about ? [] : told.lines, note);
     return told;
@@ -328,8 +328,8 @@ export class Work {
   /** @param {string} result @param {string} message @param {string} [more] */
   #report(result, message, more) {
     // A new element is announced even if the text is the same.
-    fill(this.#spoken, make("span", {}, [message, more].filter(Boolean).join(tr(". ")).replaceAll("`", "")));
-    this.#around.tell("result", { exercise: this.#name, result, message: message.replaceAll("`", ""), code: this.#ran?.text });
+    fill(this.#spoken, make("span", {}, plain([message, more].filter(Boolean).join(tr(". ")))));
+    this.#around.tell("result", { exercise: this.#name, result, message: plain(message), code: this.#ran?.text });
   }
 }
 

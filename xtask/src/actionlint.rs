@@ -38,7 +38,7 @@ fn has_version(mut program: Command) -> bool {
 
 /// The command that installs actionlint in our folder: from conda-forge, or else with Go.
 fn install_command(tools: &mut Toolbox) -> Result<Command> {
-    if let Some(install) = conda::install(tools, &format!("actionlint={VERSION}"), &folder()?) {
+    if let Some(install) = conda::install(&format!("actionlint={VERSION}"), &folder()?) {
         return Ok(install);
     }
     go::ensure_go(tools)?;

@@ -4,7 +4,6 @@ use std::path::Path;
 use std::process::Command;
 
 use crate::run;
-use crate::setup::Toolbox;
 
 /// Whether conda, mamba or micromamba is installed.
 pub fn is_installed() -> bool {
@@ -16,8 +15,8 @@ fn program() -> Option<&'static str> {
 }
 
 /// The command that installs a package, such as `go=1.25.10`, in a folder of its own. None without conda.
-pub fn install(tools: &Toolbox, package: &str, folder: &Path) -> Option<Command> {
-    let mut create = tools.command(program()?);
+pub fn install(package: &str, folder: &Path) -> Option<Command> {
+    let mut create = Command::new(program()?);
     create.args(["create", "--yes", "--override-channels", "--channel", "conda-forge", "--prefix"]);
     create.arg(folder).arg(package);
     Some(create)

@@ -37,7 +37,7 @@ pub fn command(tools: &Toolbox) -> Result<Command> {
 /// The command that installs Go in our folder: from conda-forge, or else from go.dev.
 fn download(tools: &Toolbox) -> Result<Command> {
     let folder = folder()?;
-    if let Some(install) = conda::install(tools, &format!("go={VERSION}"), &folder) {
+    if let Some(install) = conda::install(&format!("go={VERSION}"), &folder) {
         return Ok(install);
     }
     let system = if cfg!(target_os = "macos") { "darwin" } else { "linux" };

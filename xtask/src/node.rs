@@ -30,7 +30,7 @@ pub fn ensure_node(tools: &mut Toolbox) -> Result<()> {
 fn install_node(tools: &mut Toolbox) -> Result<()> {
     let folder = setup::cache()?.join("tools").join(format!("node-{CONDA_VERSION}"));
     if !folder.join("bin/node").exists() {
-        let Some(mut install) = conda::install(tools, &format!("nodejs={CONDA_VERSION}"), &folder) else {
+        let Some(mut install) = conda::install(&format!("nodejs={CONDA_VERSION}"), &folder) else {
             return debian::install(tools, &["nodejs", "npm"], "Node.js");
         };
         run::logged(&mut install, "downloading Node.js", &setup::log("node")?)?;

@@ -30,7 +30,7 @@ fn has_linters(tools: &Toolbox) -> bool {
 /// The command that installs the tools in our folder: from conda-forge, or else from PyPI into a virtual environment.
 fn install_command(tools: &Toolbox) -> Result<Command> {
     let [ruff, mypy] = TOOLS.map(|(name, version)| format!("{name}=={version}"));
-    if let Some(mut install) = conda::install(tools, &ruff, &folder()?) {
+    if let Some(mut install) = conda::install(&ruff, &folder()?) {
         install.arg(mypy);
         return Ok(install);
     }

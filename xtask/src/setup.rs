@@ -290,7 +290,7 @@ pub fn ensure_tool(tools: &mut Toolbox, tool: &PinnedTool) -> Result<()> {
 fn fetch_tool(tools: &Toolbox, tool: &PinnedTool, root: &Path) -> Result<()> {
     let PinnedTool { program, version, package, .. } = tool;
     let is_published = tool.is_published();
-    let conda = tool.conda.then(|| conda::install(tools, &format!("{program}={version}"), root)).flatten();
+    let conda = tool.conda.then(|| conda::install(&format!("{program}={version}"), root)).flatten();
     let binstall = || {
         run::output_of(tools.cargo().args(["binstall", "-V"]))?;
         let mut binstall = tools.cargo();

@@ -4,7 +4,7 @@ use std::fmt::{self, Display, Formatter};
 use std::ops::RangeInclusive;
 
 use check::Judges;
-use experiment::{Experiment, Guide, Ran};
+use experiment::{Experiment, Ran, Unchecked};
 use raft::{Flaw, Time};
 use scenario::{Failure, Scenario, Sentence, narrate_verdict};
 
@@ -127,14 +127,17 @@ pub(crate) fn divergence_time(scenario: &Scenario, flaw: Flaw) -> Time {
     broken.world().now()
 }
 
-fn begin(scenario: Scenario) -> Experiment<Guide> {
-    Experiment::guided(scenario).expect("what was parsed has a setup that works")
+fn begin(scenario: Scenario) -> Experiment<Unchecked> {
+    Experiment::unchecked(scenario).expect("what was parsed has a setup that works")
 }
 
 /// Runs a scenario to its end. Calls `watch` after each step.
-fn finish(run: &mut Experiment<Guide>, mut watch: impl FnMut(&Experiment<Guide>)) -> Result<(), Failed> {
+fn finish(
+    run: &mut Experiment<Unchecked>,
+    mut watch: impl FnMut(&Experiment<Unchecked>),
+) -> Result<(), Failed> {
     let (seed, no_op) = (run.world().setup().seed, run.world().setup().config.no_op);
-    let has_ended = |now: &Experiment<Guide>| now.watch().director().has_ended();
+    let has_ended = |now: &Experiment<Unchecked>| now.watch().director().has_ended();
     if !has_ended(run) {
         let ran = run.run(Time::from_micros(u64::MAX), MOST_EVENTS, |now| {
             watch(now);

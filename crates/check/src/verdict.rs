@@ -1,5 +1,6 @@
 //! The properties, and verdicts about broken ones.
 
+use raft::translatable;
 use raft::{Flaw, LogIndex, ServerId, Term, Time};
 
 use crate::Misplaced;
@@ -68,9 +69,8 @@ impl Property {
 
     /// The name. Properties of Figure 3 have the paper's names.
     #[must_use]
-    // Translated where it is shown.
     pub const fn name(self) -> &'static str {
-        match self {
+        translatable(match self {
             Property::ElectionSafety => "Election Safety",
             Property::LeaderAppendOnly => "Leader Append-Only",
             Property::LogMatching => "Log Matching",
@@ -82,7 +82,7 @@ impl Property {
             Property::CommitQuorum => "Commit Quorum",
             Property::Linearizability => "Linearizability",
             Property::ExactlyOnce => "Exactly Once",
-        }
+        })
     }
 
     /// The id in scenarios.
@@ -139,16 +139,15 @@ impl Property {
 
     /// The section of the paper that explains it.
     #[must_use]
-    // Translated where it is shown.
     pub const fn section(self) -> &'static str {
-        match self {
+        translatable(match self {
             Property::ElectionSafety => "§5.2",
             Property::LeaderAppendOnly | Property::LogMatching | Property::CommitQuorum => "§5.3",
             Property::LeaderCompleteness | Property::CommittedStays => "§5.4",
             Property::StateMachineSafety => "§5.4.3",
             Property::Monotonicity | Property::Durability => "Figure 2",
             Property::Linearizability | Property::ExactlyOnce => "§8",
-        }
+        })
     }
 }
 

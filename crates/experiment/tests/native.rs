@@ -2,7 +2,6 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod causes;
-mod errand;
 mod evidence;
 mod experiment;
 mod law;
@@ -12,5 +11,6 @@ mod recovery;
 mod reference;
 mod running;
 mod space_time;
+mod statement_run;
 mod why_not;
 mod without;

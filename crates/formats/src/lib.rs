@@ -8,16 +8,17 @@ pub mod zip;
 /// Joins items for a sentence: *a, b and c*.
 #[must_use]
 pub fn list(items: &[impl AsRef<str>]) -> String {
-    let mut text = String::new();
-    for (index, item) in items.iter().enumerate() {
-        text += match index {
-            0 => "",
-            _ if index + 1 == items.len() => " and ",
-            _ => ", ",
-        };
-        text += item.as_ref();
+    join(items, ", ", |list, last| format!("{list} and {last}"))
+}
+
+/// Joins items with a separator, and the last one with `and`.
+#[must_use]
+pub fn join(items: &[impl AsRef<str>], separator: &str, and: fn(&str, &str) -> String) -> String {
+    match &items.iter().map(AsRef::as_ref).collect::<Vec<_>>()[..] {
+        [] => String::new(),
+        [only] => (*only).to_owned(),
+        [others @ .., last] => and(&others.join(separator), last),
     }
-    text
 }
 
 #[cfg(test)]

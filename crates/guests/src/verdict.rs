@@ -1,7 +1,6 @@
 //! Judges a log: the first decision that Raft doesn't allow, or the first broken guarantee.
 
 use check::{Exchange, Judges, Verdict};
-use language::{tr, translated};
 use raft::{ServerId, Time};
 use scenario::Sentence;
 use sim::{Answer, EventKind, Mistake, Operation, World};
@@ -123,21 +122,18 @@ fn wrong_decision(at: Time, server: ServerId, line: u32, mistake: Mistake) -> Wr
 fn broken_guarantee(at: Time, verdict: &Verdict) -> Wrong {
     let Sentence { headline, detail, source, .. } = scenario::narrate_verdict(verdict);
     let section = source.map_or("", |source| source.section);
-    let detail = with_success(verdict, detail);
+    let detail =
+        verdict.misplaced.filter(is_swapped).map_or(detail, |one| scenario::narrate_misplaced(&one, true));
     Wrong { at, line: None, headline, detail, rule: verdict.property.id(), section, decision: None }
 }
 
-/// Says that a client was told of a success. The judges take `cas_ok` for the value before the change, which no program has
-/// sent.
-fn with_success(verdict: &Verdict, detail: String) -> String {
-    match verdict.misplaced.as_ref().map(|misplaced| (misplaced.operation, misplaced.answer)) {
-        Some((Operation::Swap { expected, .. }, Answer::Done { value: Some(value) }))
-            if value == expected =>
-        {
-            detail.replace(&tr!("got the answer “{value}”"), translated("was told that this succeeded"))
-        }
-        _ => detail,
-    }
+/// Whether the answer says that a swap succeeded. The judges take `cas_ok` for the value before the change, which no program
+/// has sent.
+fn is_swapped(misplaced: &check::Misplaced) -> bool {
+    matches!(
+        (misplaced.operation, misplaced.answer),
+        (Operation::Swap { expected, .. }, Answer::Done { value: Some(value) }) if value == expected
+    )
 }
 
 #[cfg(test)]

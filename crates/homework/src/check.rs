@@ -3,7 +3,8 @@
 use experiment::Experiment;
 use lessons::Lesson;
 use raft::Flaw;
-use scenario::{QuizAnswer, QuizQuestion, Scenario, Statement};
+use scenario::{Instruction, QuizAnswer, QuizQuestion, Scenario, Statement};
+use sim::ServerAction;
 
 use crate::caught::replay;
 use crate::code::{CATCH, UNFINISHED};
@@ -147,7 +148,8 @@ pub fn check_with(code: &Code, past: Past<'_>) -> Result<Checked, Problem> {
         (false, true) => None,
         (false, false) => return Err(Problem::Forged),
         _ if !is_finished => Some(Task::Open),
-        _ if solves(scenario.clone(), code)? || solves(unguarded(scenario.clone()), code)? => {
+        _ if solves(scenario.clone(), code)? => Some(Task::Solved),
+        _ if meets_safeguards(&scenario, code) && solves(unguarded(scenario.clone()), code)? => {
             Some(Task::Solved)
         }
         (true, true) => Some(Task::Shown),
@@ -155,6 +157,26 @@ pub fn check_with(code: &Code, past: Past<'_>) -> Result<Checked, Problem> {
     };
     let is_solved = task.is_none_or(|task| task == Task::Solved);
     Ok(Checked { lesson, text, replies, is_solved, caught: None, task, is_finished })
+}
+
+/// Whether the scenario or the student starts a new cluster or makes a witness. Safeguards concern nothing else.
+fn meets_safeguards(scenario: &Scenario, code: &Code) -> bool {
+    let actions = code.actions.iter().filter_map(|(_, action)| Statement::parse(action).ok()?);
+    scenario.lines.iter().map(|line| line.statement.clone()).chain(actions).any(|statement| {
+        let (Statement::Do(instruction)
+        | Statement::Try(instruction)
+        | Statement::ExpectRefused(instruction)) = statement
+        else {
+            return false;
+        };
+        matches!(
+            instruction,
+            Instruction::Servers(
+                ServerAction::ForceNewCluster | ServerAction::Restore | ServerAction::MakeWitness,
+                _
+            )
+        )
+    })
 }
 
 /// The scenario as it ran before there were safeguards, when older codes were made.

@@ -208,6 +208,15 @@ impl Analysis {
         formats::list(&names)
     }
 
+    /// A sentence as a clause of another one. A server's name keeps its capital letter.
+    fn clause(&self, sentence: &str) -> String {
+        let mut clause = sentence.trim_end_matches('.').replacen(": ", ", and ", 1);
+        if !self.members.iter().any(|member| sentence.starts_with(&member.name)) {
+            clause.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
+        }
+        clause
+    }
+
     fn time(&self, at: Millis) -> String {
         self.clock.time(at)
     }

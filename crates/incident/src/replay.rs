@@ -216,7 +216,7 @@ impl ReplaySetup {
 
 /// For how long a scenario has no leader that a majority follows, after its first one.
 fn without_leader(scenario: &str) -> Option<Millis> {
-    let mut run = Experiment::guided(Scenario::parse(scenario).ok()?).ok()?;
+    let mut run = Experiment::unchecked(Scenario::parse(scenario).ok()?).ok()?;
     let (mut sum, mut since, mut had_leader) = (0, None, false);
     let mut observe = |world: &World| {
         let now = (world.now().as_micros() / 1_000) as Millis;

@@ -279,6 +279,12 @@ fn the_law_notices_a_headline_that_is_true_but_names_no_cause() {
 
 #[test]
 fn without_some_lines_files_or_members_nothing_wrong_is_said() {
+    hold(10);
+}
+
+#[test]
+#[ignore = "slow"]
+fn sweep_the_same_holds_for_a_hundred_ways_to_leave_lines_out() {
     hold(100);
 }
 

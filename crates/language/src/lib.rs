@@ -5,7 +5,7 @@
 //! | --- | --- |
 //! | `tr!("{s} stores {}", range)` | what would be `format!` |
 //! | `translated("Next")` | a text without holes, as a `&str` |
-//! | `translatable("Next")`, and `translated(label)` where it is shown | a text in a table |
+//! | `translatable("Next")`, and `translated(label)` or [`translated_with`] where it is shown | a text in a table |
 //! | [`lesson_line`] | a text from a scenario |
 //!
 //! # Invariants
@@ -29,10 +29,11 @@ pub use tr::tr;
 /// The characters that stand for the holes of a template, in their order.
 const HOLES: std::ops::Range<u8> = 0x10..0x20;
 
-/// Marks a text in a table for the translators. It stays English until it is passed to [`translated`].
+/// Marks texts for the translators, as gettext's `N_` does: one, or all in a `match` or an array. They stay English until they
+/// are passed to [`translated`].
 #[must_use]
-pub const fn translatable(text: &'static str) -> &'static str {
-    text
+pub const fn translatable<T>(texts: T) -> T {
+    texts
 }
 
 /// A text without holes, in the installed language.
@@ -40,6 +41,18 @@ pub const fn translatable(text: &'static str) -> &'static str {
 #[inline(never)]
 pub fn translated(text: &str) -> &str {
     catalog::find(text).unwrap_or(text)
+}
+
+/// A [`translatable`] text with holes such as `{server}`, in the installed language. The values are in the order of the holes.
+#[must_use]
+pub fn translated_with(text: &str, values: &[&dyn Display]) -> String {
+    let mut pieces = text.split(['{', '}']).step_by(2);
+    let mut template = pieces.next().unwrap_or_default().to_owned();
+    for (hole, piece) in HOLES.zip(pieces) {
+        template.push(hole.into());
+        template += piece;
+    }
+    fill(&template, values)
 }
 
 /// What [`tr!`] expands to.
@@ -90,15 +103,7 @@ pub fn lesson_line(line: &str) -> String {
 /// Joins items for a sentence: *a, b and c*.
 #[must_use]
 pub fn list(items: &[impl AsRef<str>]) -> String {
-    let mut list = String::new();
-    for (index, item) in items.iter().map(AsRef::as_ref).enumerate() {
-        list = match index {
-            0 => item.to_owned(),
-            _ if index + 1 == items.len() => tr!("{list} and {item}"),
-            _ => format!("{list}{}{item}", translated(", ")),
-        };
-    }
-    list
+    formats::join(items, translated(", "), |list, item| tr!("{list} and {item}"))
 }
 
 /// What stands between two sentences: a space, or nothing in a language whose full stop has room of its own.
@@ -139,6 +144,7 @@ mod tests {
         ]);
         let votes = |voter, candidate| tr!("{voter} votes for {candidate}");
         assert_eq!(votes("S1", "S2"), "S2 得到 S1 的选票");
+        assert_eq!(translated_with("{voter} votes for {candidate}", &[&"S1", &"S2"]), votes("S1", "S2"));
         assert_eq!(votes("它", "（S2）"), "（S2）得到它的选票");
         assert_eq!(in_english(|| list(&["S1", "S2"])), "S1 and S2");
         assert_eq!(list(&["S1", "S2", "S3"]), "S1、S2 和 S3");

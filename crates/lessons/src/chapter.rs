@@ -1,6 +1,7 @@
 //! The chapters of the course. Each has the lessons of one topic.
 
 use crate::{LESSONS, Lesson};
+use language::translatable;
 
 /// A chapter of the course.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -12,8 +13,7 @@ pub struct Chapter {
 }
 
 /// A sentence for each chapter, in their order.
-// Translated where it is shown.
-const ABOUT: [&str; 10] = [
+const ABOUT: [&str; 10] = translatable([
     "The whole idea, without jargon.",
     "How one server gets to lead.",
     "How a write reaches every server.",
@@ -24,7 +24,7 @@ const ABOUT: [&str; 10] = [
     "Retries, reads and leases.",
     "Backups, witnesses and lost majorities.",
     "Break one rule, and watch.",
-];
+]);
 
 /// All chapters, in the order of learning.
 pub fn chapters() -> impl Iterator<Item = Chapter> {

@@ -1,5 +1,6 @@
 //! Finds lessons by the words of people who have a question.
 
+use language::translatable;
 use language::{is_wide, lesson_line, translated};
 
 use crate::{Chapter, LESSONS, Lesson, translated_known};
@@ -62,9 +63,8 @@ pub const ASKED: &[AskedQuestion] = &[
     asked("ops-resign", "Why is there no leader after a graceful step-down?", "resign shutdown EndQuorumEpoch"),
 ];
 
-/// Words that the search ignores.
-const STOP_WORDS: &str = "a an and are be can can't do does explain explained for from get happen happens has have how i if in is it my need of on or raft should \
-    that the them there to what when why with";
+/// Words that the search ignores, as that of the manual does (`www/site/search.js`).
+const STOP_WORDS: &str = include_str!("../stop-words.txt");
 
 /// Pairs of stems: a word in a query, and the word that the lessons use for it.
 const SYNONYMS: [(&str, &str); 9] = [
@@ -80,8 +80,7 @@ const SYNONYMS: [(&str, &str); 9] = [
 ];
 
 /// English needs none of these, but a translation lists the words of other books, and those to ignore: `/theirs→ours` for each.
-// Translated where it is shown.
-const OTHER_WORDS: &str = "/other words";
+const OTHER_WORDS: &str = translatable("/other words");
 
 /// The lessons that contain this phrase, after those whose title has all of its words in any form. If there is none, those
 /// that have the most of its words, and at least half.
@@ -118,8 +117,9 @@ pub fn search(phrase: &str) -> Vec<&'static Lesson> {
 fn stems(text: &str) -> Vec<String> {
     let text = text.to_ascii_lowercase().replace('’', "'");
     let words = text.split(|c: char| !c.is_alphanumeric() && c != '\'' || is_wide(c));
-    let words =
-        words.filter(|word| !word.is_empty() && !STOP_WORDS.split(' ').any(|stop_word| stop_word == *word));
+    let words = words.filter(|word| {
+        !word.is_empty() && !STOP_WORDS.split_ascii_whitespace().any(|stop_word| stop_word == *word)
+    });
     let stem = |word: &str| {
         let endings = ["'s", "ing", "ed", "es", "e", "s"].into_iter();
         let cut = endings.filter_map(|ending| word.strip_suffix(ending)).find(|stem| 2 < stem.len());

@@ -4,6 +4,9 @@ use crate::blueprint::Reading;
 use crate::product::{Product, Timeouts};
 use crate::times::{exact, micros};
 
+/// The settings that are read: etcd's two, and that of Consul, Nomad and Vault.
+const TIMEOUTS: [&str; 3] = ["heartbeat-interval", "election-timeout", "raft-multiplier"];
+
 /// The words of a text.
 struct Words<'a>(Vec<&'a str>);
 
@@ -130,8 +133,9 @@ impl<'a> Words<'a> {
 
     /// Refuses what would otherwise be read as something else.
     fn check(&self, product: Product) -> Result<(), String> {
+        let [of_etcd @ .., _] = TIMEOUTS;
         let count = |name| self.0.iter().filter(|word| is_named(word, name)).count();
-        if 0 < count("etcdClusters") && 1 < count("heartbeat-interval").max(count("election-timeout")) {
+        if 0 < count("etcdClusters") && of_etcd.into_iter().any(|name| 1 < count(name)) {
             return Err(
                 "these are the settings of several clusters: paste those of one, such as main".to_owned()
             );
@@ -147,13 +151,13 @@ impl<'a> Words<'a> {
             // etcd has no other flag or variable that begins like one of these two.
             let is_flag = product.runs_etcd() && (spelled.starts_with("--") || spelled.starts_with("etcd-"));
             let begins_like = |name: &&str| is_flag && word.split('-').next() == name.split('-').next();
-            if let Some(name) = ["heartbeat-interval", "election-timeout"].into_iter().find(begins_like) {
+            if let Some(name) = of_etcd.into_iter().find(begins_like) {
                 return (!is_named(word, name)).then_some(name);
             }
-            let name =
-                scenario::nearest(word, &["heartbeat-interval", "election-timeout", "raft-multiplier"])?;
-            let is_close = word.len().abs_diff(name.len()) < 2 && word.get(..3) == name.get(..3);
-            (is_close && !is_named(word, name)).then_some(name)
+            let is_close =
+                |name: &&str| word.len().abs_diff(name.len()) < 2 && word.get(..3) == name.get(..3);
+            scenario::nearest(word, &[TIMEOUTS.into_iter().find(is_close)?])
+                .filter(|name| !is_named(word, name))
         };
         match self.0.iter().find_map(|word| Some((word, is_mistyped(word)?))) {
             Some((word, name)) => {

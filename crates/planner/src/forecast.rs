@@ -43,7 +43,7 @@ impl Forecast {
         let others = [
             (format!("{}'s default timeouts", product.name()), Some(default)),
             (
-                "Longer timeouts".to_owned(),
+                "longer timeouts".to_owned(),
                 product.at_least(enough).filter(|_| own.election.max(default.election) < enough),
             ),
             // A heartbeat for each round trip, and a timeout of ten.

@@ -274,7 +274,7 @@ impl Forecast {
                 (0, _) => "leaders change without need",
                 _ => "leaders still change without need",
             };
-            text.push(format!("With {}, {change}, and {stability}.", other.name.replace("Longer", "longer")));
+            text.push(format!("With {}, {change}, and {stability}.", other.name));
         }
         ReportSection {
             topic: ReportTopic::Settings,

@@ -59,7 +59,7 @@ impl std::ops::AddAssign for Stability {
 /// Runs a scenario. Returns whether it came to its end, and adds the number of its events to `work`.
 fn run(scenario: &str, work: &mut u64, mut observe: impl FnMut(&World, &[Event])) -> bool {
     let scenario = Scenario::parse(scenario).expect("a test runs the extreme plans");
-    let mut run = Experiment::guided(scenario).expect("the form checks the setup");
+    let mut run = Experiment::unchecked(scenario).expect("the form checks the setup");
     run.finish(|now| observe(now.world(), now.happened()));
     observe(run.world(), &[]);
     *work += run.world().events();

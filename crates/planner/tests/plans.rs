@@ -179,7 +179,7 @@ fn each_what_if_changes_the_cluster_and_keeps_the_clients() {
 #[test]
 fn the_crash_that_is_played_is_the_one_with_the_median() {
     let forecast = forecast(&PlanForm::default(), 8);
-    let mut run = experiment::Experiment::guided(
+    let mut run = experiment::Experiment::unchecked(
         scenario::Scenario::parse(&forecast.typical_crash().unwrap()).unwrap(),
     )
     .unwrap();

@@ -3,6 +3,7 @@
 use core::fmt;
 
 use crate::Rule;
+use crate::translatable;
 
 /// A deliberate bug in a server.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -160,15 +161,14 @@ impl Flaw {
 
     /// The section of the paper or thesis that states the rule.
     #[must_use]
-    // Translated where it is shown.
     pub const fn section(self) -> &'static str {
-        match self {
+        translatable(match self {
             Flaw::SkipElectionRestriction | Flaw::CompareLogByIndexOnly => "§5.4.1",
             Flaw::CommitWithoutQuorum => "§5.3",
             Flaw::LeaderCountsUnsyncedSelf => "thesis 10.2.1",
             Flaw::SnapshotForgetsSessions => "thesis 6.3",
             _ => self.rule().section(),
-        }
+        })
     }
 }
 

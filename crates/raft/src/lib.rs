@@ -173,3 +173,9 @@ pub use session::{Admission, Sessions};
 pub use snapshot::{Snapshot, SnapshotMeta};
 pub use state::{Recovered, State};
 pub use types::{Duration, LogIndex, Mark, ServerId, ServerSet, Term, Time};
+
+/// Marks the English texts in a value for translators, as gettext's `N_` does. They are translated where they are shown.
+#[must_use]
+pub const fn translatable<T>(texts: T) -> T {
+    texts
+}

@@ -1,5 +1,6 @@
 //! The rules that reasons refer to, as numbered in the figures of the paper and the thesis.
 
+use crate::translatable;
 use crate::{Change, ChangeRefusal, ElectionCause, ReadProof, Reason, Refusal};
 
 /// A rule of Raft: a numbered line of Figure 2 or 13 or of the thesis' figures 4.1 or 6.1, or a rule stated
@@ -162,9 +163,8 @@ impl Rule {
 
     /// The rule's name: the heading in its figure and the line number, if it has one.
     #[must_use]
-    // Translated where it is shown.
     pub const fn name(self) -> &'static str {
-        match self {
+        translatable(match self {
             Rule::AllServers1 => "All servers 1",
             Rule::AllServers2 => "All servers 2",
             Rule::Followers2 => "Followers 2",
@@ -214,14 +214,13 @@ impl Rule {
             Rule::ClientQuery4 => "ClientQuery 4",
             Rule::ClientQuery6 => "ClientQuery 6",
             Rule::Lease => "Lease",
-        }
+        })
     }
 
     /// The section of the paper or thesis that states the rule.
     #[must_use]
-    // Translated where it is shown.
     pub const fn section(self) -> &'static str {
-        match self {
+        translatable(match self {
             Rule::AllServers1
             | Rule::Leaders2
             | Rule::Leaders3
@@ -261,7 +260,7 @@ impl Rule {
             Rule::RegisterClient3 | Rule::ClientRequest3 | Rule::ClientRequest4 => "thesis 6.3",
             Rule::ClientQuery2 | Rule::ClientQuery4 | Rule::ClientQuery6 => "thesis 6.4",
             Rule::Lease => "thesis 6.4.1",
-        }
+        })
     }
 }
 
@@ -350,10 +349,11 @@ impl Reason {
 
     /// The section of the paper or thesis that states the rule.
     #[must_use]
-    // Translated where it is shown.
     pub const fn section(&self) -> &'static str {
         match self {
-            Reason::RefusedVote { because: Refusal::LogBehind { .. }, pre_vote: false, .. } => "§5.4.1",
+            Reason::RefusedVote { because: Refusal::LogBehind { .. }, pre_vote: false, .. } => {
+                translatable("§5.4.1")
+            }
             _ => self.rule().section(),
         }
     }

@@ -392,7 +392,7 @@ impl Director {
                 self.task = DirectorTask::Until(condition, now + within)
             }
             Statement::At { time, event } => self.task = DirectorTask::At(time, event),
-            Statement::Say(_) | Statement::Hint(_) | Statement::Solution => {}
+            Statement::Say(_) | Statement::ShowTimers | Statement::Hint(_) | Statement::Solution => {}
             Statement::Expect(condition) => {
                 let view = View { world, judges, excerpt: &self.excerpt };
                 if !view.holds(&condition) {

@@ -150,6 +150,7 @@ impl Display for Statement {
             Statement::ExpectRefused(instruction) => write!(f, "expect   refused {instruction}"),
             Statement::Never(condition) => write!(f, "never    {condition}"),
             Statement::Goal(condition) => write!(f, "goal     {condition}"),
+            Statement::ShowTimers => f.write_str("show     timers"),
             Statement::Hint(text) => write!(f, "hint     {text}"),
             Statement::Solution => f.write_str("solution"),
             Statement::Quiz(line) => line.fmt(f),

@@ -11,7 +11,7 @@ pub(crate) struct Verb {
     pub(crate) operand: Operand,
     /// The statement: the word before the servers, and the one after them, if any. The value comes last.
     pub(crate) words: [&'static str; 2],
-    /// The headline after the server's name, and the detail. The value follows the headline. Both are in English.
+    /// The headline, with holes for the server and the value, and the detail. Both are in English.
     pub(crate) sentence: [&'static str; 2],
 }
 
@@ -62,42 +62,42 @@ pub(crate) const NO_MAJORITY: &str = translatable(
 );
 
 verbs! {
-    TimeOut = ["timeout", ""], [translatable("'s election timer expires"), ""];
-    Campaign = ["campaign", ""], [translatable(" is told to start an election"), ""];
-    Crash = ["crash", ""], [translatable(" crashes"),
+    TimeOut = ["timeout", ""], [translatable("{server}'s election timer expires"), ""];
+    Campaign = ["campaign", ""], [translatable("{server} is told to start an election"), ""];
+    Crash = ["crash", ""], [translatable("{server} crashes"),
         translatable("It keeps what its disk holds of its term, vote and log. Its commit index and timers are lost.")];
-    CrashSynced = ["crash", "synced"], [translatable(" crashes"), translatable("Its disk finishes the pending writes first.")];
-    CrashTorn = ["crash", "torn"], [translatable(" crashes"), translatable("Its disk finished half of the pending writes, and tore the next one.")];
-    CrashLossy = ["crash", "lossy"], [translatable(" crashes"),
+    CrashSynced = ["crash", "synced"], [translatable("{server} crashes"), translatable("Its disk finishes the pending writes first.")];
+    CrashTorn = ["crash", "torn"], [translatable("{server} crashes"), translatable("Its disk finished half of the pending writes, and tore the next one.")];
+    CrashLossy = ["crash", "lossy"], [translatable("{server} crashes"),
         translatable("Its disk loses the last write that it had already reported as durable. Raft assumes that this never happens.")];
-    Restart = ["restart", ""], [translatable(" restarts"), ""];
-    Pause = ["pause", ""], [translatable(" is paused"), translatable("It does nothing until it resumes, but keeps its memory.")];
-    Resume = ["resume", ""], [translatable(" resumes"), ""];
-    WipeDisk = ["wipe", ""], [translatable("'s disk is wiped"),
+    Restart = ["restart", ""], [translatable("{server} restarts"), ""];
+    Pause = ["pause", ""], [translatable("{server} is paused"), translatable("It does nothing until it resumes, but keeps its memory.")];
+    Resume = ["resume", ""], [translatable("{server} resumes"), ""];
+    WipeDisk = ["wipe", ""], [translatable("{server}'s disk is wiped"),
         translatable("It forgets its vote and the entries that it acknowledged. Raft assumes that this never happens.")];
-    Compact = ["compact", ""], [translatable(" is told to compact its log"), ""];
-    FillDisk = ["disk", "full"], [translatable("'s disk is full"), translatable("It can still read, but its next write will fail.")];
-    FreeDisk = ["disk", "free"], [translatable("'s disk has room again"), ""];
-    ForceNewCluster = ["force-new-cluster", ""], [translatable(" is forced to start a new cluster"), NO_MAJORITY];
-    BackUp = ["backup", ""], [translatable("'s data is backed up"), translatable("The backup has what it has applied so far. Restoring it loses every later write.")];
-    Restore = ["restore", ""], [translatable(" starts a new cluster from the backup"), NO_MAJORITY];
-    Prefer = ["prefer", ""], [translatable(" is now a preferred leader"),
+    Compact = ["compact", ""], [translatable("{server} is told to compact its log"), ""];
+    FillDisk = ["disk", "full"], [translatable("{server}'s disk is full"), translatable("It can still read, but its next write will fail.")];
+    FreeDisk = ["disk", "free"], [translatable("{server}'s disk has room again"), ""];
+    ForceNewCluster = ["force-new-cluster", ""], [translatable("{server} is forced to start a new cluster"), NO_MAJORITY];
+    BackUp = ["backup", ""], [translatable("{server}'s data is backed up"), translatable("The backup has what it has applied so far. Restoring it loses every later write.")];
+    Restore = ["restore", ""], [translatable("{server} starts a new cluster from the backup"), NO_MAJORITY];
+    Prefer = ["prefer", ""], [translatable("{server} is now a preferred leader"),
         translatable("Other leaders hand over once it has caught up. Clients wait during each handover, so a server that keeps failing costs time.")];
-    StopPreferring = ["prefer", "off"], [translatable(" is no longer a preferred leader"), ""];
-    MakeWitness = ["witness", ""], [translatable(" becomes a witness"),
+    StopPreferring = ["prefer", "off"], [translatable("{server} is no longer a preferred leader"), ""];
+    MakeWitness = ["witness", ""], [translatable("{server} becomes a witness"),
         translatable("It votes and confirms entries, but keeps no data and never leads. A committed write can now be on fewer than half of the disks.")];
-    ClockForward(Duration) = ["clock", "forward"], [translatable("'s clock jumps forward by"),
+    ClockForward(Duration) = ["clock", "forward"], [translatable("{server}'s clock jumps forward by {time}"),
         translatable("Its timers run out early. It can depose a healthy leader, or vote while a lease still holds.")];
-    ClockBack(Duration) = ["clock", "back"], [translatable("'s clock jumps back by"),
+    ClockBack(Duration) = ["clock", "back"], [translatable("{server}'s clock jumps back by {time}"),
         translatable("Its timers run out late. As a leader, it sends no heartbeat for that long, and trusts a lease that has ended.")];
-    Corrupt(Entry) = ["corrupt", ""], [translatable("'s disk can no longer read"),
+    Corrupt(Entry) = ["corrupt", ""], [translatable("{server}'s disk can no longer read {entry}"),
         translatable("The server only notices when it needs the entry: it stops if it has to send it, and it can't start again.")];
-    CorruptSnapshot = ["corrupt", "snapshot"], [translatable("'s disk can no longer read its snapshot"),
+    CorruptSnapshot = ["corrupt", "snapshot"], [translatable("{server}'s disk can no longer read its snapshot"),
         translatable("The server only notices when it needs the snapshot: it stops if it has to send it, and it can't start again.")];
-    Repair = ["repair", ""], [translatable("'s disk can be read again"), translatable("It holds the same as before, so nothing is lost.")];
-    Truncate = ["truncate", ""], [translatable("'s log is cut off at its corrupt entry"),
+    Repair = ["repair", ""], [translatable("{server}'s disk can be read again"), translatable("It holds the same as before, so nothing is lost.")];
+    Truncate = ["truncate", ""], [translatable("{server}'s log is cut off at its corrupt entry"),
         translatable("It forgets entries that it acknowledged, and can vote for a server that lacks them. Raft assumes that this never happens.")];
-    Resign = ["resign", ""], [translatable(" is told to resign"), ""];
+    Resign = ["resign", ""], [translatable("{server} is told to resign"), ""];
 }
 
 /// What a fault leads to: the server, the headline and the detail. None for other events.

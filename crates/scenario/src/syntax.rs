@@ -101,6 +101,8 @@ pub enum Statement {
 
     /// `say …`: a sentence for the reader.
     Say(Text),
+    /// `show timers`: the page draws the election timers throughout the scenario, also in the picture for beginners.
+    ShowTimers,
     /// `expect S1 leads`: a condition must hold now.
     Expect(Condition),
     /// `expect refused crash S1`: the world or a server must refuse an instruction.

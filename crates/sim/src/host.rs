@@ -1,5 +1,6 @@
 //! A host that runs one server, with a disk, a clock and a state machine, and the actions on it.
 
+use raft::translatable;
 use raft::{
     ClientId, Command, Config, Dice, DiskWrite, Duration, Leader, LogIndex, Mark, Membership, Message, Role,
     Server, ServerId, Snapshot, State, Term, Time,
@@ -43,8 +44,6 @@ pub struct Host {
     pub(crate) applies_at: Option<Time>,
     is_preferred: bool,
     is_witness: bool,
-    /// Whether a new cluster was started. With an empty disk, it then waits to be added.
-    pub(crate) is_left_over: bool,
     /// Whether its disk was ever wiped.
     pub(crate) was_wiped: bool,
     pub(crate) cluster: Option<u32>,
@@ -66,14 +65,13 @@ pub enum Status {
 impl Status {
     /// The name used in the paper, or *crashed*.
     #[must_use]
-    // Translated where it is shown.
     pub const fn name(self) -> &'static str {
-        match self {
+        translatable(match self {
             Status::Crashed => "crashed",
             Status::Follower => "follower",
             Status::Candidate => "candidate",
             Status::Leader => "leader",
-        }
+        })
     }
 }
 
@@ -215,21 +213,27 @@ impl Host {
     }
 
     /// Checks whether an action is possible, as far as the host knows.
-    // Translated where it is shown.
     pub(crate) fn check(&self, action: &ServerAction, now: Time) -> Result<(), Refused> {
         let needs = |holds: bool, or: fn(ServerId) -> Refused| if holds { Ok(()) } else { Err(or(self.id)) };
         let unless = |is_unfit: bool, why| if is_unfit { Err(Refused::Unfit(self.id, why)) } else { Ok(()) };
-        let has_data =
-            unless(self.is_witness, " is a witness, so it has no data and can't lead: choose another server");
-        let has_room = unless(self.is_disk_full, "'s disk is full: make room first");
+        let has_data = unless(
+            self.is_witness,
+            translatable("{server} is a witness, so it has no data and can't lead: choose another server"),
+        );
+        let has_room = unless(self.is_disk_full, translatable("{server}'s disk is full: make room first"));
         let is_readable = unless(
             self.disk.corrupt.is_some(),
             match self.disk.has_corrupt_snapshot() {
-                true => "'s snapshot is corrupt: repair it, or remove the server and wipe its disk",
-                false => "'s disk has a corrupt entry: repair it, or remove the server and wipe its disk",
+                true => translatable(
+                    "{server}'s snapshot is corrupt: repair it, or remove the server and wipe its disk",
+                ),
+                false => translatable(
+                    "{server}'s disk has a corrupt entry: repair it, or remove the server and wipe its disk",
+                ),
             },
         );
-        let is_corrupt = unless(self.disk.corrupt.is_none(), "'s disk has no corrupt entry");
+        let is_corrupt =
+            unless(self.disk.corrupt.is_none(), translatable("{server}'s disk has no corrupt entry"));
         match *action {
             ServerAction::TimeOut | ServerAction::Campaign => {
                 needs(!self.awake()?.is_leader(), Refused::Leads)?;
@@ -257,7 +261,10 @@ impl Host {
             ServerAction::ForceNewCluster => has_data.and(is_readable).and(has_room),
             ServerAction::BackUp => {
                 let is_empty = self.awake()?.state().last_applied() == LogIndex::ZERO;
-                has_data.and(unless(is_empty, " has applied no entry yet, so there is nothing to back up"))
+                has_data.and(unless(
+                    is_empty,
+                    translatable("{server} has applied no entry yet, so there is nothing to back up"),
+                ))
             }
             ServerAction::Restore => has_room,
             ServerAction::Prefer => has_data.and(require_change(!self.is_preferred)),
@@ -269,24 +276,29 @@ impl Host {
             ServerAction::ClockForward(_) => Ok(()),
             ServerAction::ClockBack(by) => unless(
                 self.local_time(now) < Time::ZERO + by,
-                "'s clock can't show less than 0: let more time pass first",
+                translatable("{server}'s clock can't show less than 0: let more time pass first"),
             ),
-            ServerAction::Corrupt(index) => {
-                is_readable.and(unless(self.disk.entry_at(index).is_none(), "'s disk has no such entry"))
-            }
-            ServerAction::CorruptSnapshot => {
-                is_readable.and(unless(self.disk.held().snapshot.is_none(), "'s disk has no snapshot"))
-            }
+            ServerAction::Corrupt(index) => is_readable.and(unless(
+                self.disk.entry_at(index).is_none(),
+                translatable("{server}'s disk has no such entry"),
+            )),
+            ServerAction::CorruptSnapshot => is_readable.and(unless(
+                self.disk.held().snapshot.is_none(),
+                translatable("{server}'s disk has no snapshot"),
+            )),
             ServerAction::Repair => is_corrupt,
             ServerAction::Truncate if self.disk.has_corrupt_snapshot() => is_readable,
             ServerAction::Truncate => is_corrupt.and(needs(self.server.is_none(), Refused::IsRunning)),
-            ServerAction::Resign => unless(!self.awake()?.is_leader(), " is not the leader"),
+            ServerAction::Resign => {
+                unless(!self.awake()?.is_leader(), translatable("{server} is not the leader"))
+            }
             ServerAction::SetState(_) | ServerAction::Set(_) => Ok(()),
         }
     }
 
-    /// Applies an action to the host's own state. The world handles the parts that need events or the queue.
-    pub(crate) fn apply(&mut self, action: &ServerAction, now: Time) {
+    /// Applies an action to the host's own state. The world handles the parts that need events or the queue. If it
+    /// `has_new_cluster`, a server with an empty disk waits to be added.
+    pub(crate) fn apply(&mut self, action: &ServerAction, now: Time, has_new_cluster: bool) {
         match *action {
             ServerAction::Crash | ServerAction::ForceNewCluster => self.crash(now),
             ServerAction::SetState(_) | ServerAction::Restore => {
@@ -301,9 +313,9 @@ impl Host {
             ServerAction::Resume => self.paused = false,
             ServerAction::WipeDisk => {
                 (self.is_witness, self.was_wiped) = (false, true);
-                self.cluster = self.cluster.filter(|_| !self.is_left_over);
+                self.cluster = self.cluster.filter(|_| !has_new_cluster);
                 self.disk =
-                    Disk::empty(if self.is_left_over { Membership::default() } else { self.membership });
+                    Disk::empty(if has_new_cluster { Membership::default() } else { self.membership });
             }
             ServerAction::MakeWitness => {
                 (self.is_witness, self.is_preferred) = (true, false);
@@ -388,7 +400,6 @@ impl Host {
             applies_at: None,
             is_preferred: false,
             is_witness: false,
-            is_left_over: false,
             was_wiped: false,
             cluster: Some(0),
         }

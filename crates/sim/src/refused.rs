@@ -71,7 +71,7 @@ pub enum Refused {
     TooLate,
     /// The maximum number of branches is reached.
     TooManyBranches,
-    /// The server's state rules out this action. The message follows the server's name, and says what to do.
+    /// The server's state rules out this action. The message has `{server}` for its name, and says what to do.
     Unfit(ServerId, &'static str),
 }
 

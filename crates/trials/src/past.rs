@@ -41,7 +41,7 @@ impl Past {
     /// If the scenario's setup is invalid.
     #[must_use]
     pub fn chance(&self, events: u64) -> Chance {
-        let mut run = Experiment::guided(self.scenario.clone()).expect("the setup is valid");
+        let mut run = Experiment::unchecked(self.scenario.clone()).expect("the setup is valid");
         if 0 < events {
             run.run(Time::from_micros(u64::MAX), u64::MAX, |now| {
                 events <= now.moment().events || now.watch().director().has_ended()

@@ -81,7 +81,7 @@ impl Trial {
     /// If the setup is invalid.
     #[must_use]
     pub fn run(&self) -> u64 {
-        let mut run = Experiment::guided(self.scenario()).expect("the setup is valid");
+        let mut run = Experiment::unchecked(self.scenario()).expect("the setup is valid");
         let mut measurement = Measurement::new(run.world());
         run.finish(|now| {
             measurement.advance(now.world());

@@ -57,11 +57,11 @@ fn the_table_has_a_row_for_each_curve() {
 fn a_trial_takes_the_same_course_as_in_the_page() {
     for question in Question::ALL {
         let trial = Survey::new(question, &Setup::default(), 3).trial(3).unwrap();
-        let mut guided = Experiment::guided(trial.scenario()).unwrap();
+        let mut unchecked = Experiment::unchecked(trial.scenario()).unwrap();
         let mut whole = Experiment::new(trial.scenario()).unwrap();
-        guided.run(Time::from_micros(u64::MAX), u64::MAX, |now| now.watch().director().has_ended());
+        unchecked.run(Time::from_micros(u64::MAX), u64::MAX, |now| now.watch().director().has_ended());
         whole.run(Time::from_micros(u64::MAX), u64::MAX, |now| now.director().has_ended());
-        assert_eq!(guided.world().digest(), whole.world().digest(), "{question:?}");
+        assert_eq!(unchecked.world().digest(), whole.world().digest(), "{question:?}");
     }
 }
 
@@ -99,7 +99,7 @@ fn a_committed_entry_was_safe_once_a_majority_had_it() {
 
 /// The world at the end of a scenario.
 fn played(scenario: &str) -> World {
-    let mut run = Experiment::guided(scenario.parse().unwrap()).unwrap();
+    let mut run = Experiment::unchecked(scenario.parse().unwrap()).unwrap();
     run.finish(|_| {});
     assert_eq!(run.watch().director().failure(), None, "{scenario}");
     run.world().clone()

@@ -118,7 +118,7 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
         platform.announce(NO_ADAPTER);
     }
     let (has_events, remarks) = (AtomicBool::new(false), SeedRemarks::default());
-    let first_failure = Mutex::new(None::<(u64, Attempt, bool)>);
+    let first_failure = Mutex::new(None::<(u64, Attempt, bool, bool)>);
     platform.test_seeds(options.all_seeds(), &|seed| {
         let programs = &mut ServerProcesses::new(&launch, platform);
         let mut attempt = guests::attempt(&options.plan(seed, is_simulated), programs);
@@ -144,15 +144,15 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
         }
         let mut first_failure = first_failure.lock().expect("a panic aborts");
         if first_failure.as_ref().is_none_or(|(known, ..)| seed < *known) {
-            *first_failure = Some((seed, attempt, is_attack));
+            *first_failure = Some((seed, attempt, is_attack, programs.has_hung));
         }
         false
     });
     let first_failure = first_failure.into_inner().expect("a panic aborts");
     let is_success = first_failure.is_none();
-    if let Some((seed, attempt, is_attack)) = first_failure {
+    if let Some((seed, attempt, is_attack, has_hung)) = first_failure {
         let servers = attempt.outcome.setup.servers;
-        let shrunk = shrink_and_report(seed, attempt, &launch, platform, terminal);
+        let shrunk = shrink_and_report(seed, attempt, has_hung, &launch, platform, terminal);
         if is_attack {
             let attack = Attack::of(seed).description();
             terminal.print(&format!("  This run has {servers} servers, and an adversary that {attack}."));
@@ -179,6 +179,7 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
 fn shrink_and_report(
     seed: u64,
     attempt: Attempt,
+    has_hung: bool,
     launch: &Launch,
     platform: &dyn Platform,
     terminal: &mut Terminal<'_>,
@@ -189,7 +190,7 @@ fn shrink_and_report(
         report::print_failure(seed, &attempt, terminal);
         return attempt;
     }
-    if attempt.outcome.failure.as_ref().is_some_and(|failure| failure.told().contains(programs::HANGS)) {
+    if has_hung {
         // Each shorter run would hang as long again.
         report::print_failure(seed, &attempt, terminal);
         terminal.print(&format!("  The run up to there: {}", report::save(seed, &attempt.log, platform)));

@@ -13,8 +13,6 @@ use crate::platform::{Launch, Output, Platform, Processes};
 pub(super) const START_TIMEOUT: Duration = Duration::from_secs(30);
 /// How long a program may take for each later turn.
 const TURN_TIMEOUT: Duration = Duration::from_secs(10);
-/// What is said about a program that takes longer.
-pub(super) const HANGS: &str = "has not finished its turn";
 /// How often a wait checks for Ctrl-C.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// The maximum number of lines that a program may write in a turn.
@@ -36,6 +34,8 @@ pub(super) struct ServerProcesses<'a> {
     deferred: VecDeque<ProcessLine>,
     start_time: Duration,
     is_simulated: bool,
+    /// Whether a program has taken too long for a turn in this run.
+    pub(super) has_hung: bool,
 }
 
 struct Process {
@@ -69,6 +69,7 @@ impl<'a> ServerProcesses<'a> {
             deferred,
             start_time,
             is_simulated: true,
+            has_hung: false,
         }
     }
 
@@ -148,7 +149,8 @@ impl<'a> ServerProcesses<'a> {
                 Some(received) if !self.is_simulated => self.deferred.push_back(received),
                 Some(_) => {}
                 None => {
-                    let reason = format!("{HANGS} within {} s", timeout.as_secs());
+                    self.has_hung = true;
+                    let reason = format!("has not finished its turn within {} s", timeout.as_secs());
                     return Err(self.error_message(server, &reason));
                 }
             }

@@ -88,6 +88,7 @@ pub fn read_statement(line: &str) -> Result<Option<Statement>, StatementError> {
         Ok(Some(
             Statement::Never(_)
             | Statement::Goal(_)
+            | Statement::ShowTimers
             | Statement::Hint(_)
             | Statement::Solution
             | Statement::Quiz(_)

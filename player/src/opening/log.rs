@@ -279,8 +279,7 @@ impl Player {
     /// Shows a replayed run, at its first wrong decision, or else at the first suspicious one.
     fn show_run(&mut self, log: Rc<OpenLog>, index: usize, experiment: Experiment) {
         let suspicion = experiment.world().suspicions().first();
-        let wrong =
-            first_failure(&experiment).or(suspicion.map(|one| Moment { events: one.events, at: one.at }));
+        let wrong = first_failure(&experiment).or(suspicion.map(|one| one.moment()));
         self.reopen(experiment);
         self.scene = Scene::Frame;
         self.opening =

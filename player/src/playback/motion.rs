@@ -2,7 +2,7 @@
 //!
 //! Playing, pausing, jumping and running a statement are variants of one enum, because they exclude each other.
 
-use experiment::{Errand, Redo};
+use experiment::{Redo, StatementRun};
 use raft::Time;
 use scenario::Statement;
 use sim::World;
@@ -65,7 +65,7 @@ impl Motion {
 
 /// A statement that is running.
 pub(crate) struct Running {
-    pub(super) errand: Errand,
+    pub(super) statement_run: StatementRun,
     pub(super) statement: Statement,
     pub(super) recipient: Recipient,
     /// Where it started, and the number of events in the feed at that time.

@@ -22,7 +22,7 @@ impl Player {
     pub(crate) fn start_statement(&mut self, statement: Statement, recipient: Recipient) {
         let next_motion = std::mem::take(&mut self.playback.motion);
         self.continue_statement(Box::new(Running {
-            errand: self.run.errand(statement.clone()),
+            statement_run: self.run.begin_statement(statement.clone()),
             statement,
             recipient,
             from: self.here(),
@@ -34,7 +34,7 @@ impl Player {
 
     /// Continues the running statement.
     pub(crate) fn continue_statement(&mut self, mut running: Box<Running>) {
-        let result = self.run.carry_out(&mut running.errand, MAX_EVENTS_PER_FRAME, |now, action| {
+        let result = self.run.carry_out(&mut running.statement_run, MAX_EVENTS_PER_FRAME, |now, action| {
             self.events.extend(Dropped::by(action, now.world()).map(PlayerEvent::Dropped));
         });
         let outcome = match result {
@@ -55,14 +55,14 @@ impl Player {
 
     fn conclude(
         &mut self,
-        Running { errand, recipient, from, before, next_motion, .. }: Running,
+        Running { statement_run, recipient, from, before, next_motion, .. }: Running,
         outcome: StatementResult,
     ) {
         match recipient {
             Recipient::Console => self.events.push(PlayerEvent::StatementFinished(outcome)),
             Recipient::HostRequest => self.host_requests.conclude(outcome),
         }
-        if errand.has_acted() {
+        if statement_run.has_acted() {
             self.undo.record(from);
         }
         if before.now() != self.world().now() {
@@ -82,8 +82,9 @@ impl Player {
 
     /// The result of a statement.
     fn result_lines(&self, running: &Running) -> Vec<String> {
-        let refused = running.errand.refused().map(|refused| text::capitalize(&narrate_refusal(refused)));
-        let has_acted = running.errand.has_acted();
+        let refused =
+            running.statement_run.refused().map(|refused| text::capitalize(&narrate_refusal(refused)));
+        let has_acted = running.statement_run.has_acted();
         match &running.statement {
             Statement::Say(prose) => vec![prose.as_str().to_owned()],
             Statement::Expect(_) => vec!["This is true".to_owned()],
@@ -111,6 +112,7 @@ impl Player {
             }
             Statement::Never(_)
             | Statement::Goal(_)
+            | Statement::ShowTimers
             | Statement::Hint(_)
             | Statement::Solution
             | Statement::Quiz(_)

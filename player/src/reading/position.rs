@@ -211,6 +211,11 @@ impl Player {
         })
     }
 
+    /// Whether the open scenario has `show timers`.
+    pub fn shows_timers(&self) -> bool {
+        self.run.scenario().lines.iter().any(|line| line.statement == Statement::ShowTimers)
+    }
+
     fn hints(&self) -> impl Iterator<Item = &Text> {
         let lines = self.run.scenario().lines.iter();
         lines.filter_map(|line| if let Statement::Hint(hint) = &line.statement { Some(hint) } else { None })

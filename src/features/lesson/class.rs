@@ -9,8 +9,7 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::field;
 
 /// What the first press says at a question.
-// Translated where it is shown.
-const ASK_CLASS: &str = "What do you think? Press again for the answer";
+const ASK_CLASS: &str = translatable("What do you think? Press again for the answer");
 
 impl State {
     /// Advances while presenting: at a question, the first press asks for an answer, and the second one shows it. After the
@@ -105,14 +104,14 @@ mod tests {
         update(page, command);
         // While the class has a task, the cluster runs on.
         for _ in 0..300 {
-            if page.is_moving() {
+            if page.player.is_moving() {
                 update(page, Command::Time(time::Command::Pass(100_000)));
             }
         }
     }
 
     fn notices(page: &Page) -> Vec<&str> {
-        page.notices.list().iter().map(|notice| &*notice.text).collect()
+        page.player.notices.list().iter().map(|notice| &*notice.text).collect()
     }
 
     #[test]
@@ -120,15 +119,15 @@ mod tests {
         let mut page = open("scenario=basics-1-crash&present");
         let (mut read, mut asked) = (vec!["basics-1-crash"], 0);
         for key in ["PageDown", "ArrowRight"].into_iter().cycle().take(1_500) {
-            let waits = waits_for_class(&page);
+            let waits = waits_for_class(&page.player);
             press(&mut page, key);
             if waits {
-                assert_eq!((notices(&page), waits_for_class(&page)), (vec![ASK_CLASS], true));
+                assert_eq!((notices(&page), waits_for_class(&page.player)), (vec![ASK_CLASS], true));
                 press(&mut page, key);
                 assert_eq!(notices(&page), [""; 0], "{read:?}");
                 asked += 1;
             }
-            let lesson = page.lesson().expect("a lesson is open");
+            let lesson = page.player.lesson().expect("a lesson is open");
             if read.last() != Some(&lesson) {
                 read.push(lesson);
             }
@@ -141,10 +140,11 @@ mod tests {
     #[test]
     fn the_votes_of_the_class_stand_beside_the_answer() {
         let mut page = open("scenario=basics-1-crash&present");
-        while !waits_for_class(&page) {
+        while !waits_for_class(&page.player) {
             press(&mut page, "PageDown");
         }
-        let counted = |page: &Page| page.features.lesson.votes(page).map(|votes| votes.counted.clone());
+        let counted =
+            |page: &Page| page.features.lesson.votes(&page.player).map(|votes| votes.counted.clone());
         for words in ["12 yes, 31 no", "1 2 3 4"] {
             update(&mut page, Command::Lesson(lesson::Command::Vote(words.to_owned())));
             assert_eq!(counted(&page), Some(Vec::new()), "it is shown as it was typed");
@@ -154,7 +154,7 @@ mod tests {
         press(&mut page, "PageDown");
         let votes = vec![("That x is 7".to_owned(), 12), ("That x has no value".to_owned(), 31)];
         assert_eq!(counted(&page), Some(votes));
-        while !waits_for_class(&page) {
+        while !waits_for_class(&page.player) {
             press(&mut page, "PageDown");
         }
         assert_eq!(counted(&page), None, "this is another question");
@@ -165,9 +165,9 @@ mod tests {
         let mut page = open("scenario=basics-1-crash&present&speeed=1");
         assert_eq!(notices(&page).len(), 1);
         press(&mut page, "Escape");
-        assert_eq!((notices(&page).len(), page.is_presenting), (0, true));
+        assert_eq!((notices(&page).len(), page.player.is_presenting), (0, true));
         press(&mut page, "Escape");
-        assert!(!page.is_presenting);
+        assert!(!page.player.is_presenting);
     }
 
     #[test]
@@ -175,7 +175,7 @@ mod tests {
         let mut first = open("");
         update(&mut first, Command::Lesson(lesson::Command::Open("basics-3-leader")));
         update(&mut first, Command::Look(look::Command::Present));
-        while !waits_for_class(&first) {
+        while !waits_for_class(&first.player) {
             press(&mut first, "PageDown");
         }
         let session = first.session().expect("it can be told");
@@ -186,17 +186,17 @@ mod tests {
         );
         let shown = |page: &Page| {
             (
-                page.is_presenting,
-                page.lesson(),
-                page.is_for_beginners(),
-                page.sentence(),
-                waits_for_class(page),
+                page.player.is_presenting,
+                page.player.lesson(),
+                page.player.is_for_beginners(),
+                page.player.sentence(),
+                waits_for_class(&page.player),
             )
         };
         assert_eq!(shown(&again), shown(&first));
         let mut other = open("");
         update(&mut other, Command::Sessions(sessions::Command::OpenText(SessionSource::Link, Ok(session))));
-        assert!(!other.is_presenting, "a link is for readers");
+        assert!(!other.player.is_presenting, "a link is for readers");
     }
 
     #[test]
@@ -205,7 +205,7 @@ mod tests {
         for _ in 0..30 {
             press(&mut page, "PageDown");
         }
-        assert_eq!(page.lesson(), Some("basics-1-crash"));
+        assert_eq!(page.player.lesson(), Some("basics-1-crash"));
         assert!(0 < page.features.lesson.presented);
     }
 }

@@ -73,7 +73,7 @@ impl CommandHandler<State> for Command {
             Command::CopyCode => Availability::visible_if(cx.player.completion_code().is_some()),
             Command::Next | Command::Back if !cx.player.has_scenario() => Availability::Hidden,
             Command::Next if cx.player.is_presenting => Availability::Enabled,
-            Command::StartAutoPlay if !cx.player.has_scenario() || cx.player.reading.is_auto_playing() => {
+            Command::StartAutoPlay if !cx.player.has_scenario() || cx.player.reading().is_auto_playing() => {
                 Availability::Hidden
             }
             Command::Next | Command::StartAutoPlay if cx.player.waits_for_answer() => {
@@ -87,7 +87,7 @@ impl CommandHandler<State> for Command {
                 translatable("This is the beginning"),
             ),
             Command::StopAutoPlay => {
-                Availability::visible_if(cx.player.has_scenario() && cx.player.reading.is_auto_playing())
+                Availability::visible_if(cx.player.has_scenario() && cx.player.reading().is_auto_playing())
             }
             Command::Hint if cx.player.hint().is_some() => {
                 Availability::disabled_if(!cx.player.has_hint_left(), translatable("There are no more hints"))

@@ -91,8 +91,7 @@ pub(crate) fn right_answer(quiz: &Quiz) -> Option<String> {
     right(quiz).map(|right| words(&quiz.question, right))
 }
 
-// Translated where it is shown.
-const CHANGE: &str = "Change something in the cluster, or choose Next to see what happens.";
+const CHANGE: &str = translatable("Change something in the cluster, or choose Next to see what happens.");
 
 /// The right answer, once the run has decided.
 fn right(quiz: &Quiz) -> Option<QuizAnswer> {
@@ -184,12 +183,13 @@ pub(super) fn answers(
 ) -> Html {
     use lesson::Command::{Answer, ChooseAnswer, EnterAnswer, TypeAnswer};
     let (buttons, missing) = (buttons(player, question), player.answer_error());
-    let (chosen, type_answer) = (player.reading.chosen_servers(), on.reform(|text| TypeAnswer(text).into()));
+    let (chosen, type_answer) =
+        (player.reading().chosen_servers(), on.reform(|text| TypeAnswer(text).into()));
     let count = |(_, votes): &(String, u32)| html! { <>{ " " }<b class="count">{ votes }</b></> };
     html! {
         <div class={classes!("quiz", is_long(question))} role="group" aria-label={translated("Your answer")} tabindex="-1">
             if is_typed(question, &buttons) {
-                { field(translatable("Number"), player.reading.typed_answer(), None, EnterAnswer, missing, type_answer, on) }
+                { field(translatable("Number"), player.reading().typed_answer(), None, EnterAnswer, missing, type_answer, on) }
             }
             if question.kind == AnswerKind::Servers {
                 for server in player.world().hosts().iter().map(Host::id) {
@@ -226,8 +226,8 @@ mod tests {
         let (options, _) = Options::parse(&format!("scenario={lesson}"));
         let mut page = Page::new(&options, 1, Vec::new());
         loop {
-            if let Some(Quiz { question, stage: QuizStage::Open, .. }) = page.quiz() {
-                return labels(&page, &question);
+            if let Some(Quiz { question, stage: QuizStage::Open, .. }) = page.player.quiz() {
+                return labels(&page.player, &question);
             }
             page.update(Command::Lesson(lesson::Command::Next), &mut Vec::new());
             page.update(Command::Time(time::Command::Pass(100_000)), &mut Vec::new());
@@ -243,10 +243,14 @@ mod tests {
             let mut page = Page::new(&options, 1, Vec::new());
             let mut buttons: Vec<String> = Vec::new();
             for _ in 0..5_000 {
-                match page.quiz().map(|quiz| (right(&quiz), quiz)) {
+                match page.player.quiz().map(|quiz| (right(&quiz), quiz)) {
                     Some((_, Quiz { question, stage: QuizStage::Open, .. })) => {
-                        assert!(!is_typed(&question, &super::buttons(&page, &question)), "{}", lesson.name);
-                        buttons = labels(&page, &question);
+                        assert!(
+                            !is_typed(&question, &super::buttons(&page.player, &question)),
+                            "{}",
+                            lesson.name
+                        );
+                        buttons = labels(&page.player, &question);
                         page.update(Command::Lesson(lesson::Command::ShowMe), &mut Vec::new());
                     }
                     Some((Some(right), quiz)) if !buttons.is_empty() => {

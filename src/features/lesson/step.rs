@@ -10,9 +10,9 @@ use crate::features::{lesson, scenarios};
 use crate::words::{Explained, marked};
 
 /// What to do if the lesson can't go on.
-// Translated where it is shown.
-pub(crate) const OFF_COURSE: &str =
-    "You have changed the cluster, so the lesson can't go on. Next continues without your changes.";
+pub(crate) const OFF_COURSE: &str = translatable(
+    "You have changed the cluster, so the lesson can't go on. Next continues without your changes.",
+);
 
 /// A result, with its symbol: ✓ for success, ✕ for failure, ⚠ for a warning. The number is the line that it is about, or 0.
 type Conclusion = (char, String, u32);
@@ -20,7 +20,7 @@ type Conclusion = (char, String, u32);
 /// Whether the scenario has anything to read. One that has ended without a step, as on some host pages,
 /// leaves the space to the caption.
 pub(crate) fn has_words(player: &Player) -> bool {
-    let says = player.sentences().next().is_some() || !player.reading.about().is_empty();
+    let says = player.sentences().next().is_some() || !player.reading().about().is_empty();
     player.has_scenario() && (says || !player.is_over() || !conclusions(player).is_empty())
 }
 
@@ -64,7 +64,7 @@ pub(crate) fn said(player: &Player, steps_ago: usize) -> String {
 
 /// The text before the first step.
 fn intro(player: &Player) -> String {
-    match player.reading.about() {
+    match player.reading().about() {
         // The description gives answers away.
         _ if player.is_presenting || player.current_lesson().is_some() && !player.shows.host_panels => {
             lesson_line(player.scenario_title().unwrap_or_default())
@@ -138,7 +138,7 @@ pub(crate) fn sentence(StepText { text, is_announced }: &StepText) -> Html {
 /// A segment for each step, a dot for the end, and a text such as *Step 2 of 7*. With the tools, also the switch for auto-play.
 pub(crate) fn position(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (here, count) = (cx.player.sentence().map_or(0, |index| index + 1), cx.player.sentences().count());
-    let is_on = cx.player.reading.is_auto_playing();
+    let is_on = cx.player.reading().is_auto_playing();
     let auto_play = if is_on { lesson::Command::StopAutoPlay } else { lesson::Command::StartAutoPlay };
     let is_at_end = here != 0 && is_at_end(cx.player);
     let label = match here {
@@ -208,12 +208,12 @@ mod tests {
         act(&mut page, scenarios::Command::Type(text.to_owned()));
         act(&mut page, scenarios::Command::Run);
         for _ in 0..1_000 {
-            if !page.has_next_step() {
+            if !page.player.has_next_step() {
                 break;
             }
             act(&mut page, lesson::Command::Next);
         }
-        conclusions(&page).into_iter().map(|(symbol, words, _)| format!("{symbol} {words}")).collect()
+        conclusions(&page.player).into_iter().map(|(symbol, words, _)| format!("{symbol} {words}")).collect()
     }
 
     #[test]
@@ -244,11 +244,11 @@ mod tests {
             act(&mut page, lesson::Command::OpenText(text.to_owned()));
             act(&mut page, lesson::Command::Next);
             act(&mut page, answer);
-            while page.has_next_step() || !page.is_over() {
+            while page.player.has_next_step() || !page.player.is_over() {
                 act(&mut page, lesson::Command::Next);
                 page.update(Command::Time(time::Command::Pass(100_000)), &mut Vec::new());
             }
-            assert_eq!(conclusions(&page)[0].1, conclusion);
+            assert_eq!(conclusions(&page.player)[0].1, conclusion);
         }
     }
 
@@ -258,11 +258,11 @@ mod tests {
             let mut options = Options { start: Some(Place::End), ..Options::default() };
             options.text = Some(text.to_owned());
             let mut page = Page::new(&options, 1, Vec::new());
-            assert!(has_words(&page), "it is yet to come: {text}");
-            while page.has_next_step() {
+            assert!(has_words(&page.player), "it is yet to come: {text}");
+            while page.player.has_next_step() {
                 act(&mut page, lesson::Command::Next);
             }
-            assert_eq!(has_words(&page), expected, "{text}");
+            assert_eq!(has_words(&page.player), expected, "{text}");
         };
         check("servers 3\nelect S1\n", false);
         check("servers 3\nelect S1\nsay It leads\n", true);
@@ -283,13 +283,13 @@ mod tests {
         let mut page = Page::new(&options, 1, Vec::new());
         act(&mut page, lesson::Command::Open("log-replication"));
         let step = |page: &mut Page, action| page.update(action, &mut Vec::new());
-        while page.sentence().is_none() {
-            assert!(!is_announced(&page));
+        while page.player.sentence().is_none() {
+            assert!(!is_announced(&page.player));
             step(&mut page, time::Command::NextEvent);
         }
-        assert_eq!(page.caption.spoken(), said(&page, 0));
-        assert!(is_announced(&page));
+        assert_eq!(page.player.caption.spoken(), said(&page.player, 0));
+        assert!(is_announced(&page.player));
         step(&mut page, time::Command::NextEvent);
-        assert!(!is_announced(&page));
+        assert!(!is_announced(&page.player));
     }
 }

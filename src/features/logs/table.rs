@@ -197,7 +197,7 @@ fn cells(player: &Player, host: &Host, drawn: std::ops::RangeInclusive<u64>) -> 
         command: text::entry_label(&entry.command),
         committed: (!hides_commits).then(|| is_committed(entry)),
         on_disk: on_disk(entry),
-        changed: player.changed.entry(host, entry.index),
+        changed: player.changed().entry(host, entry.index),
     };
     drawn.map_while(|index| host.log().entry(LogIndex(index))).map(cell).collect()
 }
@@ -282,7 +282,7 @@ mod tests {
         assert_eq!((table.columns.first, table.columns.until), (60 - OVERSCAN, 70 + OVERSCAN));
         assert_eq!(cells(&table), Some(11 + 2 * OVERSCAN as usize));
         let row = &table.rows[0];
-        let entry = page.world().hosts()[0].log().entry(LogIndex(60)).unwrap();
+        let entry = page.player.world().hosts()[0].log().entry(LogIndex(60)).unwrap();
         assert_eq!(row.cell(table.columns.first, 60).unwrap().command, text::entry_label(&entry.command));
         let table = look(&mut page, logs::Command::Scroll(LogView { from: Some(u64::MAX), capacity: 10 }));
         assert_eq!(table.columns.until, table.columns.last, "past the end is the end");
@@ -291,7 +291,7 @@ mod tests {
     #[test]
     fn entries_that_all_servers_have_compacted_have_no_columns() {
         let mut page = page("servers=3&load=100&speed=1", 600);
-        let leader = page.world().leader().unwrap();
+        let leader = page.player.world().leader().unwrap();
         let before = Table::new(&page.view_context().for_feature(), Extent::Whole);
         page.act(sim::Action::Server(leader, sim::ServerAction::Compact));
         let table = Table::new(&page.view_context().for_feature(), Extent::Whole);
@@ -303,11 +303,11 @@ mod tests {
         let new = row(&table, leader);
         assert!(table.columns.first <= new.base && 0 < new.base_term);
         assert!(new.cells.len() < row(&before, leader).cells.len());
-        for server in page.world().hosts().iter().map(Host::id).collect::<Vec<_>>() {
+        for server in page.player.world().hosts().iter().map(Host::id).collect::<Vec<_>>() {
             let compact = sim::Action::Server(server, sim::ServerAction::Compact);
             page.act(compact);
         }
-        let min_base = page.world().hosts().iter().map(|host| host.log().base_index().0).min();
+        let min_base = page.player.world().hosts().iter().map(|host| host.log().base_index().0).min();
         assert_eq!(
             Some(Table::new(&page.view_context().for_feature(), Extent::Whole).columns.start),
             min_base.map(|base| base + 1)
@@ -317,7 +317,7 @@ mod tests {
     #[test]
     fn the_progress_of_followers_and_committed_entries_of_crashed_servers_are_shown() {
         let mut page = page("servers=3&load=250&speed=1", 200);
-        let leader = page.world().leader().unwrap();
+        let leader = page.player.world().leader().unwrap();
         let table = Table::new(&page.view_context().for_feature(), Extent::Whole);
         for row in &table.rows {
             assert_eq!(row.progress.is_none(), row.server == leader);
@@ -370,7 +370,7 @@ mod tests {
             assert_eq!(table.cell_after_key(key), to, "{key} from {from:?}");
         }
         let table = look(&mut page, logs::Command::CloseEntry);
-        let leader = page.world().leader().unwrap();
+        let leader = page.player.world().leader().unwrap();
         assert_eq!(
             table.cell_after_key("ArrowLeft").map(|cell| cell.server),
             Some(leader),
@@ -385,7 +385,7 @@ mod tests {
             let text = format!("elect S1\nrequest set x 1\nuntil all commit 1\nask Q\n{decision}\n");
             let options = Options { text: Some(text), ..Options::default() };
             let mut page = Page::new(&options, 1, Vec::new());
-            while !page.waits_for_answer() {
+            while !page.player.waits_for_answer() {
                 page.update(lesson::Command::Next, &mut Vec::new());
             }
             let shown = |page: &Page| {

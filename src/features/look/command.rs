@@ -108,7 +108,7 @@ impl CommandHandler<State> for Command {
             Command::EndPresenting => cx.player.is_presenting,
             // Enter separates the selected servers, even while a card is open.
             Command::EnterCard => {
-                cx.player.selection.is_some()
+                cx.player.selection().is_some()
                     && cx.view.availability(stage::Command::Part) == Availability::Hidden
             }
             _ => true,
@@ -259,7 +259,7 @@ fn apply_setting(
 /// The next or previous message in flight, in the order of sending.
 fn adjacent_message(player: &Player, forward: bool) -> Option<MessageId> {
     let ids: Vec<MessageId> = player.world().flights().map(|(id, _)| id).collect();
-    let current = ids.iter().position(|id| player.selection == Some(Selected::Message(*id)));
+    let current = ids.iter().position(|id| player.selection() == Some(Selected::Message(*id)));
     let index = match current {
         Some(index) if forward => (index + 1) % ids.len(),
         None if forward => 0,
@@ -281,7 +281,7 @@ fn is_explaining(player: &Player) -> bool {
 
 fn has_something_to_close(cx: &ViewContext) -> bool {
     let on_stage =
-        cx.player.selection.is_some() || cx.availability(stage::Command::Clear) == Availability::Enabled;
+        cx.player.selection().is_some() || cx.availability(stage::Command::Clear) == Availability::Enabled;
     is_covered(cx)
         || on_stage
         || cx.availability(loading::Command::Cancel) == Availability::Enabled
@@ -301,7 +301,7 @@ fn close(player: &mut Player, screen: &mut Screen) {
             screen.then(files::Command::StopReading);
         }
         () if player.is_under_way() || player.is_opening() => player.cancel_all(),
-        () if player.selection.is_some() => {
+        () if player.selection().is_some() => {
             player.deselect();
             screen.focus(Focus::Back);
         }

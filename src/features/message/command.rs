@@ -43,7 +43,7 @@ impl Command {
 
     /// The action on the world, or why there is none.
     fn action(&self, player: &Player) -> Result<sim::Action, Unavailable> {
-        let Some(Selected::Message(id)) = player.selection else {
+        let Some(Selected::Message(id)) = player.selection() else {
             return Err(NO_MESSAGE.into());
         };
         let Command::Do(action) = *self;

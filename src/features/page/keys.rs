@@ -13,8 +13,10 @@ impl Page {
         }
         let key = match key {
             // Some presentation remotes press these.
-            "ArrowRight" | "ArrowDown" if self.is_presenting && self.has_scenario() => "PageDown",
-            "ArrowLeft" | "ArrowUp" if self.is_presenting && self.has_scenario() => "PageUp",
+            "ArrowRight" | "ArrowDown" if self.player.is_presenting && self.player.has_scenario() => {
+                "PageDown"
+            }
+            "ArrowLeft" | "ArrowUp" if self.player.is_presenting && self.player.has_scenario() => "PageUp",
             key => key,
         };
         let commands = with_keys();
@@ -45,7 +47,7 @@ impl Page {
         ActiveKeys {
             behind_dialog: self.screen.has_any_dialog(),
             characters: !self.screen.preferences.ignores_characters && !self.features.loading.awaits_typing(),
-            pages: self.has_scenario(),
+            pages: self.player.has_scenario(),
         }
     }
 }

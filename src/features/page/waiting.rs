@@ -36,11 +36,14 @@ impl Page {
 
     /// What the visitor is likely to use next, most likely first. The playground's own page prefetches it when idle.
     pub fn likely_needs(&self) -> impl Iterator<Item = Need> {
-        let lesson = self.current_lesson().map_or_else(|| self.progress.next(), Lesson::next);
+        let lesson = self.player.current_lesson().map_or_else(|| self.player.progress.next(), Lesson::next);
         // The visitor may go offline before dropping confidential logs.
-        let readers: &[Part] =
-            if self.scene == Scene::Incident { &[Part::Files, Part::Traces, Part::Texts] } else { &[] };
-        let parts = [Part::Cards, Part::Library, Part::Sessions, Part::Panels, Part::Sharing, Part::Guides];
+        let readers: &[Part] = if self.player.scene == Scene::Incident {
+            &[Part::Files, Part::Traces, Part::Texts]
+        } else {
+            &[]
+        };
+        let parts = [Part::Cards, Part::Library, Part::Sessions, Part::Panels, Part::Sharing, Part::Info];
         lesson
             .map(Need::Lesson)
             .into_iter()
@@ -89,7 +92,7 @@ impl Page {
         for (command, sender) in std::mem::take(&mut self.features.loading.held) {
             match sender {
                 Sender::Visitor => self.update(command, out),
-                Sender::Host => self.update_for_page(command, out),
+                Sender::Host => self.update_for_host(command, out),
             }
         }
         self.features.loading.failure = failure.filter(|_| self.is_loading());
@@ -112,10 +115,15 @@ impl Page {
     /// Recomputes the downloads that the waiting commands and the visible views need.
     pub(super) fn update_missing(&mut self) {
         let (screen, mut missing) = (&self.screen, Vec::new());
-        let panel = Some(screen.open_panel()).filter(|tab| screen.visible(self).shows(Panel::Tab(*tab)));
-        let card = LazyFeature::of_card(self).filter(|_| screen.visible(self).shows(Panel::Card));
-        let views =
-            [LazyFeature::of_scene(self.scene), card, self.shows_trace().then_some(LazyFeature::Traces)];
+        let panel =
+            Some(screen.open_panel()).filter(|tab| screen.visible(&self.player).shows(Panel::Tab(*tab)));
+        let card =
+            LazyFeature::of_card(&self.player).filter(|_| screen.visible(&self.player).shows(Panel::Card));
+        let views = [
+            LazyFeature::of_scene(self.player.scene),
+            card,
+            self.player.shows_trace().then_some(LazyFeature::Traces),
+        ];
         let mut needs: Vec<Need> =
             self.features.loading.held.iter().flat_map(|(command, _)| command.needs(self)).collect();
         needs.extend(views.into_iter().flatten().map(LazyFeature::need));

@@ -83,3 +83,28 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     .keys(&["T"]),
     pane: Pane::lazy(Follows::Events, LazyFeature::Experiments),
 };
+
+impl Feature for State {
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        panel::experiments(&cx.for_feature(), on)
+    }
+
+    fn sync(&mut self, player: &Player, screen: &mut Screen) {
+        self.chances(player).clone_into(&mut screen.tools.chances);
+    }
+
+    fn begin_run(&mut self) {
+        self.faults = None;
+    }
+
+    /// Does the next random fault when its time has come. In the past, it waits.
+    fn tick(&mut self, _: u64, player: &mut Player, _: &mut Screen) {
+        if let Some(faults) =
+            self.faults.as_mut().filter(|_| player.time_passes().is_some() && player.run.is_at_end())
+            && let Some(action) = faults.next(player.world())
+        {
+            // It may be impossible at the moment. Then the next one follows.
+            let _ = player.run.act(action);
+        }
+    }
+}

@@ -13,8 +13,8 @@ use crate::features::shared::request;
 use crate::features::{cluster, look, server};
 
 /// The groups behind *More*.
-// Translated where it is shown.
-const GROUPS: [&str; 5] = ["Leadership", "Network and clock", "Disk and log", "Other crashes", "Recovery"];
+const GROUPS: [&str; 5] =
+    translatable(["Leadership", "Network and clock", "Disk and log", "Other crashes", "Recovery"]);
 
 /// The index of an action's group in [`GROUPS`].
 fn group(command: &Command) -> usize {

@@ -18,7 +18,7 @@ pub(crate) fn server_card(cx: &FeatureContext<State>, host: &Host, on: &Callback
     // What the latest step has changed is highlighted.
     let marked = |title, facts: fn(&Host, &World) -> Vec<CardFact>| {
         let (mut now, before) =
-            (facts(host, world), cx.player.changed.before(id).map(|then| facts(then, world)));
+            (facts(host, world), cx.player.changed().before(id).map(|then| facts(then, world)));
         for fact in &mut now {
             fact.changed = before.as_ref().is_some_and(|before| !before.contains(fact));
         }

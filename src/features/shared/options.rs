@@ -122,7 +122,7 @@ impl Attribute {
         Attribute { allowed, ..self }
     }
 
-    const fn help(self, help: &'static str) -> Attribute {
+    const fn describe(self, help: &'static str) -> Attribute {
         Attribute { help: only_in_docs(help), ..self }
     }
 
@@ -138,12 +138,12 @@ type ValueError = Option<String>;
 pub const ATTRIBUTES: [Attribute; 20] = [
     attribute("scenario", "name", "free play")
         .allowed("the name of a lesson")
-        .help("The lesson to open. It begins at its first step, without the tools, unless you name panels. \
+        .describe("The lesson to open. It begins at its first step, without the tools, unless you name panels. \
              The attribute also takes the text of a scenario.")
         .read(|options, value| set(&mut options.scenario, read_scenario(value).map(Some))),
     attribute("at", "path", "none")
         .allowed("the address of a place of the site, such as learn/ or tools/world/")
-        .help("The place to open. It is for a copy of the page that has no folders, such as the single file.")
+        .describe("The place to open. It is for a copy of the page that has no folders, such as the single file.")
         .read(|options, value| {
             options.route = Some(Route::parse(value).ok_or(None)?);
             if let Some(Route::Lesson(lesson)) = options.route {
@@ -153,42 +153,42 @@ pub const ATTRIBUTES: [Attribute; 20] = [
         }),
     attribute("for", "text", "none")
         .allowed("a number or a user name: letters, digits and - . _ @")
-        .help("A student's number. Each lesson opens as this student's own variant, and ends with a completion code. `seed` \
+        .describe("A student's number. Each lesson opens as this student's own variant, and ends with a completion code. `seed` \
              has no effect on it.")
         .read(|options, value| set(&mut options.student, Number::typed(value).map(Some).ok_or(None))),
     attribute("answers", "text", "none")
         .allowed("the answers from an `answer` event")
-        .help("With `for`: the student's first answers before the lesson was interrupted. They can't be changed any more.")
+        .describe("With `for`: the student's first answers before the lesson was interrupted. They can't be changed any more.")
         .read(|options, value| set(&mut options.answers, Ok(Some(value.to_owned())))),
     attribute("write", "text", "none")
         .allowed("the number of an exercise, all, store, or nothing for the next one")
-        .help("Shows Write Raft instead of a playground. Only `for` and `theme` apply to it.")
+        .describe("Shows Write Raft instead of a playground. Only `for` and `theme` apply to it.")
         // www/element.js reads it before it mounts a playground.
         .read(|_, _| Ok(())),
     attribute("plan", "text", "none")
         .allowed("a plan from Copy link, or nothing for the example")
-        .help("Shows Plan a cluster.")
+        .describe("Shows Plan a cluster.")
         .read(|options, value| set(&mut options.plan, Ok(Some(value.to_owned())))),
     attribute("link", "text", "none")
         .allowed("a link from the Share dialog, or the part after its #")
-        .help("The shared moment to open, instead of a lesson.")
+        .describe("The shared moment to open, instead of a lesson.")
         .read(|options, value| set(&mut options.link, read_link(value).map(Some))),
     attribute("start", "moment", "start")
         .allowed("a moment such as 2.4s or 2400ms, a line of the scenario such as “line 12”, start or end")
-        .help("The starting moment. The playground starts paused there.")
+        .describe("The starting moment. The playground starts paused there.")
         .read(|options, value| set(&mut options.start, Place::parse(value).map(Some).map_err(|_| None))),
     attribute("pin", "text", "none")
         .allowed("a value from the Share dialog")
-        .help("A fingerprint of the starting moment. If a later version of Raft Playground gets a different \
+        .describe("A fingerprint of the starting moment. If a later version of Raft Playground gets a different \
              result, the playground tells the visitor.")
         .read(|options, value| set(&mut options.pin, Pin::parse(value).map(Some).map_err(Some))),
     attribute("autoplay", "boolean", "true in free play, false in a scenario or at a moment")
         .allowed(SWITCH)
-        .help("Whether playback starts automatically. A scenario plays from step to step.")
+        .describe("Whether playback starts automatically. A scenario plays from step to step.")
         .read(|options, value| set(&mut options.autoplay, read_switch(value, "autoplay").map(Some))),
     attribute("paused", "boolean", "false")
         .allowed(SWITCH)
-        .help("The older name for autoplay=\"false\".")
+        .describe("The older name for autoplay=\"false\".")
         .read(|options, value| {
             let is_paused = read_switch(value, "paused")?;
             options.autoplay = if is_paused { Some(false) } else { options.autoplay };
@@ -196,31 +196,31 @@ pub const ATTRIBUTES: [Attribute; 20] = [
         }),
     attribute("present", "boolean", "false")
         .allowed(SWITCH)
-        .help("Whether it starts as a presentation for a projector. After the last step of a lesson, it opens the next one. If \
+        .describe("Whether it starts as a presentation for a projector. After the last step of a lesson, it opens the next one. If \
              `play-lesson` is locked, your page opens another one at the event `next`.")
         .read(|options, value| set(&mut options.present, read_switch(value, "present"))),
     attribute("speed", "ratio", "1/50")
         .allowed("one of 10, 5, 2, 1, 1/2, 1/5, 1/10, 1/20, 1/50, 1/100, 1/200, 1/500, 1/1000")
-        .help("The playback speed: virtual time relative to wall-clock time.")
+        .describe("The playback speed: virtual time relative to wall-clock time.")
         .read(|options, value| set(&mut options.speed, Speed::parse(value).ok_or(None))),
     attribute("seed", "number", "random")
         .allowed("a whole number from 0 to 18446744073709551615")
-        .help("The seed. The same seed always gives the same run.")
+        .describe("The seed. The same seed always gives the same run.")
         .read(|options, value| set(&mut options.seed, value.parse().map(Some).map_err(|_| None))),
     attribute("servers", "number", "5")
         .allowed("1 to 9")
-        .help("The number of servers in free play.")
+        .describe("The number of servers in free play.")
         .read(|options, value| {
             let servers = value.parse().ok().filter(|servers| (1..=Setup::MAX_SERVERS).contains(servers));
             set(&mut options.servers, servers.ok_or(None))
         }),
     attribute("load", "time", "0")
         .allowed("an interval from 100ms to 60s, or 0 for no requests")
-        .help("The interval between automatic requests in free play.")
+        .describe("The interval between automatic requests in free play.")
         .read(|options, value| set(&mut options.load, read_load(value).ok_or(None))),
     attribute("panels", "names", "all, behind Show tools")
         .allowed("all, none, or names of panels, each with a - before it to hide it")
-        .help("The visible panels, which are then there from the start. The first one in the list is open.")
+        .describe("The visible panels, which are then there from the start. The first one in the list is open.")
         .read(|options, value| {
             let result = set_list(&mut options.panels, Panels::read(value));
             options.names_panels = !value.is_empty() && result.is_ok() || options.panels != Panels::default();
@@ -228,16 +228,16 @@ pub const ATTRIBUTES: [Attribute; 20] = [
         }),
     attribute("controls", "names", "all")
         .allowed("all, none, or ids and groups of controls, each with a - before it to lock it")
-        .help("The controls that visitors may use. Locked controls are not shown and cannot be used in any \
+        .describe("The controls that visitors may use. Locked controls are not shown and cannot be used in any \
              other way.")
         .read(|options, value| set_list(&mut options.controls, Allowed::read(value))),
     attribute("theme", "name", "auto")
         .allowed("auto, light or dark")
-        .help("The theme; auto is the theme of the host page.")
+        .describe("The theme; auto is the theme of the host page.")
         .read(|options, value| set(&mut options.theme, Theme::named(value).ok_or(None))),
     attribute("lang", "language", "en")
         .allowed("en or zh")
-        .help("The language of the lessons, the cluster and Write Raft: English or Simplified Chinese. The tools stay English.")
+        .describe("The language of the lessons, the cluster and Write Raft: English or Simplified Chinese. The tools stay English.")
         .read(|_, value| {
             // The element chooses the instance of the program by it (www/languages.js).
             let language = value.split('-').next().unwrap_or_default().to_ascii_lowercase();

@@ -8,7 +8,7 @@ use super::screen::Screen;
 
 /// Whether a session from this source may use locked controls, as the host page's own may.
 pub(crate) fn is_trusted(source: SessionSource) -> bool {
-    matches!(source, SessionSource::Page | SessionSource::Return)
+    matches!(source, SessionSource::HostPage | SessionSource::Return)
 }
 
 /// Opens a session, unless it is damaged or uses a locked control.

@@ -66,25 +66,25 @@ pub(super) fn timers(world: &World) -> impl Iterator<Item = (&Host, Remaining)> 
 
 /// A description of the server for screen readers.
 pub(super) fn label(host: &Host, values: &[StoredValue]) -> String {
-    let role = match host.status() {
-        Status::Leader => translatable(", leader"),
-        Status::Candidate => translatable(", asks for votes"),
-        Status::Crashed => translatable(", crashed"),
-        Status::Follower => "",
-    };
     let describe = |value: &StoredValue| match value.safe {
         Some(false) => tr!("{} (not safe yet)", value.text),
         _ => value.text.clone(),
     };
     let stored: Vec<String> = values.iter().map(describe).collect();
     let stored = if stored.is_empty() { tr!("nothing stored") } else { stored.join(translated(", ")) };
-    tr!("{}{}, {stored}", host.id(), translated(role))
+    let server = host.id();
+    match host.status() {
+        Status::Leader => tr!("{server}, leader, {stored}"),
+        Status::Candidate => tr!("{server}, asks for votes, {stored}"),
+        Status::Crashed => tr!("{server}, crashed, {stored}"),
+        Status::Follower => tr!("{server}, {stored}"),
+    }
 }
 
 /// What a question can depend on and only the picture shows, in words: the arcs, and the values that aren't safe yet.
 pub(crate) fn drawn(player: &Player) -> String {
     let mut sentences = Vec::new();
-    if player.reading.explains_timers() {
+    if player.shows_timers() {
         let left = timers(player.world()).map(|(host, left)| format!("{} {} %", host.id(), left.part() / 10));
         sentences.push(tr!("Time left to wait: {}.", left.collect::<Vec<_>>().join(translated(", "))));
     }
@@ -138,11 +138,11 @@ mod tests {
         page.update(look::Command::Play, &mut Vec::new());
         page.update(stage::Command::Split([1, 2].map(ServerId::new).into_iter().collect()), &mut Vec::new());
         page.update(stage::Command::Send, &mut Vec::new());
-        let leader = |page: &Page| page.world().hosts()[0].clone();
+        let leader = |page: &Page| page.player.world().hosts()[0].clone();
         while leader(&page).log().len() < 3 {
             page.update(time::Command::NextEvent, &mut Vec::new());
         }
-        let values = values(page.world(), &leader(&page), false);
+        let values = values(page.player.world(), &leader(&page), false);
         let seen: Vec<_> = shown(&values).into_iter().map(|value| (&*value.text, value.safe)).collect();
         assert_eq!(seen, [("x=7", Some(true)), ("x=8", Some(false))]);
     }

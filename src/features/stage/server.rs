@@ -112,11 +112,10 @@ fn is_pre_candidate(host: &Host) -> bool {
 }
 
 /// Its role, or why it has none, or what is wrong with its disk after a crash.
-// Translated where it is shown.
 fn role_text(host: &Host, membership: Membership) -> &'static str {
     let held = host.disk().held();
     let is_blank = held.current_term == Term::ZERO && held.entries.is_empty() && held.snapshot.is_none();
-    match host.status() {
+    translatable(match host.status() {
         Status::Crashed if is_blank => "disk empty",
         Status::Crashed if host.disk().torn().is_some() => "torn write",
         _ if host.is_paused() => "paused",
@@ -125,7 +124,7 @@ fn role_text(host: &Host, membership: Membership) -> &'static str {
         Status::Follower if !membership.is_voter(host.id()) => "learner",
         Status::Follower if host.is_witness() => "witness",
         status => status.name(),
-    }
+    })
 }
 
 /// Its unusual settings, in a few words.

@@ -1,5 +1,6 @@
 //! The state of the cluster in one sentence, without technical words.
 
+use language::translatable;
 use language::{gap, tr, translated};
 use player::servers::{all_servers, has_quorum, sides};
 use player::{Named, Player, Prompt};
@@ -213,9 +214,8 @@ fn latest(world: &World, leader: &Host) -> Option<Latest> {
 }
 
 fn word(number: usize) -> &'static str {
-    // Translated where it is shown.
     const WORDS: [&str; 10] =
-        ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+        translatable(["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"]);
     WORDS.get(number).map_or(translated("many"), |word| translated(word))
 }
 
@@ -230,18 +230,18 @@ mod tests {
 
     fn act(page: &mut Page, action: sim::Action) -> String {
         page.act(action);
-        sentence(page.world())
+        sentence(page.player.world())
     }
 
     /// Steps until the sentence says this.
     fn until(page: &mut Page, words: &str) {
         for _ in 0..10_000 {
-            if sentence(page.world()).contains(words) {
+            if sentence(page.player.world()).contains(words) {
                 return;
             }
             page.update(time::Command::NextEvent, &mut Vec::new());
         }
-        panic!("it never says “{words}”, but “{}”", sentence(page.world()));
+        panic!("it never says “{words}”, but “{}”", sentence(page.player.world()));
     }
 
     #[test]
@@ -249,7 +249,10 @@ mod tests {
         let mut page = Page::new(&Options::default(), 198, Vec::new());
         page.welcome();
         let crash = |number| sim::Action::Server(ServerId::new(number), ServerAction::Crash);
-        assert_eq!(sentence(page.world()), "All five servers have x=7. S1, the leader, takes the requests.");
+        assert_eq!(
+            sentence(page.player.world()),
+            "All five servers have x=7. S1, the leader, takes the requests."
+        );
         assert_eq!(act(&mut page, crash(4)), "S4 has crashed. The other four still have x=7.");
         page.update(stage::Command::Send, &mut Vec::new());
         until(&mut page, "S1 sends x=8 to the others. Two of five servers have stored it.");
@@ -266,14 +269,14 @@ mod tests {
         let crash = |number| sim::Action::Server(ServerId::new(number), ServerAction::Crash);
         act(&mut page, crash(1));
         page.update(stage::Command::Send, &mut Vec::new());
-        let text = sentence(page.world());
+        let text = sentence(page.player.world());
         assert!(text.starts_with("x=8 has to wait for a new leader. The first server whose arc"), "{text}");
         until(&mut page, "x=8 has to wait until its client finds the new leader");
         until(&mut page, "The other four still have x=8.");
         act(&mut page, crash(2));
         act(&mut page, crash(3));
         page.update(stage::Command::Send, &mut Vec::new());
-        let text = sentence(page.world());
+        let text = sentence(page.player.world());
         assert!(text.ends_with("x=9 has to wait until more than half are running again."), "{text}");
     }
 
@@ -285,6 +288,6 @@ mod tests {
         let split = sim::Action::Cluster(ClusterAction::Partition(vec![group]));
         assert!(act(&mut page, split).starts_with("The network is split"));
         until(&mut page, "can still reach more than half of the servers, so x=7 is safe.");
-        assert!(!group.contains(page.world().leader().expect("there is one")));
+        assert!(!group.contains(page.player.world().leader().expect("there is one")));
     }
 }

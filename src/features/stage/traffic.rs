@@ -81,16 +81,16 @@ mod tests {
         for _ in 0..60 {
             page.update(Command::Time(time::Command::Pass(20_000)), &mut Vec::new());
         }
-        let leader = page.world().leader().expect("a second is enough");
+        let leader = page.player.world().leader().expect("a second is enough");
         let flow_width = |page: &Page, from, to| {
             page.features.stage.traffic.flow_width(Endpoint::Server(from), Endpoint::Server(to))
         };
-        let mut followers = page.world().hosts().iter().map(sim::Host::id).filter(|id| *id != leader);
+        let mut followers = page.player.world().hosts().iter().map(sim::Host::id).filter(|id| *id != leader);
         let (one, other) = (followers.next().unwrap(), followers.next().unwrap());
         assert!(0 < flow_width(&page, leader, one) && 0 < flow_width(&page, one, leader));
         assert_eq!(flow_width(&page, one, other), 0, "followers say nothing to each other");
         let mut traffic = page.features.stage.traffic.clone();
-        traffic.now = page.world().now() + raft::Duration::from_micros(WINDOW_US);
+        traffic.now = page.player.world().now() + raft::Duration::from_micros(WINDOW_US);
         assert!(traffic.rates.as_flattened().iter().all(|rate| rate.weight(traffic.now) == 0));
     }
 }

@@ -9,12 +9,12 @@ const S1: ServerId = ServerId::new(1);
 /// Why a change of the members isn't possible after these actions on a cluster of three.
 fn why(actions: &[Action], with_leader: bool) -> String {
     let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
-    while with_leader && page.world().leader().is_none() {
+    while with_leader && page.player.world().leader().is_none() {
         page.update(time::Command::NextEvent, &mut Vec::new());
     }
     actions.iter().for_each(|action| page.act(action.clone()));
     let change = ClusterAction::ChangeMembership { via: None, change: Change::Remove(S1) };
-    page.check(Ok(Action::Cluster(change))).expect_err("it is refused").sentence()
+    page.player.check(Ok(Action::Cluster(change))).expect_err("it is refused").sentence()
 }
 
 #[test]
@@ -41,10 +41,10 @@ fn the_advice_can_be_followed() {
 #[test]
 fn no_advice_names_another_server_if_there_is_none() {
     let mut page = Page::new(&Options { servers: 1, ..Options::default() }, 1, Vec::new());
-    while page.world().leader().is_none() {
+    while page.player.world().leader().is_none() {
         page.update(time::Command::NextEvent, &mut Vec::new());
     }
-    let why = |action| page.check(Ok(action)).expect_err("it is refused").sentence();
+    let why = |action| page.player.check(Ok(action)).expect_err("it is refused").sentence();
     let transfer = ClusterAction::TransferLeadership { via: None, to: S1 };
     assert_eq!(why(Action::Cluster(transfer)), "It is the only voter, so no other server can lead");
     assert_eq!(

@@ -6,11 +6,11 @@ fn seconds(lesson: &'static str) -> Vec<u64> {
     let mut page = page("");
     update(&mut page, Command::Lesson(lesson::Command::Open(lesson)));
     let mut seconds = Vec::new();
-    while page.has_next_step() {
+    while page.player.has_next_step() {
         let next = page.next_without_answer();
         update(&mut page, next);
         let mut frames = 0;
-        while page.is_moving() && !page.is_hands_on_task() {
+        while page.player.is_moving() && !page.player.is_hands_on_task() {
             update(&mut page, Command::Time(time::Command::Pass(16_667)));
             frames += 1;
         }

@@ -24,7 +24,7 @@ fn request(page: &mut Page, id: u64, text: &str) -> Vec<Answer> {
 
 fn frames(page: &mut Page) -> Vec<Answer> {
     let mut told = Vec::new();
-    while page.is_under_way() {
+    while page.player.is_under_way() {
         told.extend(answers(update(page, FRAME)));
     }
     told
@@ -33,9 +33,9 @@ fn frames(page: &mut Page) -> Vec<Answer> {
 /// Three servers, paused, with the first as the leader.
 fn with_leader() -> Page {
     let mut page = page("servers=3&seed=8&paused");
-    assert!(request(&mut page, 0, "elect S1").is_empty() || page.world().leader().is_some());
+    assert!(request(&mut page, 0, "elect S1").is_empty() || page.player.world().leader().is_some());
     frames(&mut page);
-    assert_eq!(page.world().leader(), Some(raft::ServerId::new(1)));
+    assert_eq!(page.player.world().leader(), Some(raft::ServerId::new(1)));
     page
 }
 
@@ -53,8 +53,8 @@ fn an_instant_statement_gets_its_reply_at_once_and_can_be_undone() {
     assert_eq!(said(&request(&mut page, 9, "expect S1 is crashed")[0]), "This is true");
     update(&mut page, Command::Time(time::Command::Undo));
     frames(&mut page);
-    assert_eq!(page.world().leader(), Some(raft::ServerId::new(1)));
-    assert!(page.notices.list().is_empty(), "only the caller gets the reply");
+    assert_eq!(page.player.world().leader(), Some(raft::ServerId::new(1)));
+    assert!(page.player.notices.list().is_empty(), "only the caller gets the reply");
     assert_eq!(page.state::<console::State>().line.answers().count(), 0);
 }
 
@@ -62,7 +62,7 @@ fn an_instant_statement_gets_its_reply_at_once_and_can_be_undone() {
 fn orders_run_one_after_the_other_and_each_gets_a_reply() {
     let mut page = with_leader();
     let mut told = request(&mut page, 1, "wait 60s");
-    assert!(told.is_empty() && page.is_moving(), "it takes several frames");
+    assert!(told.is_empty() && page.player.is_moving(), "it takes several frames");
     told.extend(request(&mut page, 2, "crash S1\nuntil S2 leads within 1ms\nrestart S1"));
     told.extend(request(&mut page, 3, "expect S1 is crashed"));
     assert!(told.is_empty());
@@ -112,11 +112,11 @@ fn an_order_waits_for_jumps_and_links() {
     frames(&mut page);
     update(&mut page, Command::Sessions(sessions::Command::OpenText(SessionSource::Link, Ok(far))));
     let mut told = request(&mut page, 2, "wait 1s\nexpect S1 is running");
-    while page.is_moving() {
+    while page.player.is_moving() {
         told.extend(answers(update(&mut page, FRAME)));
     }
     assert_eq!(told.len(), 1);
-    assert!(told[0].1.is_ok() && raft::Time::from_micros(60_000_000) < page.world().now(), "{told:?}");
+    assert!(told[0].1.is_ok() && raft::Time::from_micros(60_000_000) < page.player.world().now(), "{told:?}");
 }
 
 #[test]

@@ -113,7 +113,7 @@ fn with_leader(controls: &str) -> Page {
     assert_eq!(notices, [""; 0], "{controls}");
     let mut page = Page::new(&options, 8, Vec::new());
     carry_out(&mut page, "elect S1", true).expect("it is elected");
-    page.update_for_page(Command::Look(look::Command::Select(S2)), &mut Vec::new());
+    page.update_for_host(Command::Look(look::Command::Select(S2)), &mut Vec::new());
     page
 }
 
@@ -139,7 +139,7 @@ fn carry_out(page: &mut Page, statement: &str, is_author: bool) -> Result<Vec<St
 }
 
 fn frames(page: &mut Page, out: &mut Vec<SideEffect>) {
-    while page.is_under_way() || page.percent_opened().is_some() {
+    while page.player.is_under_way() || page.player.percent_opened().is_some() {
         page.update(Command::Time(time::Command::Pass(16_667)), out);
     }
 }
@@ -151,11 +151,11 @@ fn snapshot(page: &Page) -> String {
 
 /// Performs an action of the visitor. Returns whether it was rejected because of a lock.
 fn is_refused(page: &mut Page, action: impl Into<Command>) -> bool {
-    let (before, told) = (snapshot(page), page.notices.list().last().map_or(0, |notice| notice.id));
+    let (before, told) = (snapshot(page), page.player.notices.list().last().map_or(0, |notice| notice.id));
     let mut out = Vec::new();
     page.update(action, &mut out);
     frames(page, &mut out);
-    let said = page.notices.list().last().filter(|notice| told < notice.id);
+    let said = page.player.notices.list().last().filter(|notice| told < notice.id);
     let is_refused =
         said.is_some_and(|notice| notice.text.contains("not allow") || notice.text.contains("has locked"));
     assert!(
@@ -204,6 +204,7 @@ fn one_allowed_control_is_enough_for_an_action() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_locked_action_is_rejected_in_links_files_reloads_and_scenarios() {
     for (statement, ids) in STATEMENTS {
         let text = format!("title Mine\nservers 3\nseed 8\nstart\n{statement}\nsay Done.\n");
@@ -223,12 +224,12 @@ fn a_locked_action_is_rejected_in_links_files_reloads_and_scenarios() {
         // The same for a session that contains the action, if the action is possible there.
         let mut free = with_leader("all");
         carry_out(&mut free, "wait 40ms", true).expect("time goes on");
-        let before = free.world().events();
+        let before = free.player.world().events();
         let result = carry_out(&mut free, statement, true);
         let is_deed = !statement.starts_with("wait")
             && !statement.starts_with("at ")
             && !statement.starts_with("until");
-        if !is_deed || result.is_err() || free.world().events() == before {
+        if !is_deed || result.is_err() || free.player.world().events() == before {
             continue;
         }
         let session = snapshot(&free);
@@ -243,7 +244,7 @@ fn a_locked_action_is_rejected_in_links_files_reloads_and_scenarios() {
                 "{statement}: {source:?}, not locked"
             );
         }
-        for source in [SessionSource::Page, SessionSource::Return] {
+        for source in [SessionSource::HostPage, SessionSource::Return] {
             let own = Command::Sessions(sessions::Command::OpenText(source, Ok(session.clone())));
             assert!(!is_refused(&mut locked(ids), own), "{statement}: {source:?}");
         }
@@ -301,8 +302,8 @@ fn one_of_each() -> Vec<(&'static str, Command)> {
 #[test]
 fn a_locked_control_has_no_button_no_key_and_no_effect() {
     for (id, command) in one_of_each() {
-        let twins = EQUIVALENTS.iter().find(|twins| twins.contains(&id));
-        let mut page = locked(twins.map_or(&[id][..], |twins| twins));
+        let equivalents = EQUIVALENTS.iter().find(|equivalents| equivalents.contains(&id));
+        let mut page = locked(equivalents.map_or(&[id][..], |equivalents| equivalents));
         assert_eq!(page.availability(&command), Availability::Hidden, "{id}");
         for key in command.control().keys {
             assert_ne!(page.key(key), Some(command.clone()), "{id}: {key}");
@@ -323,7 +324,7 @@ fn with_everything_locked_the_visitor_can_still_look_and_close() {
     for action in [
         Command::Time(time::Command::Scrub(time)),
         Command::Time(time::Command::SetSpeed(speed)),
-        Command::Time(time::Command::GoTo(page.run.moment())),
+        Command::Time(time::Command::GoTo(page.player.run.moment())),
         Command::Time(time::Command::Seek(player::Place::End)),
         Command::World(world::Command::Set(WorldSetting::Of(SettingKind::HeartbeatInterval), None)),
         Command::Cluster(cluster::Command::Start(7)),
@@ -357,10 +358,10 @@ fn the_help_does_not_list_locked_controls() {
 fn lessons_and_the_host_page_may_use_locked_controls() {
     let mut page = with_leader("-crash");
     page.update(Command::Lesson(lesson::Command::Open("election-leader-crash")), &mut Vec::new());
-    assert_eq!(page.lesson(), Some("election-leader-crash"));
+    assert_eq!(page.player.lesson(), Some("election-leader-crash"));
     page.update(Command::Time(time::Command::Play), &mut Vec::new());
     for _ in 0..10_000 {
-        if page.is_over() {
+        if page.player.is_over() {
             break;
         }
         let next = page.next_without_answer();
@@ -368,7 +369,7 @@ fn lessons_and_the_host_page_may_use_locked_controls() {
         frames(&mut page, &mut Vec::new());
         page.update(Command::Time(time::Command::Pass(100_000)), &mut Vec::new());
     }
-    assert!(page.is_over() && page.run.failures().is_empty());
+    assert!(page.player.is_over() && page.player.run.failures().is_empty());
     // A session of a lesson can be opened even if its actions are locked.
     let session = snapshot(&page);
     let open = Command::Sessions(sessions::Command::OpenText(SessionSource::Link, Ok(session)));

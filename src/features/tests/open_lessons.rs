@@ -21,13 +21,16 @@ fn act(page: &mut Page, action: impl Into<Command>) {
 fn a_lesson_opens_at_its_beginning_and_can_be_closed() {
     let mut page = page("servers=4&load=250&panels=all");
     act(&mut page, lesson::Command::Open("log-figure-7"));
-    assert_eq!(page.scenario_title(), Some("Repairing logs that differ (Figure 7)"));
-    assert_eq!((page.world().hosts().len(), page.world().now()), (7, raft::Time::ZERO));
-    assert_eq!((page.lesson(), page.is_playing(), page.has_past()), (Some("log-figure-7"), false, false));
+    assert_eq!(page.player.scenario_title(), Some("Repairing logs that differ (Figure 7)"));
+    assert_eq!((page.player.world().hosts().len(), page.player.world().now()), (7, raft::Time::ZERO));
+    assert_eq!(
+        (page.player.lesson(), page.player.is_playing(), page.player.has_past()),
+        (Some("log-figure-7"), false, false)
+    );
     act(&mut page, lesson::Command::Open("client-retry"));
     act(&mut page, lesson::Command::Leave);
-    assert_eq!((page.scenario_title(), page.lesson()), (None, None));
-    let setup = page.world().setup();
+    assert_eq!((page.player.scenario_title(), page.player.lesson()), (None, None));
+    let setup = page.player.world().setup();
     assert_eq!((setup.servers, setup.seed), (4, 99), "free play is as it was");
     assert!(setup.load_interval.is_some());
 }
@@ -37,28 +40,34 @@ fn every_lesson_can_be_opened() {
     let mut page = page("");
     for lesson in LESSONS {
         act(&mut page, lesson::Command::Open(lesson.name));
-        assert_eq!(page.lesson(), Some(lesson.name));
-        assert_eq!(page.notices.list(), []);
+        assert_eq!(page.player.lesson(), Some(lesson.name));
+        assert_eq!(page.player.notices.list(), []);
     }
 }
 
 #[test]
 fn start_again_and_random_run_keep_the_scenario() {
     let mut page = page("scenario=election-first");
-    assert_eq!(page.seed(), 7, "its own");
+    assert_eq!(page.player.seed(), 7, "its own");
     page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     page.update(Command::Cluster(cluster::Command::StartAgain), &mut Vec::new());
-    assert_eq!((page.lesson(), page.world().events(), page.seed()), (Some("election-first"), 0, 7));
+    assert_eq!(
+        (page.player.lesson(), page.player.world().events(), page.player.seed()),
+        (Some("election-first"), 0, 7)
+    );
     page.update(Command::Cluster(cluster::Command::Start(8)), &mut Vec::new());
-    assert_eq!((page.lesson(), page.world().events(), page.seed()), (Some("election-first"), 0, 8));
-    assert!(page.has_scenario() && !page.is_playing());
+    assert_eq!(
+        (page.player.lesson(), page.player.world().events(), page.player.seed()),
+        (Some("election-first"), 0, 8)
+    );
+    assert!(page.player.has_scenario() && !page.player.is_playing());
 }
 
 #[test]
 fn a_page_can_start_with_a_scenario_and_another_seed() {
     let page = page("scenario=election-first&seed=5&servers=3");
-    assert_eq!((page.lesson(), page.seed()), (Some("election-first"), 5));
-    assert_eq!(page.world().hosts().len(), 5, "its own");
+    assert_eq!((page.player.lesson(), page.player.seed()), (Some("election-first"), 5));
+    assert_eq!(page.player.world().hosts().len(), 5, "its own");
 }
 
 fn frames(page: &mut Page, seconds: u32) {
@@ -68,25 +77,29 @@ fn frames(page: &mut Page, seconds: u32) {
 }
 
 fn sentence(page: &Page) -> &str {
-    let index = page.sentence().expect("something was said");
-    page.sentences().nth(index).expect("it is there").1.as_str()
+    let index = page.player.sentence().expect("something was said");
+    page.player.sentences().nth(index).expect("it is there").1.as_str()
 }
 
 /// The steps of a lesson if the reader presses *Next* whenever it pauses, or *Show answer* at a question, with their
 /// times.
 fn read_through(page: &mut Page) -> Vec<(usize, Moment)> {
     let mut read = Vec::new();
-    read.extend(page.sentence().map(|index| (index, page.run.moment())));
-    while page.has_next_step() {
+    read.extend(page.player.sentence().map(|index| (index, page.player.run.moment())));
+    while page.player.has_next_step() {
         act(page, page.next_without_answer());
         for _ in 0..10_000 {
-            if !page.is_moving() || page.is_hands_on_task() {
+            if !page.player.is_moving() || page.player.is_hands_on_task() {
                 break;
             }
             page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
         }
-        assert!(!page.is_moving() || page.is_hands_on_task(), "{:?} stops by itself", page.lesson());
-        let here = (page.sentence().expect("something was said"), page.run.moment());
+        assert!(
+            !page.player.is_moving() || page.player.is_hands_on_task(),
+            "{:?} stops by itself",
+            page.player.lesson()
+        );
+        let here = (page.player.sentence().expect("something was said"), page.player.run.moment());
         if read.last().map(|(index, _)| *index) != Some(here.0) {
             read.push(here);
         }
@@ -100,29 +113,38 @@ fn every_lesson_can_be_read_step_by_step_and_back() {
         let mut page = page(&format!("scenario={}&speed=1/2", lesson.name));
         let read = read_through(&mut page);
         let indexes: Vec<usize> = read.iter().map(|(index, _)| *index).collect();
-        assert!(indexes.iter().copied().eq(0..page.sentences().count()), "{}: {indexes:?}", lesson.name);
-        assert_eq!(page.run.failures(), [], "{}", lesson.name);
+        assert!(
+            indexes.iter().copied().eq(0..page.player.sentences().count()),
+            "{}: {indexes:?}",
+            lesson.name
+        );
+        assert_eq!(page.player.run.failures(), [], "{}", lesson.name);
         for (index, moment) in read.iter().rev() {
             // The answer to a question comes before the question.
             for _ in 0..2 {
-                if (page.sentence(), page.run.moment()) != (Some(*index), *moment) {
+                if (page.player.sentence(), page.player.run.moment()) != (Some(*index), *moment) {
                     act(&mut page, lesson::Command::Back);
                 }
             }
-            assert_eq!((page.sentence(), page.run.moment()), (Some(*index), *moment), "{}", lesson.name);
+            assert_eq!(
+                (page.player.sentence(), page.player.run.moment()),
+                (Some(*index), *moment),
+                "{}",
+                lesson.name
+            );
         }
-        assert_eq!(page.run.history().branches().len(), 1, "to read changes nothing");
+        assert_eq!(page.player.run.history().branches().len(), 1, "to read changes nothing");
     }
 }
 
 #[test]
 fn two_steps_at_the_same_moment_are_shown_one_after_the_other() {
     let mut page = page("scenario=election-first");
-    let begin = page.run.moment();
+    let begin = page.player.run.moment();
     assert!(sentence(&page).starts_with("Five servers have just started"));
     act(&mut page, lesson::Command::Next);
     assert!(sentence(&page).starts_with("Each one waits"));
-    assert_eq!((page.run.moment(), page.is_playing()), (begin, false));
+    assert_eq!((page.player.run.moment(), page.player.is_playing()), (begin, false));
     act(&mut page, lesson::Command::Back);
     assert!(sentence(&page).starts_with("Five servers have just started"));
 }
@@ -132,20 +154,20 @@ fn pressing_next_twice_skips_to_the_next_step() {
     let mut page = page("scenario=election-first&speed=1/1000");
     act(&mut page, lesson::Command::Next);
     act(&mut page, lesson::Command::Next);
-    assert!(page.is_playing());
+    assert!(page.player.is_playing());
     frames(&mut page, 1);
     assert!(
-        page.is_playing() && sentence(&page).starts_with("Each one waits"),
+        page.player.is_playing() && sentence(&page).starts_with("Each one waits"),
         "it takes minutes at this speed"
     );
     act(&mut page, lesson::Command::Next);
-    assert!(!page.is_moving());
+    assert!(!page.player.is_moving());
     assert!(sentence(&page).starts_with("One timer expires first"));
-    let there = page.run.moment();
+    let there = page.player.run.moment();
     act(&mut page, lesson::Command::Next);
     frames(&mut page, 1);
     act(&mut page, lesson::Command::Back);
-    assert_eq!(page.run.moment(), there, "back to before things happened");
+    assert_eq!(page.player.run.moment(), there, "back to before things happened");
 }
 
 /// A scenario that only tells something.
@@ -165,15 +187,15 @@ fn auto_play_shows_each_step_long_enough_to_read_it() {
     let mut page = page("speed=1");
     act(&mut page, lesson::Command::OpenText(NARRATION.to_owned()));
     act(&mut page, lesson::Command::StartAutoPlay);
-    assert!(page.is_playing());
+    assert!(page.player.is_playing());
     frames(&mut page, 3);
     assert!(sentence(&page).starts_with("Five servers"), "eleven words take longer");
     frames(&mut page, 4);
     assert!(sentence(&page).starts_with("Each one waits"));
     frames(&mut page, 120);
-    assert!(page.is_over() && !page.is_playing(), "it stops at its end");
-    assert_eq!(page.sentence(), Some(page.sentences().count() - 1));
-    assert!(!page.reading.is_auto_playing(), "the cluster is the visitor's");
+    assert!(page.player.is_over() && !page.player.is_playing(), "it stops at its end");
+    assert_eq!(page.player.sentence(), Some(page.player.sentences().count() - 1));
+    assert!(!page.player.reading().is_auto_playing(), "the cluster is the visitor's");
 }
 
 #[test]
@@ -182,24 +204,27 @@ fn auto_play_never_waits_long_for_the_next_step() {
     act(&mut page, lesson::Command::OpenText(NARRATION.to_owned()));
     act(&mut page, lesson::Command::StartAutoPlay);
     frames(&mut page, 120);
-    assert!(page.is_over(), "two seconds of heartbeats would take half an hour at this speed");
+    assert!(page.player.is_over(), "two seconds of heartbeats would take half an hour at this speed");
 }
 
 #[test]
 fn a_question_and_its_answer_are_one_step() {
     let mut page = asked("say One.\nask Two?\nreply no: R\nwait 100ms\ndecide no leader\nsay Three.\n");
-    assert_eq!(page.sentences().count(), 3);
+    assert_eq!(page.player.sentences().count(), 3);
     come_to_question(&mut page);
-    assert_eq!(page.sentence(), Some(1));
+    assert_eq!(page.player.sentence(), Some(1));
     answer(&mut page, lesson::Command::ShowMe);
     frames(&mut page, 1);
-    assert_eq!((page.sentence(), page.quiz().map(|quiz| quiz.stage)), (Some(1), Some(QuizStage::Decided)));
+    assert_eq!(
+        (page.player.sentence(), page.player.quiz().map(|quiz| quiz.stage)),
+        (Some(1), Some(QuizStage::Decided))
+    );
     act(&mut page, lesson::Command::Next);
-    assert_eq!(page.sentence(), Some(2));
+    assert_eq!(page.player.sentence(), Some(2));
     act(&mut page, lesson::Command::Back);
-    assert_eq!(page.quiz().map(|quiz| quiz.stage), Some(QuizStage::Decided));
+    assert_eq!(page.player.quiz().map(|quiz| quiz.stage), Some(QuizStage::Decided));
     act(&mut page, lesson::Command::Back);
-    assert_eq!(page.quiz().map(|quiz| quiz.stage), Some(QuizStage::Answered));
+    assert_eq!(page.player.quiz().map(|quiz| quiz.stage), Some(QuizStage::Answered));
 }
 
 #[test]
@@ -210,35 +235,42 @@ fn typed_text_is_never_lost() {
     page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     page.update(Command::Cluster(cluster::Command::StartAgain), &mut Vec::new());
     assert_eq!(
-        (&*page.state::<scenarios::State>().text(&page), page.lesson()),
+        (&*page.state::<scenarios::State>().text(&page.player), page.player.lesson()),
         (typed, Some("election-first"))
     );
     act(&mut page, lesson::Command::Open("log-figure-7"));
-    assert!(page.state::<scenarios::State>().text(&page).starts_with("title Repairing logs"));
-    assert!(page.notices.list()[0].text.contains("kept"));
+    assert!(page.state::<scenarios::State>().text(&page.player).starts_with("title Repairing logs"));
+    assert!(page.player.notices.list()[0].text.contains("kept"));
     act(&mut page, scenarios::Command::BringBack);
     assert_eq!(
-        (&*page.state::<scenarios::State>().text(&page), page.state::<scenarios::State>().kept.is_some()),
+        (
+            &*page.state::<scenarios::State>().text(&page.player),
+            page.state::<scenarios::State>().kept.is_some()
+        ),
         (typed, false)
     );
     act(&mut page, scenarios::Command::Revert);
-    assert!(page.state::<scenarios::State>().text(&page).starts_with("title Repairing logs"));
+    assert!(page.state::<scenarios::State>().text(&page.player).starts_with("title Repairing logs"));
     act(&mut page, scenarios::Command::BringBack);
-    assert_eq!(&*page.state::<scenarios::State>().text(&page), typed);
+    assert_eq!(&*page.state::<scenarios::State>().text(&page.player), typed);
     act(&mut page, scenarios::Command::Run);
     assert_eq!(
-        (page.scenario_title(), page.state::<scenarios::State>().edited.is_some(), page.lesson()),
+        (
+            page.player.scenario_title(),
+            page.state::<scenarios::State>().edited.is_some(),
+            page.player.lesson()
+        ),
         (Some("Mine"), false, None)
     );
-    assert!(page.is_playing(), "it has said nothing yet, so it goes on");
+    assert!(page.player.is_playing(), "it has said nothing yet, so it goes on");
     page.update(Command::Cluster(cluster::Command::StartAgain), &mut Vec::new());
-    assert_eq!(page.scenario_title(), Some("Mine"));
+    assert_eq!(page.player.scenario_title(), Some("Mine"));
 }
 
 #[test]
 fn a_text_with_errors_is_not_run_and_not_lost() {
     let mut page = page("scenario=election-first");
-    let digest = page.world().digest();
+    let digest = page.player.world().digest();
     let broken = "title Mine\nservers 3\ncrahs S1\nsay ü\n";
     act(&mut page, scenarios::Command::Type(broken.to_owned()));
     let [error] = page.state::<scenarios::State>().errors() else {
@@ -255,13 +287,16 @@ fn a_text_with_errors_is_not_run_and_not_lost() {
     let mut out = Vec::new();
     page.update(Command::Scenarios(scenarios::Command::Run), &mut out);
     assert_eq!(out, [SideEffect::Focus(Focus::Text { line: 3, from: 21, until: 21 })]);
-    assert!(page.notices.list()[0].text.contains("line 3"));
-    assert_eq!((page.world().digest(), &*page.state::<scenarios::State>().text(&page)), (digest, broken));
+    assert!(page.player.notices.list()[0].text.contains("line 3"));
+    assert_eq!(
+        (page.player.world().digest(), &*page.state::<scenarios::State>().text(&page.player)),
+        (digest, broken)
+    );
     act(&mut page, scenarios::Command::Type(broken.replace("crahs", "crash")));
     assert_eq!(page.state::<scenarios::State>().errors(), []);
     act(&mut page, scenarios::Command::Run);
     frames(&mut page, 1);
-    assert_eq!((page.scenario_title(), sentence(&page)), (Some("Mine"), "ü"));
+    assert_eq!((page.player.scenario_title(), sentence(&page)), (Some("Mine"), "ü"));
 }
 
 #[test]
@@ -270,10 +305,10 @@ fn the_current_line_is_marked_even_without_the_original_text() {
     let text = "# one\n\n\nservers 3\n\n\nelect S1\n\nsay Done.\n";
     let scenario = Scenario::parse(text).expect("it can be read");
     page.change(|player| player.begin(Experiment::new(scenario).expect("it can work")));
-    let text = page.state::<scenarios::State>().text(&page);
-    let line = |number| text.lines().nth(page.line_in_text(number) as usize - 1);
+    let text = page.state::<scenarios::State>().text(&page.player);
+    let line = |number| text.lines().nth(page.player.line_in_text(number) as usize - 1);
     assert_eq!((line(7), line(9)), (Some("elect    S1"), Some("say      Done.")));
-    assert_eq!((page.lesson(), page.state::<scenarios::State>().edited.is_some()), (None, false));
+    assert_eq!((page.player.lesson(), page.state::<scenarios::State>().edited.is_some()), (None, false));
 }
 
 const LOST_LEADER: &str = "\
@@ -302,7 +337,7 @@ fn answer(page: &mut Page, action: impl Into<crate::features::Command>) {
 /// Presses *Next* until the question is there.
 fn come_to_question(page: &mut Page) {
     for _ in 0..10 {
-        if page.waits_for_answer() {
+        if page.player.waits_for_answer() {
             return;
         }
         act(page, lesson::Command::Next);
@@ -328,7 +363,7 @@ fn time_stops_at_a_question_however_it_passes() {
         let mut page = asked(LOST_LEADER);
         come(&mut page);
         assert_eq!(sentence(&page), "Will S1 still lead in a second?");
-        let there = page.run.moment();
+        let there = page.player.run.moment();
         for action in [
             Command::Lesson(lesson::Command::Next),
             Command::Time(time::Command::Play),
@@ -337,11 +372,11 @@ fn time_stops_at_a_question_however_it_passes() {
         ] {
             page.update(action, &mut Vec::new());
             frames(&mut page, 1);
-            assert_eq!(page.notices.list().last().map(|notice| &*notice.text), Some(ANSWER_FIRST));
-            assert_eq!((page.run.moment(), page.is_playing()), (there, false));
+            assert_eq!(page.player.notices.list().last().map(|notice| &*notice.text), Some(ANSWER_FIRST));
+            assert_eq!((page.player.run.moment(), page.player.is_playing()), (there, false));
         }
-        assert_eq!(page.quiz().expect("it is asked").question.answer, None);
-        assert!(page.run.is_at_end(), "nothing later is known");
+        assert_eq!(page.player.quiz().expect("it is asked").question.answer, None);
+        assert!(page.player.run.is_at_end(), "nothing later is known");
     }
 }
 
@@ -355,16 +390,16 @@ fn an_answer_lets_the_run_decide() {
         let mut page = asked(LOST_LEADER);
         come_to_question(&mut page);
         answer(&mut page, given);
-        assert_eq!(page.quiz().map(|quiz| quiz.stage), Some(QuizStage::Answered));
+        assert_eq!(page.player.quiz().map(|quiz| quiz.stage), Some(QuizStage::Answered));
         frames(&mut page, 3);
-        let Quiz { question, stage, given } = page.quiz().expect("it is the same step");
+        let Quiz { question, stage, given } = page.player.quiz().expect("it is the same step");
         assert_eq!((stage, question.answer, given), (QuizStage::Decided, Some(QuizAnswer::No), remembered));
-        assert!(!page.is_playing());
-        let reason = page.reason_of_answer().expect("S1 does not lead");
+        assert!(!page.player.is_playing());
+        let reason = page.player.reason_of_answer().expect("S1 does not lead");
         assert_eq!(reason.headline, "S1 has crashed");
         act(&mut page, lesson::Command::Next);
         frames(&mut page, 1);
-        assert_eq!((sentence(&page), page.quiz()), ("That was it.", None));
+        assert_eq!((sentence(&page), page.player.quiz()), ("That was it.", None));
     }
 }
 
@@ -374,7 +409,7 @@ fn without_a_rule_against_it_an_answer_shows_the_most_important_decision() {
     come_to_question(&mut page);
     answer(&mut page, lesson::Command::ShowMe);
     frames(&mut page, 3);
-    let reason = page.reason_of_answer().expect("there was an election");
+    let reason = page.player.reason_of_answer().expect("there was an election");
     assert!(reason.headline.contains("leader of term 2"), "{}", reason.headline);
 }
 
@@ -385,10 +420,10 @@ fn the_first_answer_to_a_question_stays() {
     answer(&mut page, lesson::Command::Answer(QuizAnswer::Yes));
     frames(&mut page, 3);
     act(&mut page, lesson::Command::Back);
-    let quiz = page.quiz().expect("this is the question");
+    let quiz = page.player.quiz().expect("this is the question");
     assert_eq!((quiz.stage, quiz.given), (QuizStage::Answered, Some(QuizAnswer::Yes)));
     answer(&mut page, lesson::Command::Answer(QuizAnswer::No));
-    assert_eq!(page.quiz().and_then(|quiz| quiz.given), Some(QuizAnswer::Yes));
+    assert_eq!(page.player.quiz().and_then(|quiz| quiz.given), Some(QuizAnswer::Yes));
     page.update(Command::Cluster(cluster::Command::StartAgain), &mut Vec::new());
     come_to_question(&mut page);
 }
@@ -397,19 +432,22 @@ fn the_first_answer_to_a_question_stays() {
 fn a_reader_can_try_it_on_another_branch() {
     let mut page = asked(LOST_LEADER);
     come_to_question(&mut page);
-    let there = page.run.moment();
+    let there = page.player.run.moment();
     answer(&mut page, lesson::Command::Answer(QuizAnswer::Yes));
     frames(&mut page, 3);
     answer(&mut page, lesson::Command::TryIt);
-    assert_eq!((page.run.moment(), page.is_playing(), sentence(&page).ends_with('?')), (there, false, true));
+    assert_eq!(
+        (page.player.run.moment(), page.player.is_playing(), sentence(&page).ends_with('?')),
+        (there, false, true)
+    );
     let [s2, s3] = [2, 3].map(raft::ServerId::new);
     for server in [s2, s3] {
         page.act(sim::Action::Server(server, sim::ServerAction::Crash));
     }
-    assert_eq!(page.run.history().branches().len(), 2);
+    assert_eq!(page.player.run.history().branches().len(), 2);
     act(&mut page, lesson::Command::Next);
     frames(&mut page, 3);
-    let quiz = page.quiz().expect("it is decided again");
+    let quiz = page.player.quiz().expect("it is decided again");
     assert_eq!((quiz.stage, quiz.question.answer), (QuizStage::Decided, Some(QuizAnswer::No)));
 }
 
@@ -418,29 +456,29 @@ fn a_question_can_be_decided_at_once() {
     let mut page =
         asked("elect S1\nask Who leads?\ndecide which servers leads\nsay Yes.\nask 1?\ndecide S1 term");
     come_to_question(&mut page);
-    assert!(page.quiz().is_some_and(|quiz| quiz.question.answer.is_none()), "the answer is hidden");
+    assert!(page.player.quiz().is_some_and(|quiz| quiz.question.answer.is_none()), "the answer is hidden");
     answer(&mut page, lesson::Command::EnterAnswer);
-    assert!(page.waits_for_answer(), "no server is chosen");
+    assert!(page.player.waits_for_answer(), "no server is chosen");
     for server in [1, 2, 2] {
         answer(&mut page, lesson::Command::ChooseAnswer(raft::ServerId::new(server)));
     }
     answer(&mut page, lesson::Command::EnterAnswer);
-    let quiz = page.quiz().expect("it is decided");
+    let quiz = page.player.quiz().expect("it is decided");
     assert_eq!((quiz.stage, quiz.given), (QuizStage::Decided, quiz.question.answer));
     act(&mut page, lesson::Command::Next);
     assert_eq!(sentence(&page), "Yes.");
     act(&mut page, lesson::Command::Next);
     answer(&mut page, lesson::Command::TypeAnswer("x".to_owned()));
     answer(&mut page, lesson::Command::EnterAnswer);
-    assert!(page.waits_for_answer(), "this is no number");
+    assert!(page.player.waits_for_answer(), "this is no number");
     answer(&mut page, lesson::Command::TypeAnswer(" 1 ".to_owned()));
     answer(&mut page, lesson::Command::EnterAnswer);
-    let quiz = page.quiz().expect("it is decided");
+    let quiz = page.player.quiz().expect("it is decided");
     assert_eq!(
         (quiz.given, quiz.question.answer),
         (Some(QuizAnswer::Number(1)), Some(QuizAnswer::Number(1)))
     );
-    assert!(!page.has_next_step());
+    assert!(!page.player.has_next_step());
 }
 
 #[test]
@@ -451,7 +489,7 @@ fn a_page_that_shows_no_questions_does_not_wait_for_answers() {
         act(&mut page, lesson::Command::Next);
         frames(&mut page, 3);
     }
-    assert!(page.is_over());
+    assert!(page.player.is_over());
 }
 
 #[test]
@@ -461,12 +499,12 @@ fn auto_play_goes_on_after_an_answer() {
     frames(&mut page, 60);
     answer(&mut page, lesson::Command::ShowMe);
     frames(&mut page, 60);
-    assert_eq!((sentence(&page), page.is_over()), ("That was it.", true));
+    assert_eq!((sentence(&page), page.player.is_over()), ("That was it.", true));
 }
 
 /// The result of a student's completion code.
 fn checked(page: &Page) -> homework::Checked {
-    let (number, code) = page.completion_code().expect("the lesson is over");
+    let (number, code) = page.player.completion_code().expect("the lesson is over");
     assert_eq!(number.to_string(), "4711");
     homework::check(&code.parse().expect(code)).expect(code)
 }
@@ -474,21 +512,22 @@ fn checked(page: &Page) -> homework::Checked {
 /// Checks that the student's code is valid for a lecturer, and says the same about the task as the page.
 #[track_caller]
 fn check_accepted(page: &Page, way: &str) {
-    let (_, code) = page.completion_code().unwrap_or_else(|| panic!("{:?}, {way}: no code", page.lesson()));
+    let (_, code) =
+        page.player.completion_code().unwrap_or_else(|| panic!("{:?}, {way}: no code", page.player.lesson()));
     assert!(homework::Class::check(format!("4711,{code}").as_bytes()).is_valid(), "{way}: {code}");
-    assert_eq!(checked(page).task, page.completed_task(), "{way}: {code}");
+    assert_eq!(checked(page).task, page.player.completed_task(), "{way}: {code}");
 }
 
 /// Reads to the end or to the task, and gives one of the offered answers to each question.
 fn answer_through(page: &mut Page, which: usize) {
     for _ in 0..200 {
-        if page.waits_for_answer() {
-            let question = page.quiz().expect("it waits").question;
+        if page.player.waits_for_answer() {
+            let question = page.player.quiz().expect("it waits").question;
             let offered: Vec<_> =
                 question.answer.into_iter().chain(question.replies.iter().map(|reply| reply.1)).collect();
             let answer = offered.get(which % offered.len().max(1)).copied();
             act(page, answer.map_or(lesson::Command::ShowMe, lesson::Command::Answer));
-        } else if page.has_next_step() && !page.is_hands_on_task() {
+        } else if page.player.has_next_step() && !page.player.is_hands_on_task() {
             act(page, lesson::Command::Next);
         } else {
             return;
@@ -505,7 +544,7 @@ fn every_way_through_a_lesson_ends_with_a_code_that_the_checker_accepts() {
 
 #[test]
 #[ignore = "slow"]
-fn whole_every_way_through_every_lesson_ends_with_a_code_that_the_checker_accepts() {
+fn sweep_every_way_through_every_lesson_ends_with_a_code_that_the_checker_accepts() {
     check_every_way(1);
 }
 
@@ -516,9 +555,9 @@ fn check_every_way(stride: usize) {
     for lesson in kind(false).chain(kind(true)) {
         let open = || page(&format!("scenario={}&for=4711&seed=1&speed=1", lesson.name));
         let mut page = open();
-        assert_eq!((page.lesson(), page.completion_code()), (Some(lesson.name), None));
+        assert_eq!((page.player.lesson(), page.player.completion_code()), (Some(lesson.name), None));
         read_through(&mut page);
-        if !page.has_open_task() {
+        if !page.player.has_open_task() {
             check_accepted(&page, "shown answers");
             let mut page = open();
             answer_through(&mut page, 1);
@@ -544,7 +583,7 @@ fn check_every_way(stride: usize) {
             }
             read_through(&mut page);
             check_accepted(&page, way);
-            assert_eq!(page.completed_task(), Some(homework::Task::Shown), "{}, {way}", lesson.name);
+            assert_eq!(page.player.completed_task(), Some(homework::Task::Shown), "{}, {way}", lesson.name);
         }
     }
 }
@@ -553,10 +592,10 @@ fn check_every_way(stride: usize) {
 fn a_students_first_answers_stay_when_the_lesson_starts_again() {
     let mut page = page("scenario=log-three-of-five&for=4711&speed=1");
     answer_through(&mut page, 1);
-    let first = page.completion_code().map(|(_, code)| code.to_owned());
+    let first = page.player.completion_code().map(|(_, code)| code.to_owned());
     act(&mut page, cluster::Command::StartAgain);
     answer_through(&mut page, 0);
-    assert_eq!(page.completion_code().map(|(_, code)| code.to_owned()), first);
+    assert_eq!(page.player.completion_code().map(|(_, code)| code.to_owned()), first);
 }
 
 #[test]
@@ -570,7 +609,7 @@ fn a_lesson_that_is_set_as_a_file_ends_with_a_code() {
 #[test]
 fn a_code_has_the_first_answers_and_the_solution_of_the_reader() {
     let mut page = page("scenario=basics-8-your-turn&for=4711&speed=1");
-    while !page.waits_for_answer() {
+    while !page.player.waits_for_answer() {
         act(&mut page, lesson::Command::Next);
         frames(&mut page, 5);
     }
@@ -579,7 +618,10 @@ fn a_code_has_the_first_answers_and_the_solution_of_the_reader() {
     // The lesson has changed an option by now.
     act(&mut page, cluster::Command::StartAgain);
     read_through(&mut page);
-    assert!(page.is_hands_on_task() && page.completion_code().is_none(), "the goal isn't reached");
+    assert!(
+        page.player.is_hands_on_task() && page.player.completion_code().is_none(),
+        "the goal isn't reached"
+    );
     for server in 1..=4 {
         frames(&mut page, 1);
         let crash = sim::Action::Server(raft::ServerId::new(server), sim::ServerAction::Crash);
@@ -603,13 +645,13 @@ fn another_seed_is_not_homework() {
     assert!(checked(&page).is_solved);
     page.update(Command::Cluster(cluster::Command::Start(5)), &mut Vec::new());
     read_through(&mut page);
-    assert_eq!(page.completion_code(), None);
+    assert_eq!(page.player.completion_code(), None);
 }
 
 /// A lesson for beginners, as it opens for them.
 fn lesson(name: &str) -> Page {
     let page = page(&format!("scenario={name}&speed=1"));
-    assert_eq!(page.screen.detail(&page), Detail::Values);
+    assert_eq!(page.screen.detail(&page.player), Detail::Values);
     page
 }
 
@@ -619,7 +661,7 @@ fn crash(page: &mut Page, server: u8) {
 }
 
 fn crashed(page: &Page) -> usize {
-    page.world().hosts().iter().filter(|host| host.server().is_none()).count()
+    page.player.world().hosts().iter().filter(|host| host.server().is_none()).count()
 }
 
 #[test]
@@ -627,16 +669,16 @@ fn beginners_read_no_answer_before_the_run_has_given_it() {
     for basic in lessons::basics() {
         let mut page = lesson(basic.name);
         let mut asked = None;
-        while page.has_next_step() {
-            if page.waits_for_answer() {
-                asked = Some(page.run.moment());
+        while page.player.has_next_step() {
+            if page.player.waits_for_answer() {
+                asked = Some(page.player.run.moment());
             }
             let next = page.next_without_answer();
             act(&mut page, next);
             for _ in 0..1_000 {
-                let is_shown = page.quiz().is_some_and(|quiz| quiz.question.answer.is_some());
-                assert!(!is_shown || asked < Some(page.run.moment()), "{}", basic.name);
-                if !page.is_moving() || page.is_hands_on_task() {
+                let is_shown = page.player.quiz().is_some_and(|quiz| quiz.question.answer.is_some());
+                assert!(!is_shown || asked < Some(page.player.run.moment()), "{}", basic.name);
+                if !page.player.is_moving() || page.player.is_hands_on_task() {
                     break;
                 }
                 page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
@@ -650,10 +692,10 @@ fn the_answer_about_crashes_comes_after_the_crashes() {
     let mut page = lesson("basics-2-majority");
     come_to_question(&mut page);
     answer(&mut page, lesson::Command::Answer(QuizAnswer::Number(3)));
-    let quiz = page.quiz().expect("it was asked");
+    let quiz = page.player.quiz().expect("it was asked");
     assert_eq!((crashed(&page), quiz.stage, quiz.question.answer), (0, QuizStage::Answered, None));
     frames(&mut page, 5);
-    let quiz = page.quiz().expect("it stays");
+    let quiz = page.player.quiz().expect("it stays");
     assert_eq!((crashed(&page), quiz.stage), (2, QuizStage::Decided));
     assert_eq!(
         (quiz.given, quiz.question.answer),
@@ -661,7 +703,7 @@ fn the_answer_about_crashes_comes_after_the_crashes() {
     );
     assert!(sentence(&page).starts_with("Two servers have crashed"));
     act(&mut page, lesson::Command::Back);
-    assert_eq!((crashed(&page), page.quiz().map(|quiz| quiz.stage)), (0, Some(QuizStage::Answered)));
+    assert_eq!((crashed(&page), page.player.quiz().map(|quiz| quiz.stage)), (0, Some(QuizStage::Answered)));
 }
 
 #[test]
@@ -670,43 +712,43 @@ fn a_goal_answers_its_question() {
     come_to_question(&mut page);
     answer(&mut page, lesson::Command::Answer(QuizAnswer::Number(2)));
     frames(&mut page, 2);
-    assert!(page.is_hands_on_task());
-    assert_eq!(page.quiz().map(|quiz| quiz.question.answer), Some(None));
+    assert!(page.player.is_hands_on_task());
+    assert_eq!(page.player.quiz().map(|quiz| quiz.question.answer), Some(None));
     crash(&mut page, 1);
     frames(&mut page, 2);
-    assert!(page.world().leader().is_some(), "time goes on, and the others choose a leader");
+    assert!(page.player.world().leader().is_some(), "time goes on, and the others choose a leader");
     for server in 2..=4 {
         crash(&mut page, server);
     }
     frames(&mut page, 1);
-    assert_eq!(page.quiz().map(|quiz| quiz.question.answer), Some(Some(QuizAnswer::Number(3))));
+    assert_eq!(page.player.quiz().map(|quiz| quiz.question.answer), Some(Some(QuizAnswer::Number(3))));
 }
 
 #[test]
 fn beginners_try_a_question_with_a_cluster_of_their_own() {
     let mut page = lesson("basics-2-majority");
     come_to_question(&mut page);
-    let asked = page.run.moment();
+    let asked = page.player.run.moment();
     answer(&mut page, lesson::Command::Answer(QuizAnswer::Number(3)));
     frames(&mut page, 5);
-    let there = (page.run.moment(), page.sentence());
+    let there = (page.player.run.moment(), page.player.sentence());
     answer(&mut page, lesson::Command::TryIt);
-    assert_eq!((page.run.moment(), page.is_moving()), (asked, false));
+    assert_eq!((page.player.run.moment(), page.player.is_moving()), (asked, false));
     // The answer stays, and time only passes when the visitor wants.
     for server in [1, 2, 3] {
         crash(&mut page, server);
         frames(&mut page, 1);
-        assert_eq!((page.world().now(), page.is_moving()), (asked.at, false));
-        assert_eq!(page.quiz().and_then(|quiz| quiz.given), Some(QuizAnswer::Number(3)));
+        assert_eq!((page.player.world().now(), page.player.is_moving()), (asked.at, false));
+        assert_eq!(page.player.quiz().and_then(|quiz| quiz.given), Some(QuizAnswer::Number(3)));
     }
     page.update(Command::Time(time::Command::Play), &mut Vec::new());
     frames(&mut page, 3);
-    assert_eq!((crashed(&page), page.world().leader()), (3, None), "three are too many");
-    assert!(!page.progress.has_done(page.current_lesson().expect("it is one")));
+    assert_eq!((crashed(&page), page.player.world().leader()), (3, None), "three are too many");
+    assert!(!page.player.progress.has_done(page.player.current_lesson().expect("it is one")));
     act(&mut page, lesson::Command::Next);
-    assert_eq!((page.run.moment(), page.sentence()), there);
+    assert_eq!((page.player.run.moment(), page.player.sentence()), there);
     read_through(&mut page);
-    assert_eq!(page.run.failures(), []);
+    assert_eq!(page.player.run.failures(), []);
 }
 
 #[test]
@@ -726,8 +768,8 @@ fn a_trial_is_over_with_its_lesson() {
         let session = page.session().expect("it can be told");
         assert!(session.contains("S3 has taken over"), "a reload leads to the lesson");
         way(&mut page);
-        assert!(!page.is_trying());
-        let lines = &page.run.scenario().lines;
+        assert!(!page.player.is_trying());
+        let lines = &page.player.run.scenario().lines;
         assert!(
             lines.iter().any(|line| line.statement.prose().is_some_and(|text| text.as_str().contains("?")))
         );
@@ -743,16 +785,16 @@ fn whatever_the_visitor_does_to_the_cluster_every_lesson_can_be_read_to_its_end(
     ];
     for (at, lesson) in LESSONS.iter().enumerate() {
         let mut page = page(&format!("scenario={}&speed=1", lesson.name));
-        let steps = page.sentences().count();
+        let steps = page.player.sentences().count();
         let mut has_changed = false;
         for _ in 0..10 * steps {
-            if !page.has_next_step() {
+            if !page.player.has_next_step() {
                 break;
             }
-            assert!(!page.progress.has_done(lesson), "{}", lesson.name);
+            assert!(!page.player.progress.has_done(lesson), "{}", lesson.name);
             if !has_changed
-                && !page.waits_for_answer()
-                && page.sentence().map_or(0, |index| index + 1) == at % steps
+                && !page.player.waits_for_answer()
+                && page.player.sentence().map_or(0, |index| index + 1) == at % steps
             {
                 page.act(deeds[at % 3](&page));
                 has_changed = true;
@@ -760,14 +802,14 @@ fn whatever_the_visitor_does_to_the_cluster_every_lesson_can_be_read_to_its_end(
             let next = page.next_without_answer();
             act(&mut page, next);
             for _ in 0..5_000 {
-                if !page.is_moving() || page.is_hands_on_task() {
+                if !page.player.is_moving() || page.player.is_hands_on_task() {
                     break;
                 }
                 page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
             }
         }
-        assert!(!page.has_next_step() && page.is_over(), "{}", lesson.name);
-        assert_eq!(page.run.failures(), [], "{}", lesson.name);
+        assert!(!page.player.has_next_step() && page.player.is_over(), "{}", lesson.name);
+        assert_eq!(page.player.run.failures(), [], "{}", lesson.name);
     }
 }
 
@@ -776,18 +818,18 @@ fn the_first_answers_of_a_student_stay_after_an_interruption() {
     let lesson = "scenario=log-three-of-five&for=4711&speed=1";
     let ask = |query: &str| {
         let mut page = page(query);
-        while page.quiz().is_none() {
+        while page.player.quiz().is_none() {
             act(&mut page, lesson::Command::Next);
             frames(&mut page, 5);
         }
         page
     };
     let mut first = ask(lesson);
-    assert!(first.waits_for_answer() && first.answers_so_far().is_empty());
+    assert!(first.player.waits_for_answer() && first.player.answers_so_far().is_empty());
     act(&mut first, lesson::Command::Answer(QuizAnswer::Number(5)));
-    assert_eq!(first.answers_so_far(), "5");
+    assert_eq!(first.player.answers_so_far(), "5");
     let mut again = ask(&format!("{lesson}&answers=5"));
-    assert!(!again.waits_for_answer(), "the answer is given");
+    assert!(!again.player.waits_for_answer(), "the answer is given");
     read_through(&mut again);
     assert_eq!(checked(&again).replies[0].given, Some(QuizAnswer::Number(5)));
 }
@@ -798,7 +840,7 @@ fn a_lecturers_own_scenario_ends_with_a_code() {
     let options = Options { text: Some(text.to_owned()), ..Options::parse("for=4711&speed=1").0 };
     let mut page = Page::new(&options, 1, Vec::new());
     read_through(&mut page);
-    let (_, code) = page.completion_code().expect("the scenario is over");
+    let (_, code) = page.player.completion_code().expect("the scenario is over");
     let code = code.parse::<homework::Code>().expect(code);
     assert_eq!(code.lesson, homework::own_name(text));
     assert!(homework::check_own(&code, text).is_ok());

@@ -22,8 +22,8 @@ fn open(page: &mut Page, source: SessionSource, text: &str) {
             source => sessions::Command::OpenText(source, Ok(text.to_owned())).into(),
         },
     );
-    while page.is_opening() {
-        assert!(page.is_moving(), "frames are asked for");
+    while page.player.is_opening() {
+        assert!(page.player.is_moving(), "frames are asked for");
         update(page, FRAME);
     }
 }
@@ -45,8 +45,8 @@ fn played() -> Page {
 }
 
 fn position(page: &Page) -> (u64, sim::Moment, sim::Moment, sim::Moment) {
-    let run = &page.run;
-    (page.world().digest(), page.beginning(), run.moment(), run.end())
+    let run = &page.player.run;
+    (page.player.world().digest(), page.player.beginning(), run.moment(), run.end())
 }
 
 #[test]
@@ -57,11 +57,14 @@ fn an_opened_session_shows_the_same_moment_and_panel() {
     open(&mut other, SessionSource::Link, &text);
     assert_eq!(position(&other), position(&sent));
     assert_eq!(
-        (other.screen.tab, other.selection, other.speed()),
-        (sent.screen.tab, sent.selection, sent.speed())
+        (other.screen.tab, other.player.selection(), other.player.speed()),
+        (sent.screen.tab, sent.player.selection(), sent.player.speed())
     );
-    assert!(!other.is_playing() && !other.is_moving());
-    assert_eq!(other.notices.list().last().map(|notice| &*notice.text), Some("You opened a shared moment"));
+    assert!(!other.player.is_playing() && !other.player.is_moving());
+    assert_eq!(
+        other.player.notices.list().last().map(|notice| &*notice.text),
+        Some("You opened a shared moment")
+    );
     assert_eq!(other.session().expect("it can be told"), text);
 }
 
@@ -72,7 +75,7 @@ fn a_reload_continues_playback_without_a_notice() {
     let mut other = page("servers=3&paused");
     open(&mut other, SessionSource::Reload, &sent.session().expect("it can be told"));
     assert_eq!(position(&other), position(&sent));
-    assert!(other.is_playing() && other.notices.list().is_empty());
+    assert!(other.player.is_playing() && other.player.notices.list().is_empty());
 }
 
 /// A changed session with a valid checksum.
@@ -80,8 +83,7 @@ fn changed(text: &str, from: &str, to: &str) -> String {
     let (_, body) = text.split_once("sum ").and_then(|(_, rest)| rest.split_once('\n')).expect("a sum");
     assert!(body.contains(from), "{from} is not in {body}");
     let body = body.replacen(from, to, 1);
-    let step = |sum: u32, _| if sum & 1 == 1 { sum >> 1 ^ 0xEDB8_8320 } else { sum >> 1 };
-    let sum = !body.bytes().fold(!0, |sum, byte| (0..8).fold(sum ^ u32::from(byte), step));
+    let sum = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC).checksum(body.as_bytes());
     format!("raft-session 1\nsum {sum:08x}\n{body}")
 }
 
@@ -92,11 +94,11 @@ fn a_session_from_an_older_version_opens_with_one_notice() {
     let check = |source, text: &str, expected: &str| {
         let mut other = page("servers=3");
         open(&mut other, source, text);
-        assert_eq!(other.world().now(), sent.world().now());
-        let told: Vec<&str> = other.notices.list().iter().map(|notice| &*notice.text).collect();
+        assert_eq!(other.player.world().now(), sent.player.world().now());
+        let told: Vec<&str> = other.player.notices.list().iter().map(|notice| &*notice.text).collect();
         assert_eq!(told, [expected]);
     };
-    let digest = format!("{:016x}", sent.world().digest());
+    let digest = format!("{:016x}", sent.player.world().digest());
     let updated = changed(&text, &digest, "0123456789abcdef");
     check(
         SessionSource::Link,
@@ -116,7 +118,7 @@ fn a_session_from_an_older_version_opens_with_one_notice() {
     let twice = changed(&text, "crash    S2\n", "crash    S2\ncrash    S2\n");
     let mut other = page("");
     open(&mut other, SessionSource::Link, &twice);
-    let told = &other.notices.list().last().expect("it is said").text;
+    let told = &other.player.notices.list().last().expect("it is said").text;
     assert!(told.contains("may differ. Skipped, because it no longer applies: crash S2 at "), "{told}");
 }
 
@@ -127,7 +129,7 @@ fn an_invalid_session_is_reported_and_changes_nothing() {
     let mut check = |source, text: &str, expected: &str| {
         open(&mut page, source, text);
         assert_eq!(position(&page), before);
-        let told = &page.notices.list().last().expect("it is said").text;
+        let told = &page.player.notices.list().last().expect("it is said").text;
         assert!(told.starts_with(expected), "{told}");
     };
     check(SessionSource::Link, &text[..200], "Can't open this link: it is damaged");
@@ -150,8 +152,8 @@ fn an_invalid_session_is_reported_and_changes_nothing() {
         &mut page,
         Command::Opening(opening::Command::OpenLink(SessionSource::Link, "#r2z.AAAA".to_owned())),
     );
-    assert!(page.notices.list().last().expect("it is said").text.contains("its format is 2"));
-    let notices = page.notices.list().len();
+    assert!(page.player.notices.list().last().expect("it is said").text.contains("its format is 2"));
+    let notices = page.player.notices.list().len();
     assert_eq!(
         update(
             &mut page,
@@ -159,7 +161,7 @@ fn an_invalid_session_is_reported_and_changes_nothing() {
         ),
         []
     );
-    assert_eq!(page.notices.list().len(), notices, "other fragments are ignored");
+    assert_eq!(page.player.notices.list().len(), notices, "other fragments are ignored");
 }
 
 #[test]
@@ -184,7 +186,7 @@ fn a_hundred_damaged_links_and_files_are_rejected_with_a_short_message() {
         };
         open(&mut page, [SessionSource::Link, SessionSource::File][number % 2], &damaged);
         assert_eq!(position(&page), before, "{damaged}");
-        let told = &page.notices.list().last().expect("it is said").text;
+        let told = &page.player.notices.list().last().expect("it is said").text;
         assert!(told.starts_with(["Can't open this link: ", "Can't open this file: "][number % 2]), "{told}");
         assert!(told.len() < 600, "{told}");
         messages.insert(told.replace(char::is_numeric, ""));
@@ -204,24 +206,31 @@ fn a_scenario_with_errors_opens_in_the_editor_with_all_of_them() {
         [("mine.raft", Scene::Frame), ("notes.txt", Scene::Lessons), ("pasted text", Scene::Welcome)]
     {
         let mut page = page("");
-        page.scene = scene;
+        page.player.scene = scene;
         let before = position(&page);
         let out = open_file(&mut page, name, text.as_bytes());
         let lines: Vec<u32> =
             page.state::<scenarios::State>().errors().iter().map(|error| error.line).collect();
-        assert_eq!((&*page.state::<scenarios::State>().text(&page), lines), (text, vec![2, 4, 6]), "{name}");
-        assert!(page.screen.is_open(Tab::Scenario) && page.screen.detail(&page) == Detail::Tools, "{name}");
+        assert_eq!(
+            (&*page.state::<scenarios::State>().text(&page.player), lines),
+            (text, vec![2, 4, 6]),
+            "{name}"
+        );
+        assert!(
+            page.screen.is_open(Tab::Scenario) && page.screen.detail(&page.player) == Detail::Tools,
+            "{name}"
+        );
         assert!(
             matches!(out.last(), Some(SideEffect::Focus(Focus::Text { line: 2, .. }))),
             "{name}: {out:?}"
         );
-        let told = &page.notices.list().last().expect("it is said").text;
+        let told = &page.player.notices.list().last().expect("it is said").text;
         assert!(told.ends_with("did you mean “servers”? (the first of 3 errors)"), "{told}");
         assert_eq!(position(&page), before, "the cluster goes on");
     }
     let mut hidden = page("panels=why");
     open_file(&mut hidden, "mine.raft", text.as_bytes());
-    let told = &hidden.notices.list().last().expect("it is said").text;
+    let told = &hidden.player.notices.list().last().expect("it is said").text;
     assert!(told.starts_with("Can't open mine.raft: line 2, column 1: "), "{told}");
 }
 
@@ -230,7 +239,7 @@ fn other_files_are_answered_with_what_can_be_opened() {
     let mut page = page("");
     let mut check = |name: &str, bytes: &[u8]| {
         open_file(&mut page, name, bytes);
-        let told = &page.notices.list().last().expect("it is said").text;
+        let told = &page.player.notices.list().last().expect("it is said").text;
         assert!(told.starts_with(&format!("Can't open {name}: ")) && told.ends_with(OPENABLE), "{told}");
     };
     check("photo.png", b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\x05");
@@ -248,18 +257,21 @@ fn other_files_are_answered_with_what_can_be_opened() {
         &mut page,
         Command::Files(files::Command::OpenChunk(FileChunk { name, size, from: 0, bytes: large })),
     );
-    assert!(page.percent_opened().is_none() && page.notices.list().last().unwrap().text.ends_with(OPENABLE));
+    assert!(
+        page.player.percent_opened().is_none()
+            && page.player.notices.list().last().unwrap().text.ends_with(OPENABLE)
+    );
     let folder = Err("this browser can't read it".to_owned());
     update(&mut page, Command::Files(files::Command::OpenFile(folder)));
-    assert!(page.notices.list().last().unwrap().text.ends_with(OPENABLE), "a folder");
+    assert!(page.player.notices.list().last().unwrap().text.ends_with(OPENABLE), "a folder");
 }
 
 #[test]
 fn a_file_can_be_a_scenario() {
     let mut page = page("");
     open(&mut page, SessionSource::File, "title Three\nservers 3\nwait 1s\n");
-    assert_eq!(page.world().hosts().len(), 3);
-    assert!(page.notices.list().is_empty() && page.has_scenario());
+    assert_eq!(page.player.world().hosts().len(), 3);
+    assert!(page.player.notices.list().is_empty() && page.player.has_scenario());
 }
 
 #[test]
@@ -267,9 +279,9 @@ fn playback_waits_until_a_link_is_open() {
     let (sent, mut page) = (played(), page("seed=1&speed=1"));
     let link = SessionLink { packing: Packing::Text, bytes: Vec::new() }.write();
     update(&mut page, Command::Opening(opening::Command::OpenLink(SessionSource::Link, link)));
-    let before = page.run.moment();
+    let before = page.player.run.moment();
     update(&mut page, FRAME);
-    assert_eq!((page.screen.is_unpacking, page.run.moment()), (true, before));
+    assert_eq!((page.screen.is_unpacking, page.player.run.moment()), (true, before));
     open(&mut page, SessionSource::Link, &sent.session().expect("it can be told"));
     assert_eq!((page.screen.is_unpacking, position(&page)), (false, position(&sent)));
 }
@@ -278,7 +290,7 @@ fn playback_waits_until_a_link_is_open() {
 fn opening_a_link_can_be_canceled() {
     let text = {
         let mut sent = page("load=100&speed=10");
-        while sent.world().events() < MORE_THAN_A_FRAME {
+        while sent.player.world().events() < MORE_THAN_A_FRAME {
             update(&mut sent, FRAME);
         }
         sent.session().expect("it can be told")
@@ -286,9 +298,9 @@ fn opening_a_link_can_be_canceled() {
     let mut page = played();
     let before = position(&page);
     update(&mut page, Command::Files(files::Command::OpenFile(Ok(text))));
-    assert!(page.percent_opened().is_some_and(|percent| 0 < percent && percent < 100));
+    assert!(page.player.percent_opened().is_some_and(|percent| 0 < percent && percent < 100));
     update(&mut page, Command::Look(look::Command::Close));
-    assert_eq!((page.percent_opened(), position(&page)), (None, before));
+    assert_eq!((page.player.percent_opened(), position(&page)), (None, before));
 }
 
 #[test]
@@ -298,7 +310,7 @@ fn playback_pauses_while_the_dialog_is_open() {
     let text = page.session().expect("it can be told");
     let out = update(&mut page, Command::Share(share::Command::Open));
     assert_eq!(out, [SideEffect::Pack(text.clone()), SideEffect::Focus(Focus::Dialog)]);
-    assert!(!page.is_moving());
+    assert!(!page.player.is_moving());
     update(&mut page, FRAME);
     assert_eq!(page.session(), Ok(text.clone()));
     assert_eq!(update(&mut page, Command::Share(share::Command::CopyLink)), [], "it is not made yet");
@@ -312,7 +324,7 @@ fn playback_pauses_while_the_dialog_is_open() {
     assert!(matches!(&out[..], [SideEffect::Save(file)] if file.text == text));
     let out = update(&mut page, Command::Share(share::Command::Close));
     assert_eq!(out, [SideEffect::Focus(Focus::Back)]);
-    assert!(page.is_moving(), "and goes on when it is closed");
+    assert!(page.player.is_moving(), "and goes on when it is closed");
 }
 
 /// More events than opening replays in one frame.
@@ -334,7 +346,7 @@ fn shared(sent: &mut Page, note: &str, source: SessionSource) -> Page {
 fn a_link_keeps_the_question_the_selection_and_a_line_for_the_reader() {
     let mut sent = played();
     let server = ServerId::new(3);
-    let client = sent.world().clients()[0].id();
+    let client = sent.player.world().clients()[0].id();
     let cell = LogCell { server, index: Some(LogIndex(2)) };
     let questions = [
         Question::Leads(server),
@@ -342,7 +354,7 @@ fn a_link_keeps_the_question_the_selection_and_a_line_for_the_reader() {
         Question::Commits(server, LogIndex(2)),
         Question::Answers(client),
     ];
-    while sent.world().flights().next().is_none() {
+    while sent.player.world().flights().next().is_none() {
         update(&mut sent, time::Command::NextEvent);
     }
     for (question, select) in questions
@@ -353,8 +365,11 @@ fn a_link_keeps_the_question_the_selection_and_a_line_for_the_reader() {
         update(&mut sent, logs::Command::Choose(cell));
         update(&mut sent, why_not::Command::Ask(question));
         let got = shared(&mut sent, " Look at\n[S3] ", SessionSource::Link);
-        assert_eq!((got.asked, got.selection, got.cell), (Some(question), sent.selection, Some(cell)));
-        let notices: Vec<&str> = got.notices.list().iter().map(|notice| &*notice.text).collect();
+        assert_eq!(
+            (got.player.asked, got.player.selection(), got.player.cell),
+            (Some(question), sent.player.selection(), Some(cell))
+        );
+        let notices: Vec<&str> = got.player.notices.list().iter().map(|notice| &*notice.text).collect();
         assert_eq!(notices, ["The sender writes: “Look at [S3]”"]);
     }
 }
@@ -370,19 +385,26 @@ fn a_question_about_what_does_not_exist_is_left_out() {
         "message 999999",
     ] {
         let (sent, mut got) = (page("seed=7"), page(""));
-        open(&mut got, SessionSource::Link, &sent.session_with(vec![line.to_owned()]).expect("it is short"));
-        assert_eq!((got.asked, got.selection, got.cell), (None, None, None), "{line}");
+        open(
+            &mut got,
+            SessionSource::Link,
+            &sent.player.session_with(vec![line.to_owned()]).expect("it is short"),
+        );
+        assert_eq!((got.player.asked, got.player.selection(), got.player.cell), (None, None, None), "{line}");
     }
 }
 
 #[test]
 fn a_link_from_a_lesson_opens_the_same_step_without_tools() {
     let mut sent = page("scenario=basics-1-crash");
-    while !sent.waits_for_answer() {
+    while !sent.player.waits_for_answer() {
         update(&mut sent, lesson::Command::Next);
     }
     let got = shared(&mut sent, "", SessionSource::Link);
-    assert_eq!((got.screen.shows_tools, got.lesson(), got.waits_for_answer()), (false, sent.lesson(), true));
+    assert_eq!(
+        (got.screen.shows_tools, got.player.lesson(), got.player.waits_for_answer()),
+        (false, sent.player.lesson(), true)
+    );
 }
 
 #[test]

@@ -24,22 +24,22 @@ fn open(text: &str, bytes: usize) -> Page {
 }
 
 fn arrive(page: &mut Page) {
-    while page.is_under_way() || page.percent_opened().is_some() {
+    while page.player.is_under_way() || page.player.percent_opened().is_some() {
         update(page, Command::Time(time::Command::Pass(16_000)));
     }
 }
 
 fn notices(page: &Page) -> Vec<&str> {
-    page.notices.list().iter().map(|notice| &*notice.text).collect()
+    page.player.notices.list().iter().map(|notice| &*notice.text).collect()
 }
 
 #[test]
 fn a_log_opens_at_its_first_wrong_decision() {
     for bytes in [WRONG.len(), 1_000] {
         let page = open(WRONG, bytes);
-        assert_eq!(page.world().now().as_micros(), 584_000, "in parts of {bytes} bytes");
-        assert!(page.world().is_replaying() && !page.is_playing());
-        assert_eq!(page.scenario_title(), Some("test.log"));
+        assert_eq!(page.player.world().now().as_micros(), 584_000, "in parts of {bytes} bytes");
+        assert!(page.player.world().is_replaying() && !page.player.is_playing());
+        assert_eq!(page.player.scenario_title(), Some("test.log"));
     }
 }
 
@@ -49,16 +49,16 @@ fn a_log_without_a_mistake_opens_at_its_suspicious_decision() {
     let log = format!("{{\"run\":\"right\"}}\n{RIGHT}{{\"run\":\"odd\"}}\n{suspicious}");
     let page = open(&log, log.len());
     assert_eq!(
-        page.world().suspicions().iter().map(|one| one.events).collect::<Vec<_>>(),
-        [page.world().events()]
+        page.player.world().suspicions().iter().map(|one| one.events).collect::<Vec<_>>(),
+        [page.player.world().events()]
     );
 }
 
 #[test]
 fn a_correct_log_opens_at_its_beginning() {
     let page = open(RIGHT, RIGHT.len());
-    assert!(page.world().is_replaying() && !page.has_past());
-    assert!(mistakes(&page.run).next().is_none());
+    assert!(page.player.world().is_replaying() && !page.player.has_past());
+    assert!(mistakes(&page.player.run).next().is_none());
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn of_several_runs_the_first_wrong_one_is_shown_and_others_can_be_chosen() {
     let log = format!("{{\"run\":\"right\"}}\n{RIGHT}ok\n{{\"run\":\"wrong\"}}\n{WRONG}");
     let mut page = open(&log, log.len());
     let shown = |page: &Page| {
-        let (log, shown) = page.log().expect("a log is open");
+        let (log, shown) = page.player.log().expect("a log is open");
         (log.runs[shown].0.name.clone(), log.file_of(shown).expect("it has one").skipped)
     };
     assert_eq!(shown(&page), (Some("wrong".to_owned()), 1));
@@ -79,7 +79,7 @@ fn of_several_runs_the_first_wrong_one_is_shown_and_others_can_be_chosen() {
 fn a_file_without_events_is_refused_and_the_run_stays() {
     let text = "{\"level\":\"info\"}\n".repeat(100_000);
     let page = open(&text, 500_000);
-    assert!(!page.world().is_replaying());
+    assert!(!page.player.world().is_replaying());
     assert!(notices(&page)[0].starts_with("Can't open test.log: "), "{:?}", notices(&page));
 }
 
@@ -91,19 +91,19 @@ fn opening_a_log_can_be_canceled() {
         Command::Files(files::Command::OpenChunk(FileChunk { name, size, from: from as u64, bytes }))
     };
     update(&mut page, part(0));
-    assert_eq!(page.percent_opened(), Some(0));
+    assert_eq!(page.player.percent_opened(), Some(0));
     update(&mut page, Command::Look(look::Command::Close));
     update(&mut page, part(WRONG.len()));
-    assert_eq!(page.percent_opened(), None);
-    assert!(!page.world().is_replaying());
+    assert_eq!(page.player.percent_opened(), None);
+    assert!(!page.player.world().is_replaying());
 }
 
 #[test]
 fn an_action_in_a_log_lets_raft_take_over_on_a_branch() {
     let mut page = open(WRONG, WRONG.len());
     page.act(sim::Action::Server(raft::ServerId::new(3), sim::ServerAction::Crash));
-    assert!(!page.world().is_replaying());
-    assert_eq!(page.run.history().branches().len(), 2);
+    assert!(!page.player.world().is_replaying());
+    assert_eq!(page.player.run.history().branches().len(), 2);
 }
 
 #[test]
@@ -112,6 +112,7 @@ fn the_faults_of_a_log_can_be_tried_on_correct_raft() {
         "{\"time\":1,\"client\":2,\"number\":1,\"done\":\"set x 5\"}\n{\"time\":1,\"done\":\"crash S1\"}\n";
     let mut page = open(&format!("{WRONG}{faults}"), 10_000);
     let crash = page
+        .player
         .run
         .feed()
         .latest(true)
@@ -120,8 +121,8 @@ fn the_faults_of_a_log_can_be_tried_on_correct_raft() {
     assert!(crash.is_none_or(|told| !told.detail.contains("You")), "the visitor did nothing");
     update(&mut page, Command::EvidenceCard(evidence_card::Command::WithoutFlaws));
     arrive(&mut page);
-    assert!(!page.world().is_replaying());
-    assert_eq!(page.run.branch().name(), "correct Raft");
+    assert!(!page.player.world().is_replaying());
+    assert_eq!(page.player.run.branch().name(), "correct Raft");
     assert_eq!(
         notices(&page),
         ["On correct Raft, no guarantee is broken. Press b to compare both branches."]

@@ -11,7 +11,7 @@ fn update(page: &mut Page, action: impl Into<Command>) {
 /// Goes on to the question, or to the end.
 fn advance(page: &mut Page) {
     for _ in 0..100 {
-        if !page.waits_for_answer() {
+        if !page.player.waits_for_answer() {
             update(page, Command::Lesson(lesson::Command::Next));
         }
         update(page, Command::Time(time::Command::Pass(100_000)));
@@ -22,12 +22,12 @@ fn advance(page: &mut Page) {
 fn start_practice(page: &mut Page, answer: impl Fn(&Page) -> lesson::Command) -> u64 {
     update(page, practice::Command::Practice(Practice::Win));
     advance(page);
-    assert!(page.waits_for_answer());
+    assert!(page.player.waits_for_answer());
     let answer = answer(page);
     update(page, answer);
     advance(page);
-    assert!(page.is_over());
-    u64::from(page.world().setup().servers)
+    assert!(page.player.is_over());
+    u64::from(page.player.world().setup().servers)
 }
 
 #[test]
@@ -35,7 +35,7 @@ fn questions_get_harder_after_right_answers_and_easier_without() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
     let right = |page: &Page| {
         // A copy of the run has the answer.
-        let scenario = page.run.scenario();
+        let scenario = page.player.run.scenario();
         let outcome = experiment::run(scenario, &mut |_, _| {}).expect("it runs");
         lesson::Command::Answer(outcome.questions[0].answer.expect("it is decided"))
     };

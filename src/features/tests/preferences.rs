@@ -30,7 +30,7 @@ fn the_amount_of_announcements_is_remembered_too() {
     let [SideEffect::SavePreferences(preferences)] = &out[..] else { panic!("{out:?}") };
     let mut next = page("");
     next.restore_preferences(preferences);
-    assert_eq!(next.caption.verbosity, Verbosity::Nothing);
+    assert_eq!(next.player.caption.verbosity, Verbosity::Nothing);
     next.restore_preferences("say something else\nand more");
     assert!(!next.screen.preferences.ignores_characters, "what is not known does no harm");
 }

@@ -14,7 +14,7 @@ fn crash(page: &mut Page, server: ServerId) {
 }
 
 fn route(page: &Page) -> Route {
-    page.screen.route(page)
+    page.screen.route(&page.player)
 }
 
 fn open(page: &mut Page, lesson: &'static str) {
@@ -30,22 +30,26 @@ fn first_visit() -> Page {
 #[test]
 fn the_first_visit_shows_a_value_on_all_servers_and_heartbeats() {
     let mut page = first_visit();
-    assert_eq!((page.scene, page.is_moving()), (Scene::Welcome, true));
-    assert!(page.world().leader().is_some() && page.world().setup().load_interval.is_none());
-    for host in page.world().hosts() {
+    assert_eq!((page.player.scene, page.player.is_moving()), (Scene::Welcome, true));
+    assert!(page.player.world().leader().is_some() && page.player.world().setup().load_interval.is_none());
+    for host in page.player.world().hosts() {
         assert_eq!(host.key_value().iter().map(|(_, value)| value).collect::<Vec<_>>(), [7]);
     }
     update(&mut page, Command::Look(look::Command::ReduceMotion(true)));
-    assert!(!page.is_moving(), "the first view only moves for those who like it");
+    assert!(!page.player.is_moving(), "the first view only moves for those who like it");
 }
 
 #[test]
 fn a_click_on_a_server_of_the_start_page_opens_its_menu_and_an_action_closes_it() {
     let mut page = first_visit();
     click(&mut page, S2);
-    assert_eq!((route(&page), page.selected_server()), (Route::Playground, Some(S2)));
+    assert_eq!((route(&page), page.player.selected_server()), (Route::Playground, Some(S2)));
     update(&mut page, server::Command::Do(sim::ServerAction::Crash));
-    assert!(page.world().server(S2).is_none() && page.selection.is_none() && page.is_moving());
+    assert!(
+        page.player.world().server(S2).is_none()
+            && page.player.selection().is_none()
+            && page.player.is_moving()
+    );
 }
 
 #[test]
@@ -54,23 +58,25 @@ fn the_playground_has_no_client_but_the_visitor_even_with_the_tools() {
     open(&mut page, "log-figure-8");
     for command in [look::Command::Play, look::Command::ShowTools] {
         update(&mut page, command);
-        assert_eq!((page.world().hosts().len(), page.world().setup().load_interval), (5, None));
+        assert_eq!((page.player.world().hosts().len(), page.player.world().setup().load_interval), (5, None));
     }
 }
 
 #[test]
 fn the_drawer_opens_and_closes_without_losing_the_place_in_a_lesson() {
     let mut page = visit("scenario=basics-1-crash");
-    while !page.waits_for_answer() {
+    while !page.player.waits_for_answer() {
         update(&mut page, lesson::Command::Next);
     }
-    let place = |page: &Page| (page.run.moment(), page.sentence(), page.waits_for_answer(), route(page));
+    let place = |page: &Page| {
+        (page.player.run.moment(), page.player.sentence(), page.player.waits_for_answer(), route(page))
+    };
     let before = place(&page);
     for (command, detail) in
         [(page.key("W").unwrap(), Detail::Tools), (look::Command::HideTools.into(), Detail::Values)]
     {
         update(&mut page, command);
-        assert_eq!((place(&page), page.screen.detail(&page)), (before, detail));
+        assert_eq!((place(&page), page.screen.detail(&page.player)), (before, detail));
     }
 }
 
@@ -89,7 +95,7 @@ fn every_place_has_an_address_of_its_own_that_leads_there() {
 fn a_lesson_opens_at_its_first_step_without_tools_unless_the_host_page_names_panels() {
     let opens = |query| {
         let page = visit(query);
-        (page.sentence(), page.screen.detail(&page))
+        (page.player.sentence(), page.screen.detail(&page.player))
     };
     assert_eq!(opens("scenario=log-figure-8"), (Some(0), Detail::Logs));
     assert_eq!(opens("scenario=log-figure-8&panels=all"), (None, Detail::Tools));
@@ -116,11 +122,11 @@ fn share_offers_the_short_address_until_the_visitor_changes_the_run() {
 #[test]
 fn a_task_shows_only_the_actions_that_it_needs_and_an_action_lets_time_run() {
     let mut page = visit("scenario=task-snapshot");
-    while !page.is_hands_on_task() {
+    while !page.player.is_hands_on_task() {
         update(&mut page, lesson::Command::Next);
     }
     update(&mut page, time::Command::Pause);
-    let host = page.world().host(S2).unwrap();
+    let host = page.player.world().host(S2).unwrap();
     let menu = texts(server::server_card(&page.view_context().for_feature(), host, &Callback::noop()));
     let has = |label| menu.iter().any(|text| text == label);
     assert_eq!(
@@ -128,20 +134,20 @@ fn a_task_shows_only_the_actions_that_it_needs_and_an_action_lets_time_run() {
         [true, true, true, false, false]
     );
     crash(&mut page, S2);
-    assert!(page.is_playing());
+    assert!(page.player.is_playing());
 }
 
 #[test]
 fn a_click_on_a_server_answers_a_question_about_servers() {
     let mut page = first_visit();
     open(&mut page, "basics-3-leader");
-    assert_eq!(page.scene, Scene::Frame);
-    while !page.waits_for_answer() {
+    assert_eq!(page.player.scene, Scene::Frame);
+    while !page.player.waits_for_answer() {
         update(&mut page, Command::Lesson(lesson::Command::Next));
         update(&mut page, Command::Time(time::Command::Pass(100_000)));
     }
     click(&mut page, S2);
-    assert!(!page.waits_for_answer() && page.world().server(S2).is_some());
+    assert!(!page.player.waits_for_answer() && page.player.world().server(S2).is_some());
 }
 
 #[test]
@@ -149,14 +155,15 @@ fn lessons_beyond_the_basics_show_terms_and_logs() {
     let mut page = first_visit();
     open(&mut page, "basics-1-crash");
     assert!(
-        page.screen.detail(&page) == Detail::Values
-            && !page.screen.visible(&page).shows(Panel::Tab(Tab::Logs))
+        page.screen.detail(&page.player) == Detail::Values
+            && !page.screen.visible(&page.player).shows(Panel::Tab(Tab::Logs))
     );
     open(&mut page, "log-figure-8");
     assert!(
-        page.screen.detail(&page) == Detail::Logs && page.screen.visible(&page).shows(Panel::Tab(Tab::Logs))
+        page.screen.detail(&page.player) == Detail::Logs
+            && page.screen.visible(&page.player).shows(Panel::Tab(Tab::Logs))
     );
-    assert!(!page.screen.visible(&page).shows(Panel::Tab(Tab::World)));
+    assert!(!page.screen.visible(&page.player).shows(Panel::Tab(Tab::World)));
 }
 
 #[test]
@@ -164,19 +171,20 @@ fn the_solution_of_a_goal_is_played_only_if_the_reader_asks() {
     let mut page = first_visit();
     open(&mut page, "basics-8-your-turn");
     let show_me = Command::Lesson(lesson::Command::ShowMe);
-    while !page.is_hands_on_task() {
+    while !page.player.is_hands_on_task() {
         let next = Command::from(page.next_without_answer());
         update(&mut page, next);
         update(&mut page, Command::Time(time::Command::Pass(100_000)));
     }
-    let crashed = |page: &Page| page.world().hosts().iter().filter(|host| host.server().is_none()).count();
+    let crashed =
+        |page: &Page| page.player.world().hosts().iter().filter(|host| host.server().is_none()).count();
     for _ in 0..100 {
         update(&mut page, Command::Time(time::Command::Pass(100_000)));
     }
-    assert_eq!((crashed(&page), page.is_moving()), (0, true), "it is the reader's turn");
+    assert_eq!((crashed(&page), page.player.is_moving()), (0, true), "it is the reader's turn");
     crash(&mut page, S2);
     update(&mut page, show_me);
-    while page.has_next_step() {
+    while page.player.has_next_step() {
         update(&mut page, Command::Time(time::Command::Pass(100_000)));
     }
     assert_eq!(crashed(&page), 3, "the reader's own crash is undone");
@@ -186,25 +194,25 @@ fn the_solution_of_a_goal_is_played_only_if_the_reader_asks() {
 fn in_the_readers_turn_a_crash_of_the_leader_lets_time_pass() {
     let mut page = first_visit();
     open(&mut page, "basics-8-your-turn");
-    while !page.is_hands_on_task() {
+    while !page.player.is_hands_on_task() {
         let next = Command::from(page.next_without_answer());
         update(&mut page, next);
         update(&mut page, time::Command::Pass(100_000));
     }
     update(&mut page, time::Command::Pause);
-    let leader = page.world().leader().expect("the lesson has elected one");
+    let leader = page.player.world().leader().expect("the lesson has elected one");
     crash(&mut page, leader);
     for _ in 0..300 {
         update(&mut page, time::Command::Pass(100_000));
     }
-    assert!(page.world().leader().is_some_and(|next| next != leader));
+    assert!(page.player.world().leader().is_some_and(|next| next != leader));
 }
 
 #[test]
 fn a_cluster_of_another_size_keeps_the_seed_and_the_load() {
     let mut page = visit("load=250");
     update(&mut page, cluster::Command::Resize(9));
-    let setup = page.world().setup();
-    assert_eq!((page.world().hosts().len(), setup.seed), (9, first_visit().seed()));
+    let setup = page.player.world().setup();
+    assert_eq!((page.player.world().hosts().len(), setup.seed), (9, first_visit().player.seed()));
     assert_eq!(setup.load_interval, Some(Duration::from_millis(250)));
 }

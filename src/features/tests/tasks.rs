@@ -27,15 +27,15 @@ fn at_task() -> Page {
     let mut page = start_page(0, "");
     update(&mut page, lesson::Command::OpenText(TASK.to_owned()));
     read(&mut page, |_| None);
-    assert!(page.is_hands_on_task() && page.is_at_task());
+    assert!(page.player.is_hands_on_task() && page.player.is_at_task());
     page
 }
 
 /// Reads the open lesson to its end. Returns how many questions it has waited for.
 fn read(page: &mut Page, answer: impl Fn(&Page) -> Option<QuizAnswer>) -> usize {
     let mut asked = 0;
-    while page.has_next_step() {
-        if page.waits_for_answer() {
+    while page.player.has_next_step() {
+        if page.player.waits_for_answer() {
             asked += 1;
             let command = answer(page).map_or(lesson::Command::ShowMe, lesson::Command::Answer);
             update(page, command);
@@ -48,8 +48,8 @@ fn read(page: &mut Page, answer: impl Fn(&Page) -> Option<QuizAnswer>) -> usize 
 }
 
 fn right(page: &Page) -> Option<QuizAnswer> {
-    let scenario = scenario::Scenario::parse(page.reading.text()?).ok()?;
-    let line = page.quiz()?.question.line;
+    let scenario = scenario::Scenario::parse(page.player.reading().text()?).ok()?;
+    let line = page.player.quiz()?.question.line;
     experiment::run(&scenario, &mut |_, _| {})
         .ok()?
         .questions
@@ -69,12 +69,12 @@ fn the_turn_of_the_reader_begins_with_the_sentence_that_gives_the_task() {
     for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.is_task()) {
         let mut page = start_page(0, "");
         update(&mut page, lesson::Command::Open(lesson.name));
-        while !page.is_hands_on_task() {
+        while !page.player.is_hands_on_task() {
             let next = page.next_without_answer();
             update(&mut page, next);
             play(&mut page);
         }
-        assert_eq!(page.sentence(), Some(page.sentences().count() - 1), "{}", lesson.name);
+        assert_eq!(page.player.sentence(), Some(page.player.sentences().count() - 1), "{}", lesson.name);
     }
 }
 
@@ -84,17 +84,17 @@ fn show_me_how_plays_the_solution_at_once_and_takes_no_credit_for_the_reader() {
         let mut page = start_page(0, "");
         update(&mut page, lesson::Command::Open(lesson.name));
         read(&mut page, right);
-        let task = page.sentence();
+        let task = page.player.sentence();
         update(&mut page, lesson::Command::ShowMe);
-        assert!(page.shows_solution() && task <= page.sentence(), "{}", lesson.name);
+        assert!(page.player.shows_solution() && task <= page.player.sentence(), "{}", lesson.name);
         for _ in 0..2_000 {
             update(&mut page, time::Command::Pass(250_000));
-            if !page.has_next_step() {
+            if !page.player.has_next_step() {
                 break;
             }
         }
-        assert!(page.has_reached_goals() && !page.has_next_step(), "{}", lesson.name);
-        assert!(!page.progress.has_done(lesson), "{}", lesson.name);
+        assert!(page.player.has_reached_goals() && !page.player.has_next_step(), "{}", lesson.name);
+        assert!(!page.player.progress.has_done(lesson), "{}", lesson.name);
     }
 }
 
@@ -103,13 +103,13 @@ fn a_card_that_was_open_does_not_hide_the_logs_of_the_next_question() {
     let mut page = at_task();
     update(&mut page, look::Command::ChooseServer(raft::ServerId::new(3)));
     update(&mut page, practice::Command::Practice(lessons::Practice::Read));
-    assert_eq!(page.selection, None);
+    assert_eq!(page.player.selection(), None);
 }
 
 #[test]
 fn hints_come_one_after_the_other_and_stay_after_starting_over() {
     let mut page = at_task();
-    let hint = |page: &Page| page.hint().map(ToString::to_string);
+    let hint = |page: &Page| page.player.hint().map(ToString::to_string);
     assert_eq!(hint(&page), None);
     for expected in ["First", "Second", "Second"] {
         update(&mut page, lesson::Command::Hint);
@@ -125,14 +125,14 @@ fn a_goal_is_not_reached_by_breaking_a_rule_and_the_rule_ends_with_the_task() {
     let mut page = at_task();
     on(&mut page, 1, ServerAction::Crash);
     on(&mut page, 3, ServerAction::TimeOut);
-    assert!(page.has_diverged() && !page.has_reached_goals());
+    assert!(page.player.has_diverged() && !page.player.has_reached_goals());
     update(&mut page, lesson::Command::StartOver);
     play(&mut page);
-    assert!(!page.has_diverged() && page.is_at_task());
+    assert!(!page.player.has_diverged() && page.player.is_at_task());
     on(&mut page, 3, ServerAction::TimeOut);
-    assert!(page.has_reached_goals());
+    assert!(page.player.has_reached_goals());
     on(&mut page, 1, ServerAction::Crash);
-    assert!(!page.has_diverged());
+    assert!(!page.player.has_diverged());
 }
 
 #[test]
@@ -142,31 +142,33 @@ fn a_request_does_not_wait_behind_one_that_gets_no_answer() {
     for _ in 0..2 {
         page.change(|player| player.send(Some(raft::ServerId::new(1))));
     }
-    assert_eq!(page.world().clients().iter().filter(|client| client.call().is_some()).count(), 2);
+    assert_eq!(page.player.world().clients().iter().filter(|client| client.call().is_some()).count(), 2);
 }
 
 #[test]
 fn a_wrong_answer_comes_back_the_next_day_with_other_servers_and_a_right_one_does_not() {
     let mut page = start_page(100, "");
     update(&mut page, lesson::Command::Open("log-three-indexes"));
-    let first = page.reading.text().cloned();
-    assert_eq!(read(&mut page, |page| right(page).filter(|_| page.prediction_score().1 == 0)), 2);
-    assert_eq!(page.progress.reviews.due(), []);
+    let first = page.player.reading().text().cloned();
+    assert_eq!(read(&mut page, |page| right(page).filter(|_| page.player.prediction_score().1 == 0)), 2);
+    assert_eq!(page.player.progress.reviews.due(), []);
 
-    let mut page = start_page(101, &page.progress.text());
-    assert_eq!(page.progress.reviews.due().len(), 1);
+    let mut page = start_page(101, &page.player.progress.text());
+    assert_eq!(page.player.progress.reviews.due().len(), 1);
     update(&mut page, practice::Command::Review);
-    assert!(page.lesson() == Some("log-three-indexes") && page.reading.text().cloned() != first);
+    assert!(
+        page.player.lesson() == Some("log-three-indexes") && page.player.reading().text().cloned() != first
+    );
     assert_eq!(read(&mut page, right), 1);
-    assert_eq!(page.progress.reviews.due(), []);
-    assert_eq!(start_page(106, &page.progress.text()).progress.reviews.due().len(), 2);
+    assert_eq!(page.player.progress.reviews.due(), []);
+    assert_eq!(start_page(106, &page.player.progress.text()).player.progress.reviews.due().len(), 2);
 }
 
 #[test]
 fn a_round_ends_after_five_questions() {
     let missed: String = lessons::basics().map(|lesson| format!("done {} missed\n", lesson.name)).collect();
     let (mut page, mut asked) = (start_page(100, &missed), 0);
-    while asked == 0 || page.reviews_left() != 0 {
+    while asked == 0 || page.player.reviews_left() != 0 {
         update(&mut page, practice::Command::Review);
         asked += read(&mut page, right);
     }
@@ -178,9 +180,9 @@ fn a_wrong_answer_in_practice_brings_another_question_of_its_kind() {
     let mut page = start_page(100, "");
     update(&mut page, practice::Command::Practice(lessons::Practice::Read));
     read(&mut page, |_| None);
-    let mut page = start_page(101, &page.progress.text());
+    let mut page = start_page(101, &page.player.progress.text());
     update(&mut page, practice::Command::Review);
-    assert_eq!(page.practice(), Some(lessons::Practice::Read));
+    assert_eq!(page.player.practice(), Some(lessons::Practice::Read));
 }
 
 #[test]
@@ -188,5 +190,5 @@ fn a_lesson_about_a_bug_leads_to_its_level() {
     let mut page = start_page(0, "");
     update(&mut page, look::Command::Play);
     update(&mut page, crate::features::catch::Command::Open(raft::Flaw::VoteTwice));
-    assert_eq!(page.screen.route(&page), Route::Catch);
+    assert_eq!(page.screen.route(&page.player), Route::Catch);
 }

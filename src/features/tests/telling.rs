@@ -10,7 +10,7 @@ fn press(page: &mut Page, key: &str) {
 }
 
 fn notices(page: &Page) -> Vec<&str> {
-    page.notices.list().iter().map(|notice| &*notice.text).collect()
+    page.player.notices.list().iter().map(|notice| &*notice.text).collect()
 }
 
 #[test]
@@ -22,7 +22,7 @@ fn a_notice_goes_with_the_next_thing_that_the_visitor_does() {
         assert_eq!(notices(&page), ["Select a server first. Click it or press its number"]);
         for waiting in [FRAME, Command::Opening(opening::Command::Drag(false))] {
             update(&mut page, waiting);
-            assert_eq!(page.notices.list().len(), 1, "nothing was done");
+            assert_eq!(page.player.notices.list().len(), 1, "nothing was done");
         }
         update(&mut page, next);
         assert_eq!(notices(&page), [""; 0]);
@@ -33,10 +33,10 @@ fn a_notice_goes_with_the_next_thing_that_the_visitor_does() {
 fn what_came_of_a_deed_is_told_even_if_it_is_refused_again() {
     let mut page = page("paused");
     press(&mut page, "t");
-    let first = page.notices.list()[0].id;
+    let first = page.player.notices.list()[0].id;
     press(&mut page, "t");
     assert!(
-        page.notices.list().len() == 1 && first < page.notices.list()[0].id,
+        page.player.notices.list().len() == 1 && first < page.player.notices.list()[0].id,
         "a screen reader says it again"
     );
     press(&mut page, "d");
@@ -55,7 +55,7 @@ fn an_error_in_the_request_stays_until_it_is_corrected() {
     assert!(notices(&page)[0].starts_with("Fix the request first"), "{:?}", notices(&page));
     press(&mut page, "ArrowRight");
     write(&mut page, "set x y");
-    assert_eq!(page.notices.list().len(), 1, "it is still wrong");
+    assert_eq!(page.player.notices.list().len(), 1, "it is still wrong");
     write(&mut page, "set x 5");
     assert_eq!(notices(&page), [""; 0]);
 }
@@ -64,11 +64,11 @@ fn an_error_in_the_request_stays_until_it_is_corrected() {
 fn a_wrong_setting_in_the_address_is_told_until_it_is_dismissed() {
     let mut page = page("speeed=1&paused");
     press(&mut page, "ArrowRight");
-    let [wrong] = page.notices.list() else { panic!("{:?}", page.notices.list()) };
+    let [wrong] = page.player.notices.list() else { panic!("{:?}", page.player.notices.list()) };
     let wrong = wrong.id;
     press(&mut page, "1");
     press(&mut page, "Escape");
-    assert_eq!(page.notices.list().len(), 1, "Escape closes one thing at a time");
+    assert_eq!(page.player.notices.list().len(), 1, "Escape closes one thing at a time");
     let mut other = crate::features::tests::page("speeed=1&paused");
     update(&mut page, Command::Notices(notices::Command::Dismiss(wrong)));
     press(&mut other, "Escape");

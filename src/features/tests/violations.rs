@@ -10,7 +10,7 @@ use crate::features::time;
 fn press(page: &mut Page, key: &str) {
     let action = page.key(key).expect(key);
     page.update(action, &mut Vec::new());
-    while page.is_under_way() {
+    while page.player.is_under_way() {
         page.update(Command::Time(time::Command::Pass(16_000)), &mut Vec::new());
     }
 }
@@ -21,14 +21,14 @@ fn two_leaders() -> Page {
         Scenario::parse(include_str!("../../../scenarios/regressions/forgotten-vote.raft")).unwrap();
     let mut page = Page::new(&Options::default(), 1, Vec::new());
     page.change(|player| player.begin(Experiment::new(scenario).unwrap()));
-    while !page.is_over() {
+    while !page.player.is_over() {
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
     page
 }
 
 fn names(page: &Page) -> Vec<Property> {
-    let violations = page.run.judges().violations();
+    let violations = page.player.run.judges().violations();
     broken(violations).into_iter().map(|(index, _)| violations[index].property).collect()
 }
 
@@ -37,15 +37,18 @@ fn the_latest_violation_is_explained_with_numbers_on_the_stage() {
     let mut page = two_leaders();
     assert_eq!(names(&page).last(), Some(&Property::ElectionSafety));
     press(&mut page, "X");
-    let found = page.spotlight.evidence().expect("it is shown");
+    let found = page.player.spotlight.evidence().expect("it is shown");
     assert_eq!(found.verdict.property, Property::ElectionSafety);
-    assert_eq!(page.run.moment(), moment_of(&found.verdict));
-    assert_eq!(page.spotlight.highlight().numbers_of(raft::ServerId::new(3)), "1 3 4");
+    assert_eq!(page.player.run.moment(), moment_of(&found.verdict));
+    assert_eq!(page.player.spotlight.highlight().numbers_of(raft::ServerId::new(3)), "1 3 4");
     let first = found.witnesses[0].moment;
     page.update(Command::Time(time::Command::GoTo(first)), &mut Vec::new());
-    assert!(page.run.moment() == first && page.spotlight.evidence().is_some(), "it stays");
+    assert!(page.player.run.moment() == first && page.player.spotlight.evidence().is_some(), "it stays");
     press(&mut page, "Escape");
-    assert!(page.spotlight.evidence().is_none() && *page.spotlight.highlight() == Highlight::default());
+    assert!(
+        page.player.spotlight.evidence().is_none()
+            && *page.player.spotlight.highlight() == Highlight::default()
+    );
 }
 
 #[test]
@@ -53,28 +56,28 @@ fn later_violations_on_this_branch_are_known() {
     let mut page = two_leaders();
     let all = names(&page);
     page.update(Command::Time(time::Command::Beginning), &mut Vec::new());
-    let later: Vec<Property> = broken_later(&page.run).iter().map(|(property, _)| *property).collect();
+    let later: Vec<Property> = broken_later(&page.player.run).iter().map(|(property, _)| *property).collect();
     assert_eq!((names(&page), later), (Vec::new(), all.clone()));
     press(&mut page, "X");
     assert_eq!(names(&page), all[..1], "the first that will be broken is looked into");
-    assert!(page.spotlight.evidence().is_some());
+    assert!(page.player.spotlight.evidence().is_some());
 }
 
 #[test]
 fn the_replay_without_the_flaw_breaks_nothing_and_can_be_undone() {
     let mut page = two_leaders();
-    let (with, at) = (page.run.branch().id(), page.run.moment());
+    let (with, at) = (page.player.run.branch().id(), page.player.run.moment());
     press(&mut page, "X");
     press(&mut page, "Y");
-    assert_ne!(page.run.branch().id(), with);
-    assert_eq!(page.branch_name(page.run.branch().id()), "without vote-twice");
-    assert!(names(&page).is_empty() && broken_later(&page.run).is_empty());
-    assert!(page.spotlight.evidence().is_none(), "it is not proved here");
-    let told = &page.notices.list().last().expect("it is told what came of it").text;
+    assert_ne!(page.player.run.branch().id(), with);
+    assert_eq!(page.player.branch_name(page.player.run.branch().id()), "without vote-twice");
+    assert!(names(&page).is_empty() && broken_later(&page.player.run).is_empty());
+    assert!(page.player.spotlight.evidence().is_none(), "it is not proved here");
+    let told = &page.player.notices.list().last().expect("it is told what came of it").text;
     assert!(told.starts_with("Without vote-twice, no guarantee is broken."), "{told}");
     press(&mut page, "Ctrl+z");
-    assert_eq!(page.run.branch().id(), with);
-    assert!(page.run.moment() <= at && page.run.has_flaws());
+    assert_eq!(page.player.run.branch().id(), with);
+    assert!(page.player.run.moment() <= at && page.player.run.has_flaws());
 }
 
 #[test]
@@ -83,6 +86,6 @@ fn without_a_flaw_there_is_nothing_to_explain_or_replay() {
     page.update(Command::Time(time::Command::To(time::Step::Next(Landmark::Election))), &mut Vec::new());
     for (key, why) in [("X", "No guarantee is broken on this branch"), ("Y", NO_FLAW)] {
         press(&mut page, key);
-        assert_eq!(page.notices.list().last().map(|notice| &*notice.text), Some(why));
+        assert_eq!(page.player.notices.list().last().map(|notice| &*notice.text), Some(why));
     }
 }

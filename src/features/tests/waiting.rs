@@ -55,7 +55,9 @@ fn a_panel_opens_when_its_part_has_arrived_and_the_cluster_works_meanwhile() {
     update(&mut page, look::Command::Select(ServerId::new(1)));
     update(&mut page, server::Command::Do(ServerAction::Crash));
     assert!(
-        page.is_loading() && page.screen.tab == Tab::Why && page.world().server(ServerId::new(1)).is_none()
+        page.is_loading()
+            && page.screen.tab == Tab::Why
+            && page.player.world().server(ServerId::new(1)).is_none()
     );
     assert_eq!(download(&mut page, Ok(())), [Part::Panels]);
     assert!(!page.is_loading() && page.screen.tab == Tab::World);
@@ -133,7 +135,7 @@ fn a_view_that_the_settings_name_is_downloaded_at_once() {
     assert_eq!(download(&mut first_file("panels=world,logs"), Ok(())), [Part::Panels]);
     let mut page = first_file("plan");
     assert_eq!(download(&mut page, Ok(())), [Part::Plan]);
-    assert_eq!(page.scene, Scene::Plan);
+    assert_eq!(page.player.scene, Scene::Plan);
 }
 
 #[test]
@@ -175,8 +177,9 @@ fn the_preferences_of_a_part_survive_a_visit_without_it() {
 
 #[test]
 fn every_command_has_the_same_effect_whether_its_part_is_there_or_arrives_later() {
-    let state =
-        |page: &Page| (page.session(), page.scene, page.screen.has_any_dialog(), page.notices.list().len());
+    let state = |page: &Page| {
+        (page.session(), page.player.scene, page.screen.has_any_dialog(), page.player.notices.list().len())
+    };
     for command in all().into_iter().flat_map(|group| group.commands).filter_map(|(command, _)| command) {
         let mut late = first_file("");
         update(&mut late, command.clone());

@@ -57,7 +57,7 @@ impl Situation {
 
     fn until(&mut self, holds: impl Fn(&World) -> bool) {
         for _ in 0..5_000 {
-            if holds(self.0.world()) {
+            if holds(self.0.player.world()) {
                 return;
             }
             self.act(Command::Time(time::Command::NextEvent));
@@ -70,7 +70,7 @@ impl Situation {
     }
 
     fn world(&self) -> &World {
-        self.0.world()
+        self.0.player.world()
     }
 
     fn leader(&self) -> ServerId {
@@ -284,7 +284,7 @@ fn a_read_uses_the_key_of_the_request() {
     };
     let asked: Vec<_> = at.world().flights().filter_map(|(_, flight)| asks(flight)).collect();
     assert_eq!(asked, [(leader, "get x".to_owned())]);
-    assert_eq!(at.0.request.text, "set x 9", "and the request stays as it is");
+    assert_eq!(at.0.player.request.text, "set x 9", "and the request stays as it is");
 }
 
 #[test]
@@ -329,7 +329,7 @@ fn each_message_control_works() {
     at.press(message::Command::Do(MessageAction::Duplicate));
     assert_eq!(copies(&at), 2);
     at.press(message::Command::Do(MessageAction::Drop));
-    assert_eq!((copies(&at), at.0.selection), (1, None));
+    assert_eq!((copies(&at), at.0.player.selection()), (1, None));
     let id = at.choose_entries();
     let sim::Endpoint::Server(to) = at.world().flight(id).expect("in flight").packet.to() else {
         panic!("a leader sends entries to servers");
@@ -337,7 +337,7 @@ fn each_message_control_works() {
     let log = |at: &Situation| at.world().host(to).expect("it is there").log().last_index();
     let held = log(&at);
     at.press(message::Command::Do(MessageAction::Deliver));
-    assert_eq!((log(&at), at.0.selection), (held.next(), None));
+    assert_eq!((log(&at), at.0.player.selection()), (held.next(), None));
 }
 
 #[test]
@@ -357,7 +357,7 @@ fn messages_can_be_selected_in_both_directions() {
     let ids: Vec<MessageId> = at.world().flights().map(|(id, _)| id).collect();
     let mut walk = |key: &str| {
         at.act(at.0.key(key).expect("the key does something"));
-        match at.0.selection {
+        match at.0.player.selection() {
             Some(Selected::Message(id)) => id,
             _ => panic!("a message is chosen"),
         }
@@ -405,7 +405,8 @@ fn members_are_added_promoted_demoted_replaced_and_removed() {
 
     assert!(at.why_not(members::Command::ReplaceVoters).is_some_and(|why| why.contains("nothing to change")));
     let stays = at.leader();
-    for server in at.0.state::<members::State>().chosen_voters(&at.0).iter().filter(|server| *server != stays)
+    for server in
+        at.0.state::<members::State>().chosen_voters(&at.0.player).iter().filter(|server| *server != stays)
     {
         at.act(members::Command::ChooseVoter(server));
     }
@@ -416,7 +417,11 @@ fn members_are_added_promoted_demoted_replaced_and_removed() {
     assert!(player::servers::membership(at.world()).is_joint());
     let expected: ServerSet = [stays, victim, s5].into_iter().collect();
     assert_eq!(committed(&mut at).voters, expected);
-    assert_eq!(at.0.state::<members::State>().chosen_voters(&at.0), expected, "the choice begins anew");
+    assert_eq!(
+        at.0.state::<members::State>().chosen_voters(&at.0.player),
+        expected,
+        "the choice begins anew"
+    );
     let alone = Situation::with_leader(1);
     assert!(alone.why_not(Remove(ServerId::new(1))).is_some_and(|why| why.contains("Keep at least one")));
 }

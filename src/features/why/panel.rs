@@ -55,7 +55,7 @@ const MAX_VISIBLE: usize = 12;
 
 /// The current content of the list.
 fn view(cx: &FeatureContext<State>, extent: Extent) -> Rc<EventList> {
-    let (run, filter) = ((cx.player.runs, cx.player.run.branch().id()), cx.screen.filter);
+    let (run, filter) = ((cx.player.runs(), cx.player.run.branch().id()), cx.screen.filter);
     let to_row = |item: &Item| EventRow { run, item: item.clone() };
     let items = cx.player.run.feed().latest(filter.has_routine());
     // The current step stands above the cluster.
@@ -365,13 +365,13 @@ mod tests {
         let mut page = page(300);
         let crash = sim::Action::Server(S1, ServerAction::Crash);
         page.act(crash);
-        let all = page.run.feed().latest(false).count();
+        let all = page.player.run.feed().latest(false).count();
         let mut of_topics = 0;
         for topic in Topic::ALL {
             let filter = Filter { topic: Some(topic), ..Filter::default() };
             let listed = look(&mut page, filter);
             assert!(listed.items.iter().all(|row| row.item.topic() == Some(topic)), "{topic:?}");
-            of_topics += page.run.feed().latest(false).filter(|item| filter.admits(item)).count();
+            of_topics += page.player.run.feed().latest(false).filter(|item| filter.admits(item)).count();
             assert_eq!(
                 listed.items.is_empty(),
                 matches!(topic, Topic::Membership | Topic::Disks),
@@ -415,7 +415,7 @@ mod tests {
         let back = view(&page.view_context().for_feature(), Extent::Whole);
         assert!(back.kept(&after).is_some_and(|kept| Rc::ptr_eq(&kept, &after)), "what is later stays");
         assert_eq!(back.newer_than(after.newest()), 0);
-        assert!(page.run.moment() < first);
+        assert!(page.player.run.moment() < first);
         page.update(Command::Time(time::Command::Beginning), &mut Vec::new());
         assert!(
             view(&page.view_context().for_feature(), Extent::Whole).kept(&after).is_some(),
@@ -467,7 +467,7 @@ mod tests {
         let mut older = 0;
         for _ in 0..600 {
             page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
-            assert_eq!(highlighted(&page).as_ref(), page.headline());
+            assert_eq!(highlighted(&page).as_ref(), page.player.headline());
             let listed = view(&page.view_context().for_feature(), Extent::Whole);
             older += u32::from(listed.headline.is_some_and(|number| number < listed.newest()));
         }
@@ -478,8 +478,8 @@ mod tests {
         for line in pair.expect("a vote and its term") {
             let tell = why::Command::Explain(line.item.moment(), Some(line.item.number));
             page.update(tell, &mut Vec::new());
-            assert_eq!(page.headline(), text::sentence(&line.item).as_ref());
-            assert_eq!(highlighted(&page).as_ref(), page.headline());
+            assert_eq!(page.player.headline(), text::sentence(&line.item).as_ref());
+            assert_eq!(highlighted(&page).as_ref(), page.player.headline());
         }
     }
 

@@ -22,7 +22,7 @@ fn the_adversary_harms_no_correct_program() {
 
 #[test]
 #[ignore = "slow"]
-fn whole_the_adversary_harms_no_correct_program_in_many_runs() {
+fn sweep_the_adversary_harms_no_correct_program_in_many_runs() {
     check_correct(12..150);
 }
 

@@ -123,7 +123,7 @@ fn a_correct_program_is_never_accused_when_its_log_lacks_something() {
 
 #[test]
 #[ignore = "slow"]
-fn whole_a_correct_program_is_accused_in_none_of_many_runs() {
+fn sweep_a_correct_program_is_accused_in_none_of_many_runs() {
     check_whole(10..70);
     check_damaged(4..20);
 }

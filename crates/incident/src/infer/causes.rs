@@ -314,9 +314,10 @@ impl NamedCause {
         let names = if servers.is_empty() { "A program".to_owned() } else { analysis.names(&servers) };
         let what = match self.row.scope {
             Scope::Cluster => effect.to_owned(),
-            Scope::Link if peers.is_empty() => {
-                format!("Connections of {} failed", names.replace("A program", "a program"))
+            Scope::Link if servers.is_empty() && peers.is_empty() => {
+                "Connections of a program failed".to_owned()
             }
+            Scope::Link if peers.is_empty() => format!("Connections of {names} failed"),
             Scope::Link => format!("{names} {effect} {}", analysis.names(&peers)),
             Scope::Server => format!("{names} {effect}"),
         };

@@ -140,12 +140,7 @@ impl InsightsBuilder<'_> {
         if let Some(trouble) =
             near.filter(|insight| kinds.contains(&insight.kind)).max_by_key(|insight| insight.kind)
         {
-            let headline = trouble.headline.trim_end_matches('.');
-            let headline = ["The ", "No ", "This "]
-                .iter()
-                .find(|word| headline.starts_with(**word))
-                .map_or(headline.to_owned(), |word| headline.replacen(word, &word.to_lowercase(), 1));
-            cause.summary = format!("in etcd, {}", headline.replacen(": ", ", and ", 1));
+            cause.summary = format!("in etcd, {}", self.analysis.clause(&trouble.headline));
             (cause.advice, cause.causes) = (trouble.advice.clone(), trouble.causes.clone());
             cause.lines.extend(&trouble.lines);
         }
@@ -160,16 +155,16 @@ impl InsightsBuilder<'_> {
         if worst.is_some() && (!is_fatal || Some(InsightKind::Cause) <= worst) {
             return;
         }
-        let who =
-            if first.servers.is_empty() { "A program".to_owned() } else { analysis.names(&first.servers) };
-        let said = format!("{who} logged “{}” {}.", first.message, times(first.count));
+        let said = |unnamed: &str| {
+            let who =
+                if first.servers.is_empty() { unnamed.to_owned() } else { analysis.names(&first.servers) };
+            format!("{who} logged “{}” {}.", first.message, times(first.count))
+        };
         let summary = match self.successions {
-            [only, ..] if worst.is_none() && !is_fatal => format!(
-                "{} stayed the leader, but {}",
-                analysis.name(only.leader.server),
-                said.replacen("A program", "a program", 1)
-            ),
-            _ => said,
+            [only, ..] if worst.is_none() && !is_fatal => {
+                format!("{} stayed the leader, but {}", analysis.name(only.leader.server), said("a program"))
+            }
+            _ => said("A program"),
         };
         let advice = "We have no explanation for this message. Search the product's issues for it, and add the logs of all servers from a few minutes before it.".to_owned();
         let at = first.first.unwrap_or(analysis.end);

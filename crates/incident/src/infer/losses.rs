@@ -25,6 +25,8 @@ pub(super) struct Diagnosis<'a> {
     pub(super) advice: String,
     pub(super) causes: Vec<usize>,
     pub(super) is_planned: bool,
+    /// Whether the summary only says that the logs show no reason.
+    pub(super) is_unknown: bool,
     /// The troubles that it reports.
     pub(super) troubles: Vec<&'a Episode>,
     /// Other lines that prove it.
@@ -101,10 +103,9 @@ impl<'a> Diagnosis<'a> {
             Scope::Link => because.summary,
             _ => format!("{} {}, as {}", analysis.names(&named.servers()), named.row.effect, because.summary),
         };
-        let is_unknown = self.summary.contains(analysis.no_reason());
-        self.summary = if is_unknown { reason } else { format!("{}, because {reason}", self.summary) };
+        self.summary = if self.is_unknown { reason } else { format!("{}, because {reason}", self.summary) };
         self.lines.extend(because.lines);
-        Diagnosis { advice: because.advice, named: because.named, ..self }
+        Diagnosis { advice: because.advice, named: because.named, is_unknown: false, ..self }
     }
 }
 
@@ -241,11 +242,7 @@ impl<'a> LeaderLoss<'a> {
         let trouble =
             self.own(EpisodeKind::SlowDisk, 3 * SECOND).or(self.own(EpisodeKind::StandsStill, SECOND))?;
         let (advice, fault) = stall_advice(self.analysis, trouble, self.leader);
-        let summary = trouble
-            .text
-            .trim_end_matches('.')
-            .replacen("The disk", "the disk", 1)
-            .replacen(": ", ", and ", 1);
+        let summary = self.analysis.clause(&trouble.text);
         let faults = vec![(fault, trouble.from, trouble.to)];
         Some(Diagnosis {
             summary,
@@ -419,6 +416,7 @@ impl<'a> LeaderLoss<'a> {
         );
         let near = between(&self.analysis.proofs, self.at - SECOND, self.at + SECOND).iter();
         Diagnosis {
+            is_unknown: true,
             summary: match self.succession.next {
                 Some(next) if next.server != self.leader => {
                     format!("{} {} lost the lead", self.analysis.no_reason(), self.name)

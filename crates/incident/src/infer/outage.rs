@@ -222,7 +222,7 @@ impl Outage {
                 missed.iter().flat_map(|(_, failures)| lines([failures[0], failures[failures.len() - 1]])),
             );
         } else if cause.summary.is_empty() {
-            cause.summary = analysis.no_reason().to_owned();
+            (cause.summary, cause.is_unknown) = (analysis.no_reason().to_owned(), true);
             cause.advice = ask_for_logs(analysis, &others().collect::<Vec<_>>())
                 .unwrap_or(format!("Look at the network of {here}, and add the logs of all other servers."));
         }

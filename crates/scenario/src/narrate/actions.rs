@@ -1,6 +1,6 @@
 //! Text about actions: what a visitor or a scenario does to the cluster.
 
-use language::{tr, translatable, translated};
+use language::{tr, translatable, translated, translated_with};
 use raft::ServerSet;
 use sim::{Action, ClusterAction, LinkAction, Links, MessageAction, MessageId, ServerAction, Setting};
 
@@ -20,11 +20,11 @@ pub(super) fn describe(action: &Action) -> Sentence {
         {
             let value = match value {
                 OperandValue::None => String::new(),
-                OperandValue::Duration(length) => format!(" {}", millis(length)),
-                OperandValue::Entry(None) => tr!(" its last entry"),
-                OperandValue::Entry(Some(index)) => tr!(" entry {index}"),
+                OperandValue::Duration(length) => millis(length),
+                OperandValue::Entry(None) => tr!("its last entry"),
+                OperandValue::Entry(Some(index)) => tr!("entry {index}"),
             };
-            (Some(*server), format!("{server}{}{value}", translated(does)), *detail)
+            (Some(*server), translated_with(does, &[server, &value]), *detail)
         }
         Action::Cluster(ClusterAction::Request { client, via, operation }) => {
             let request = tr!("New request for {}: {}", client_name(*client), operation_phrase(*operation));

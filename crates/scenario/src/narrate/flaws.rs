@@ -1,12 +1,12 @@
 //! What each flaw does, and the rule that it breaks.
 
+use language::translatable;
 use raft::Flaw;
 
 /// What a server with this flaw does, in a short sentence without a full stop.
 #[must_use]
-// Translated where it is shown.
 pub fn flaw_does(flaw: Flaw) -> &'static str {
-    match flaw {
+    translatable(match flaw {
         Flaw::VoteTwice => "votes are not written to disk, so a restart forgets them",
         Flaw::ForgetTerm => "the term is not written to disk, so a restart goes back to an earlier one",
         Flaw::SkipElectionRestriction => "servers vote without comparing logs",
@@ -34,7 +34,7 @@ pub fn flaw_does(flaw: Flaw) -> &'static str {
         Flaw::ClearVoteOnHeartbeat => "a server that hears from a leader forgets its vote in this term",
         Flaw::RestartTimerOnAnyMessage => "every message restarts a follower’s election timer",
         Flaw::LeaderDropsUncommitted => "a new leader deletes its uncommitted entries",
-    }
+    })
 }
 
 /// The rule that a flaw breaks, in a few words.

@@ -32,7 +32,6 @@ pub(super) fn requested_change(change: Change) -> String {
     }
 }
 
-// Translated where it is shown.
 pub(super) fn why_change_refused(because: ChangeRefusal) -> &'static str {
     translated(match because {
         ChangeRefusal::ChangeUnderWay => "As far as it knows, the previous change is not committed yet.",

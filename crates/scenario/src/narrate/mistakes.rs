@@ -116,7 +116,7 @@ fn text(s: ServerId, mistake: Mistake) -> (String, String) {
         Mistake::LedWithoutMajority { term, voters, needed } => (
             tr!("{s} becomes leader of term {term} without a majority"),
             match voters.len() {
-                0 => tr!("It needs {needed} votes. The trace shows none."),
+                0 => tr!("It needs {needed} votes. This run shows none."),
                 votes => tr!("It has {votes} of the {needed} votes that it needs: {}.", list(voters)),
             },
         ),

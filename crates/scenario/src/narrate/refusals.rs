@@ -1,6 +1,7 @@
 //! Why an action is refused, and what to do instead.
 
-use language::{gap, tr, translated};
+use language::translatable;
+use language::{gap, tr, translated, translated_with};
 use raft::{ChangeRefusal, ClientId, ServerId, TransferRefusal};
 use sim::{MessageId, Refused, Setup, SetupError, World};
 
@@ -40,7 +41,7 @@ pub fn narrate_refusal(refused: Refused) -> String {
         Refused::NothingToLose(server) => {
             tr!("{server}'s disk has written nothing yet, so there is no write to lose")
         }
-        Refused::Unfit(server, why) => format!("{server}{}", translated(why)),
+        Refused::Unfit(server, why) => translated_with(why, &[&server]),
         Refused::NothingToCompact(server) => {
             tr!("{server} has applied no entries since its last snapshot")
         }
@@ -85,8 +86,7 @@ pub fn narrate_refusal(refused: Refused) -> String {
 /// Why a leader refuses a membership change, and what to do about it. *It* is the leader.
 #[must_use]
 pub fn narrate_change_refusal(because: ChangeRefusal) -> String {
-    // Translated where it is shown.
-    let remedy = match because {
+    let remedy = translatable(match because {
         ChangeRefusal::ChangeUnderWay => {
             "Wait until it is. A new leader without no-op needs a request for that."
         }
@@ -96,20 +96,19 @@ pub fn narrate_change_refusal(because: ChangeRefusal) -> String {
         ChangeRefusal::NoVoterLeft => "Keep at least one.",
         ChangeRefusal::NotCaughtUp => "Wait until it has them.",
         ChangeRefusal::TransferUnderWay => "Wait until that is done.",
-    };
+    });
     format!("{}{}{}", membership::why_change_refused(because), gap(), translated(remedy))
 }
 
 /// Why a leader refuses a leadership transfer, and what to do about it. *It* is the leader.
 #[must_use]
 pub fn narrate_transfer_refusal(to: ServerId, because: TransferRefusal) -> String {
-    // Translated where it is shown.
-    let remedy = match because {
+    let remedy = translatable(match because {
         TransferRefusal::Witness => "Choose a server with data.",
         TransferRefusal::LeadsAlready => "Choose another server.",
         TransferRefusal::NotVoter => "Choose a voter.",
         TransferRefusal::UnderWay { .. } => "Wait until that is done.",
-    };
+    });
     format!("{}{}{}", membership::why_transfer_refused(to, because), gap(), translated(remedy))
 }
 

@@ -1,5 +1,6 @@
 //! The topics by which a list of sentences can be filtered.
 
+use language::translatable;
 use raft::Reason;
 use sim::{Action, ClusterAction, Event, EventKind};
 
@@ -29,16 +30,15 @@ impl Topic {
 
     /// The topic's name.
     #[must_use]
-    // Translated where it is shown.
     pub const fn name(self) -> &'static str {
-        match self {
+        translatable(match self {
             Topic::Elections => "elections",
             Topic::Replication => "replication",
             Topic::Clients => "clients",
             Topic::Membership => "membership",
             Topic::Faults => "actions and faults",
             Topic::Disks => "disks and snapshots",
-        }
+        })
     }
 
     /// The topic of an event's sentence.

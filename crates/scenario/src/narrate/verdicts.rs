@@ -81,7 +81,9 @@ fn detail(verdict: &Verdict) -> String {
         Property::CommitQuorum => tr!(
             "{first} committed entry {index} of term {term}, but too few disks in its configuration hold it."
         ),
-        Property::Linearizability => misplaced.as_ref().map_or(String::new(), misplacement),
+        Property::Linearizability => {
+            misplaced.as_ref().map_or(String::new(), |one| narrate_misplaced(one, false))
+        }
         Property::ExactlyOnce => {
             let again = indexes.last().copied().unwrap_or_default();
             executed_twice(&first, &last, index, again)
@@ -157,7 +159,9 @@ fn executed_twice(first: &str, last: &str, index: LogIndex, again: LogIndex) -> 
     )
 }
 
-fn misplacement(misplaced: &Misplaced) -> String {
+/// Why an answer can't be right. With `is_bare_success`, the client was only told that its operation succeeded, without a value.
+#[must_use]
+pub fn narrate_misplaced(misplaced: &Misplaced, is_bare_success: bool) -> String {
     let Misplaced { client, serial, operation, answer, against, .. } = misplaced;
     let client = client_subject(*client);
     let answer_text = match answer {
@@ -165,10 +169,11 @@ fn misplacement(misplaced: &Misplaced) -> String {
         Answer::Done { value: None } => tr!("no value"),
         _ => tr!("no effect"),
     };
-    let asked = tr!(
-        "{client} asked to {} (request {serial}) and got the answer “{answer_text}”",
-        operation_phrase(*operation)
-    );
+    let wish = operation_phrase(*operation);
+    let asked = match is_bare_success {
+        true => tr!("{client} asked to {wish} (request {serial}) and was told that this succeeded"),
+        false => tr!("{client} asked to {wish} (request {serial}) and got the answer “{answer_text}”"),
+    };
     let key = operation.key();
     match against {
         Some(_) => {
@@ -277,7 +282,7 @@ mod tests {
                 answered: 2,
                 against,
             };
-            assert_eq!(misplacement(&misplaced), expected);
+            assert_eq!(narrate_misplaced(&misplaced, false), expected);
         };
         check(
             "get x",

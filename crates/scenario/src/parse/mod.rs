@@ -27,7 +27,8 @@ pub(crate) const DEFAULT_TIMEOUT: Duration = Duration::from_millis(10_000);
 /// All words that can start a statement.
 fn statements() -> Vec<&'static str> {
     let setup = ["title", "servers", "seed", "start", "trace"];
-    let flow = ["elect", "try", "wait", "until", "at", "say", "expect", "never", "goal", "hint", "solution"];
+    let flow =
+        ["elect", "try", "wait", "until", "at", "say", "show", "expect", "never", "goal", "hint", "solution"];
     [&setup[..], &instructions::verbs(), &flow, &["ask", "choice", "reply", "decide", "repeat", "end"]]
         .concat()
 }
@@ -248,6 +249,7 @@ impl Words<'_> {
                 Statement::At { time, event }
             }
             "say" => Statement::Say(self.text()?),
+            "show" => self.expect("timers").map(|()| Statement::ShowTimers)?,
             "expect" if self.take("refused") => {
                 Statement::ExpectRefused(self.tried("expected an instruction, such as crash S1")?)
             }

@@ -2,7 +2,7 @@
 
 use raft::Time;
 
-use crate::{Action, World};
+use crate::{Action, Suspicion, World};
 
 /// A moment of a world: the number of events so far, and a time before the next event.
 ///
@@ -13,6 +13,14 @@ pub struct Moment {
     pub events: u64,
     /// The time. If it is before the latest event, the time of that event counts.
     pub at: Time,
+}
+
+impl Suspicion {
+    /// The moment right after the decision.
+    #[must_use]
+    pub fn moment(&self) -> Moment {
+        Moment { events: self.events, at: self.at }
+    }
 }
 
 /// An action with the moment at which it was applied.

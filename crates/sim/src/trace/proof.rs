@@ -173,15 +173,21 @@ impl TraceEvidence {
 
     /// Whether a server's next line says that it is a follower now. Some handlers leave that to another thread.
     fn follows_at_once(&self, report: &Report, position: usize) -> bool {
-        let states = &self.states[slot(report.server)];
-        let next = states.get(states.partition_point(|(state, _)| *state as usize <= position));
-        next.map(|(state, _)| &self.trace.reports()[*state as usize]).is_some_and(
-            |Report { told, after, .. }| {
-                *told == Told::Change
-                    && after.role == Some(SeenRole::Follower)
-                    && after.term == report.after.term
-            },
-        )
+        self.following(position).is_some_and(|Report { told, after, .. }| {
+            *told == Told::Change && after.role == Some(SeenRole::Follower) && after.term == report.after.term
+        })
+    }
+
+    /// The next state of the server of this report.
+    pub(super) fn following(&self, position: usize) -> Option<&Report> {
+        let server = self.trace.reports()[position].server;
+        let (next, _) = self.states[slot(server)].get(self.next_state(server, position))?;
+        Some(&self.trace.reports()[*next as usize])
+    }
+
+    /// The index of a server's first state after a position.
+    fn next_state(&self, server: ServerId, position: usize) -> usize {
+        self.states[slot(server)].partition_point(|(state, _)| *state as usize <= position)
     }
 
     /// How a candidate's log compares with the voter's, if both are known.
@@ -198,7 +204,7 @@ impl TraceEvidence {
     /// The votes that a candidate has counted, if the log has them all. Some programs log a reply after what it led to.
     fn counted_votes(&self, candidate: ServerId, term: Term, position: usize) -> Option<ServerSet> {
         let (states, reports) = (&self.states[slot(candidate)], self.trace.reports());
-        let next = states.partition_point(|(state, _)| *state as usize <= position);
+        let next = self.next_state(candidate, position);
         let (last, _) = states.get(next)?;
         let vote = |report: &Report| match self.message(report) {
             Some(Letter { term, says: Says::Vote { granted, pre_vote: false }, .. }) => {

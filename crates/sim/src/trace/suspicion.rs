@@ -117,13 +117,6 @@ impl TraceEvidence {
         })
     }
 
-    /// The next state of the server of this report.
-    fn following(&self, position: usize) -> Option<&Report> {
-        let states = &self.states[slot(self.trace.reports()[position].server)];
-        let next = states.get(states.partition_point(|(state, _)| *state as usize <= position))?;
-        Some(&self.trace.reports()[next.0 as usize])
-    }
-
     /// The excuse that a crash has undone the event at `previous`. If all logs are complete, no server relied on it.
     fn unsaved(&self, previous: usize, position: usize) -> Option<Excuse> {
         let is_complete = |server| {

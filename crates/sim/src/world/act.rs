@@ -1,6 +1,6 @@
 //! Checking and applying actions.
 
-use raft::{Change, Duration, Input, Membership, Server, ServerId, ServerSet, Term, Time};
+use raft::{Change, Duration, Input, Membership, Server, ServerId, ServerSet, Term, Time, translatable};
 
 use super::World;
 use super::placed::{MAX_PLACED, placed};
@@ -55,20 +55,23 @@ impl World {
 
     // ── Servers ──
 
-    // Translated where it is shown.
     fn check_server(&self, server: ServerId, action: &ServerAction) -> Result<(), Refused> {
         self.existing(server)?.check(action, self.now)?;
         match *action {
-            _ if self.has_guests() && action.needs_our_raft() => {
-                Err(Refused::Unfit(server, " runs your own Raft, and this only works with the playground's"))
-            }
-            ServerAction::Restore if self.backup.is_none() => {
-                Err(Refused::Unfit(server, " has no backup to start from: make one first"))
-            }
+            _ if self.has_guests() && action.needs_our_raft() => Err(Refused::Unfit(
+                server,
+                translatable("{server} runs your own Raft, and this only works with the playground's"),
+            )),
+            ServerAction::Restore if self.backup.is_none() => Err(Refused::Unfit(
+                server,
+                translatable("{server} has no backup to start from: make one first"),
+            )),
             ServerAction::MakeWitness if self.setup.safeguards && self.is_last_with_data(server) => {
                 Err(Refused::Unfit(
                     server,
-                    " is the last voter with data, and a witness can't lead: add another voter first",
+                    translatable(
+                        "{server} is the last voter with data, and a witness can't lead: add another voter first",
+                    ),
                 ))
             }
             ServerAction::SetState(ref state) => self.check_state(server, state),
@@ -85,10 +88,10 @@ impl World {
     }
 
     fn do_to_server(&mut self, server: ServerId, action: ServerAction, out: &mut Vec<Event>) {
-        let now = self.now;
+        let (now, has_new_cluster) = (self.now, self.has_new_cluster());
         let host = self.host_mut(server);
         let (was_running, before) = (host.server().is_some(), (host.is_preferred(), host.is_witness()));
-        host.apply(&action, now);
+        host.apply(&action, now, has_new_cluster);
         if before != (host.is_preferred(), host.is_witness()) {
             self.reconfigure_all();
         }
@@ -212,8 +215,8 @@ impl World {
 
     /// Stops the voters of a new cluster.
     fn prepare_each(&mut self, servers: ServerSet, action: &ServerAction) {
-        let now = self.now;
-        servers.iter().for_each(|server| self.host_mut(server).apply(action, now));
+        let (now, has_new_cluster) = (self.now, self.has_new_cluster());
+        servers.iter().for_each(|server| self.host_mut(server).apply(action, now, has_new_cluster));
         self.reconfigure_all();
     }
 
@@ -236,9 +239,7 @@ impl World {
                 let cluster = self.asked(via).ok().and_then(|asked| self.host(asked)?.cluster());
                 for server in self.newcomers(change).iter() {
                     self.hosts.push(Host::new(server, Membership::default(), self.setup.seed));
-                    let is_left_over = self.has_new_cluster();
-                    let host = self.host_mut(server);
-                    (host.cluster, host.is_left_over) = (None, is_left_over);
+                    self.host_mut(server).cluster = None;
                     self.restart(server, out);
                 }
                 for server in added(change).iter() {

@@ -33,7 +33,7 @@ impl World {
     /// Whether a new cluster was started at some time.
     #[must_use]
     pub fn has_new_cluster(&self) -> bool {
-        self.hosts.iter().any(|host| host.is_left_over)
+        0 < self.newest_cluster
     }
 
     /// Whether a server takes a message from a server of this cluster. One that waits to be added takes those of the newest.
@@ -120,7 +120,6 @@ impl World {
         self.newest_cluster += 1;
         let mut restarted = voters;
         for host in &mut self.hosts {
-            host.is_left_over = true;
             if voters.contains(host.id()) {
                 host.cluster = Some(self.newest_cluster);
                 host.disk_mut().replace(held.clone(), now);

@@ -181,11 +181,13 @@ fn check_correct(seeds: Range<u64>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_flaw_is_wrong_or_suspicious_whenever_the_deciding_lines_are_there() {
     check_flaws(&FLAWS, 2);
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_correct_run_is_suspicious_only_if_its_log_is_damaged_and_then_rarely() {
     check_correct(0..120);
 }

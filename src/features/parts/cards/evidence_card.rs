@@ -111,7 +111,7 @@ fn majorities(found: &Evidence) -> Html {
         if 1 < found.majorities.len() {
             <p class="majorities">
                 for (leader, voters) in &found.majorities {
-                    <span>{ translated("voted for ") }<b>{ leader.to_string() }</b>{ translated(": ") }{ text::servers(*voters) }</span>
+                    <span><b>{ tr!("voted for {leader}") }</b>{ translated(": ") }{ text::servers(*voters) }</span>
                 }
                 <span class="shared">{ translated("voted for both: ") }<b>{ text::servers(found.shared()) }</b></span>
             </p>

@@ -78,14 +78,14 @@ impl State {
         let stars = if let Verdict::Caught(Catch { stars, .. }) = &verdict { *stars } else { 0 };
         player.progress.tests.keep(level.flaw.name(), stars, &text);
         screen.save_progress(player);
-        let run = runs.and_then(|[_, broken]| show_both(broken, level, text, player)).map(|()| player.runs);
+        let run = runs.and_then(|[_, broken]| show_both(broken, level, text, player)).map(|()| player.runs());
         self.last_attempt = Some(AttemptResult { verdict, run });
     }
 
     /// Whether the stage shows the two runs of a test while its panel is open.
     pub(crate) fn shows_both_runs(&self, player: &Player, screen: &Screen) -> bool {
         screen.tab == Tab::Scenario
-            && self.last_attempt.as_ref().is_some_and(|last_attempt| last_attempt.run == Some(player.runs))
+            && self.last_attempt.as_ref().is_some_and(|last_attempt| last_attempt.run == Some(player.runs()))
     }
 
     /// Whether the page doesn't say what is wrong with the servers, because the visitor wants to find out.
@@ -142,20 +142,24 @@ mod tests {
         update(&mut page, scenarios::Command::Show(ScenarioTab::Catch));
         for level in Level::all() {
             update(&mut page, Command::Open(level.flaw));
-            assert!(page.world().setup().flaws().has(level.flaw), "the visitor can try the broken servers");
+            assert!(
+                page.player.world().setup().flaws().has(level.flaw),
+                "the visitor can try the broken servers"
+            );
             update(&mut page, Command::Type(level.solution.to_owned()));
             update(&mut page, Command::Play);
             let name = level.flaw.name();
             let last_attempt = page.state::<State>().last_attempt.as_ref().expect("it was played");
             assert!(matches!(last_attempt.verdict, Verdict::Caught(_)), "{name}: {}", last_attempt.verdict);
-            assert!(page.state::<State>().shows_both_runs(&page, &page.screen), "{name}");
-            let branches: Vec<BranchId> = page.run.history().branches().iter().map(sim::Branch::id).collect();
-            assert!(!page.run.failures().is_empty(), "{name}: the broken servers fail the test");
-            page.run.switch_to(branches[1]).expect("there are two branches");
-            page.run.go(Destination::End).expect("it exists");
-            assert_eq!(page.run.failures(), [], "{name}: correct Raft passes it");
+            assert!(page.state::<State>().shows_both_runs(&page.player, &page.screen), "{name}");
+            let branches: Vec<BranchId> =
+                page.player.run.history().branches().iter().map(sim::Branch::id).collect();
+            assert!(!page.player.run.failures().is_empty(), "{name}: the broken servers fail the test");
+            page.player.run.switch_to(branches[1]).expect("there are two branches");
+            page.player.run.go(Destination::End).expect("it exists");
+            assert_eq!(page.player.run.failures(), [], "{name}: correct Raft passes it");
         }
-        assert!(Level::all().all(|level| page.progress.tests.stars(level.flaw.name()) == 3));
+        assert!(Level::all().all(|level| page.player.progress.tests.stars(level.flaw.name()) == 3));
         update(&mut page, Command::OpenAll);
         update(&mut page, Command::Check);
         while page.state::<State>().is_checking() {
@@ -171,7 +175,7 @@ mod tests {
         update(&mut page, Command::Open(Flaw::VoteTwice));
         page.act(sim::Action::Server(ServerId::new(2), sim::ServerAction::Crash));
         update(&mut page, Command::TakeActions);
-        let text = page.state::<State>().test_text(&page);
+        let text = page.state::<State>().test_text(&page.player);
         assert!(text.contains("crash") && !text.contains("flaw"), "{text}");
     }
 }

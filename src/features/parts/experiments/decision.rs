@@ -53,14 +53,14 @@ impl State {
             chances: Chances::new(player.run.moment().events),
             condition,
             scenario,
-            run_and_branch: (player.runs, player.run.branch().id()),
+            run_and_branch: (player.runs(), player.run.branch().id()),
         });
         self.begin_task(Job::Decide, screen);
     }
 
     /// What was traced back, if it was on this branch.
     pub(super) fn decision_here(&self, player: &Player) -> Option<&PastChances> {
-        let here = (player.runs, player.run.branch().id());
+        let here = (player.runs(), player.run.branch().id());
         self.decision.as_ref().filter(|decision| decision.run_and_branch == here)
     }
 

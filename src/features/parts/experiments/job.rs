@@ -96,7 +96,7 @@ fn start_exploring(
     [timeouts, requests, crashes]: [u8; 3],
 ) -> Result<explore::Search, String> {
     let scenario = Scenario::parse(scenario).map_err(|errors| errors.to_string())?;
-    let mut run = Experiment::guided(scenario).map_err(|error| error.to_string())?;
+    let mut run = Experiment::unchecked(scenario).map_err(|error| error.to_string())?;
     run.finish(|_| {});
     let start = Start::of(run.world()).map_err(|error| error.to_string())?;
     let bounds = Bounds::from(&start, timeouts, requests, crashes);

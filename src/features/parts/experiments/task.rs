@@ -14,31 +14,6 @@ use crate::effect::{Download, Picture, PictureFormat};
 use crate::features::prelude::*;
 use crate::features::shared::screen::Redraw;
 
-impl Feature for State {
-    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
-        super::panel::experiments(&cx.for_feature(), on)
-    }
-
-    fn sync(&mut self, player: &Player, screen: &mut Screen) {
-        self.chances(player).clone_into(&mut screen.tools.chances);
-    }
-
-    fn begin_run(&mut self) {
-        self.faults = None;
-    }
-
-    /// Does the next random fault when its time has come. In the past, it waits.
-    fn tick(&mut self, _: u64, player: &mut Player, _: &mut Screen) {
-        if let Some(faults) =
-            self.faults.as_mut().filter(|_| player.time_passes().is_some() && player.run.is_at_end())
-            && let Some(action) = faults.next(player.world())
-        {
-            // It may be impossible at the moment. Then the next one follows.
-            let _ = player.run.act(action);
-        }
-    }
-}
-
 /// Where an exhaustive search began.
 pub(super) struct ExplorationStart {
     /// The run, its branch, and the flaws.
@@ -315,7 +290,7 @@ impl State {
 }
 
 fn exploration_key(player: &Player) -> (u64, BranchId, Flaws) {
-    (player.runs, player.run.branch().id(), player.world().setup().flaws())
+    (player.runs(), player.run.branch().id(), player.world().setup().flaws())
 }
 
 /// Opens a run of the experiment at its last action.

@@ -182,7 +182,7 @@ mod tests {
     }
 
     fn finish_opening(page: &mut Page) {
-        while page.percent_opened().is_some() || page.is_under_way() {
+        while page.player.percent_opened().is_some() || page.player.is_under_way() {
             update(page, time::Command::Pass(16_000));
         }
     }
@@ -197,8 +197,8 @@ mod tests {
             )
         });
         open(&mut page, files.to_vec());
-        assert!(page.world().is_replaying());
-        assert_eq!(page.world().hosts().len(), 2);
+        assert!(page.player.world().is_replaying());
+        assert_eq!(page.player.world().hosts().len(), 2);
     }
 
     #[test]
@@ -236,11 +236,11 @@ mod tests {
             if let SideEffect::SavePreferences(text) = effect { Some(text.clone()) } else { None }
         });
         finish_opening(&mut page);
-        assert!(page.world().is_replaying() && !page.screen.has_any_dialog());
+        assert!(page.player.world().is_replaying() && !page.screen.has_any_dialog());
 
         let mut next = crate::features::tests::page("seed=1");
         next.restore_preferences(&preferences.expect("the names are remembered"));
         open(&mut next, vec![file("b.log", log)]);
-        assert!(next.world().is_replaying() && !next.screen.has_any_dialog());
+        assert!(next.player.world().is_replaying() && !next.screen.has_any_dialog());
     }
 }

@@ -18,7 +18,7 @@ fn run(page: &mut Page, command: impl Into<Command>) {
 }
 
 fn headline(page: &Page) -> &str {
-    assert_eq!(page.scene, Scene::Incident);
+    assert_eq!(page.player.scene, Scene::Incident);
     page.state::<incidents::State>().open.as_ref().unwrap().incident.headline()
 }
 
@@ -54,7 +54,7 @@ fn no_recorded_file_is_taken_for_the_log_of_an_own_raft() {
                 bytes,
             }),
         );
-        assert_eq!(page.scene, Scene::Incident, "{}", path.display());
+        assert_eq!(page.player.scene, Scene::Incident, "{}", path.display());
     }
 }
 
@@ -68,7 +68,7 @@ fn a_large_log_is_recognized_although_its_first_part_has_no_line_of_raft() {
         files::Command::OpenChunk(FileChunk { name: log.name.clone(), size, from: 0, bytes: noise }),
     );
     run(&mut page, files::Command::OpenChunk(FileChunk { size, from, ..log }));
-    assert!(headline(&page).starts_with("No leader for 13.6 s") && !page.is_opening_log());
+    assert!(headline(&page).starts_with("No leader for 13.6 s") && !page.player.is_opening_log());
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn the_log_of_an_own_raft_stays_one_although_it_has_lines_of_etcd() {
     let (mut page, mut log) = (page(), file("etcd-text-killed", "node-3"));
     log.bytes.extend(b"{\"server\":1,\"state\":\"candidate\",\"currentTerm\":1,\"votedFor\":1}\n");
     run(&mut page, files::Command::OpenChunk(FileChunk { size: log.bytes.len() as u64, ..log }));
-    assert!(page.is_opening_log() && !page.screen.tools.has_incident);
+    assert!(page.player.is_opening_log() && !page.screen.tools.has_incident);
 }
 
 #[test]

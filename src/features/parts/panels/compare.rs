@@ -162,7 +162,7 @@ mod tests {
     #[test]
     fn a_branch_that_ends_soon_after_the_split_is_reported_as_ended() {
         let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
-        let first = page.run.branch().id();
+        let first = page.player.run.branch().id();
         let mut act = |step: TestAction| step.carry_out(&mut page);
         for _ in 0..400 {
             act(time::Command::NextEvent.into());
@@ -175,7 +175,7 @@ mod tests {
         act(time::Command::End.into());
         act(Command::CompareLast.into());
         let shown_texts = texts(compared(&page.view_context(), &Callback::noop()));
-        let (_, [_, other]) = comparison(&page).expect("two are compared");
+        let (_, [_, other]) = comparison(&page.player).expect("two are compared");
         assert!(
             shown_texts.iter().any(|text| text.starts_with(&format!("{other} ends at "))),
             "{shown_texts:?}"

@@ -156,7 +156,7 @@ impl<'a> FigureView<'a> {
     fn values(&self) -> state::Groups {
         let id = server(self.cx);
         self.cx.player.world().host(id).map_or_else(Default::default, |host| match self.server {
-            Some(_) => state::groups(host, self.cx.player.changed.before(id)),
+            Some(_) => state::groups(host, self.cx.player.changed().before(id)),
             None => state::without_values(host),
         })
     }

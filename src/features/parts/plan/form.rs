@@ -1,5 +1,8 @@
 //! What people enter about their cluster.
 
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
 use planner::{FormField, PlanForm, Product, other_regions, regions};
 
 use super::State;
@@ -46,6 +49,10 @@ pub(super) fn form(state: &State, on: &Callback<Command>) -> Html {
     }
 }
 
+/// Azure's regions, and then the others in the order of their names.
+static REGIONS: LazyLock<Vec<&str>> =
+    LazyLock::new(|| regions().chain(other_regions().collect::<BTreeSet<_>>()).collect());
+
 /// A menu for each member or client. Where their regions say nothing, it shows only their number.
 fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<Command>) -> Html {
     let (noun, max) = if field == FormField::Members {
@@ -53,8 +60,7 @@ fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<C
     } else {
         ("region", PlanForm::MOST_CLIENTS)
     };
-    let all: Vec<&str> =
-        regions().chain(other_regions().collect::<std::collections::BTreeSet<_>>()).collect();
+    let all = &*REGIONS;
     // A region of AWS or Google Cloud keeps its name, so that the report can say what it was taken for.
     let mut list = state.form.list(field);
     for (region, entered) in list.iter_mut().zip(state.form.names(field)) {

@@ -86,8 +86,8 @@ fn assumptions(log: &OpenLog, shown: usize) -> Html {
 fn line_of(player: &Player, line: u32) -> String {
     let file = player.log().and_then(|(log, shown)| log.file_of(shown));
     match file.map(|file| file.place(line)) {
-        Some((Some(name), line)) => format!("Line {line} of {name}"),
-        _ => format!("Line {line}"),
+        Some((Some(name), line)) => format!("line {line} of {name}"),
+        _ => format!("line {line}"),
     }
 }
 
@@ -100,8 +100,7 @@ fn own_names(run: &Run) -> String {
 
 /// What isn't understood, and the verdict if there is no mistake. It starts with how far the log reaches.
 fn remarks(run: Option<&Run>, name_line: impl Fn(u32) -> String, until: Option<&str>) -> Html {
-    let line =
-        |remark: &Remark| html! { <p class="file">{ format!("{}: {remark}.", name_line(remark.line)) }</p> };
+    let line = |remark: &Remark| html! { <p class="file">{ format!("{}: {remark}.", text::capitalize(&name_line(remark.line))) }</p> };
     let verdict = run.map_or_else(|| "no mistake found".to_owned(), Run::verdict);
     html! {
         <>
@@ -123,7 +122,7 @@ struct Reopened {
 fn reopened(Reopened { trace, until }: &Reopened) -> Html {
     let run = ::trace::reread(trace);
     let names = run.as_ref().map(own_names).filter(|names| !names.is_empty());
-    let line = |line| format!("Line {line}");
+    let line = |line| format!("line {line}");
     // The page's own world only knows the past.
     let world =
         run.as_ref().filter(|_| until.is_some()).and_then(|run| World::new(scenario::replayed(run)).ok());
@@ -161,7 +160,7 @@ fn first_mistake(player: &Player, on: &Callback<Command>) -> Option<Html> {
     let lesson = mistake.flaw().and_then(lessons::with_flaw);
     Some(html! {
         <p class="mistake">
-            <span><b>{ format!("{}: {headline}.", line_of(player, line)) }</b>{ more }</span>
+            <span><b>{ format!("{}: {headline}.", text::capitalize(&line_of(player, line))) }</b>{ more }</span>
             { go_there(player, moment, on) }
             if let Some(lesson) = lesson {
                 { labeled_button(lesson::Command::Open(lesson.name), "Lesson", on) }
@@ -172,19 +171,19 @@ fn first_mistake(player: &Player, on: &Callback<Command>) -> Option<Html> {
 
 /// A decision that is wrong unless something happened that the log doesn't show. With a player, a button goes there.
 fn suspicious(
-    &Suspicion { at, events, server, line, mistake, excuse }: &Suspicion,
+    suspicion @ &Suspicion { server, line, mistake, excuse, .. }: &Suspicion,
     name_line: impl Fn(u32) -> String,
     player: Option<(&Player, &Callback<Command>)>,
 ) -> Html {
     let (Sentence { headline, .. }, rule) = (narrate_mistake(server, mistake), mistake.rule());
-    let (unless, settle) = narrate_excuse(excuse, |line| name_line(line).replacen('L', "l", 1));
+    let (unless, settle) = narrate_excuse(excuse, &name_line);
     html! {
         <p class="suspicion">
             <span>
-                <b>{ format!("{} is suspicious: {headline}.", name_line(line)) }</b>
+                <b>{ format!("{} is suspicious: {headline}.", text::capitalize(&name_line(line))) }</b>
                 { format!(" That breaks a rule ({}, {}), {unless}. {settle}", rule.section(), rule.name()) }
             </span>
-            { player.map(|(player, on)| go_there(player, Moment { events, at }, on)) }
+            { player.map(|(player, on)| go_there(player, suspicion.moment(), on)) }
         </p>
     }
 }
@@ -192,8 +191,10 @@ fn suspicious(
 /// A mistake that has the same effect as a lost message.
 fn harmless(made: &HarmlessMistake, name_line: impl Fn(u32) -> String) -> Html {
     let Sentence { headline, .. } = narrate_mistake(made.server, made.mistake);
-    let sentence =
-        format!("{}: {headline}. This does no harm, and no other mistake was found.", name_line(made.line));
+    let sentence = format!(
+        "{}: {headline}. This does no harm, and no other mistake was found.",
+        text::capitalize(&name_line(made.line))
+    );
     html! { <p class="follows">{ sentence }</p> }
 }
 

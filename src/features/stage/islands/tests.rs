@@ -85,7 +85,7 @@ fn every_island_has_a_label_that_covers_nothing() {
 
 #[test]
 #[ignore = "slow"]
-fn whole_every_island_of_a_large_cluster_has_a_label_that_covers_nothing() {
+fn sweep_every_island_of_a_large_cluster_has_a_label_that_covers_nothing() {
     check_labels(6..=MAX_SERVERS);
 }
 

@@ -39,12 +39,12 @@ fn add(page: &mut Page, server: u8) {
 #[test]
 fn a_new_server_takes_its_place_in_the_ring() {
     let mut page = page("servers=3");
-    until(&mut page, |page| page.world().leader().is_some());
+    until(&mut page, |page| page.player.world().leader().is_some());
     let before = view(&page);
     add(&mut page, 4);
     let after = view(&page);
     assert_eq!((before.background.servers.len(), after.background.servers.len()), (3, 4));
-    assert_eq!(page.notices.list(), []);
+    assert_eq!(page.player.notices.list(), []);
     let positions: Vec<_> =
         after.background.servers.iter().map(|server| after.background.ring.position(server.id)).collect();
     assert!(
@@ -56,20 +56,22 @@ fn a_new_server_takes_its_place_in_the_ring() {
 #[test]
 fn a_candidate_shows_the_votes_of_its_configuration() {
     let mut page = page("servers=3");
-    until(&mut page, |page| page.world().leader().is_some());
+    until(&mut page, |page| page.player.world().leader().is_some());
     // A leader changes the configuration only after it has committed an entry of its own term.
     update(&mut page, Command::Stage(stage::Command::Send));
-    let leader = page.world().leader().unwrap();
-    until(&mut page, |page| page.world().server(leader).unwrap().state().commit_index() == LogIndex(1));
+    let leader = page.player.world().leader().unwrap();
+    until(&mut page, |page| {
+        page.player.world().server(leader).unwrap().state().commit_index() == LogIndex(1)
+    });
     add(&mut page, 4);
     let s4 = ServerId::new(4);
     until(&mut page, |page| {
-        page.world().server(s4).is_some_and(|server| server.state().membership().voters.len() == 4)
+        page.player.world().server(s4).is_some_and(|server| server.state().membership().voters.len() == 4)
     });
     update(&mut page, Command::Look(look::Command::Select(s4)));
     update(&mut page, Command::Server(server::Command::Do(ServerAction::TimeOut)));
-    until(&mut page, |page| votes(&page.world().hosts()[3]).concat().contains(&"pip yes"));
-    assert_eq!(votes(&page.world().hosts()[3])[0].len(), 4);
+    until(&mut page, |page| votes(&page.player.world().hosts()[3]).concat().contains(&"pip yes"));
+    assert_eq!(votes(&page.player.world().hosts()[3])[0].len(), 4);
 }
 
 #[test]
@@ -83,26 +85,26 @@ fn timers_follow_the_clock_of_their_server() {
 #[test]
 fn a_dropped_message_leaves_a_mark_that_fades() {
     let mut page = page("servers=3&paused");
-    until(&mut page, |page| 1 < page.world().flights().count());
-    let (id, _) = page.world().flights().last().unwrap();
+    until(&mut page, |page| 1 < page.player.world().flights().count());
+    let (id, _) = page.player.world().flights().last().unwrap();
     let at = view(&page).messages.iter().find(|(message, _)| message.id == id).unwrap().1.position;
     page.act(sim::Action::Message(id, sim::MessageAction::Drop));
     let marks = |page: &Page| view(page).losses.iter().map(|loss| (loss.id, loss.at)).collect::<Vec<_>>();
     assert_eq!(marks(&page), [(id, at)]);
     update(&mut page, Command::Time(time::Command::PreviousEvent));
     assert_eq!(marks(&page), [], "it is on its way again");
-    until(&mut page, |page| view(page).losses.is_empty() && page.world().flight(id).is_none());
+    until(&mut page, |page| view(page).losses.is_empty() && page.player.world().flight(id).is_none());
 }
 
 #[test]
 fn a_paused_server_has_a_short_row_of_messages_however_many_wait() {
     let mut page = page("servers=3&load=0");
-    until(&mut page, |page| page.world().leader().is_some());
-    let leader = page.world().leader().unwrap();
-    let paused = page.world().hosts().iter().map(Host::id).find(|server| *server != leader).unwrap();
+    until(&mut page, |page| page.player.world().leader().is_some());
+    let leader = page.player.world().leader().unwrap();
+    let paused = page.player.world().hosts().iter().map(Host::id).find(|server| *server != leader).unwrap();
     page.act(sim::Action::Server(paused, ServerAction::Pause));
     let waiting = |page: &Page| {
-        let flights = page.world().flights().filter(|(_, flight)| flight.waits);
+        let flights = page.player.world().flights().filter(|(_, flight)| flight.waits);
         flights.map(|(id, _)| id).collect::<Vec<_>>()
     };
     until(&mut page, |page| 50 < waiting(page).len());
@@ -124,8 +126,8 @@ fn a_paused_server_has_a_short_row_of_messages_however_many_wait() {
 #[test]
 fn both_sides_of_a_partition_are_labelled() {
     let mut page = page("servers=5");
-    until(&mut page, |page| page.world().leader().is_some());
-    let leader = page.world().leader().unwrap();
+    until(&mut page, |page| page.player.world().leader().is_some());
+    let leader = page.player.world().leader().unwrap();
     let parted = vec![[leader].into_iter().collect()];
     page.act(sim::Action::Cluster(sim::ClusterAction::Partition(parted)));
     let labels: Vec<String> =
@@ -189,17 +191,17 @@ fn queued_requests_are_counted_next_to_the_button() {
 fn what_a_question_depends_on_is_told_as_well_as_drawn() {
     let asked = |name: &str| {
         let mut page = page(&format!("scenario={name}"));
-        while !page.waits_for_answer() {
+        while !page.player.waits_for_answer() {
             update(&mut page, Command::Lesson(lesson::Command::Next));
             update(&mut page, Command::Time(time::Command::Pass(100_000)));
         }
         page
     };
-    let told = plain::drawn(&asked("basics-3-leader"));
+    let told = plain::drawn(&asked("basics-3-leader").player);
     let left = told.strip_prefix("Time left to wait: ").expect("it is about the arcs");
     assert_eq!(left.matches(" %").count(), 5, "{told}");
     let unsaved = asked("basics-5-unsaved");
-    assert_eq!(plain::drawn(&unsaved), "x=2 on S1 isn't safe yet.");
+    assert_eq!(plain::drawn(&unsaved.player), "x=2 on S1 isn't safe yet.");
     let label = view(&unsaved).background.servers[0].label.clone();
     assert_eq!(label, "S1, crashed, x=1, x=2 (not safe yet)");
     // The picture hides which side of a partition has a majority, and so do the words.

@@ -31,7 +31,7 @@ fn stage(page: &mut Page, action: impl Into<crate::features::Command>) {
 
 /// The cut links, as pairs of sender and receiver.
 fn cut(page: &Page) -> Vec<(u8, u8)> {
-    player::servers::cut(page.world()).map(|(from, to)| (from.number(), to.number())).collect()
+    player::servers::cut(page.player.world()).map(|(from, to)| (from.number(), to.number())).collect()
 }
 
 fn between(all: u8, some: ServerSet) -> Vec<(u8, u8)> {
@@ -47,13 +47,13 @@ fn shortcuts_alone_partition_and_heal_the_cluster() {
     press(&mut page, &["z", "1", "5", "4", "4", "z"]);
     assert_eq!(cut(&page), between(5, set([1, 5])));
     assert_eq!(
-        (page.features.stage.tool, page.selection),
+        (page.features.stage.tool, page.player.selection()),
         (None, None),
         "numbers choose for the tool, and open no card"
     );
-    assert_eq!(page.world().events(), 1, "it is one action");
+    assert_eq!(page.player.world().events(), 1, "it is one action");
     press(&mut page, &["Z"]);
-    assert_eq!((cut(&page), page.notices.list().len()), (vec![], 0));
+    assert_eq!((cut(&page), page.player.notices.list().len()), (vec![], 0));
 }
 
 #[test]
@@ -61,9 +61,9 @@ fn enter_separates_the_chosen_servers_even_if_a_server_is_selected() {
     let mut page = page(5);
     press(&mut page, &["3", "z", "1", "5", "Enter"]);
     assert_eq!((cut(&page), page.features.stage.tool), (between(5, set([1, 5])), None));
-    assert_eq!(page.selection, Some(Selected::Server(id(3))), "its card stays open");
+    assert_eq!(page.player.selection(), Some(Selected::Server(id(3))), "its card stays open");
     press(&mut page, &["Z", "z", "Enter"]);
-    assert_eq!((cut(&page), page.notices.list().len()), (vec![], 1), "it says that none is chosen");
+    assert_eq!((cut(&page), page.player.notices.list().len()), (vec![], 1), "it says that none is chosen");
 }
 
 #[test]
@@ -87,10 +87,10 @@ fn a_partition_needs_a_selection_and_others() {
     for keys in [&["z", "z"][..], &["1", "2", "3", "z"]] {
         press(&mut page, keys);
         assert_eq!(
-            (cut(&page), page.notices.list().len()),
+            (cut(&page), page.player.notices.list().len()),
             (vec![], 1),
             "it says why: {:?}",
-            page.notices.list()
+            page.player.notices.list()
         );
     }
     press(&mut page, &["Escape"]);
@@ -125,12 +125,12 @@ fn a_line_that_splits_the_servers_in_two_is_a_partition() {
         });
         let mut page = page(5);
         stage(&mut page, stage::Command::Stroke(crossed.collect()));
-        assert_eq!((cut(&page), page.world().events()), (between(5, some), 1));
+        assert_eq!((cut(&page), page.player.world().events()), (between(5, some), 1));
     }
     let mut page = page(5);
     stage(&mut page, stage::Command::Stroke(vec![(id(1), id(3)), (id(2), id(4)), (id(1), id(4))]));
     assert_eq!(cut(&page), [(1, 3), (1, 4), (2, 4), (3, 1), (4, 1), (4, 2)]);
-    assert_eq!(page.notices.list(), []);
+    assert_eq!(page.player.notices.list(), []);
 }
 
 #[test]
@@ -140,6 +140,6 @@ fn a_new_run_cancels_the_tool() {
     page.update(Command::Cluster(cluster::Command::StartAgain), &mut Vec::new());
     assert_eq!(page.features.stage.tool, None);
     page.update(Command::Look(look::Command::Select(id(1))), &mut Vec::new());
-    assert_eq!(page.selection, Some(Selected::Server(id(1))));
+    assert_eq!(page.player.selection(), Some(Selected::Server(id(1))));
     page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
 }

@@ -29,7 +29,7 @@ fn play(page: &mut Page, ms: u64) {
 
 fn scrub(page: &mut Page, ms: u64) {
     update(page, Command::Time(time::Command::Scrub(at(ms))));
-    while page.is_under_way() {
+    while page.player.is_under_way() {
         update(page, Command::Time(time::Command::Pass(0)));
     }
 }
@@ -44,7 +44,7 @@ fn at(ms: u64) -> Time {
 }
 
 fn timeline(page: &Page) -> TimelineView {
-    TimelineView::new(page, &[])
+    TimelineView::new(&page.player, &[])
 }
 
 const QUERY: &str = "seed=7&speed=1&load=250";
@@ -52,11 +52,11 @@ const QUERY: &str = "seed=7&speed=1&load=250";
 #[test]
 fn bands_show_leaders_and_the_gaps_between_them() {
     let mut page = ran(QUERY, 2_000);
-    let old = page.world().leader().unwrap();
-    let crashed = page.world().now();
+    let old = page.player.world().leader().unwrap();
+    let crashed = page.player.world().now();
     crash(&mut page, old.number());
     play(&mut page, 2_000);
-    let new = page.world().leader().unwrap();
+    let new = page.player.world().leader().unwrap();
     let timeline = timeline(&page);
     let [first, .., last] = &timeline.rows[0].bands[..] else { panic!("two leaders make two bands") };
     assert_eq!((first.leader, first.term, first.until), (old, Term(1), Some(crashed)));
@@ -119,7 +119,7 @@ fn a_branch_starts_at_its_first_difference_and_is_connected() {
     let begin = timeline(&page).rows[0].from;
     let shown = |name: &str| (name.to_owned(), begin, 0);
     assert_eq!(lanes(&page), [shown("C"), lane("A", 2_000, 1), lane("B", 3_000, 2)]);
-    let ids: Vec<BranchId> = page.run.history().branches().iter().map(sim::Branch::id).collect();
+    let ids: Vec<BranchId> = page.player.run.history().branches().iter().map(sim::Branch::id).collect();
     update(&mut page, Command::Branches(branches::Command::GoTo(ids[0], None)));
     assert_eq!(lanes(&page), [shown("A"), lane("B", 2_000, 1), lane("C", 3_000, 1)]);
     let names: Vec<String> = timeline(&page).rows.into_iter().map(|row| row.name).collect();
@@ -169,9 +169,9 @@ fn branches_have_letters() {
 #[test]
 fn the_timeline_is_described_for_screen_readers() {
     let mut page = ran(QUERY, 3_000);
-    let leader = page.world().leader().unwrap();
+    let leader = page.player.world().leader().unwrap();
     scrub(&mut page, 1_500);
-    let end = text::seconds(page.run.end().at);
-    assert_eq!(description(&page), format!("1.500 of {end} s, term 1, {leader} leads"));
+    let end = text::seconds(page.player.run.end().at);
+    assert_eq!(description(&page.player), format!("1.500 of {end} s, term 1, {leader} leads"));
     assert!(timeline(&page).summary.starts_with("1 term, "), "{}", timeline(&page).summary);
 }

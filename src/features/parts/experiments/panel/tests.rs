@@ -28,7 +28,7 @@ fn the_panel_measures_the_same_as_the_terminal() {
     act(&mut page, experiments::Command::ChooseQuestion(Question::Commit));
     assert!(page.state::<experiments::State>().survey.is_none());
     act(&mut page, experiments::Command::Measure);
-    let mut survey = Survey::new(Question::Commit, page.world().setup(), 200);
+    let mut survey = Survey::new(Question::Commit, page.player.world().setup(), 200);
     while let Some(trial) = survey.next() {
         survey.note(trial.run());
     }
@@ -65,34 +65,34 @@ fn a_search_finds_a_violation_and_opens_its_evidence() {
         action_lines(page.state::<experiments::State>().search.found.as_ref().expect("it was found"));
     assert!((1..10).contains(&action_lines.len()), "{action_lines:?}");
     act(&mut page, experiments::Command::WatchFound);
-    while page.is_under_way() {
+    while page.player.is_under_way() {
         page.update(Command::Time(time::Command::Pass(16_000)), &mut Vec::new());
     }
-    assert!(!page.run.judges().violations().is_empty(), "{}", page.run.scenario());
-    assert!(page.spotlight.evidence().is_some());
+    assert!(!page.player.run.judges().violations().is_empty(), "{}", page.player.run.scenario());
+    assert!(page.player.spotlight.evidence().is_some());
 }
 
 #[test]
 fn the_chance_that_the_leader_leads_rises_at_one_event() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
-    while page.world().leader().is_none() {
+    while page.player.world().leader().is_none() {
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
     act(&mut page, experiments::Command::Decide);
     let words = decision_summary(&page.view_context().for_feature());
     assert!(words.starts_with("It was decided at the beginning"), "{words}");
-    let leader = page.world().leader().unwrap();
+    let leader = page.player.world().leader().unwrap();
     page.act(sim::Action::Server(leader, sim::ServerAction::Crash));
-    while page.world().leader().is_none() {
+    while page.player.world().leader().is_none() {
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
     act(&mut page, experiments::Command::Decide);
     let words = decision_summary(&page.view_context().for_feature());
     assert!(words.starts_with("At 0.") && words.contains(" leads from "), "{words}");
-    assert!(20 < page.state::<experiments::State>().chances(&page).len());
+    assert!(20 < page.state::<experiments::State>().chances(&page.player).len());
     act(&mut page, experiments::Command::ToDecision);
     let step = page.state::<experiments::State>().decision.as_ref().unwrap().chances.step().unwrap();
-    assert_eq!(page.run.moment(), step[1].moment);
+    assert_eq!(page.player.run.moment(), step[1].moment);
 }
 
 #[test]
@@ -103,10 +103,13 @@ fn random_faults_keep_coming_while_time_passes() {
     for _ in 0..10_000 {
         page.update(frame.clone(), &mut Vec::new());
     }
-    let actions = page.run.history().actions(page.run.branch().id()).unwrap();
+    let actions = page.player.run.history().actions(page.player.run.branch().id()).unwrap();
     assert!(10 < actions.len(), "{}", actions.len());
     act(&mut page, experiments::Command::StopFaults);
-    assert!(page.state::<experiments::State>().faults.is_none() && page.run.judges().violations().is_empty());
+    assert!(
+        page.state::<experiments::State>().faults.is_none()
+            && page.player.run.judges().violations().is_empty()
+    );
 }
 
 #[test]
@@ -115,7 +118,7 @@ fn everything_that_can_happen_from_here_is_visited() {
     let text = "servers 3\nflaw vote-twice\nelect S1 with S2\npause S1";
     let open = lesson::Command::OpenText(text.into());
     page.update(open, &mut Vec::new());
-    while !page.run.director().has_ended() {
+    while !page.player.run.director().has_ended() {
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
     for (limit, max) in [1, 0, 0].into_iter().enumerate() {
@@ -130,7 +133,7 @@ fn everything_that_can_happen_from_here_is_visited() {
     let broken = exploration_summary(&page.view_context().for_feature());
     assert!(broken.starts_with("Election Safety can be broken in "), "{broken}");
     let Some((Explored { end: Some(ExploreEnd::Broken(_, story)), .. }, _)) =
-        page.state::<experiments::State>().explored(&page)
+        page.state::<experiments::State>().explored(&page.player)
     else {
         panic!("{broken}")
     };
@@ -187,7 +190,7 @@ fn a_result_says_from_when_on_it_holds_and_disappears_when_the_servers_change() 
     let mut page = after(3, 200);
     act_within(&mut page, experiments::Command::Explore, 1_000);
     let words = exploration_summary(&page.view_context().for_feature());
-    let at = text::seconds(page.world().now());
+    let at = text::seconds(page.player.world().now());
     page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     assert_eq!(exploration_summary(&page.view_context().for_feature()), format!("From {at} s on: {words}"));
     let flaw = sim::Setting::Flaw(Flaw::VoteTwice, true);

@@ -44,7 +44,7 @@ impl State {
 
     /// Keeps the visitor's text when another scenario is opened, unless it is the same text.
     pub(super) fn keep_draft(&mut self, before: Option<&str>, player: &mut Player) {
-        let played = player.reading.text().map(|text| &**text);
+        let played = player.reading().text().map(|text| &**text);
         if played == self.edited.as_deref() {
             (self.edited, self.errors) = (None, Vec::new());
         } else if played.is_some() && played != Some(before.unwrap_or(INITIAL_TEXT)) && self.keep() {
@@ -146,7 +146,7 @@ impl State {
 
 /// The text before any changes.
 fn original_text(player: &Player) -> Rc<str> {
-    player.reading.text().map_or_else(|| INITIAL_TEXT.into(), Rc::clone)
+    player.reading().text().map_or_else(|| INITIAL_TEXT.into(), Rc::clone)
 }
 
 /// The length of a text in UTF-16 units, as browsers count.

@@ -36,7 +36,7 @@ fn value(page: &Page, name: &str) -> (String, bool) {
 fn vote(page: &mut Page) -> (ServerId, ServerId) {
     loop {
         update(page, Command::Time(time::Command::NextEvent));
-        let vote = page.run.feed().latest(false).find_map(|item| match item.news {
+        let vote = page.player.run.feed().latest(false).find_map(|item| match item.news {
             News::Explained(_, voter, raft::Reason::GrantedVote { candidate, .. }) => {
                 Some((voter, candidate))
             }
@@ -83,7 +83,7 @@ fn an_election_follows_two_rules() {
     let mut page = page();
     update(&mut page, Command::Time(time::Command::NextEvent));
     let candidate =
-        page.world().hosts().iter().find(|host| host.status() == sim::Status::Candidate).unwrap().id();
+        page.player.world().hosts().iter().find(|host| host.status() == sim::Status::Candidate).unwrap().id();
     update(&mut page, Command::Look(look::Command::Select(candidate)));
     assert_eq!(
         highlight(&page),
@@ -96,15 +96,16 @@ fn an_election_follows_two_rules() {
 fn a_line_goes_back_to_where_it_last_fired_and_filters_the_reasons() {
     let mut page = page();
     let (voter, _) = vote(&mut page);
-    let then = page.run.moment();
+    let then = page.player.run.moment();
     update(&mut page, Command::Time(time::Command::NextEvent));
     let fired = |page: &Page| line(page, Rule::RequestVote2).unwrap().fired;
     assert_eq!(fired(&page), Some(Fired::Before(then.at)));
     update(&mut page, super::Command::ChooseRule(voter, Rule::RequestVote2).into());
-    assert_eq!((page.run.moment(), fired(&page)), (then, Some(Fired::InStep(2))));
+    assert_eq!((page.player.run.moment(), fired(&page)), (then, Some(Fired::InStep(2))));
     assert_eq!(value(&page, "currentTerm"), ("0 → 1".to_owned(), true), "with what it changed");
     assert!(line(&page, Rule::RequestVote2).unwrap().is_listed);
     let items = page
+        .player
         .run
         .feed()
         .latest(page.screen.filter.has_routine())
@@ -118,21 +119,21 @@ fn a_line_goes_back_to_where_it_last_fired_and_filters_the_reasons() {
 #[test]
 fn the_panel_stays_at_the_server_of_the_chosen_line() {
     let mut page = page();
-    while page.world().leader().is_none() {
+    while page.player.world().leader().is_none() {
         update(&mut page, Command::Time(time::Command::NextEvent));
     }
-    let leader = page.world().leader();
+    let leader = page.player.world().leader();
     assert_eq!(FigureView::new(&page.view_context()).server, leader);
     // At that moment there was no leader.
     update(&mut page, super::Command::ChooseRule(leader.unwrap(), Rule::Followers2).into());
-    assert_eq!((page.world().leader(), FigureView::new(&page.view_context()).server), (None, leader));
+    assert_eq!((page.player.world().leader(), FigureView::new(&page.view_context()).server), (None, leader));
 }
 
 #[test]
 fn during_playback_lines_stay_lit_for_a_moment_and_nothing_moves() {
     let mut page = page();
     update(&mut page, Command::Time(time::Command::Play));
-    while page.world().leader().is_none() {
+    while page.player.world().leader().is_none() {
         update(&mut page, Command::Time(time::Command::Pass(16_667)));
     }
     assert!(highlight(&page).contains(&(Rule::Candidates2, Fired::Lately)));
@@ -168,7 +169,7 @@ fn figure_13_appears_with_the_first_snapshot() {
     let text = "servers 3\noption compact-after 1\noption load-interval 20ms\nwait 60s\n";
     let mut page = Page::new(&Options { text: Some(text.to_owned()), ..Options::default() }, 1, Vec::new());
     assert!(!has_figure(&page));
-    while !page.run.firings().has(Rule::Compaction) {
+    while !page.player.run.firings().has(Rule::Compaction) {
         update(&mut page, Command::Time(time::Command::NextEvent));
     }
     assert!(has_figure(&page));
@@ -178,7 +179,7 @@ fn figure_13_appears_with_the_first_snapshot() {
 fn nothing_is_given_away_while_a_question_waits() {
     let text = "elect S1\nrequest set x 1\nuntil all commit 1\nask Q\ndecide S1 commit\n";
     let mut page = Page::new(&Options { text: Some(text.to_owned()), ..Options::default() }, 1, Vec::new());
-    while !page.waits_for_answer() {
+    while !page.player.waits_for_answer() {
         update(&mut page, Command::Lesson(lesson::Command::Next));
     }
     assert_eq!(FigureView::new(&page.view_context()).server, None);

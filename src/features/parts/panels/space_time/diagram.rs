@@ -116,7 +116,7 @@ pub(super) fn overlay(cx: &FeatureContext<State>) -> Html {
     let half_lane = layout.pitch() / 2.0 - 1.0;
     let [traveled, remaining] = in_flight(cx);
     let alone = |id| Some(arrow(layout.arrow(state.message(id)?, state.from, state.diagram()?)));
-    let selected = if let Some(Selected::Message(id)) = cx.player.selection { Some(id) } else { None };
+    let selected = if let Some(Selected::Message(id)) = cx.player.selection() { Some(id) } else { None };
     html! {
         <>
             <i class="ahead" ~style={translate_x(x.max(0.0))} />

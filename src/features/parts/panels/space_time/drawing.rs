@@ -416,8 +416,8 @@ mod tests {
     fn every_message_has_an_arrow_and_a_lost_one_has_a_cross() {
         let mut page = page(2);
         let crash = |server| sim::Action::Server(server, sim::ServerAction::Crash);
-        let leader = page.world().leader().expect("two seconds are enough");
-        let other = page.world().hosts().iter().map(sim::Host::id).find(|id| *id != leader).unwrap();
+        let leader = page.player.world().leader().expect("two seconds are enough");
+        let other = page.player.world().hosts().iter().map(sim::Host::id).find(|id| *id != leader).unwrap();
         page.act(crash(other));
         update(&mut page, Command::Time(time::Command::Play));
         update(&mut page, Command::Time(time::Command::Pass(10_000)));
@@ -430,7 +430,7 @@ mod tests {
         assert_eq!(lines(&arrows.paths[LOST]) % 3, 0, "a line and a cross each");
         assert!(0 < lines(&arrows.paths[LOST]) && 0 < lines(&arrows.paths[0]));
         let (layout, (from, until)) =
-            (page.state::<State>().layout(page.world()), page.state::<State>().drawing());
+            (page.state::<State>().layout(page.player.world()), page.state::<State>().drawing());
         let bars = bars(layout, diagram, from, until);
         let (lane_marks, symbols) = marks(layout, diagram, &bars, from, until);
         assert!(

@@ -388,7 +388,7 @@ mod tests {
     fn the_diagram_follows_the_cursor_until_the_visitor_scrolls() {
         let mut page = page();
         let is_in_sight = |page: &Page| {
-            let (now, state) = (page.world().now(), page.state::<State>());
+            let (now, state) = (page.player.world().now(), page.state::<State>());
             state.from <= now && now <= state.until()
         };
         assert!(is_in_sight(&page));
@@ -438,7 +438,7 @@ mod tests {
         let mut page = page();
         look(&mut page, space_time::Command::Measure(600, 240));
         wait_for_events(&mut page);
-        let (layout, from) = (page.state::<State>().layout(page.world()), page.state::<State>().from);
+        let (layout, from) = (page.state::<State>().layout(page.player.world()), page.state::<State>().from);
         let diagram = page.state::<State>().diagram().expect("it is open");
         let seen = diagram.messages().rfind(|message| message.end.is_some() && from <= message.sent);
         let arrived = seen.expect("a heartbeat comes every 50 ms").clone();
@@ -452,14 +452,14 @@ mod tests {
             .diagram()
             .and_then(|diagram| diagram.message(pointed))
             .and_then(|message| message.end);
-        assert_eq!(page.spotlight.story().map(|story| story.moment), end.map(|end| end.moment));
-        assert_eq!(Some(page.run.moment()), end.map(|end| end.moment));
+        assert_eq!(page.player.spotlight.story().map(|story| story.moment), end.map(|end| end.moment));
+        assert_eq!(Some(page.player.run.moment()), end.map(|end| end.moment));
         // Go back to when it was in flight.
         update(&mut page, Command::Time(time::Command::PreviousEvent));
-        assert!(page.world().flight(pointed).is_some());
+        assert!(page.player.world().flight(pointed).is_some());
         page.state_mut::<State>().pointed = Some(pointed);
         look(&mut page, space_time::Command::Explain);
-        assert_eq!(page.selection, Some(Selected::Message(pointed)));
+        assert_eq!(page.player.selection(), Some(Selected::Message(pointed)));
     }
 
     #[test]

@@ -11,7 +11,7 @@ use crate::features::prelude::*;
 /// entry or message.
 pub(super) fn question(player: &Player) -> Question {
     let world = player.world();
-    let question = match (player.asked, player.cell, player.selection) {
+    let question = match (player.asked, player.cell, player.selection()) {
         (Some(asked), ..) => Some(asked),
         (_, Some(LogCell { server, index: Some(index) }), _) => Some(Question::Commits(server, index)),
         (.., Some(Selected::Server(server))) => Some(of_server(world, server)),
@@ -83,7 +83,7 @@ mod tests {
     use crate::features::{Page, logs, look, stage, time, why_not};
 
     fn until(page: &mut Page, done: impl Fn(&World) -> bool) {
-        while !done(page.world()) {
+        while !done(page.player.world()) {
             page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
         }
     }
@@ -99,14 +99,14 @@ mod tests {
 
     fn look(page: &mut Page, action: impl Into<crate::features::Command>) -> Question {
         page.update(action, &mut Vec::new());
-        super::question(page)
+        super::question(&page.player)
     }
 
     #[test]
     fn the_question_follows_the_selection_until_the_visitor_asks_another_one() {
         let mut page = led();
-        let leader = page.world().leader().unwrap();
-        let follower = page.world().hosts().iter().map(Host::id).find(|id| *id != leader).unwrap();
+        let leader = page.player.world().leader().unwrap();
+        let follower = page.player.world().hosts().iter().map(Host::id).find(|id| *id != leader).unwrap();
         let choose = |server| look::Command::Select(server);
         assert_eq!(look(&mut page, choose(follower)), Question::Leads(follower));
         assert_eq!(look(&mut page, choose(leader)), Question::Commits(leader, LogIndex(1)));
@@ -120,15 +120,15 @@ mod tests {
     #[test]
     fn the_menus_offer_every_subject_with_its_questions() {
         let page = led();
-        let leader = page.world().leader().unwrap();
-        let subjects = subjects(page.world());
+        let leader = page.player.world().leader().unwrap();
+        let subjects = subjects(page.player.world());
         assert_eq!(subjects.len(), 4, "three servers and a client: {subjects:?}");
         assert_eq!(subjects[3], Question::Answers(World::VISITOR));
         let [leads, stands, commits] =
             [Question::Leads(leader), Question::Stands(leader), Question::Commits(leader, LogIndex(1))];
-        assert_eq!(questions_about_same_subject(page.world(), leads), [leads, stands, commits]);
-        assert_eq!(questions_about_same_subject(page.world(), subjects[3]), [subjects[3]]);
+        assert_eq!(questions_about_same_subject(page.player.world(), leads), [leads, stands, commits]);
+        assert_eq!(questions_about_same_subject(page.player.world(), subjects[3]), [subjects[3]]);
         let far = Question::Commits(leader, LogIndex(9));
-        assert!(questions_about_same_subject(page.world(), far).contains(&far));
+        assert!(questions_about_same_subject(page.player.world(), far).contains(&far));
     }
 }

@@ -216,7 +216,10 @@ mod tests {
             }
         };
         let check = |page: &Page, symbol: &str, description: &str, class| {
-            assert_eq!(cell(page, S1, S3), (symbol.to_owned(), format!("S1 to S3: {description}"), class));
+            assert_eq!(
+                cell(&page.player, S1, S3),
+                (symbol.to_owned(), format!("S1 to S3: {description}"), class)
+            );
         };
         check(&page, "·", "default", "");
         set(&mut page, WorldSetting::Latency, "30–40 ms");
@@ -226,6 +229,6 @@ mod tests {
         page.update(Command::World(world::Command::ChooseLinks(LinkSelection::One(S1, S3))), &mut Vec::new());
         page.update(Command::World(world::Command::Cut), &mut Vec::new());
         check(&page, "✕", "cut, 20 % lost, 30–40 ms", "cut");
-        assert_eq!(cell(&page, S3, S1).2, "", "one way, and no other");
+        assert_eq!(cell(&page.player, S3, S1).2, "", "one way, and no other");
     }
 }

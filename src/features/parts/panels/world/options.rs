@@ -74,7 +74,7 @@ mod tests {
 
     fn refusal(page: &Page, kind: SettingKind) -> Option<Unavailable> {
         page.view_context()
-            .checked(world::Command::Switch(kind.switched(page.world().setup().value(kind).is_none())))
+            .checked(world::Command::Switch(kind.switched(page.player.world().setup().value(kind).is_none())))
             .1
     }
 
@@ -97,25 +97,25 @@ mod tests {
     fn an_option_that_must_be_set_at_the_start_restarts_the_run() {
         let mut page = Page::new(&Options::default(), 7, Vec::new());
         assert_eq!(refusal(&page, Sessions), None);
-        while page.world().hosts().iter().all(|host| host.log().is_empty()) {
+        while page.player.world().hosts().iter().all(|host| host.log().is_empty()) {
             page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
-            if page.world().leader().is_some() {
+            if page.player.world().leader().is_some() {
                 page.update(Command::Stage(stage::Command::Send), &mut Vec::new());
             }
         }
         assert_eq!(refusal(&page, Sessions), Some(Unavailable::World(Refused::TooLate)));
         press(&mut page, world::Command::StartWith(Setting::Sessions(true)));
-        assert!(page.world().setup().config.sessions && page.world().events() == 0);
-        assert_eq!(page.seed(), 7);
+        assert!(page.player.world().setup().config.sessions && page.player.world().events() == 0);
+        assert_eq!(page.player.seed(), 7);
     }
 
     #[test]
     fn all_production_options_are_switched_on_and_undone_together() {
         let mut page = Page::new(&Options::default(), 1, Vec::new());
         press(&mut page, world::Command::Complete);
-        assert_eq!(page.world().setup().config, Config::complete());
+        assert_eq!(page.player.world().setup().config, Config::complete());
         assert!(page.view_context().checked(world::Command::Complete).1.is_some(), "there is nothing left");
         page.update(Command::Time(time::Command::Undo), &mut Vec::new());
-        assert_eq!(page.world().setup().config, Config::default());
+        assert_eq!(page.player.world().setup().config, Config::default());
     }
 }

@@ -179,7 +179,7 @@ fn reproduction_of(player: &Player) -> Reproduction {
     if is_same(&parse_settings(&settings)) {
         return Reproduction::Settings(settings);
     }
-    match player.reading.own_text().filter(|text| snippet::fits(text)) {
+    match player.reading().own_text().filter(|text| snippet::fits(text)) {
         Some(text) if is_same(&Options { text: Some(text.to_owned()), ..Options::default() }) => {
             Reproduction::Text { text: text.to_owned(), settings: Vec::new(), link: String::new() }
         }

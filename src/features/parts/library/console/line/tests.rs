@@ -26,7 +26,7 @@ fn run_line(page: &mut Page, line: &str) -> StatementResult {
     write(page, line);
     update(page, console::Command::CloseWords);
     update(page, console::Command::Enter);
-    while page.is_under_way() {
+    while page.player.is_under_way() {
         page.update(Command::Time(time::Command::Pass(16_000)), &mut Vec::new());
     }
     page.state::<console::State>()
@@ -59,7 +59,7 @@ fn statements_run_and_answer_like_the_list_of_events() {
     let mut page = page();
     let elected = done(&mut page, "elect S1");
     assert!(elected.starts_with("At 0.") && elected.contains("S1"), "{elected}");
-    assert_eq!(page.world().leader(), Some(raft::ServerId::new(1)));
+    assert_eq!(page.player.world().leader(), Some(raft::ServerId::new(1)));
     assert!(done(&mut page, "request set x 1").contains("set x to 1"));
     done(&mut page, "until C1 answered and all value x 1");
     assert_eq!(done(&mut page, "expect S1 leads and S2 value x 1"), "This is true");
@@ -71,9 +71,9 @@ fn statements_run_and_answer_like_the_list_of_events() {
     assert_eq!(done(&mut page, "try crash S1"), "S1 has crashed: restart it first");
     assert_eq!(refused(&mut page, "crash leader"), "There is no leader");
     assert_eq!(done(&mut page, "say <b>S1</b> is gone."), "<b>S1</b> is gone.");
-    let before = page.world().now();
+    let before = page.player.world().now();
     done(&mut page, "wait 50ms");
-    assert_eq!(page.world().now(), before + raft::Duration::from_millis(50));
+    assert_eq!(page.player.world().now(), before + raft::Duration::from_millis(50));
     assert!(refused(&mut page, "at 1ms").starts_with("It is "));
     assert!(refused(&mut page, "until S9 leads within 20ms").starts_with("Timed out"));
     assert!(done(&mut page, "option pre-vote on").contains("pre-vote"));
@@ -90,7 +90,7 @@ fn scenario_only_statements_are_explained() {
     }
     assert_eq!(done(&mut page, "# nothing"), A_COMMENT);
     assert_ne!(done(&mut page, "latency 5ms"), "", "what can be set in the running world is set");
-    assert_eq!(page.world().events(), 1);
+    assert_eq!(page.player.world().events(), 1);
 }
 
 #[test]
@@ -109,7 +109,7 @@ fn an_error_is_marked_and_the_line_can_be_corrected() {
     assert!(why.contains("set, add, cas, get"), "{why}");
     let StatementResult::Wrong(from, to, _) = run_line(&mut page, "crash") else { panic!("it is wrong") };
     assert_eq!((from, to), (5, 5), "at the end of the line");
-    assert_eq!(page.world().events(), 0);
+    assert_eq!(page.player.world().events(), 0);
 }
 
 #[test]
@@ -182,32 +182,32 @@ fn a_long_wait_takes_several_frames_and_can_be_canceled() {
     let mut page = page();
     write(&mut page, "wait 600s");
     update(&mut page, console::Command::Enter);
-    assert!(page.is_under_way() && page.is_moving());
+    assert!(page.player.is_under_way() && page.player.is_moving());
     assert_eq!(
         page.state::<console::State>().line.answers().next_back().unwrap().outcome,
         StatementResult::UnderWay
     );
     page.update(Command::Look(look::Command::Close), &mut Vec::new());
-    assert!(!page.is_under_way());
+    assert!(!page.player.is_under_way());
     let StatementResult::Refused(why) =
         &page.state::<console::State>().line.answers().next_back().unwrap().outcome
     else {
         panic!()
     };
     assert!(why.starts_with("Canceled at "), "{why}");
-    assert!(!page.is_moving());
+    assert!(!page.player.is_moving());
 }
 
 #[test]
 fn the_actions_of_a_line_are_undone_together() {
     let mut page = page();
     done(&mut page, "until a leader");
-    let here = page.world().digest();
+    let here = page.player.world().digest();
     done(&mut page, "crash all");
-    assert!(page.can_undo());
+    assert!(page.player.can_undo());
     page.update(Command::Time(time::Command::Undo), &mut Vec::new());
-    assert_eq!(page.world().digest(), here);
-    assert!(!page.can_undo(), "letting time pass does nothing to the world");
+    assert_eq!(page.player.world().digest(), here);
+    assert!(!page.player.can_undo(), "letting time pass does nothing to the world");
 }
 
 #[test]
@@ -224,11 +224,11 @@ fn recorded_actions_give_the_same_result_in_the_terminal() {
         run_line(&mut page, line);
     }
     page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
-    let text = page.actions_as_scenario().expect("nothing is forgotten");
+    let text = page.player.actions_as_scenario().expect("nothing is forgotten");
     let outcome =
         experiment::run(&Scenario::parse(&text).expect("it reads"), &mut |_, _| {}).expect("it works");
     assert!(outcome.is_success(), "{:?}", outcome.failures);
-    assert_eq!(outcome.digest, page.world().digest());
+    assert_eq!(outcome.digest, page.player.world().digest());
 }
 
 /// Random lines of keywords and other text.

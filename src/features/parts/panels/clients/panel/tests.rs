@@ -31,7 +31,7 @@ fn broken(text: &str) -> Page {
 
 fn go(page: &mut Page, action: impl Into<crate::features::Command>) {
     update(page, action);
-    while page.is_under_way() {
+    while page.player.is_under_way() {
         update(page, Command::Time(time::Command::Pass(16_667)));
     }
 }
@@ -61,29 +61,29 @@ fn contradicting_operations_are_explained_and_marked() {
     }
     assert!(verdict[0].starts_with("Not linearizable, "), "{verdict:?}");
     assert_eq!(bars(&page), ["C1: x←1", "C2: (1) x←2", "C3: (2) x=1"]);
-    let violation = page.run.moment();
+    let violation = page.player.run.moment();
 
     // At the earlier moment of an operation, the contradiction is still shown.
-    let found = page.state::<clients::State>().contradictions(&page)[0].clone();
+    let found = page.state::<clients::State>().contradictions(&page.player)[0].clone();
     let first = found.operations[0].moment();
     go(&mut page, clients::Command::Follow(found.clone(), first));
-    assert_eq!((page.run.moment(), page.run.judges().violations().len()), (first, 0));
+    assert_eq!((page.player.run.moment(), page.player.run.judges().violations().len()), (first, 0));
     let verdict = verdict_texts(&page);
     assert_eq!(verdict[0], "Linearizable so far: 2 operations on 1 key.");
     assert!(verdict[1].starts_with("Not linearizable later, "), "{verdict:?}");
     assert_eq!(bars(&page), ["C1: x←1", "C2: (1) x←2"]);
     go(&mut page, clients::Command::Follow(found, violation));
-    assert_eq!(page.run.moment(), violation);
-    assert_eq!(page.state::<clients::State>().contradictions(&page).len(), 1, "it is told once");
+    assert_eq!(page.player.run.moment(), violation);
+    assert_eq!(page.state::<clients::State>().contradictions(&page.player).len(), 1, "it is told once");
 
     // A branch without the violation does not mention it.
     go(&mut page, time::Command::GoTo(first));
-    assert_eq!(page.state::<clients::State>().contradictions(&page).len(), 1);
-    let branch = page.run.branch().id();
+    assert_eq!(page.state::<clients::State>().contradictions(&page.player).len(), 1);
+    let branch = page.player.run.branch().id();
     page.act(Action::Server(ServerId::new(1), ServerAction::Crash));
-    assert_eq!(page.state::<clients::State>().contradictions(&page).len(), 0);
+    assert_eq!(page.state::<clients::State>().contradictions(&page.player).len(), 0);
     update(&mut page, Command::Branches(branches::Command::GoTo(branch, None)));
-    assert_eq!(page.state::<clients::State>().contradictions(&page).len(), 1);
+    assert_eq!(page.state::<clients::State>().contradictions(&page.player).len(), 1);
 }
 
 #[test]
@@ -106,9 +106,10 @@ fn keys_that_are_no_longer_checked_have_a_reason() {
 
 fn broken_or_end(text: &str) -> Page {
     let mut page = opened(text);
-    while !page.run.director().has_ended() {
+    while !page.player.run.director().has_ended() {
         let show_me = Command::Lesson(lesson::Command::ShowMe);
-        let next = if page.waits_for_answer() { show_me } else { Command::Time(time::Command::NextEvent) };
+        let next =
+            if page.player.waits_for_answer() { show_me } else { Command::Time(time::Command::NextEvent) };
         update(&mut page, next);
     }
     page
@@ -117,12 +118,12 @@ fn broken_or_end(text: &str) -> Page {
 #[test]
 fn each_client_shows_its_request_its_server_and_its_queue() {
     let mut page = opened("servers 3\nseed 1\nelect S1\npartition S1 | S2 S3");
-    while !page.run.director().has_ended() {
+    while !page.player.run.director().has_ended() {
         update(&mut page, Command::Time(time::Command::NextEvent));
     }
     assert!(
-        page.world().clients().is_empty()
-            && page.state::<clients::State>().shown_operations(&page).is_empty()
+        page.player.world().clients().is_empty()
+            && page.state::<clients::State>().shown_operations(&page.player).is_empty()
     );
     assert_eq!(verdict_texts(&page), ["No client has sent a request yet."]);
     update(&mut page, Command::Clients(clients::Command::As(ClientId(9))));
@@ -132,7 +133,7 @@ fn each_client_shows_its_request_its_server_and_its_queue() {
     }
     let give_up = Command::Cluster(cluster::Command::GiveUp(ClientId(9)));
     let row = |page: &Page| {
-        let client = page.world().clients().last().expect("it has asked");
+        let client = page.player.world().clients().last().expect("it has asked");
         texts(super::row(client, &Callback::noop()))
     };
     let waits =
@@ -155,10 +156,10 @@ fn earlier_operations_can_be_shown_and_stay_in_place() {
         }
     };
     play(&mut page);
-    let count = |page: &Page| page.run.operations().count();
+    let count = |page: &Page| page.player.run.operations().count();
     assert!(80 < count(&page), "{}", count(&page));
     let newest = |page: &Page| {
-        page.state::<clients::State>().shown_operations(page).iter().map(|asked| asked.number).max()
+        page.state::<clients::State>().shown_operations(&page.player).iter().map(|asked| asked.number).max()
     };
     assert_eq!(newest(&page), Some(count(&page)));
     press(&mut page, Command::Clients(clients::Command::Earlier));
@@ -170,7 +171,7 @@ fn earlier_operations_can_be_shown_and_stay_in_place() {
         press(&mut page, Command::Clients(clients::Command::Earlier));
     }
     assert_eq!(
-        page.state::<clients::State>().shown_operations(&page).last().map(|asked| asked.number),
+        page.state::<clients::State>().shown_operations(&page.player).last().map(|asked| asked.number),
         Some(1)
     );
     press(&mut page, Command::Clients(clients::Command::Newest));

@@ -12,7 +12,7 @@ fn at_start(servers: u8) -> Page {
 /// The number of each server in the list, and what is said about it.
 fn shown(page: &Page) -> Vec<(u8, String, String)> {
     let cx = page.view_context().for_feature();
-    let servers = page.world().hosts().iter().map(Host::id).chain(newcomers(&cx));
+    let servers = page.player.world().hosts().iter().map(Host::id).chain(newcomers(&cx));
     let describe = |server: ServerId| {
         let texts = texts(member(&page.view_context().for_feature(), server, &Callback::noop()));
         let after = |name: &str| texts.iter().position(|text| text == name).expect("its name") + 1;
@@ -46,7 +46,7 @@ fn a_chosen_server_is_visible_even_if_it_does_not_exist_yet() {
 fn each_server_shows_its_configuration() {
     let mut page = at_start(2);
     let step_until = |page: &mut Page, holds: &dyn Fn(&World) -> bool| {
-        while !holds(page.world()) {
+        while !holds(page.player.world()) {
             page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
         }
     };
@@ -59,7 +59,7 @@ fn each_server_shows_its_configuration() {
         }
     };
     step_until(&mut page, &committed(1));
-    let leader = page.world().leader().expect("it still leads").number();
+    let leader = page.player.world().leader().expect("it still leads").number();
     let row = |page: &Page, number: u8| shown(page).swap_remove(usize::from(number) - 1);
     let voters = [3].map(ServerId::new).into_iter().chain([ServerId::new(leader)]).collect();
     let replace = sim::ClusterAction::ChangeMembership { via: None, change: Change::Replace(voters) };

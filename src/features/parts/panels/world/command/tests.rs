@@ -19,7 +19,7 @@ fn enter(page: &mut Page, setting: WorldSetting, text: &str) {
 
 /// The displayed value of a setting.
 fn shown(page: &Page, setting: WorldSetting) -> String {
-    let SettingValue { value, differs } = setting.read(page.world());
+    let SettingValue { value, differs } = setting.read(page.player.world());
     let text = setting.write(value);
     if differs { format!("{text}, differs") } else { text }
 }
@@ -63,7 +63,7 @@ fn a_typed_value_is_set_and_undone_as_one_action() {
         (WorldSetting::Of(SettingKind::MaxInFlight), "1", "16", "16"),
     ] {
         let mut page = page("seed=1");
-        let events = page.world().events();
+        let events = page.player.world().events();
         assert_eq!(shown(&page, setting), before, "{setting:?}");
         enter(&mut page, setting, typed);
         assert_eq!(
@@ -73,8 +73,12 @@ fn a_typed_value_is_set_and_undone_as_one_action() {
         );
         assert_eq!(page.state::<world::State>().typed.typed(setting), None);
         page.update(Command::Time(time::Command::Undo), &mut Vec::new());
-        assert_eq!((shown(&page, setting).as_str(), page.world().events()), (before, events), "{setting:?}");
-        assert!(!page.can_undo(), "{setting:?} is one deed");
+        assert_eq!(
+            (shown(&page, setting).as_str(), page.player.world().events()),
+            (before, events),
+            "{setting:?}"
+        );
+        assert!(!page.player.can_undo(), "{setting:?} is one deed");
     }
 }
 
@@ -121,7 +125,7 @@ fn an_invalid_value_is_reported_in_place_and_changes_nothing() {
         (WorldSetting::Of(SettingKind::MaxBatch), "never", "“never” is not valid"),
     ] {
         let mut page = page("seed=1");
-        let (before, events) = (shown(&page, setting), page.world().events());
+        let (before, events) = (shown(&page, setting), page.player.world().events());
         enter(&mut page, setting, typed);
         let wrong = page.state::<world::State>().typed.wrong(setting).expect("it is refused").to_owned();
         assert!(wrong.contains(expected), "{setting:?} {typed:?}: {wrong}");
@@ -130,8 +134,8 @@ fn an_invalid_value_is_reported_in_place_and_changes_nothing() {
             Some(typed),
             "it stays, to be corrected"
         );
-        assert_eq!((shown(&page, setting), page.world().events()), (before, events));
-        assert!(page.notices.list().is_empty() && !page.can_undo());
+        assert_eq!((shown(&page, setting), page.player.world().events()), (before, events));
+        assert!(page.player.notices.list().is_empty() && !page.player.can_undo());
         act(&mut page, world::Command::Forget);
         assert_eq!(
             (
@@ -164,11 +168,11 @@ fn an_error_stays_until_the_value_is_corrected() {
 fn the_same_value_again_is_not_an_action() {
     for setting in every_setting() {
         let mut page = page("seed=1");
-        let events = page.world().events();
+        let events = page.player.world().events();
         let text = shown(&page, setting);
         enter(&mut page, setting, &text);
         assert_eq!(
-            (page.world().events(), page.state::<world::State>().typed.wrong(setting)),
+            (page.player.world().events(), page.state::<world::State>().typed.wrong(setting)),
             (events, None),
             "{setting:?}"
         );
@@ -182,9 +186,9 @@ fn every_stop_of_every_slider_is_set_or_rejected_with_a_reason() {
         assert!(10 < stops.len() && stops.len() < 130, "{setting:?}: {}", stops.len());
         for index in 0..stops.len() {
             let mut page = page("seed=1");
-            let value = setting.at_stop(index, setting.read(page.world()));
+            let value = setting.at_stop(index, setting.read(page.player.world()));
             act(&mut page, world::Command::Set(setting, value));
-            let reading = setting.read(page.world());
+            let reading = setting.read(page.player.world());
             match page.state::<world::State>().typed.wrong(setting) {
                 None => assert_eq!((reading.value, setting.stop(reading)), (value, index), "{setting:?}"),
                 Some(why) => assert!(why.contains("heartbeat interval"), "{setting:?} {value:?}: {why}"),
@@ -219,11 +223,11 @@ fn links_are_set_one_by_one_or_for_a_whole_server() {
     assert_eq!(shown(&page, WorldSetting::Loss(LinkSelection::One(S1, S3))), "5 %");
     act(&mut page, world::Command::ChooseLinks(LinkSelection::From(S1)));
     act(&mut page, world::Command::Cut);
-    let cut: Vec<_> = player::servers::cut(page.world()).collect();
+    let cut: Vec<_> = player::servers::cut(page.player.world()).collect();
     assert!(cut.len() == 4 && cut.iter().all(|(from, _)| *from == S1), "{cut:?}");
     assert!(page.view_context().checked(world::Command::Cut).1.is_some());
     act(&mut page, world::Command::Heal);
-    assert!(!player::servers::is_any_cut(page.world()));
+    assert!(!player::servers::is_any_cut(page.player.world()));
 }
 
 #[test]
@@ -250,39 +254,39 @@ fn a_preset_is_one_action_and_calm_resets_everything() {
     for preset in [Preset::Jittery, Preset::Lossy, Preset::Chaos] {
         let mut page = page("seed=1&servers=9");
         let before: Vec<String> = every_setting().iter().map(|setting| shown(&page, *setting)).collect();
-        assert_eq!(Preset::of(page.world()), Some(Preset::Calm), "at the beginning");
+        assert_eq!(Preset::of(page.player.world()), Some(Preset::Calm), "at the beginning");
         act(&mut page, world::Command::Apply(preset));
-        assert_eq!(Preset::of(page.world()), Some(preset));
-        let events = page.world().events();
+        assert_eq!(Preset::of(page.player.world()), Some(preset));
+        let events = page.player.world().events();
         act(&mut page, world::Command::Apply(preset));
-        assert_eq!(page.world().events(), events, "it is so already");
+        assert_eq!(page.player.world().events(), events, "it is so already");
         act(&mut page, world::Command::Apply(Preset::Calm));
-        assert_eq!(Preset::of(page.world()), Some(Preset::Calm));
+        assert_eq!(Preset::of(page.player.world()), Some(Preset::Calm));
         let after: Vec<String> = every_setting().iter().map(|setting| shown(&page, *setting)).collect();
         assert_eq!(after, before);
         for expected in [preset, Preset::Calm] {
             page.update(Command::Time(time::Command::Undo), &mut Vec::new());
-            assert_eq!(Preset::of(page.world()), Some(expected));
+            assert_eq!(Preset::of(page.player.world()), Some(expected));
         }
-        assert!(!page.can_undo());
+        assert!(!page.player.can_undo());
         enter(&mut page, WorldSetting::Loss(LinkSelection::One(S1, S3)), "99");
-        assert_eq!(Preset::of(page.world()), None, "one link is otherwise");
+        assert_eq!(Preset::of(page.player.world()), None, "one link is otherwise");
     }
 }
 
 #[test]
 fn a_new_server_makes_a_preset_incomplete_until_it_is_applied_again() {
     let mut page = page("seed=1&servers=3");
-    while page.world().leader().is_none() {
+    while page.player.world().leader().is_none() {
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
     act(&mut page, world::Command::Apply(Preset::Chaos));
     let change = raft::Change::AddLearner(ServerId::new(4));
     let change = sim::ClusterAction::ChangeMembership { via: None, change };
     page.act(sim::Action::Cluster(change));
-    assert_eq!(Preset::of(page.world()), None);
+    assert_eq!(Preset::of(page.player.world()), None);
     act(&mut page, world::Command::Apply(Preset::Chaos));
-    assert_eq!(Preset::of(page.world()), Some(Preset::Chaos));
+    assert_eq!(Preset::of(page.player.world()), Some(Preset::Chaos));
 }
 
 #[test]
@@ -293,7 +297,10 @@ fn a_preset_in_the_past_creates_a_branch() {
     }
     page.update(Command::Time(time::Command::Beginning), &mut Vec::new());
     act(&mut page, world::Command::Apply(Preset::Chaos));
-    assert_eq!((page.run.history().branches().len(), Preset::of(page.world())), (2, Some(Preset::Chaos)));
+    assert_eq!(
+        (page.player.run.history().branches().len(), Preset::of(page.player.world())),
+        (2, Some(Preset::Chaos))
+    );
 }
 
 /// Half a minute in each of them: a leader is elected, requests are answered, and no guarantee is broken.

@@ -27,7 +27,7 @@ fn step(page: &mut Page, events: usize) {
 /// Steps to a moment that a time alone identifies.
 fn step_to_a_time(page: &mut Page, events: usize) {
     step(page, events);
-    while page.run.next_at() == Some(page.world().now()) {
+    while page.player.run.next_at() == Some(page.player.world().now()) {
         step(page, 1);
     }
 }
@@ -65,13 +65,13 @@ fn opened(snippet: &Snippet) -> u64 {
     }
     let mut page = Page::new(&options, options.seed.unwrap_or(99), Vec::new());
     for _ in 0..10_000 {
-        if !page.is_under_way() {
+        if !page.player.is_under_way() {
             break;
         }
         update(&mut page, FRAME);
     }
-    assert!(page.notices.list().is_empty(), "{:?}", page.notices.list());
-    page.world().digest()
+    assert!(page.player.notices.list().is_empty(), "{:?}", page.player.notices.list());
+    page.player.world().digest()
 }
 
 fn names(snippet: &Snippet) -> Vec<&str> {
@@ -90,8 +90,8 @@ fn a_lesson_is_embedded_by_its_name_and_moment() {
     assert_eq!(change_settings(&mut page, |settings| settings.start = StartChoice::Here), []);
     let snippet = page.state::<embed::State>().snippet(&page.screen).expect("all is known at once");
     assert_eq!(names(&snippet), ["scenario", "start", "autoplay", "speed", "pin"]);
-    assert_eq!(opened(&snippet), page.world().digest());
-    assert!(snippet.title.ends_with(&format!(", at {} s", text::seconds(page.world().now()))));
+    assert_eq!(opened(&snippet), page.player.world().digest());
+    assert!(snippet.title.ends_with(&format!(", at {} s", text::seconds(page.player.world().now()))));
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn free_play_is_embedded_with_its_seed_and_settings() {
     embed(&mut page, embed::Command::Open);
     let snippet = page.state::<embed::State>().snippet(&page.screen).expect("all is known at once");
     assert_eq!(names(&snippet), ["seed", "servers", "load", "start", "autoplay", "speed", "pin"]);
-    assert_eq!(opened(&snippet), page.world().digest());
+    assert_eq!(opened(&snippet), page.player.world().digest());
     assert!(snippet.title.starts_with("Raft cluster with 3 servers, at "), "{}", snippet.title);
 }
 
@@ -112,7 +112,10 @@ fn manual_actions_are_embedded_as_a_link() {
     page.act(sim::Action::Server(S1, sim::ServerAction::Crash));
     let out = embed(&mut page, embed::Command::Open);
     assert_eq!(page.state::<embed::State>().snippet(&page.screen), None, "the link is still being made");
-    assert_eq!(Ok(pack(&mut page, &out)), page.screen.session_with(vec![WITHOUT_TOOLS.to_owned()], &page));
+    assert_eq!(
+        Ok(pack(&mut page, &out)),
+        page.screen.session_with(vec![WITHOUT_TOOLS.to_owned()], &page.player)
+    );
     let snippet = page.state::<embed::State>().snippet(&page.screen).expect("now it is there");
     assert_eq!(snippet.reproduction, Reproduction::Link("r1z.AAAA".to_owned()));
     assert!(names(&snippet).contains(&"pin"));
@@ -122,7 +125,8 @@ fn manual_actions_are_embedded_as_a_link() {
 fn a_scenario_text_is_part_of_the_tag_unless_it_would_end_it() {
     for (say, fits) in [("a < b", true), ("</script>", false)] {
         let mut page = page("seed=7");
-        page.begin_text(&format!("title Mine\nservers 3\nsay {say}\nuntil a leader\nwait 1s\n"))
+        page.player
+            .begin_text(&format!("title Mine\nservers 3\nsay {say}\nuntil a leader\nwait 1s\n"))
             .expect("it is one");
         step_to_a_time(&mut page, 30);
         let out = embed(&mut page, embed::Command::Open);
@@ -130,7 +134,7 @@ fn a_scenario_text_is_part_of_the_tag_unless_it_would_end_it() {
         let snippet = page.state::<embed::State>().snippet(&page.screen).expect("all is known");
         assert_eq!(matches!(snippet.reproduction, Reproduction::Text { .. }), fits, "{say}");
         if fits {
-            assert_eq!(opened(&snippet), page.world().digest());
+            assert_eq!(opened(&snippet), page.player.world().digest());
         }
     }
 }
@@ -138,7 +142,7 @@ fn a_scenario_text_is_part_of_the_tag_unless_it_would_end_it() {
 #[test]
 fn a_moment_without_an_exact_time_is_embedded_as_a_link() {
     let mut page = page("scenario=log-figure-8&panels=all");
-    while !page.has_past() || page.run.next_at() != Some(page.world().now()) {
+    while !page.player.has_past() || page.player.run.next_at() != Some(page.player.world().now()) {
         step(&mut page, 1);
     }
     let out = embed(&mut page, embed::Command::Open);
@@ -153,7 +157,7 @@ fn a_moment_without_an_exact_time_is_embedded_as_a_link() {
 fn it_can_start_at_the_beginning_at_a_time_or_at_a_line() {
     let mut page = page("scenario=election-first&panels=all");
     step(&mut page, 40);
-    let here = page.world().digest();
+    let here = page.player.world().digest();
     embed(&mut page, embed::Command::Open);
     for start in
         [StartChoice::Beginning, StartChoice::At("1.5s".to_owned()), StartChoice::At("line 6".to_owned())]
@@ -169,7 +173,7 @@ fn it_can_start_at_the_beginning_at_a_time_or_at_a_line() {
         let (_, pin) = snippet.settings.last().expect("it is pinned");
         assert!(pin.contains(&format!("{:016x}", opened(&snippet))), "{start:?}");
     }
-    assert_eq!(page.world().digest(), here, "and nothing has moved here");
+    assert_eq!(page.player.world().digest(), here, "and nothing has moved here");
 }
 
 #[test]
@@ -267,14 +271,14 @@ fn the_chosen_settings_are_used() {
 #[test]
 fn playback_pauses_for_the_dialog_and_its_notices_close_with_it() {
     let mut page = page("seed=7");
-    assert!(page.is_moving());
+    assert!(page.player.is_moving());
     embed(&mut page, embed::Command::Open);
-    assert!(!page.is_moving());
+    assert!(!page.player.is_moving());
     update(&mut page, Command::Notices(notices::Command::Notify("copied")));
-    assert_eq!(page.screen.notice_in_dialog(&page).map(|notice| &*notice.text), Some("copied"));
+    assert_eq!(page.screen.notice_in_dialog(&page.player).map(|notice| &*notice.text), Some("copied"));
     let out = embed(&mut page, embed::Command::Close);
     assert_eq!(out, [SideEffect::Focus(Focus::Back)]);
-    assert!(page.is_moving() && page.notices.list().is_empty());
+    assert!(page.player.is_moving() && page.player.notices.list().is_empty());
 }
 
 #[test]

@@ -142,8 +142,9 @@ impl Drawings {
         for _ in TURNS {
             let slots = TURNS[self.turn];
             self.turn = (self.turn + 1) % TURNS.len();
-            let is_stale =
-                |cached: &CachedPane| cached.stamp.is_none() || cached.stamp != stamp(cached.follows, page);
+            let is_stale = |cached: &CachedPane| {
+                cached.stamp.is_none() || cached.stamp != stamp(cached.follows, &page.player)
+            };
             if slots.iter().flat_map(|slot| &self.cache[*slot as usize]).any(is_stale) {
                 return slots.iter().for_each(|slot| self.draw(*slot, page));
             }
@@ -157,7 +158,7 @@ impl Drawings {
             name,
             drawing: pane.draw(&cx, &self.on),
             follows,
-            stamp: stamp(follows, page),
+            stamp: stamp(follows, &page.player),
         });
     }
 

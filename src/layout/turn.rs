@@ -101,7 +101,7 @@ fn has_long_timers(world: &World) -> bool {
 
 /// At the end of a lesson: what to remember, and what comes next.
 pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let known = cx.player.reading.text().map_or_else(String::new, |text| lessons::translated_known(text));
+    let known = cx.player.reading().text().map_or_else(String::new, |text| lessons::translated_known(text));
     let credit = if cx.player.shows_solution() {
         translated("That is one way. ")
     } else {
@@ -175,8 +175,7 @@ fn onward(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
 
 // ── Playing ──
 
-// Translated where it is shown.
-const CLICK: &str = "Click or tap a server for its actions.";
+const CLICK: &str = translatable("Click or tap a server for its actions.");
 
 fn play_or_pause(player: &Player, on: &Callback<Command>) -> Html {
     match player.is_playing() {

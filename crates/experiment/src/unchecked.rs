@@ -10,12 +10,12 @@ use crate::{Experiment, Watch};
 
 /// A minimal observer that only runs a scenario. The judges don't judge, so conditions on violations never hold.
 #[derive(Clone, Debug)]
-pub struct Guide {
+pub struct Unchecked {
     judges: Judges,
     driver: Driver,
 }
 
-impl Guide {
+impl Unchecked {
     /// The scenario's director.
     #[must_use]
     pub fn director(&self) -> &Director {
@@ -23,24 +23,30 @@ impl Guide {
     }
 }
 
-impl Experiment<Guide> {
+impl Experiment<Unchecked> {
+    /// An earlier name of [`Experiment::unchecked`], with its errors.
+    #[deprecated = "renamed to `unchecked`"]
+    pub fn guided(scenario: Scenario) -> Result<Experiment<Unchecked>, SetupError> {
+        Experiment::unchecked(scenario)
+    }
+
     /// A scenario without a history, a feed or checks, for thousands of fast runs. It takes the same course as with them.
     ///
     /// # Errors
     ///
     /// If the setup is invalid.
-    pub fn guided(scenario: Scenario) -> Result<Experiment<Guide>, SetupError> {
+    pub fn unchecked(scenario: Scenario) -> Result<Experiment<Unchecked>, SetupError> {
         let setup = scenario.setup.clone();
         Experiment::watched(setup, |world| {
             let mut guide =
-                Guide { judges: Judges::new(world), driver: Driver::new(Director::new(scenario)) };
+                Unchecked { judges: Judges::new(world), driver: Driver::new(Director::new(scenario)) };
             guide.driver.advance(world, &guide.judges);
             guide
         })
     }
 
     /// Runs the scenario to its end. Calls `watch` after each step.
-    pub fn finish(&mut self, mut watch: impl FnMut(&Experiment<Guide>)) {
+    pub fn finish(&mut self, mut watch: impl FnMut(&Experiment<Unchecked>)) {
         if !self.watch().director().has_ended() {
             self.run(Time::from_micros(u64::MAX), u64::MAX, |now| {
                 watch(now);
@@ -50,7 +56,7 @@ impl Experiment<Guide> {
     }
 }
 
-impl Observer for Guide {
+impl Observer for Unchecked {
     fn observe(&mut self, world: &World, happened: &[Event]) {
         if let Some(Event { kind: EventKind::Acted(action), .. }) = happened.first() {
             self.driver.acted(action);
@@ -68,7 +74,7 @@ impl Observer for Guide {
     }
 }
 
-impl Watch for Guide {
+impl Watch for Unchecked {
     fn judges(&self) -> &Judges {
         &self.judges
     }

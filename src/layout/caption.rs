@@ -33,8 +33,7 @@ pub(crate) fn summary(run: &Experiment) -> String {
 
 /// A number from two on, at the beginning of a sentence.
 fn number(number: u64) -> String {
-    // Translated where it is shown.
-    const WORDS: [&str; 8] = ["Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"];
+    const WORDS: [&str; 8] = translatable(["Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"]);
     WORDS.get(number as usize - 2).map_or_else(|| text::thousands(number), |word| translated(word).to_owned())
 }
 
@@ -126,7 +125,7 @@ mod tests {
     fn the_first_words_with_the_tools_are_about_the_cluster() {
         let mut page = Page::new(&Options::default(), 198, Vec::new());
         page.welcome();
-        let text = |page: &Page| <[String; 2]>::from(status(&page.run)).join(". ");
+        let text = |page: &Page| <[String; 2]>::from(status(&page.player.run)).join(". ");
         assert_eq!(text(&page), "S1 leads term 1. One entry is committed.");
         page.act(sim::Action::Server(ServerId::new(1), sim::ServerAction::Crash));
         assert_eq!(text(&page), "There is no leader. S1 has crashed. One entry is committed.");
@@ -135,12 +134,12 @@ mod tests {
     #[test]
     fn the_summary_has_the_leader_and_the_number_of_committed_entries() {
         let mut page = Page::new(&Options::default(), 1, Vec::new());
-        assert_eq!(summary(&page.run), "Five servers. There is no leader. No entry is committed.");
+        assert_eq!(summary(&page.player.run), "Five servers. There is no leader. No entry is committed.");
         page.update(
             Command::Time(time::Command::To(time::Step::Next(experiment::Landmark::Election))),
             &mut Vec::new(),
         );
-        while page.world().leader().is_none() {
+        while page.player.world().leader().is_none() {
             page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
         }
         page.update(Command::Stage(stage::Command::Send), &mut Vec::new());
@@ -148,13 +147,13 @@ mod tests {
             Command::Time(time::Command::To(time::Step::Next(experiment::Landmark::Commit))),
             &mut Vec::new(),
         );
-        let leader = page.world().leader().expect("there is a leader");
+        let leader = page.player.world().leader().expect("there is a leader");
         let expected = format!("Five servers. {leader} leads term 1. One entry is committed.");
-        assert_eq!(summary(&page.run), expected);
+        assert_eq!(summary(&page.player.run), expected);
         for server in raft::ServerSet::first(5).iter() {
             let crash = sim::Action::Server(server, sim::ServerAction::Crash);
             page.act(crash);
         }
-        assert_eq!(summary(&page.run), "Five servers. There is no leader. One entry is committed.");
+        assert_eq!(summary(&page.player.run), "Five servers. There is no leader. One entry is committed.");
     }
 }

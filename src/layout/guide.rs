@@ -11,9 +11,9 @@ use crate::features::shared::draw::english;
 use crate::features::stage::{plain, state, toolbar};
 use crate::ui::{aloud, memo};
 
-// Translated where it is shown.
-const RAFT: &str =
-    "Raft is a way to keep the same data on several servers, so that it survives when some of them crash.";
+const RAFT: &str = translatable(
+    "Raft is a way to keep the same data on several servers, so that it survives when some of them crash.",
+);
 
 /// Whether it is at most a headline, and so stands above the cluster. Then the tools or the keys do the rest.
 pub(super) fn is_brief(cx: &ViewContext) -> bool {
@@ -178,18 +178,18 @@ mod tests {
     fn read(name: &str) -> Vec<String> {
         let (options, _) = Options::parse(&format!("scenario={name}"));
         let mut page = Page::new(&options, 1, Vec::new());
-        let mut read = vec![words(&page, true)];
+        let mut read = vec![words(&page.player, true)];
         let mut note = |page: &Page| {
-            let words = words(page, true);
+            let words = words(&page.player, true);
             if read.last() != Some(&words) {
                 read.push(words);
             }
         };
-        while page.has_next_step() {
+        while page.player.has_next_step() {
             let next = page.next_without_answer();
             page.update(next, &mut Vec::new());
             note(&page);
-            while page.is_moving() && !page.is_hands_on_task() {
+            while page.player.is_moving() && !page.player.is_hands_on_task() {
                 page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
                 note(&page);
             }

@@ -80,7 +80,7 @@ fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html 
                             { compares.then(|| stage::name_of_shown(player)) }
                             { drawings.show(PaneSlot::Stage, cx) }
                             { beside.clone() }
-                            if detail != Detail::Tools && player.selection.is_some() {
+                            if detail != Detail::Tools && player.selection().is_some() {
                                 <div class={classes!("popup", place.is_some().then_some("beside-server"))} ~style={style(place.clone().unwrap_or_default())}>{ card.clone() }</div>
                             }
                         </div>

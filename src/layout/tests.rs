@@ -71,9 +71,12 @@ fn leader_in(text: &str) -> Option<&str> {
 /// The values of each server, and whether it runs, as beginners see them.
 fn stored(page: &Page) -> Vec<(String, bool)> {
     let values = |host| {
-        stage::plain::values(page.world(), host, false).into_iter().map(|value| value.text + " ").collect()
+        stage::plain::values(page.player.world(), host, false)
+            .into_iter()
+            .map(|value| value.text + " ")
+            .collect()
     };
-    page.world().hosts().iter().map(|host| (values(host), host.server().is_some())).collect()
+    page.player.world().hosts().iter().map(|host| (values(host), host.server().is_some())).collect()
 }
 
 /// Whether what beginners read about a value fits the servers that they see.
@@ -127,12 +130,12 @@ impl Found {
             let claims: Vec<&String> = texts.iter().filter(|text| leader_in(text).is_some()).collect();
             self.note(OPPOSITES.len(), format!("{when}, who leads? {claims:?}"));
         }
-        let servers = if page.has_scenario() { Vec::new() } else { stored(page) };
+        let servers = if page.player.has_scenario() { Vec::new() } else { stored(page) };
         if let Some(wrong) = texts.iter().find(|text| !servers.is_empty() && !fits(text, &servers)) {
             self.note(OPPOSITES.len() + 2, format!("{when}, the page says “{wrong}” of {servers:?}"));
         }
-        if let Some(flaw) =
-            find(&["modified Raft", "a flaw ignores", "a flaw accepts"]).filter(|_| !page.run.has_flaws())
+        if let Some(flaw) = find(&["modified Raft", "a flaw ignores", "a flaw accepts"])
+            .filter(|_| !page.player.run.has_flaws())
         {
             self.note(OPPOSITES.len() + 1, format!("{when}, there is no flaw, but “{flaw}”"));
         }
@@ -149,11 +152,11 @@ impl Found {
 
 fn act(page: &mut Page, action: impl Into<TestAction>) {
     action.into().carry_out(page);
-    while page.is_under_way() || page.percent_opened().is_some() {
+    while page.player.is_under_way() || page.player.percent_opened().is_some() {
         page.update(Command::Time(time::Command::Pass(16_000)), &mut Vec::new());
     }
     // They tell what has happened, not what is.
-    page.notices.clear();
+    page.player.notices.clear();
 }
 
 struct Dice(u64);
@@ -165,7 +168,7 @@ impl Dice {
     }
 
     fn server(&mut self, page: &Page) -> ServerId {
-        ServerId::new(self.roll(page.world().hosts().len()) as u8 + 1)
+        ServerId::new(self.roll(page.player.world().hosts().len()) as u8 + 1)
     }
 }
 
@@ -185,13 +188,14 @@ fn any(dice: &mut Dice, page: &Page) -> TestAction {
         8 => TestAction::World(sim::Action::Links(Links::ALL, LinkAction::Heal)),
         9 | 10 => stage::Command::Send.into(),
         11 | 12 => {
-            let ([from, until], part) = ([page.beginning().at, page.run.end().at], dice.roll(8) as u64);
+            let ([from, until], part) =
+                ([page.player.beginning().at, page.player.run.end().at], dice.roll(8) as u64);
             let time = from + raft::Duration::from_micros(until.since(from).as_micros() * part / 8);
             time::Command::Scrub(time).into()
         }
         13 | 14 => compare::Command::CompareLast.into(),
         15 => {
-            let branches = page.run.history().branches();
+            let branches = page.player.run.history().branches();
             branches::Command::GoTo(branches[dice.roll(branches.len())].id(), None).into()
         }
         16 => TestAction::World(sim::Action::Set(Setting::Flaw(Flaw::ALL[dice.roll(Flaw::ALL.len())], true))),
@@ -252,8 +256,8 @@ fn look_into(found: &mut Found) {
     let mut page = cluster(5);
     act(&mut page, Command::Lesson(lesson::Command::Open("disk-forgotten-vote")));
     act(&mut page, Command::Look(look::Command::ShowTools));
-    while !page.is_over() {
-        page.update_for_page(Command::Time(time::Command::NextEvent), &mut Vec::new());
+    while !page.player.is_over() {
+        page.update_for_host(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
     act(&mut page, Command::Evidence(evidence::Command::ExplainLatest));
     found.look(&page, "in the evidence");
@@ -277,7 +281,7 @@ fn take_over(found: &mut Found) {
     let flaw = Setting::Flaw(Flaw::CommitWithoutQuorum, true);
     act(&mut page, TestAction::World(sim::Action::Cluster(ClusterAction::FollowRaft)));
     act(&mut page, TestAction::World(sim::Action::Set(flaw)));
-    while page.run.judges().violations().is_empty() {
+    while page.player.run.judges().violations().is_empty() {
         act(&mut page, Command::Stage(stage::Command::Send));
         act(&mut page, Command::Time(time::Command::NextEvent));
     }
@@ -312,8 +316,8 @@ fn read_lessons(found: &mut Found) {
         let mut page = cluster(5);
         act(&mut page, Command::Lesson(lesson::Command::OpenText(text.to_owned())));
         act(&mut page, Command::Look(look::Command::ShowTools));
-        while !page.is_over() {
-            page.update_for_page(Command::Time(time::Command::NextEvent), &mut Vec::new());
+        while !page.player.is_over() {
+            page.update_for_host(Command::Time(time::Command::NextEvent), &mut Vec::new());
         }
         let tab = if name.starts_with("client") { Tab::Clients } else { Tab::ALL[index % Tab::ALL.len()] };
         act(&mut page, Command::Look(look::Command::Open(tab)));
@@ -346,9 +350,9 @@ fn no_step_of_a_lesson_is_on_the_page_before_the_reader_comes_to_it() {
         act(&mut page, Command::Lesson(lesson::Command::Open(name)));
         act(&mut page, Command::Look(look::Command::ShowTools));
         loop {
-            let read = page.sentence().map_or(0, |index| index + 1);
+            let read = page.player.sentence().map_or(0, |index| index + 1);
             let later: Vec<String> =
-                page.sentences().skip(read).map(|(_, text)| joined(text.as_str())).collect();
+                page.player.sentences().skip(read).map(|(_, text)| joined(text.as_str())).collect();
             // The text of the scenario has all steps.
             for tab in Tab::ALL.iter().copied().filter(|tab| *tab != Tab::Scenario) {
                 act(&mut page, Command::Look(look::Command::Open(tab)));
@@ -356,12 +360,12 @@ fn no_step_of_a_lesson_is_on_the_page_before_the_reader_comes_to_it() {
                 let shown = later.iter().find(|later| all.contains(*later));
                 assert_eq!(shown, None, "{name}, step {read}, {tab:?}");
             }
-            if !page.has_next_step() {
+            if !page.player.has_next_step() {
                 break;
             }
             let next = page.next_without_answer();
             act(&mut page, next);
-            while page.is_moving() {
+            while page.player.is_moving() {
                 act(&mut page, Command::Time(time::Command::Pass(16_667)));
             }
         }

@@ -12,9 +12,9 @@ fn bare() -> Experiment {
 /// Runs a line, a few steps at a time.
 fn carry_out(experiment: &mut Experiment, line: &str) -> Result<(), String> {
     let statement = Statement::parse(line).expect("it reads").expect("it says something");
-    let mut errand = experiment.errand(statement);
+    let mut statement_run = experiment.begin_statement(statement);
     loop {
-        if let Some(result) = experiment.carry_out(&mut errand, 7, |_, _| {}) {
+        if let Some(result) = experiment.carry_out(&mut statement_run, 7, |_, _| {}) {
             return result.map_err(|failure| failure.message);
         }
     }

@@ -11,13 +11,13 @@ use crate::{Experiment, feed};
 /// Its director is not part of the experiment's keyframes. Its actions are recorded as manual ones, so
 /// replays and saved branches contain them without the line itself.
 #[derive(Clone, Debug)]
-pub struct Errand {
+pub struct StatementRun {
     director: Director,
     acted: bool,
     refused: Option<Refused>,
 }
 
-impl Errand {
+impl StatementRun {
     /// Whether it has acted on the world.
     #[must_use]
     pub fn has_acted(&self) -> bool {
@@ -35,10 +35,16 @@ impl Experiment {
     /// Starts a command, one line, at the cursor. Its conditions can refer to earlier events in the feed: reasons since
     /// the last action, and answers to clients.
     #[must_use]
-    pub fn errand(&self, statement: Statement) -> Errand {
+    pub fn begin_statement(&self, statement: Statement) -> StatementRun {
         let mut director = self.director_of(vec![statement]);
         director.saw(self.world(), self.judges(), &self.events_so_far());
-        Errand { director, acted: false, refused: None }
+        StatementRun { director, acted: false, refused: None }
+    }
+
+    /// An earlier name of [`Experiment::begin_statement`].
+    #[deprecated = "renamed to `begin_statement`"]
+    pub fn errand(&self, statement: Statement) -> StatementRun {
+        self.begin_statement(statement)
     }
 
     /// Whether a condition holds at the cursor. It can refer to the same events as a line that starts here.
@@ -62,31 +68,31 @@ impl Experiment {
     /// In the past, the history is replayed up to the first action of the line, which opens a branch.
     pub fn carry_out(
         &mut self,
-        errand: &mut Errand,
+        statement_run: &mut StatementRun,
         max_steps: u64,
         mut before: impl FnMut(&Experiment, &Action),
     ) -> Option<Result<(), Failure>> {
         self.pending_seek = None;
         for _ in 0..max_steps {
-            match errand.director.next(self.world(), self.judges()) {
+            match statement_run.director.next(self.world(), self.judges()) {
                 Next::Begin(_) => {}
                 Next::Act(action) => {
                     before(self, &action);
                     match self.act(action) {
-                        Ok(()) => errand.acted = true,
+                        Ok(()) => statement_run.acted = true,
                         Err(refused) => {
-                            errand.refused = Some(refused);
-                            errand.director.acted(Err(refused));
+                            statement_run.refused = Some(refused);
+                            statement_run.director.acted(Err(refused));
                             continue;
                         }
                     }
-                    errand.director.saw(self.world(), self.judges(), self.happened());
+                    statement_run.director.saw(self.world(), self.judges(), self.happened());
                 }
                 Next::Rest(until) if !self.has_next_by(until) => self.history.rest_until(until),
                 // The replay may reach a scenario line or a recorded action before the target time.
                 Next::Step | Next::Rest(_) => {
                     self.advance();
-                    errand.director.saw(self.world(), self.judges(), self.happened());
+                    statement_run.director.saw(self.world(), self.judges(), self.happened());
                 }
                 Next::Fail(failure) => return Some(Err(failure)),
                 Next::Finish => return Some(Ok(())),
