@@ -6,7 +6,6 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { asScript, bundle } from "./esbuild.mjs";
 import { catalogOf, ofProgram } from "./language/catalog.mjs";
-import { extract } from "./language/extract.mjs";
 import { entriesOf, TRANSLATED, translatorFor } from "./language/po.mjs";
 import { translatedModules } from "./language/scripts.mjs";
 import { write } from "./site/html.mjs";
@@ -44,7 +43,6 @@ const options = { minify: false, minifySyntax: true, pure: ["console.log"], defi
 const libraries = await bundle("www/write", "libraries.js", { options });
 writeAll("write", { ...(await scriptsIn(() => undefined)), "libraries.js": libraries.code });
 
-const texts = extract();
 for (const language of TRANSLATED) {
   const scripts = await scriptsIn(translatorFor(language));
   writeAll(`write-${language}`, {
@@ -53,5 +51,5 @@ for (const language of TRANSLATED) {
     "files.js": scripts["files.js"].replace(/(?<=")\.\/(?=(write\.css|frame\.html)")/g, "../write/"),
     "libraries.js": 'export * from "../write/libraries.js";',
   });
-  write(join(dist, `${language}.txt`), catalogOf(language, ofProgram(entriesOf(language), texts)));
+  write(join(dist, `${language}.txt`), catalogOf(language, ofProgram(entriesOf(language))));
 }

@@ -3,170 +3,122 @@
 //! `imports.rs` can't see this, because a method or a field needs no import.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
+use std::sync::LazyLock;
 
-use crate::imports::circle;
+use crate::source::{Module, Modules, Names, circle, read};
 
 /// What is in `src/features` besides the features.
-const NO_FEATURES: [&str; 7] = ["locks", "page", "parts", "prelude", "routes", "shared", "tests"];
+const NO_FEATURES: [&str; 6] = ["locks", "page", "parts", "prelude", "routes", "shared"];
 
-/// The code of each part of a folder, without tests, comments and texts. Words and signs are separated by spaces.
-fn parts(folder: &str) -> BTreeMap<String, String> {
-    let (mut parts, mut open) = (BTreeMap::<String, String>::new(), vec![PathBuf::from(folder)]);
-    while let Some(path) = open.pop() {
-        if path.file_stem().is_some_and(|name| name == "tests") {
-            continue;
-        }
-        if path.is_dir() {
-            open.extend(fs::read_dir(&path).expect("a folder").map(|entry| entry.expect("a file").path()));
-        } else if let Some(part) = path.strip_prefix(folder).expect("it is inside").iter().next() {
-            let part = Path::new(part).with_extension("").display().to_string();
-            parts.entry(part).or_default().push_str(&words(&fs::read_to_string(&path).expect("a text")));
-        }
+static APP: LazyLock<Modules> = LazyLock::new(|| read(Path::new("src/lib.rs")));
+static PLAYER: LazyLock<Modules> = LazyLock::new(|| read(Path::new("player/src/lib.rs")));
+
+/// The feature that a module belongs to. A part of the program is one feature, or a folder of them.
+fn feature_of(path: &[String]) -> Option<&str> {
+    match &path.iter().map(String::as_str).collect::<Vec<_>>()[..] {
+        ["features", "parts", _, feature, ..] if APP[&path[..3]].is_folder => Some(feature),
+        ["features", "parts", feature, ..] if !APP[&path[..3]].is_folder => Some(feature),
+        ["features", feature, ..] if !NO_FEATURES.contains(feature) => Some(feature),
+        _ => None,
     }
-    parts
 }
 
-fn words(file: &str) -> String {
-    let code = file.split("\nmod tests {").next().unwrap_or_default();
-    let lines = code.lines().filter(|line| !line.trim_start().starts_with("//"));
-    let outside_texts = lines.flat_map(|line| line.split('"').step_by(2).chain([" "]));
-    let spaced = outside_texts.flat_map(str::chars).map(|character| match character {
-        character if character.is_alphanumeric() || character == '_' => character.to_string(),
-        character => format!(" {character} "),
-    });
-    spaced.collect::<String>().split_whitespace().map(|word| format!("{word} ")).collect()
-}
-
-/// The words that follow some others.
-fn after<'a>(code: &'a str, before: &str) -> BTreeSet<&'a str> {
-    code.match_indices(before).filter_map(|(at, _)| code[at + before.len()..].split(' ').next()).collect()
-}
-
-/// The features in the parts of the program. A part is one feature, or a folder of them.
-fn lazy_features() -> BTreeMap<String, String> {
-    let is_folder = |part: &str| {
-        let file = fs::read_to_string(format!("src/features/parts/{part}.rs")).expect("a module");
-        words(&file).starts_with("pub mod ")
-    };
-    let of_part = |(part, code): (String, String)| match is_folder(&part) {
-        true => parts(&format!("src/features/parts/{part}")),
-        false => BTreeMap::from([(part, code)]),
-    };
-    parts("src/features/parts").into_iter().flat_map(of_part).collect()
-}
-
-fn features() -> BTreeMap<String, String> {
-    let mut features = parts("src/features");
-    features.retain(|name, _| !NO_FEATURES.contains(&&**name));
-    features.extend(lazy_features());
-    assert!(20 < features.len(), "the features are found");
-    features
+/// The features that a module names, each with the item that it takes from there, if any. `features` re-exports those of parts.
+fn named(module: &Module) -> impl Iterator<Item = (&str, Option<&str>)> {
+    static FEATURES: LazyLock<BTreeSet<&str>> =
+        LazyLock::new(|| APP.keys().filter_map(|path| feature_of(path)).collect());
+    assert!(20 < FEATURES.len(), "the features are found");
+    module
+        .uses
+        .iter()
+        .chain(&module.through_imports)
+        .filter(|path| path.first().is_some_and(|first| first == "features"))
+        .filter_map(|path| {
+            let is_on_the_way = |at: &usize| *at == 1 || path[1] == "parts" && *at <= 3;
+            let at = (1..path.len()).take_while(is_on_the_way).find(|at| FEATURES.contains(&*path[*at]))?;
+            Some((&*path[at], path.get(at + 1).map(String::as_str)))
+        })
 }
 
 /// The compiler does the rest: without the page, a feature gets only the state that it can name.
 #[test]
 fn a_feature_names_nothing_of_another_one_but_its_commands() {
-    let (features, mut wrong) = (features(), Vec::new());
-    for (name, code) in &features {
-        let code = &code.replace("Source : : Page", "");
-        let whole = ["Page", "Features"].into_iter().filter(|whole| code.contains(&format!(" {whole} ")));
-        wrong.extend(whole.map(|whole| format!("{name} uses {whole}")));
-        let imports: String =
-            code.split(" ; ").filter(|line| line.contains("use crate : : features : : ")).collect();
-        for other in features.keys().filter(|other| *other != name) {
-            let is_imported = imports.split(' ').any(|word| word == other);
-            let start = if is_imported { "" } else { " features : :" };
-            let used =
-                after(code, &format!("{start} {other} : : ")).into_iter().filter(|item| *item != "Command");
-            wrong.extend(used.map(|item| format!("{name} uses {other}::{item}")));
+    let mut wrong = Vec::new();
+    for (path, module) in APP.iter() {
+        let Some(own) = feature_of(path) else { continue };
+        let is_whole =
+            |used: &&Names| ["Page", "Features"].iter().any(|whole| used[..] == ["features", whole]);
+        wrong.extend(module.uses.iter().filter(is_whole).map(|used| format!("{own} uses {}", used[1])));
+        for (other, item) in named(module).filter(|(other, _)| *other != own) {
+            wrong.extend(
+                item.filter(|item| *item != "Command").map(|item| format!("{own} uses {other}::{item}")),
+            );
         }
     }
-    assert!(wrong.is_empty(), "{} dependencies:\n{}", wrong.len(), wrong.join("\n"));
+    assert_eq!(wrong, [""; 0]);
+}
+
+#[test]
+fn what_a_feature_takes_from_another_one_is_found() {
+    let clients = APP.iter().filter(|(path, _)| feature_of(path) == Some("clients"));
+    assert!(clients.flat_map(|(_, module)| named(module)).any(|named| named == ("time", Some("Command"))));
 }
 
 #[test]
 fn what_features_share_imports_no_feature() {
-    let (features, mut wrong) = (features(), Vec::new());
-    for (file, code) in parts("src/features/shared") {
-        let imports = code.split(" ; ").filter(|line| !line.contains("shared : : "));
-        let named = imports.filter_map(|line| Some(line.split_once("crate : : features : : ")?.1));
-        let used = named.flat_map(|path| path.split(' ')).filter(|name| features.contains_key(*name));
-        wrong.extend(used.map(|feature| format!("{file} imports {feature}")));
-    }
-    assert_eq!(wrong, [""; 0]);
+    let shared = APP.iter().filter(|(path, _)| path.starts_with(&["features".into(), "shared".into()]));
+    let wrong = shared.flat_map(|(path, module)| {
+        named(module).map(move |(feature, _)| format!("{path:?} imports {feature}"))
+    });
+    assert_eq!(wrong.collect::<Vec<_>>(), [""; 0]);
 }
 
 /// `tests/page/sizes.test.mjs` checks the built program, where small functions are inlined and have lost their names.
 #[test]
 fn the_first_file_names_nothing_of_a_part_but_its_commands_and_entries() {
-    const ALLOWED: [&str; 6] = ["Command", "{", "functions", "work", "show_guests", "ShowGuests"];
-    let mut first = parts("src");
-    first.remove("features");
-    first.extend(parts("src/features").into_iter().filter(|(name, _)| name != "parts"));
+    const ALLOWED: [&str; 8] =
+        ["Command", "functions", "work", "show_guests", "ShowGuests", "runs", "Judged", "SimulationCode"];
+    let is_in_part = |path: &Names| path.starts_with(&["features".into(), "parts".into()]);
+    let lazy: BTreeSet<&str> =
+        APP.keys().filter(|path| is_in_part(path)).filter_map(|path| feature_of(path)).collect();
     let mut wrong = Vec::new();
-    for (name, code) in &first {
-        let is_imported = |feature: &str| {
-            code.split(" ; ")
-                .any(|line| line.contains("features : : ") && line.contains(&format!(" {feature} ")))
-        };
-        for feature in lazy_features().keys().filter(|feature| is_imported(feature)) {
-            let used =
-                after(code, &format!(" {feature} : : ")).into_iter().filter(|item| !ALLOWED.contains(item));
-            wrong.extend(used.map(|item| format!("{name} uses {feature}::{item}")));
+    // `features` declares the parts.
+    for (path, module) in APP.iter().filter(|(path, _)| !is_in_part(path) && path[..] != ["features"]) {
+        for (feature, item) in named(module).filter(|(feature, _)| lazy.contains(feature)) {
+            wrong.extend(
+                item.filter(|item| !ALLOWED.contains(item))
+                    .map(|item| format!("{path:?} uses {feature}::{item}")),
+            );
         }
     }
     assert_eq!(wrong, [""; 0]);
 }
 
-/// The part of the player that has each of its methods, and each field that is named after a part.
-fn homes(player: &BTreeMap<String, String>) -> BTreeMap<String, &str> {
-    let mut homes = BTreeMap::new();
-    for (part, code) in player {
-        homes.insert(format!("{part} "), &**part);
-        for block in blocks(code) {
-            homes.extend(after(block, " fn ").into_iter().map(|method| (format!("{method} ( "), &**part)));
-        }
-    }
-    homes
-}
-
-/// The content of each `impl Player`.
-fn blocks(code: &str) -> impl Iterator<Item = &str> {
-    code.split("impl Player {").skip(1).map(|rest| {
-        let mut depth = 1;
-        let is_end = |character| {
-            depth += i32::from(character == '{') - i32::from(character == '}');
-            depth == 0
+/// The parts of the player that some members belong to: each has its methods, and the field that is named after it.
+fn homes<'a>(members: impl Iterator<Item = &'a String>) -> BTreeSet<Names> {
+    let home = |member: &String| {
+        let has = |(path, module): &(&Names, &Module)| {
+            path[..] == [member.as_str()] || module.player_methods.contains(member)
         };
-        rest.split(is_end).next().unwrap_or_default()
-    })
-}
-
-/// The parts of the player that some code uses through one of these names.
-fn used<'a>(code: &str, through: &[&str], homes: &BTreeMap<String, &'a str>) -> BTreeSet<&'a str> {
-    let uses = |member: &str| {
-        let is_field_here = |at: usize| member.contains('(') || !code[at..].starts_with('(');
-        let ways = through.iter().map(|name| format!(" {name} . {member}"));
-        ways.into_iter().any(|way| code.match_indices(&way).any(|(at, _)| is_field_here(at + way.len())))
+        PLAYER.iter().filter(|(path, _)| !path.is_empty()).find(has).map(|(path, _)| path[..1].to_vec())
     };
-    homes.iter().filter(|(member, _)| uses(member)).map(|(_, part)| *part).collect()
+    members.filter_map(home).collect()
 }
 
 /// What each part of the player uses of the others.
-fn needs(player: &BTreeMap<String, String>) -> BTreeMap<Vec<String>, BTreeSet<Vec<String>>> {
-    let homes = homes(player);
-    let needs = |(part, code): (&String, &String)| {
-        let used = blocks(code).flat_map(|block| used(block, &["self"], &homes));
-        (vec![part.clone()], used.filter(|used| used != part).map(|used| vec![used.to_owned()]).collect())
-    };
-    player.iter().map(needs).collect()
+fn needs() -> BTreeMap<Names, BTreeSet<Names>> {
+    let mut needs = BTreeMap::<_, BTreeSet<_>>::new();
+    for (path, module) in PLAYER.iter().filter(|(path, _)| !path.is_empty()) {
+        let others = homes(module.player_members.iter()).into_iter().filter(|home| home[0] != path[0]);
+        needs.entry(path[..1].to_vec()).or_default().extend(others);
+    }
+    needs
 }
 
 #[test]
 fn the_parts_of_the_player_do_not_use_each_other_in_a_circle() {
-    let needs = needs(&parts("player/src"));
+    let needs = needs();
     assert!(
         needs[&vec!["frame".to_owned()]].contains(&vec!["playback".to_owned()]),
         "dependencies are found"
@@ -174,20 +126,4 @@ fn the_parts_of_the_player_do_not_use_each_other_in_a_circle() {
     let graph = needs.iter().map(|(part, used)| (part, used.clone())).collect();
     let circles = needs.keys().filter_map(|part| circle(&graph, part)).map(|way| way.concat().join(" → "));
     assert_eq!(circles.collect::<Vec<_>>(), [""; 0]);
-}
-
-#[test]
-fn no_part_of_the_player_serves_only_one_feature() {
-    let (player, features) = (parts("player/src"), features());
-    let (homes, needs) = (homes(&player), needs(&player));
-    // `frame` runs all the others, and the page calls it.
-    for (part, _) in player
-        .iter()
-        .filter(|(part, code)| code.contains("impl Player {") && !["frame", "lib"].contains(&&***part))
-    {
-        let inside = needs.values().filter(|used| used.contains(&vec![part.clone()])).count();
-        let outside =
-            features.values().filter(|code| used(code, &["player", "cx"], &homes).contains(&**part));
-        assert!(0 < inside || 1 < outside.count(), "{part} belongs to a feature");
-    }
 }

@@ -25,6 +25,8 @@ mod readers;
 mod reference;
 #[cfg(not(target_arch = "wasm32"))]
 mod released;
+#[cfg(not(target_arch = "wasm32"))]
+mod source;
 
 #[cfg(target_arch = "wasm32")]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);

@@ -22,7 +22,7 @@ fn opened(session: &str) -> Value {
     let (options, notices) = Options::parse("seed=1&paused");
     let mut page = Page::new(&options, 1, notices);
     page.update(sessions::Command::OpenText(SessionSource::Link, Ok(session.to_owned())), &mut Vec::new());
-    while page.is_opening() {
+    while page.player.is_opening() {
         page.update(time::Command::Pass(16_667), &mut Vec::new());
     }
     serde_json::from_str(&to_json(&page)).expect("the state is JSON")

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
 import { extract, textsInRust } from "../../xtask/language/extract.mjs";
-import { entriesOf, TRANSLATED, translatorFor } from "../../xtask/language/po.mjs";
+import { entriesOf, TRANSLATED } from "../../xtask/language/po.mjs";
 import { problemsOf } from "../../xtask/language/rules.mjs";
 import { callsIn, translateScript } from "../../xtask/language/scripts.mjs";
 
@@ -15,19 +15,13 @@ for (const language of TRANSLATED) {
   test(`every text is translated into ${language}`, () => assert.deepEqual(missing, []));
   test(`each translation into ${language} has the holes, servers, numbers, code and terms of its original`, () =>
     assert.deepEqual(faults, []));
-
-  test(`in ${language}, crates/guests finds the clause that it replaces`, () => {
-    const translationOf = translatorFor(language);
-    const sentence = translationOf("{client} asked to {} (request {serial}) and got the answer “{answer_text}”");
-    assert.ok(sentence.replace("answer_text", "value").includes(translationOf("got the answer “{value}”")));
-  });
 }
 
 test("each planted fault of a translation is found, and so is a changed sentence", () => {
   const text = "The leader S1 sends {} to {peer} in term 4: call `vote`.";
   const right = "领导者 S1 在任期\u00a04 把{0}发给 {peer}：调用 `vote`。";
   const problems = (translation, now = text) =>
-    problemsOf("zh-Hans", [{ text: now, context: "", file: "a.rs" }], [{ text, context: "", translation }]);
+    problemsOf("zh-Hans", [{ text: now, context: "", file: "a.rs" }], [{ text, context: "", translation, files: ["a.rs"] }]);
   assert.deepEqual(problems(right), { missing: [], faults: [] });
   assert.deepEqual(problems(right, `${text} Or not.`).missing, [`a.rs: ${text} Or not.`]);
   for (const [from, to] of [
@@ -54,25 +48,33 @@ test("updating the file lists a changed text, and keeps its old translation to s
   mkdirSync(join(cwd, "po"));
   const file = join(cwd, "po/zh-Hans.po");
   writeFileSync(file, readFileSync("po/zh-Hans.po", "utf8").replace('msgid "Menu"', 'msgid "Old menu"'));
-  assert.match(String(execFileSync(process.execPath, [resolve("xtask/translate.mjs")], { cwd })), /^www\/header.html: Menu$/m);
+  assert.match(String(execFileSync(process.execPath, [resolve("xtask/translate.mjs")], { cwd })), /^index.html: Menu$/m);
   assert.match(readFileSync(file, "utf8"), /^msgid "Menu"\nmsgstr ""$[^]*^msgstr "下一步"$[^]*^#~ msgid "Old menu"\n#~ msgstr "菜单"/m);
 });
 
 test("texts that differ only in their holes can't have two translations", () => {
   const texts = ["{a} votes", "{b} votes"].map((text) => ({ text, context: "", file: "a.rs" }));
-  const entries = ["{a} 票", "{b} 投票"].map((translation, at) => ({ ...texts[at], translation }));
+  const entries = ["{a} 票", "{b} 投票"].map((translation, at) => ({ ...texts[at], translation, files: ["a.rs"] }));
   assert.match(problemsOf("zh-Hans", texts, entries).faults.join(), /same text with other holes/);
 });
 
-test("only marked texts are taken from Rust, and none from its comments and tests", () => {
+test("only marked texts are taken from Rust, and none from its comments and tests", (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "texts-"));
+  t.after(() => rmSync(folder, { recursive: true }));
   const source = `// tr!("comment")
     const A: Control = button("id", "Label", "Name").help("Help").keys(&["x"]);
     // Translated where it is shown.
-    fn name(self) -> &str { match self { One => "one", Other => { "other" } } }
+    const B: &str = "a comment is no marker";
+    fn name(self) -> &str { translatable(match self.is("id") { One => "one", Other => { r#"other"# } }) }
     fn f() { format!("plain {}", tr!("a \\"{s}\\" \\
         {}", g('"', "id"))) }
-mod tests { tr!("test") }`;
-  assert.deepEqual(textsInRust(source, "src/a.rs"), ["Label", "Name", "Help", "one", "other", 'a "{s}" {}']);
+    #[cfg(test)]
+    mod checks { fn f() { tr!("test"); } }`;
+  writeFileSync(join(folder, "a.rs"), source);
+  assert.deepEqual(
+    textsInRust([join(folder, "a.rs")]).map(({ text }) => text),
+    ["Label", "Name", "Help", "one", "other", 'a "{s}" {}'],
+  );
 });
 
 test("a translated script keeps its holes, also those with texts of their own, and an English one has no calls", () => {

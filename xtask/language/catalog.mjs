@@ -1,27 +1,15 @@
 // Compiles translations into the catalog that the program reads (crates/language/src/catalog.rs).
-/** @import { Text } from "./extract.mjs" */
-/** @import { Entry } from "./po.mjs" */
+
+/** @typedef {{ text: string, context: string, translation: string, files: string[] }} Entry A text, with the files that have it. */
 
 /** The character for the first hole, as in crates/tr. */
 const FIRST_HOLE = 0x10;
 
-/**
- * Whether a text is shown by the program, not by a script or a page.
- *
- * @param {{ file: string }} text
- */
-export const isOfProgram = ({ file }) => /\.(rs|raft)$/.test(file);
+/** Whether the program shows the texts of a file, and not a script or a page. @param {string} file */
+export const isOfProgram = (file) => /\.(rs|raft)$/.test(file);
 
-/**
- * The translations that belong into the program's catalog.
- *
- * @param {Entry[]} entries
- * @param {Text[]} texts
- */
-export function ofProgram(entries, texts) {
-  const shown = new Set(texts.filter(isOfProgram).map(({ text }) => text));
-  return entries.filter(({ text }) => shown.has(text));
-}
+/** The translations that belong into the program's catalog. @param {Entry[]} entries */
+export const ofProgram = (entries) => entries.filter(({ files }) => files.some(isOfProgram));
 
 /**
  * A text and its translation, with a character for each hole. In a lesson, the number of each server is a hole.

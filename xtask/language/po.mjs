@@ -2,10 +2,10 @@
 import { readdirSync } from "node:fs";
 import { po } from "gettext-parser";
 import { read, write } from "../site/html.mjs";
+import { isOfProgram } from "./catalog.mjs";
 /** @import { GetTextTranslation } from "gettext-parser" */
+/** @import { Entry } from "./catalog.mjs" */
 /** @import { Text } from "./extract.mjs" */
-
-/** @typedef {{ text: string, context: string, translation: string }} Entry */
 
 export const TRANSLATED = readdirSync("po").flatMap((file) => file.match(/.*(?=\.po$)/) ?? []);
 /** The copies of Write Raft in a built page, the English one first. */
@@ -24,7 +24,12 @@ export const entriesOf = (language) =>
   Object.values(parse(language).translations)
     .flatMap((context) => Object.values(context))
     .filter(({ msgid, msgstr, comments }) => msgid && msgstr[0] && !comments?.flag?.includes("fuzzy"))
-    .map(({ msgid, msgctxt = "", msgstr }) => ({ text: msgid, context: msgctxt, translation: msgstr[0] }));
+    .map(({ msgid, msgctxt = "", msgstr, comments }) => ({
+      text: msgid,
+      context: msgctxt,
+      translation: msgstr[0],
+      files: comments?.reference?.split("\n") ?? [],
+    }));
 
 /**
  * A function that finds the translation of a text.
@@ -34,6 +39,21 @@ export const entriesOf = (language) =>
 export function translatorFor(language) {
   const all = new Map(entriesOf(language).map(({ text, context, translation }) => [`${context}#${text}`, translation]));
   return (/** @type {string} */ text, context = "") => all.get(`${context}#${text}`);
+}
+
+/**
+ * A function that tells which files a text's entry names: the first of the program that has it, and the first other one.
+ *
+ * @param {Text[]} texts
+ */
+export function filesByText(texts) {
+  /** @type {Map<string, string[]>} */
+  const all = new Map();
+  for (const { text, context, file } of texts) {
+    const known = all.get(`${context}#${text}`) ?? [];
+    if (!known.some((other) => isOfProgram(other) === isOfProgram(file))) all.set(`${context}#${text}`, [...known, file]);
+  }
+  return (/** @type {{ text: string, context: string }} */ { text, context }) => all.get(`${context}#${text}`) ?? [];
 }
 
 /**
@@ -49,13 +69,14 @@ export function update(language, texts) {
   for (const [context, entries] of Object.entries(file.translations)) gone[context] = { ...gone[context], ...entries };
   /** @type {Record<string, Record<string, GetTextTranslation>>} */
   const translations = { "": { "": gone[""][""] }, lesson: {} };
-  for (const { text, context, file } of texts) {
+  const filesOf = filesByText(texts);
+  for (const { text, context } of texts) {
     const known = gone[context]?.[text];
     translations[context][text] ??= {
       msgid: text,
       msgctxt: context || undefined,
       msgstr: known?.msgstr ?? [""],
-      comments: { ...known?.comments, reference: file },
+      comments: { ...known?.comments, reference: filesOf({ text, context }).join("\n") },
     };
   }
   for (const [context, entries] of Object.entries(translations)) for (const text of Object.keys(entries)) delete gone[context]?.[text];

@@ -1,7 +1,7 @@
 // What every translation must have in common with its original, and how Chinese is typeset (docs/translating.md).
-import { compile, hashOf, ofProgram } from "./catalog.mjs";
+import { compile, hashOf, isOfProgram, ofProgram } from "./catalog.mjs";
+/** @import { Entry } from "./catalog.mjs" */
 /** @import { Text } from "./extract.mjs" */
-/** @import { Entry } from "./po.mjs" */
 
 /** @type {[RegExp, RegExp][]} If the English has a term, the Chinese has its word for it. */
 const TERMS = [
@@ -95,7 +95,8 @@ function faultsInChinese(english, translation) {
 export function problemsOf(language, texts, entries) {
   const known = new Set(entries.map(({ text, context }) => `${context}#${text}`));
   const missing = texts.filter(({ text, context }) => !known.has(`${context}#${text}`)).map(({ file, text }) => `${file}: ${text}`);
-  const inCatalog = new Set(ofProgram(entries, texts));
+  const inCatalog = new Set(ofProgram(entries));
+  const shown = new Set(texts.filter(({ file }) => isOfProgram(file)).map(({ text, context }) => `${context}#${text}`));
   /** @type {Map<string, string[]>} */
   const compiled = new Map();
   const faults = entries.flatMap((entry) => {
@@ -104,6 +105,9 @@ export function problemsOf(language, texts, entries) {
     if (translation.startsWith("/")) return [];
     const found = faultsOf(text, translation);
     if (language.startsWith("zh")) found.push(...faultsInChinese(text, translation));
+    // The build knows only from the entry's files what the program needs.
+    if (shown.has(`${entry.context}#${text}`) && !inCatalog.has(entry))
+      found.push("names no file of the program: run `cargo xtask translate`");
     // The program can't tell texts apart that differ only in their holes.
     if (inCatalog.has(entry)) {
       const [key, result] = compile(entry);

@@ -19,7 +19,7 @@ use crate::sources::{self, GO, JAVASCRIPT, PYTHON};
 use crate::tally::Tally;
 
 /// The folders of our Cargo workspaces.
-pub const WORKSPACES: [&str; 4] = [".", "xtask", "xtask/bindgen", "xtask/split"];
+pub const WORKSPACES: [&str; 5] = [".", "xtask", "xtask/bindgen", "xtask/split", "xtask/texts"];
 const BIOME: &str = "tests/node_modules/.bin/biome";
 const WORKFLOWS: &str = ".github/workflows";
 
