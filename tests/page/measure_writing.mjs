@@ -23,7 +23,7 @@ const [words, pictures, named] = [[], [], []];
 await loadTask("store");
 for (const name of NAMES.filter(Number)) {
   const { solution, mistakes } = exerciseOf(name);
-  const { page, close } = await learner(browser, `${site.url}?write=${name}`);
+  const { page, close } = await learner(browser, `${site.url}?write=${name}`, { hasAllRuns: true });
   await result(page);
   await page.locator(".servers.there").waitFor();
   for (const { change, reply } of mistakes) {
@@ -43,7 +43,7 @@ for (const [name, times, goal] of [["words", words, 300], ["picture", pictures, 
 const store = joined(fileOf("19", exerciseOf("19").solution));
 for (const [task, code = exerciseOf(task).solution] of [["12"], ["16"], ["all", RAFT], ["store", store]]) {
   const { runs } = checkOf(task);
-  const { page, close } = await learner(browser, `${site.url}?write=${task}`);
+  const { page, close } = await learner(browser, `${site.url}?write=${task}`, { hasAllRuns: true });
   await result(page);
   await editor(page).evaluate((area) => area.addEventListener("keydown", ({ timeStamp }) => (window.pressed = timeStamp), true));
   const seconds = ((await write(page, code)).at - (await page.evaluate(() => window.pressed))) / 1_000;

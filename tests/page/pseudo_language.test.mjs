@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after } from "node:test";
-import { catalogOf, isOfProgram } from "../../xtask/language/catalog.mjs";
-import { extract } from "../../xtask/language/extract.mjs";
+import { catalogOf, ofProgram } from "../../xtask/language/catalog.mjs";
+import { entriesOf } from "../../xtask/language/po.mjs";
 import { LESSONS, sampleOf } from "../sweep.mjs";
 import { installRuler } from "./layout.mjs";
 import { test } from "./test.mjs";
@@ -28,7 +28,7 @@ async function open(path, isLeftOut = () => false) {
   const visit = await newPage(browser, { firstVisit: true });
   const hidden = (text) => text.replace(/\{\w*\}|S\d|[a-z]+/gi, (found) => (/[{\d]/.test(found) ? found : "口"));
   const numbered = (text, unnamed = 0) => text.replaceAll("{}", () => `{${unnamed++}}`);
-  const texts = extract().filter((entry) => isOfProgram(entry) && !isLeftOut(entry.text));
+  const texts = ofProgram(entriesOf("zh-Hans")).filter((entry) => !isLeftOut(entry.text));
   const entries = texts.map((entry) => ({ ...entry, translation: numbered(hidden(entry.text)) }));
   await visit.context.route(/zh-Hans\.txt$/, (route) => route.fulfill({ body: catalogOf("zh-Hans", entries) }));
   await visit.page.goto(`${site.url}zh/${path}`);
@@ -91,6 +91,31 @@ test("no step of a lesson, and no list of lessons, shows an untranslated word", 
   for (const lesson of sampleOf(LESSONS, 8)) await page.evaluate((lesson) => window.reader.walk(lesson), lesson);
   assert.deepEqual(await englishIn(page), []);
   assert.deepEqual(errors, []);
+});
+
+/** At each step of a lesson: the run, and all elements with their classes and controls, except explained words and long labels. */
+const behavior = (page, lesson) =>
+  page.evaluate(async (lesson) => {
+    const playground = document.querySelector("raft-playground");
+    const steps = [];
+    for (await window.ruler.open(lesson); ; await window.ruler.step()) {
+      const elements = [...playground.shadowRoot.querySelectorAll(".app :is([class], [data-control]):not(.word, .word *)")];
+      steps.push([
+        playground.state.digest,
+        ...elements.map((one) => `${[...one.classList].filter((name) => name !== "long")} ${one.dataset.control}`),
+      ]);
+      if (window.ruler.isOver()) return steps;
+    }
+  }, lesson);
+
+test("with every text changed, a lesson does and draws the same", async () => {
+  const [changed, english] = [await open("learn/basics-1-crash/"), await newPage(browser, { firstVisit: true })];
+  await english.page.goto(`${site.url}learn/basics-1-crash/`);
+  await ready(english.page);
+  await english.page.evaluate(installRuler, {});
+  for (const lesson of sampleOf(LESSONS, 16)) {
+    assert.deepEqual(await behavior(changed.page, lesson), await behavior(english.page, lesson), lesson);
+  }
 });
 
 test("a label or a line that isn't translated is found", async () => {

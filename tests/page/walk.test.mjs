@@ -2,10 +2,11 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { after } from "node:test";
+import { sampleOf } from "../sweep.mjs";
 import { test } from "./test.mjs";
-import { happensAgain, repeat, wander } from "./walk/one.mjs";
+import { repeat, wander } from "./walk/one.mjs";
 import { read, take } from "./walk/step.mjs";
-import { isSlow, start } from "./walk/visitor.mjs";
+import { start } from "./walk/visitor.mjs";
 
 const SEEDS = [1, 2, 3, 4];
 const HOW = { steps: 40, longestMs: 1_000 * Number(process.env.SLOWDOWN ?? 1) };
@@ -14,10 +15,11 @@ const FOUND = new URL("./walk/found/", import.meta.url);
 const visitor = await start("chromium");
 after(() => visitor.stop());
 
-for (const seed of SEEDS) {
+for (const seed of sampleOf(SEEDS, 2)) {
   test(`a visitor who tries everything finds no fault (seed ${seed})`, async () => {
-    const { lines, problem } = await wander(visitor, seed, HOW);
-    if (!problem || (isSlow(problem) && !(await happensAgain(visitor, lines, problem, HOW)))) return;
+    // `cargo xtask walk` looks for slow tasks, too. Here only one that takes many seconds is a fault.
+    const { problem } = await wander(visitor, seed, { ...HOW, longestMs: 10 * HOW.longestMs });
+    if (!problem) return;
     assert.fail(`${problem}\n  To find the steps that matter: cargo xtask walk --from ${seed} --seeds 1 --steps ${HOW.steps}`);
   });
 }

@@ -99,6 +99,21 @@ test("an error in JavaScript names the learner's line, and so does an endless lo
   assert.equal((await write(page, "return false;")).result, "wrong", "it still works");
 });
 
+test("in another language, a result leads to the same lines and notes the same error", async () => {
+  const marks = async (folder) => {
+    const { page } = await open(`${folder}?write=1`);
+    await result(page);
+    await page.locator(".cm-content").fill("\nreturn votedfor;");
+    await page.keyboard.press("Control+Enter");
+    await result(page, ({ result }) => result === "error");
+    const lines = await page.locator(".result .line").allTextContents();
+    return [lines.map((line) => line.match(/\d+/)[0]).sort(), await page.locator(".wrong").getAttribute("data-note")];
+  };
+  const english = await marks("");
+  assert.deepEqual([english[0].length, english[1]], [2, "votedfor is not defined"]);
+  assert.deepEqual(await marks("zh/"), english);
+});
+
 test("a click acts on the learner's servers, also in the past", async () => {
   const { page, errors } = await open("?write=3");
   await write(page, solution(3));

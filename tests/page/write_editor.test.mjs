@@ -103,7 +103,7 @@ test("a stale tab doesn't overwrite a newer text, and keeps its own as another v
 });
 
 test("a paste over the limit is refused, Start again can be undone after a reload, and result has the code that was run", async () => {
-  const { page } = await open("?write=all");
+  const { page } = await open("?write=all", { hasAllRuns: true });
   await write(page, "// mine");
   await page.keyboard.insertText("x".repeat(20_000));
   await page.getByText("That wasn't inserted: your code would have 20,007 characters").waitFor();

@@ -1,6 +1,7 @@
 // A learner in Write Raft.
 import { EXERCISES } from "../../www/write/exercises.js";
 import { joined, pieces } from "../../www/write/raft.js";
+import { IS_WHOLE } from "../sweep.mjs";
 import { elapse, newPage } from "./visit.mjs";
 
 /** All of Raft, as the exercises build it. */
@@ -12,10 +13,19 @@ function keepResults() {
   addEventListener("result", ({ detail }) => window.results.push({ ...detail, at: performance.now() }));
 }
 
+/** In every page: a check makes only its first twelve runs, which have each attack. */
+function sampleRuns() {
+  const { postMessage } = MessagePort.prototype;
+  MessagePort.prototype.postMessage = function (job, ...rest) {
+    postMessage.call(this, job?.check ? { ...job, check: { ...job.check, runs: Math.min(job.check.runs, 12) } } : job, ...rest);
+  };
+}
+
 /** Opens an address with the browser's frames, because the sandbox works in real time, and must not be found silent meanwhile. */
-export async function learner(browser, address, options) {
+export async function learner(browser, address, { hasAllRuns = IS_WHOLE, ...options } = {}) {
   const visit = await newPage(browser, { realFrames: true, ...options });
   await visit.context.addInitScript(keepResults);
+  if (!hasAllRuns) await visit.context.addInitScript(sampleRuns);
   if (address) await visit.page.goto(address);
   return visit;
 }
@@ -58,5 +68,4 @@ export async function write(place, code) {
 /** The browser also reports the syntax errors of the learner's code, which runs whenever the typing pauses. */
 export const ours = (errors) => errors.filter((error) => !error.startsWith("SyntaxError"));
 
-/** A text as the page shows it. */
-export const plain = (text) => text.replaceAll("`", "");
+export { plain } from "../../www/write/dom.js";

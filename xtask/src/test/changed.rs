@@ -34,7 +34,7 @@ const INPUTS: [(&str, &[&str]); 7] = [
         "site",
         &[
             PAGE,
-            "docs/ README.md CONTRIBUTING.md ARCHITECTURE.md src/ po/ www/ tests/page/pages. tests/page/policy.",
+            "docs/ README.md CONTRIBUTING.md ARCHITECTURE.md src/ po/ www/ tests/page/pages. tests/page/policy. tests/page/walk",
         ],
     ),
     (
@@ -42,7 +42,7 @@ const INPUTS: [(&str, &[&str]); 7] = [
         &[
             PAGE,
             ENGINE,
-            "crates/guests/ crates/swarm/ src/features/parts/sandbox www/write/ tests/judge/ tests/page/writing.mjs",
+            "crates/guests/ crates/swarm/ src/features/parts/sandbox www/write/ tests/judge/ tests/page/writ",
         ],
     ),
     (

@@ -80,7 +80,7 @@ pub static PARTS: [Part; 24] = [
         name: "node",
         about: "the translations and the styles",
         needs: &[PRODUCT],
-        run: |runner| runner.run_node(&["tests/node"]),
+        run: suites::node,
     },
     Part {
         group: Group::Test,
@@ -204,7 +204,7 @@ pub static PARTS: [Part; 24] = [
     Part {
         group: Group::Full,
         name: "site",
-        about: "every kind of page under the security policy, and axe on the whole manual",
+        about: "every kind of page under the security policy, axe on the whole manual, and random walks",
         needs: FOR_CHINESE_PAGE,
         run: suites::site,
     },
@@ -212,7 +212,7 @@ pub static PARTS: [Part; 24] = [
         group: Group::Full,
         name: "mutants",
         about: "the judge of Write Raft with all mutants and all typical mistakes",
-        needs: &[PRODUCT, Need::Trunk, Need::WasmBindgen],
+        needs: FOR_PAGE,
         run: suites::mutants,
     },
     Part {

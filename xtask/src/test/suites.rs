@@ -3,7 +3,7 @@
 //! * Clippy compiles the native tests, so that the lints need no build of their own. A plain `cargo test` compiles them
 //!   again.
 //! * Slow native tests are marked `#[ignore]`, and `test release` runs them. It leaves to `test full` those of `raft-lab`, which
-//!   need Go or Java, and those whose names start with `whole_`. Tests whose names start with `by_hand` run only on request.
+//!   need Go, Java or real time, and those whose names start with `sweep_`. Tests whose names start with `by_hand` run only on request.
 
 use std::env;
 use std::io;
@@ -84,6 +84,8 @@ impl Runner {
         let job = |(program, manifest, source): (&str, &str, &str)| {
             let name = Path::new(source).strip_prefix(&root).ok()?.to_string_lossy().into_owned();
             let mut command = self.tools.command(program);
+            // By this, `raft-lab` would take itself for `cargo xtask`.
+            command.env_remove("CARGO_PKG_NAME");
             command.arg("--quiet").args(options).current_dir(Path::new(manifest).parent()?);
             let suffix = if options.is_empty() || self.is_whole { "" } else { " (slow)" };
             is_chosen(&name).then(|| Job { name: name + suffix, command })
@@ -116,6 +118,13 @@ pub fn format(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
     let format = ["fmt", "--all", "--check"];
     let checks = lint::WORKSPACES.map(|folder| check(tools.cargo().args(format).current_dir(folder)));
     checks.into_iter().sum::<Result<Tally>>().map(lint::with_format_hint)
+}
+
+/// Lints the program that finds the texts in Rust, and runs the tests that need only Node.js.
+pub fn node(runner: &mut Runner) -> Result<Tally> {
+    let mut texts = runner.tools.cargo();
+    texts.args(["build", "--locked", "--manifest-path", "xtask/texts/Cargo.toml"]);
+    Ok(lint(&mut texts)? + runner.run_node(&["tests/node"])?)
 }
 
 /// Compiles all native tests, so that the other parts only run them.
@@ -151,7 +160,7 @@ pub fn native(runner: &mut Runner) -> Result<Tally> {
 /// Runs the ignored tests, except the whole sweeps and those of `raft-lab`.
 pub fn slow(runner: &mut Runner) -> Result<Tally> {
     runner
-        .run_native(|file| !file.starts_with("lab/"), &["--ignored", "--skip", "by_hand", "--skip", "whole_"])
+        .run_native(|file| !file.starts_with("lab/"), &["--ignored", "--skip", "by_hand", "--skip", "sweep_"])
 }
 
 /// Runs the ignored tests of `raft-lab`.
@@ -161,7 +170,7 @@ pub fn adapters(runner: &mut Runner) -> Result<Tally> {
 
 /// Runs the whole native sweeps.
 pub fn sweeps(runner: &mut Runner) -> Result<Tally> {
-    runner.run_native(|_| true, &["--ignored", "--skip", "by_hand", "whole_"])
+    runner.run_native(|_| true, &["--ignored", "--skip", "by_hand", "sweep_"])
 }
 
 /// Runs the examples in the documentation.
@@ -216,12 +225,12 @@ pub fn lessons(runner: &mut Runner) -> Result<Tally> {
 
 /// Runs the sweeps over the pages of the site.
 pub fn site(runner: &mut Runner) -> Result<Tally> {
-    runner.run_shipped(&["tests/page/pages.", "tests/page/policy."])
+    runner.run_shipped(&["tests/page/pages.", "tests/page/policy.", "tests/page/walk."])
 }
 
 /// Runs the sweeps over wrong programs.
 pub fn mutants(runner: &mut Runner) -> Result<Tally> {
-    runner.run_shipped(&["tests/judge/"])
+    runner.run_shipped(&["tests/judge/", "tests/page/write.", "tests/page/write_beyond."])
 }
 
 /// Runs the tests that need other people's tools.
