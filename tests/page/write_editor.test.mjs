@@ -46,7 +46,8 @@ test("the given code folds, the dividers move, and all of Raft has the full heig
   const { page } = await open("?write=7");
   const above = page.getByText("function onCommand(command) {");
   await page.getByText(/given lines above/).click();
-  assert.deepEqual([await above.isVisible(), await page.getByText("function fits(").isVisible()], [false, true]);
+  await above.waitFor({ state: "hidden" });
+  await page.getByText("function fits(").waitFor();
   const box = () => page.locator(".file").boundingBox();
   const before = await box();
   await page.getByRole("separator", { name: "Width of the code" }).hover();
@@ -58,6 +59,7 @@ test("the given code folds, the dividers move, and all of Raft has the full heig
   await page.getByRole("separator", { name: "Height of the result" }).press("ArrowDown");
   assert.ok(height < (await page.locator(".pane").boundingBox()).height);
   await page.getByRole("link", { name: "All of Raft" }).click();
+  await result(page, ({ exercise }) => exercise === "all");
   assert.ok(480 < (await box()).height);
 });
 
