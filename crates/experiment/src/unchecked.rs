@@ -38,10 +38,10 @@ impl Experiment<Unchecked> {
     pub fn unchecked(scenario: Scenario) -> Result<Experiment<Unchecked>, SetupError> {
         let setup = scenario.setup.clone();
         Experiment::watched(setup, |world| {
-            let mut guide =
+            let mut unchecked =
                 Unchecked { judges: Judges::new(world), driver: Driver::new(Director::new(scenario)) };
-            guide.driver.advance(world, &guide.judges);
-            guide
+            unchecked.driver.advance(world, &unchecked.judges);
+            unchecked
         })
     }
 
