@@ -1,6 +1,7 @@
 // The page for homework (docs/homework.md). Lecturers choose lessons and get a link; students who open it do one lesson
 // after another. Everything stays in their browser until they hand in the code.
 import { load as loadProgram } from "./files.js";
+import { element } from "./screens.js";
 import { pack, unpack } from "./write/packed.js";
 import { storeOf } from "./write/store.js";
 
@@ -20,12 +21,7 @@ const EXAMPLES = ["4711", "4712", "4713"];
 
 const by = (id) => document.getElementById(id);
 const show = (id, isThere = true) => (by(id).hidden = !isThere);
-const made = (tag, properties, ...content) => {
-  const element = Object.assign(document.createElement(tag), properties);
-  element.append(...content);
-  return element;
-};
-const refuse = (id, text) => by(id).replaceChildren(made("span", { className: "error" }, text));
+const refuse = (id, text) => by(id).replaceChildren(element("span", { className: "error" }, [text]));
 /** A number as it was meant: without spaces around it, and with the digits of a Japanese keyboard as plain ones. */
 const typedIn = (id) => by(id).value.normalize("NFKC").trim();
 const link = (settings) => `${location.href.split("#")[0]}#${new URLSearchParams(settings)}`;
@@ -40,7 +36,7 @@ function playgroundFor(number, { name, text }, answers) {
   for (const [setting, value] of Object.entries({ ...task, for: number })) {
     if (value) playground.setAttribute(setting, value);
   }
-  if (text) playground.append(made("script", { type: "text/raft" }, text));
+  if (text) playground.append(element("script", { type: "text/raft" }, [text]));
   return playground;
 }
 
@@ -66,11 +62,11 @@ async function choose() {
     let group = by("lessons").lastElementChild;
     if (group?.dataset.topic !== topic) {
       // Otherwise the Tab key would have to pass all lessons.
-      group = made("details", { open: at === 0 }, made("summary", {}, topic));
+      group = element("details", { open: at === 0 }, [element("summary", {}, [topic])]);
       group.dataset.topic = topic;
       by("lessons").append(group);
     }
-    group.append(made("label", {}, made("input", { type: "checkbox", name: "do", value: name }), title));
+    group.append(element("label", {}, [element("input", { type: "checkbox", name: "do", value: name }), title]));
   }
   let reviewed = Promise.resolve([]);
   by("own").addEventListener("change", () => {
@@ -94,11 +90,11 @@ async function choose() {
     const settings = [...chosen, ...(await Promise.all(own.map(({ text }) => packed(text))))].map((lesson) => ["do", lesson]);
     if (settings.length === 0) return refuse("made", "Choose at least one lesson.");
     if (like && !isNumber(like)) return refuse("made", `No student can have the number “${like}”. ${TAKES}.`);
-    const lead = (text, settings) => made("a", { href: link(settings), target: "_blank" }, text);
+    const lead = (text, settings) => element("a", { href: link(settings), target: "_blank" }, [text]);
     const students = lead(settings.length === 1 ? "1 lesson" : `${settings.length} lessons`, like ? [...settings, ["like", like]] : settings);
-    const button = made("button", { type: "button", className: "dark", onclick: () => copy(students.href, button) }, "Copy link");
+    const button = element("button", { type: "button", className: "dark", onclick: () => copy(students.href, button) }, ["Copy link"]);
     const projector = lead("present them", [...settings, ["present", 1]]);
-    by("made").replaceChildren(made("span", {}, "For your students: ", students), button, made("span", {}, "For the projector: ", projector));
+    by("made").replaceChildren(element("span", {}, ["For your students: ", students]), button, element("span", {}, ["For the projector: ", projector]));
     by("made").scrollIntoView({ block: "nearest" });
   });
   // After a change, the next step is a new link.
@@ -107,15 +103,15 @@ async function choose() {
 
 /** What is wrong with an own scenario, and buttons that show it as students will see it. */
 function told({ file, text, mistakes, doubts }) {
-  const list = (lines) => made("ul", {}, ...lines.map((line) => made("li", {}, line)));
-  if (mistakes.length) return [made("p", { className: "error" }, made("b", {}, `Students couldn't do ${file}:`)), list(mistakes)];
+  const list = (lines) => element("ul", {}, lines.map((line) => element("li", {}, [line])));
+  if (mistakes.length) return [element("p", { className: "error" }, [element("b", {}, [`Students couldn't do ${file}:`])]), list(mistakes)];
   const see = (number) => {
-    by("preview").replaceChildren(made("p", {}, made("b", {}, `${file} for student ${number}`)), playgroundFor(number, { text }));
+    by("preview").replaceChildren(element("p", {}, [element("b", {}, [`${file} for student ${number}`])]), playgroundFor(number, { text }));
     by("preview").scrollIntoView();
   };
-  const buttons = EXAMPLES.map((number) => made("button", { type: "button", onclick: () => see(number) }, `Student ${number}`));
-  const verdict = doubts.length ? [made("p", {}, made("b", {}, `${file} may not be true for every student:`)), list(doubts)] : [];
-  return [...verdict, made("p", {}, doubts.length ? "See it as" : `${file} works. See it as`), made("p", { className: "row" }, ...buttons)];
+  const buttons = EXAMPLES.map((number) => element("button", { type: "button", onclick: () => see(number) }, [`Student ${number}`]));
+  const verdict = doubts.length ? [element("p", {}, [element("b", {}, [`${file} may not be true for every student:`])]), list(doubts)] : [];
+  return [...verdict, element("p", {}, [doubts.length ? "See it as" : `${file} works. See it as`]), element("p", { className: "row" }, buttons)];
 }
 
 // ── For the projector ──
@@ -133,19 +129,19 @@ async function present(settings) {
     for (const [at, button] of [...agenda.children].entries()) button.ariaCurrent = at === number - 1 ? "step" : null;
     await playground.open(lesson.startsWith(OWN) ? await unpacked(lesson) : lesson);
   };
-  const agenda = made("nav", { className: "agenda", ariaLabel: "Lessons of this lecture" });
+  const agenda = element("nav", { className: "agenda", ariaLabel: "Lessons of this lecture" });
   const all = (await loadProgram()).lessons();
   for (const [at, lesson] of lessons.entries()) {
     const title = lesson.startsWith(OWN) ? "Your own scenario" : (all[all.indexOf(lesson) + 1] ?? lesson);
     const onclick = () => open(at + 1).then(() => playground.shadowRoot.querySelector(".app").focus());
     const ariaCurrent = at + 1 === Number(settings.get("present")) ? "step" : null;
-    agenda.append(made("button", { type: "button", ariaCurrent, onclick }, `${at + 1}. ${title}`));
+    agenda.append(element("button", { type: "button", ariaCurrent, onclick }, [`${at + 1}. ${title}`]));
   }
   document.title = "Lecture · Raft Playground";
   playground.addEventListener("next", () => open(Number(settings.get("present")) + 1));
   playground.addEventListener("ready", () => playground.state.scenario ?? open(Number(settings.get("present"))), { once: true });
   document.body.className = "present";
-  document.querySelector("main").replaceChildren(made("h1", {}, "Lecture"), agenda, playground);
+  document.querySelector("main").replaceChildren(element("h1", {}, ["Lecture"]), agenda, playground);
 }
 
 // ── For students ──

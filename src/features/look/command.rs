@@ -51,8 +51,8 @@ commands! {
         SelectMessage(MessageId) = one_of(&["next-message", "previous-message"]);
         /// Show a panel with its key, which also moves the focus there.
         OpenByKey(Tab);
-        /// The host page has changed one of its settings. The others are the same as before.
-        Adapt(String, Box<(Options, Vec<String>)>);
+        /// The host page has changed one of its settings. The others are the same as before. With its error, if any.
+        Adapt(String, Box<(Options, Option<String>)>);
         /// The visitor's preference for reduced motion has changed.
         ReduceMotion(bool) = IDLE;
     }
@@ -238,7 +238,7 @@ fn answer_with(server: ServerId, cx: &ViewContext) -> Option<lesson::Command> {
 /// Applies a setting that the host page has changed, without restarting the run.
 fn apply_setting(
     name: &str,
-    (options, errors): (Options, Vec<String>),
+    (options, error): (Options, Option<String>),
     player: &mut Player,
     screen: &mut Screen,
 ) {
@@ -251,7 +251,7 @@ fn apply_setting(
         }
         _ => screen.allowed = options.controls,
     }
-    if let Some(error) = errors.into_iter().find(|error| error.starts_with(name)) {
+    if let Some(error) = error {
         player.warn(error);
     }
 }
