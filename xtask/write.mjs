@@ -1,5 +1,6 @@
 // Compiles the catalog of each language, and makes its copy of Write Raft. Bundles what Write Raft can't load as it is: the
-// libraries of its editor, and the judges, which must each be one classic script.
+// libraries of its editor, and the judges, which must each be one classic script. Puts www/tokens.css into the style
+// sheets that import it.
 //
 //     node xtask/write.mjs DIRECTORY
 import { rmSync } from "node:fs";
@@ -8,7 +9,7 @@ import { asScript, bundle } from "./esbuild.mjs";
 import { catalogOf, ofProgram } from "./language/catalog.mjs";
 import { entriesOf, TRANSLATED, translatorFor } from "./language/po.mjs";
 import { translatedModules } from "./language/scripts.mjs";
-import { write } from "./site/html.mjs";
+import { sheetOf, write } from "./site/html.mjs";
 
 const dist = process.argv[2];
 
@@ -37,6 +38,7 @@ function writeAll(folder, scripts) {
   for (const [file, source] of Object.entries(scripts)) write(join(dist, folder, file), source);
 }
 
+for (const name of ["header", "playground"]) write(join(dist, `${name}.css`), sheetOf(name));
 for (const name of ["judge", "types.d.ts"]) rmSync(join(dist, "write", name), { recursive: true, force: true });
 // xtask/pack.mjs leaves out what a script doesn't use, for which it needs the names. The parser has a log for debugging.
 const options = { minify: false, minifySyntax: true, pure: ["console.log"], define: { process: "undefined" } };

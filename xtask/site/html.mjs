@@ -11,6 +11,13 @@ export const DESCRIPTION =
 export const read = (path) => readFileSync(path, "utf8");
 
 /**
+ * A style sheet of www/, with the sheets that it imports in place: a shadow root can't import, and a page would have to wait.
+ *
+ * @param {string} name without `.css`
+ */
+export const sheetOf = (name) => read(`www/${name}.css`).replace(/^@import "(.+)";$/gm, (_, file) => read(`www/${file}`));
+
+/**
  * @param {string} path
  * @param {string | Buffer} content
  */

@@ -1,15 +1,15 @@
 // The page that a server shows for an address that doesn't exist. It doesn't know its folder, so it needs no other file.
 import { join } from "node:path";
-import { bundle, minifyStyle } from "../esbuild.mjs";
-import { read, write } from "./html.mjs";
-import { inlineSources, policyOf, render } from "./template.mjs";
+import { bundle } from "../esbuild.mjs";
+import { write } from "./html.mjs";
+import { inlineSources, policyOf, render, styleOf } from "./template.mjs";
 
 /**
  * @param {string} dist
  * @param {import("./template.mjs").Site} site
  */
 export async function addNotFound(dist, site) {
-  const style = minifyStyle(read("www/header.css") + read("www/site/text.css"));
+  const style = styleOf("header") + styleOf("site/text");
   // With its address, it needs no script to find the site.
   const [root, scripts] = site.url ? [site.url, []] : ["/", [(await bundle("www/site", "not-found.js")).code]];
   const page = {

@@ -2,7 +2,7 @@
 import { Liquid } from "liquidjs";
 import { minifyScript, minifyStyle } from "../esbuild.mjs";
 import { TRANSLATED, translatorFor } from "../language/po.mjs";
-import { digestOf, escaped, part, read, rootOf } from "./html.mjs";
+import { digestOf, escaped, part, read, rootOf, sheetOf } from "./html.mjs";
 import { previewOf } from "./previews.mjs";
 
 /**
@@ -54,7 +54,7 @@ export const LANGUAGES = ["en", ...TRANSLATED].map((tag) => {
 });
 
 /** A style sheet of www/, minified. @param {string} name */
-export const styleOf = (name) => minifyStyle(read(`www/${name}.css`));
+export const styleOf = (name) => minifyStyle(sheetOf(name));
 
 /** Inline, so that the first picture appears without waiting. */
 const [POSTER_SCRIPT, PICTURE_STYLE, PAGE_STYLES] = [
