@@ -1,9 +1,9 @@
 // The screens before a playground has loaded, and when it has failed. They are plain elements with a style of their
 // own, because nothing else may be available. All content is text, never markup.
 
+import { MARK } from "./mark.js";
+
 const SVG = "http://www.w3.org/2000/svg";
-/** The positions of the five servers in the poster: first the leader, then the followers. */
-const SERVERS = [[60, 22], [98, 50], [84, 94], [36, 94], [22, 50]];
 
 /** The style of these screens. It also gives the element its size before any other style sheet has loaded. */
 export const baseSheet = lazily(() => {
@@ -21,10 +21,7 @@ export const baseSheet = lazily(() => {
       justify-content: safe center; gap: .8em; padding: 1em; overflow: hidden; text-align: center;
       background: color-mix(in srgb, CanvasText 4%, Canvas);
     }
-    .waiting svg { flex: 0 1 180px; min-height: 0; max-width: 60%; }
-    .waiting circle { fill: Canvas; stroke: GrayText; stroke-width: 3; }
-    .waiting .first { fill: #009e73; stroke: #009e73; }
-    .waiting path { stroke: currentColor; stroke-width: 1.5; opacity: .25; }
+    .waiting svg { flex: 0 1 88px; min-height: 0; max-width: 60%; }
     .waiting p { margin: 0; }
     .waiting strong { overflow-wrap: anywhere; }
     .waiting button {
@@ -47,12 +44,12 @@ export const baseSheet = lazily(() => {
   return sheet;
 });
 
-/** The screen before a playground is loaded: a small picture and a start button. */
+/** The screen before a playground is loaded: the mark and a start button. */
 export function poster(title, start) {
   return waiting(title, button("Start", start));
 }
 
-/** The same picture while the playground is loading. */
+/** The mark while the playground is loading. */
 export function loading(title) {
   return waiting(title, element("p", { role: "status", textContent: "Loading Raft Playground …" }));
 }
@@ -107,7 +104,7 @@ export function element(name, properties, children = []) {
 
 function waiting(title, last) {
   const box = element("div", { className: "waiting" });
-  box.append(cluster(), element("strong", { textContent: title }), last);
+  box.append(mark(), element("strong", { textContent: title }), last);
   return ltr(box);
 }
 
@@ -116,14 +113,9 @@ function ltr(box) {
   return Object.assign(box, { dir: "ltr", lang: "en" });
 }
 
-/** Five servers, one of which is the leader. */
-function cluster() {
-  const picture = drawn("svg", { viewBox: "0 0 120 116", "aria-hidden": "true" });
-  const [[x, y], ...others] = SERVERS;
-  picture.append(
-    drawn("path", { d: others.map(([toX, toY]) => `M${x} ${y}L${toX} ${toY}`).join("") }),
-    ...SERVERS.map(([cx, cy], i) => drawn("circle", { cx, cy, r: 12, class: i === 0 ? "first" : "other" })),
-  );
+function mark() {
+  const picture = drawn("svg", { viewBox: "0 0 32 32", "aria-hidden": "true" });
+  picture.append(...MARK.map((path) => drawn("path", path)));
   return picture;
 }
 

@@ -1,5 +1,6 @@
 // Makes a page from index.html, the template of all of them.
 import { Liquid } from "liquidjs";
+import { MARK } from "../../www/mark.js";
 import { minifyScript, minifyStyle } from "../esbuild.mjs";
 import { TRANSLATED, translatorFor } from "../language/po.mjs";
 import { digestOf, escaped, part, read, rootOf, sheetOf } from "./html.mjs";
@@ -62,6 +63,14 @@ const [POSTER_SCRIPT, PICTURE_STYLE, PAGE_STYLES] = [
   styleOf("playground"),
   ["page", "header"].map(styleOf),
 ];
+/** @param {object} attributes */
+const pathOf = (attributes) =>
+  `<path ${Object.entries(attributes)
+    .map(([name, value]) => `${name}='${value}'`)
+    .join(" ")}/>`;
+const MARK_PATHS = MARK.map(pathOf).join("");
+/** It has its own paper, because a tab may have any color. */
+const ICON = `<svg xmlns='http://www.w3.org/2000/svg' viewBox='-2 -2 36 36' color='#171b24'><rect x='-2' y='-2' width='36' height='36' rx='7' fill='#f6f4ef'/>${MARK_PATHS}</svg>`;
 /** The frame of the sandbox may inherit the page's policy. */
 const SANDBOX_SCRIPT = part(read("www/write/frame.html"), /(?<=<script>)[^]*(?=<\/script>)/);
 
@@ -109,6 +118,8 @@ export function render(site, { language = LANGUAGES[0], ...page }, source) {
     policy: policyOf(),
     ...site,
     styles: page.playground ? PAGE_STYLES : [],
+    mark: MARK_PATHS,
+    icon: `data:image/svg+xml,${ICON.replace(/[<>#]/g, encodeURIComponent)}`,
     posterScript: POSTER_SCRIPT,
     pictureStyle: PICTURE_STYLE,
     ...page,
