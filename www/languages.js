@@ -31,33 +31,35 @@ function choose(language) {
   }
 }
 
-/** Lets the header's link lead to the same place in the other language, and offers that to a browser that prefers it. */
+/** Lets the header's links lead to the same place in the other language, and offers that to a browser that prefers it. */
 export function followLanguage() {
-  const [home, link] = /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll("#site > a"));
-  if (!link || window !== parent) return;
+  const [home, ...links] = /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll("#site > a, #site [hreflang]"));
+  if (!links.length || window !== parent) return;
   const { lang } = document.documentElement;
   // Whoever comes to a translated page stays in its language, also through links that are the same in all.
   if (!choose() && lang !== "en") choose(lang);
-  link.classList.toggle("offered", !choose() && languageFor(navigator.language) === link.hreflang);
   // Only a page that exists in both languages knows the other's top folder.
-  const [own, other] = [home.href, new URL(link.dataset.folder ?? "", home.href).href];
-  const leadHere = () => {
-    const address = new URL(other + location.href.slice(own.length));
-    if (address.searchParams.has("lang")) address.searchParams.delete("lang");
-    if (own !== other) link.href = address.href;
-  };
-  link.addEventListener("pointerdown", leadHere);
-  link.addEventListener("auxclick", () => choose(link.hreflang));
-  link.addEventListener("click", (event) => {
-    if (event.defaultPrevented) return;
-    choose(link.hreflang);
-    leadHere();
-    if (own === other || event.ctrlKey || event.metaKey || event.shiftKey) return;
-    event.preventDefault();
-    // A reload continues the run.
-    history.replaceState(history.state, "", link.href);
-    location.reload();
-  });
+  const [own, other] = [home.href, new URL(links[0].dataset.folder ?? "", home.href).href];
+  for (const link of links) {
+    link.classList.toggle("offered", !choose() && languageFor(navigator.language) === link.hreflang);
+    const leadHere = () => {
+      const address = new URL(other + location.href.slice(own.length));
+      if (address.searchParams.has("lang")) address.searchParams.delete("lang");
+      if (own !== other) link.href = address.href;
+    };
+    link.addEventListener("pointerdown", leadHere);
+    link.addEventListener("auxclick", () => choose(link.hreflang));
+    link.addEventListener("click", (event) => {
+      if (event.defaultPrevented) return;
+      choose(link.hreflang);
+      leadHere();
+      if (own === other || event.ctrlKey || event.metaKey || event.shiftKey) return;
+      event.preventDefault();
+      // A reload continues the run.
+      history.replaceState(history.state, "", link.href);
+      location.reload();
+    });
+  }
   // Earlier entries of the history are still in the language from before.
   addEventListener("popstate", () => {
     const { href } = location;

@@ -13,11 +13,12 @@ const LASTING = ["theme", "for", "speed", "panels", "controls", "lang"];
 const header = () => document.getElementById("site");
 
 /**
- * Marks the section of a path in the header.
+ * Marks the section of a path in the header, and names the place for www/page.css.
  *
  * @param {string} path
  */
 export function markSection(path) {
+  header()?.setAttribute("data-place", path);
   for (const link of header()?.querySelectorAll("a") ?? []) {
     link.ariaCurrent = link.dataset.for?.split(" ").includes(path.split("/")[0]) ? "true" : null;
   }

@@ -66,7 +66,7 @@ test("a browser that prefers Chinese is offered it, and downloads none of it", a
     page.on("request", (request) => asked.push(request.url()));
     await page.goto(site.url);
     await ready(page);
-    assert.equal(await page.locator("#site .offered").count(), offers);
+    assert.equal(await page.locator("#site .offered:visible").count(), offers);
     assert.deepEqual(
       asked.filter((url) => /\bzh\b/.test(url)),
       [],

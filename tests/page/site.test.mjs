@@ -12,7 +12,16 @@ after(stop);
 
 const FIRST = { firstVisit: true };
 const SECTIONS = ["Learn", "Playground", "Write Raft", "Your cluster", "Teach"];
+const PHONE = { width: 390, height: 664 };
+const [A_PRACTICE] = readFileSync("www/routes.txt", "utf8").match(/^practice\/\S+/m);
+/** Where the element begins, and what it keeps free for the header. */
+const [SHARED, APART] = ["0 48px 48px 52px", "48"];
 
+const bar = (page) =>
+  page.locator("main > raft-playground").evaluate((element) => {
+    const free = ["start", "end", "height"].map((name) => getComputedStyle(element).getPropertyValue(`--bar-${name}`));
+    return [element.offsetTop, ...free].join(" ").trim();
+  });
 const isAt = (page, path) => shows(page, (root, path) => root.querySelector(".app")?.dataset.path === path, path);
 const marked = (page) => page.locator("#site [aria-current]").allTextContents();
 const step = (page) => page.locator(".lesson-top small").textContent();
@@ -42,16 +51,81 @@ test("every page has the same header, which marks where you are and leads home",
     await page.locator("#site [aria-current]").waitFor();
     const toText = path === "learn/log-figure-8/" ? ["Read as text ↓"] : [];
     if (toText.length) await page.locator("#site .down").waitFor();
-    assert.deepEqual(await page.locator("#site nav > *").allTextContents(), [...SECTIONS, ...toText, "Search", "Share", "Help"], path);
+    const links = [...SECTIONS, ...toText, "Search", "Share", "Help", "中文"];
+    assert.deepEqual(await page.locator("#site nav > *").allTextContents(), links, path);
     assert.deepEqual(await marked(page), [section], path);
     assert.equal(await control(page, "welcome").evaluate(({ href }) => href), site.url, path);
   }
   assert.deepEqual(errors, []);
 });
 
+test("Tab goes through the header from left to right", async () => {
+  const { page } = await newPage(browser, FIRST);
+  await page.goto(`${site.url}manual/`);
+  for (const width of [1366, 700]) {
+    await page.setViewportSize({ width, height: 650 });
+    const lefts = await page
+      .locator("#site :is(a, button):visible")
+      .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().left));
+    assert.deepEqual(
+      lefts,
+      lefts.toSorted((a, b) => a - b),
+    );
+    assert.equal(await page.getByRole("link", { name: "中文" }).count(), 1);
+  }
+});
+
+test("on a phone, a lesson and the playground share their bar with the header, even before the program has arrived", async () => {
+  const { page } = await newPage(browser, { ...FIRST, viewport: PHONE });
+  await page.route(/\.wasm$/, (route) => route.abort());
+  for (const [expected, paths] of [
+    [SHARED, ["learn/log-figure-8/", "zh/learn/log-figure-8/", "playground/", "tools/world/", A_PRACTICE]],
+    [APART, ["", "learn/", "practice/", "chapter/safety/", "teach/"]],
+  ]) {
+    for (const path of paths) {
+      await page.goto(site.url + path);
+      assert.deepEqual(await bar(page), expected, path);
+    }
+  }
+});
+
+test("the shared bar follows the place, leaves its middle to the playground, and has the language in its menu", async () => {
+  const { page, errors } = await open("learn/log-figure-8/", { ...FIRST, viewport: PHONE });
+  assert.deepEqual(await bar(page), SHARED);
+  const hit = (x) => page.evaluate((x) => document.elementFromPoint(x, 26).localName, x);
+  assert.deepEqual(await Promise.all([5, 47, 49, 341, 343, 385].map(hit)), [
+    "a",
+    "a",
+    "raft-playground",
+    "raft-playground",
+    "button",
+    "button",
+  ]);
+  assert.deepEqual(await axeFindings(page), []);
+  await page.getByRole("link", { name: "Raft Playground", exact: true }).click();
+  await isAt(page, "");
+  assert.deepEqual(await bar(page), APART);
+  await inHeader(page, "playground");
+  await isAt(page, "playground/");
+  assert.deepEqual(await bar(page), SHARED);
+  for (const viewport of [
+    { width: 390, height: 400 },
+    { width: 600, height: 664 },
+  ]) {
+    await page.setViewportSize(viewport);
+    assert.deepEqual(await bar(page), APART);
+  }
+  await page.setViewportSize(PHONE);
+  await page.getByRole("button", { name: "Menu", exact: true }).click();
+  await Promise.all([page.waitForEvent("load"), page.getByRole("link", { name: "中文" }).click()]);
+  assert.equal(page.url(), `${site.url}zh/playground/`);
+  assert.deepEqual(errors, []);
+});
+
 test("on a phone the header is one line and a menu", async () => {
-  const { page } = await open("learn/log-figure-8/", { ...FIRST, viewport: { width: 360, height: 640 } });
-  assert.deepEqual(await page.locator("#site :is(a, button):visible").allTextContents(), ["Raft Playground", "中文", "Menu"]);
+  const { page } = await open("learn/", { ...FIRST, viewport: { width: 360, height: 640 } });
+  const names = await page.locator("#site :is(a, button):visible").evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent));
+  assert.deepEqual(names, ["Raft Playground", "中文", "Menu"]);
   await inHeader(page, "search");
   await shows(page, (root) => root.activeElement?.type === "search");
   assert.equal(await page.locator("#site nav").isVisible(), false);
