@@ -84,7 +84,9 @@ pub use notices::{Notice, Notices};
 pub use opening::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
 pub use playback::Speed;
 pub use progress::{LearningProgress, ReviewItem, Reviews, TestRecord};
-pub use reading::{ANSWER_FIRST, ANSWER_SEPARATOR, Named, Prompt, Quiz, QuizStage, Reading};
+pub use reading::{
+    ANSWER_FIRST, ANSWER_SEPARATOR, Named, Prompt, Quiz, QuizStage, Reading, TaskLine, TaskState,
+};
 pub use refusal::{LOCKED, Unavailable};
 pub use request::NextRequest;
 pub use run::fresh;

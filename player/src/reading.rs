@@ -4,6 +4,7 @@ mod completion;
 mod named;
 mod position;
 mod questions;
+mod task;
 mod text;
 
 use std::rc::Rc;
@@ -25,6 +26,7 @@ pub(crate) use completion::SHOWN;
 pub use named::Named;
 pub use position::Prompt;
 pub use questions::ANSWER_FIRST;
+pub use task::{TaskLine, TaskState};
 
 /// The open scenario, and the position in it.
 #[derive(Default)]
@@ -66,6 +68,8 @@ pub(crate) struct OpenScenario {
     pub(crate) text: Rc<str>,
     /// The line number of each statement, if the scenario was read from another text.
     pub(crate) numbers: Option<Vec<u32>>,
+    /// Whether it is a lesson from a session that is older than its `show` lines. Every symbol was drawn then.
+    pub(crate) lacks_annotations: bool,
     /// Whether it is a practice question.
     pub(crate) practice: Option<Practice>,
     /// Its questions that came back, if it was opened for them.

@@ -93,7 +93,7 @@ impl Player {
             }
             Place::Line(number) => {
                 let lines = self.run.scenario().lines.iter();
-                let mut lines = lines.map(|line| (line.number, self.line_in_text(line.number)));
+                let mut lines = lines.map(|line| (line.number, self.line_for_hosts(line.number)));
                 // An empty line stands for the next statement.
                 let line = lines.find(|(_, shown)| number <= *shown);
                 let (own, shown) =

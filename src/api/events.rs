@@ -280,13 +280,13 @@ pub fn error(message: &str) -> OutgoingEvent {
 
 fn line_event(page: &Page, line: &scenario::Line) -> OutgoingEvent {
     let says = line.statement.prose().map(|text| text.as_str().to_owned());
-    let number = u64::from(page.player.line_in_text(line.number));
+    let number = u64::from(page.player.line_for_hosts(line.number));
     let statement = line.statement.to_string();
     (HostEvent::Line, json(object! { line: number, statement, says, now_us: now_us(page) }))
 }
 
 fn goal_event(page: &Page, goal: &scenario::Goal, is_last: bool) -> OutgoingEvent {
-    let line = u64::from(page.player.line_in_text(goal.line));
+    let line = u64::from(page.player.line_for_hosts(goal.line));
     let condition = goal.condition.to_string();
     (HostEvent::Goal, json(object! { line, condition, now_us: now_us(page), is_last }))
 }

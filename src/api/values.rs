@@ -72,7 +72,8 @@ pub const WHOLE: &[Named<Page>] = &[
         page.player.scenario_title().unwrap_or(NONE).to_owned()
     }),
     named("line", "the line number of the current statement of the scenario, or `none`", |page| {
-        page.player.current_line_number().map_or(NONE.to_owned(), |line| line.to_string())
+        let line = page.player.run.director().line();
+        line.map_or(NONE.to_owned(), |line| page.player.line_for_hosts(line.number).to_string())
     }),
     named("goals", "the number of reached goals of the scenario: `1 of 2`", |page| {
         let goals = page.player.run.director().goals();

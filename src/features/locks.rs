@@ -105,7 +105,7 @@ impl ViewContext<'_> {
 /// Whether two scenarios are the same, apart from line numbers and the solution.
 fn has_same_statements(one: &Scenario, other: &Scenario) -> bool {
     let lines = |scenario: &Scenario| -> Vec<Statement> {
-        let statements = scenario.lines.iter().map(|line| line.statement.clone());
+        let statements = scenario.lines_without_annotations().map(|line| line.statement.clone());
         statements.take_while(|statement| *statement != Statement::Solution).collect()
     };
     lines(one) == lines(other)
@@ -214,7 +214,8 @@ fn of_statement(statement: &Statement) -> Requirements {
         | Statement::Expect(_)
         | Statement::Never(_)
         | Statement::Goal(_)
-        | Statement::ShowTimers
+        | Statement::Show(_)
+        | Statement::Label(_)
         | Statement::Hint(_)
         | Statement::Solution
         | Statement::Quiz(_)

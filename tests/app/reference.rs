@@ -129,6 +129,9 @@ fn questions() -> String {
                     Statement::Quiz(QuizLine::Reply(answer, reply)) => {
                         replies.push(format!("**{answer}**: {reply}"))
                     }
+                    Statement::Quiz(QuizLine::OtherReply(reply)) => {
+                        replies.push(format!("**other**: {reply}"))
+                    }
                     Statement::Goal(_) => asked.push("A task for the reader.".to_owned()),
                     _ => {}
                 }

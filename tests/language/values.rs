@@ -193,6 +193,7 @@ fn statement() -> impl Strategy<Value = Statement> {
         1 => (moment, option::of(any::<u64>())).prop_map(|(time, event)| Statement::At { time, event }),
         1 => text().prop_map(Statement::Say),
         1 => text().prop_map(Statement::Hint),
+        1 => prop_oneof![Just(Symbol::Timers), Just(Symbol::Commits), Just(Symbol::Indexes), Just(Symbol::Delays)].prop_map(Statement::Show),
         1 => condition().prop_map(Statement::Expect),
         1 => instruction().prop_map(Statement::ExpectRefused),
         1 => condition().prop_map(Statement::Never),

@@ -16,7 +16,7 @@ import { callsIn } from "./scripts.mjs";
 /** The tools that stay English, although their controls have the markers `button` and `help`. */
 const ENGLISH = /^src\/features\/parts\/(?!cards|library\/scenarios)/;
 /** The lines of a lesson that a reader sees. Of its comments, those are the first and the summary. */
-const SHOWN = /^(?:title|say|ask|hint|(?:choice|reply) .*?:|# Now you know:|#(?<!\n#[^]*#)) (.+)/gm;
+const SHOWN = /^(?:title|say|ask|hint|label|(?:choice|reply) .*?:|# Now you know:|#(?<!\n#[^]*#)) (.+)/gm;
 /** A text with the filter `tr`, in the template of the pages. */
 const IN_TEMPLATE = /(?<=\{\{ ")[^"]+(?=" \| tr )/g;
 

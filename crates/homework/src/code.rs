@@ -9,7 +9,7 @@ use raft::Time;
 use scenario::{Instruction, QuizAnswer, QuizLine, Statement};
 use sim::Moment;
 
-use crate::digest::short_hash;
+use crate::digest::{of_variant, short_hash};
 use crate::{Number, Task, Variant, own_name};
 
 /// A completion code.
@@ -109,7 +109,7 @@ impl Code {
         Some(Code {
             lesson: name.to_owned(),
             number: number.clone(),
-            digest: short_hash(variant),
+            digest: of_variant(variant),
             answers: questions.map(|line| Some(answer(line.number)?.to_string())).collect(),
             actions: actions.collect(),
         })
@@ -132,7 +132,7 @@ impl Code {
         Code {
             lesson: name,
             number: number.clone(),
-            digest: short_hash(&variant.text),
+            digest: of_variant(&variant.text),
             answers: answers.chain([Some(UNFINISHED.to_owned())]).collect(),
             actions: Vec::new(),
         }
@@ -159,7 +159,8 @@ impl Code {
     }
 
     pub(crate) fn is_for(&self, variant: &Variant) -> bool {
-        self.digest == short_hash(&variant.text)
+        // `show timers` counted at first.
+        self.digest == of_variant(&variant.text) || self.digest == short_hash(&variant.text)
     }
 }
 

@@ -159,6 +159,21 @@ mod tests {
     }
 
     #[test]
+    fn annotations_change_neither_the_variant_of_a_lesson_nor_its_digest() {
+        use crate::digest::{of_variant, short_hash, without_annotations};
+        let number = Number::read("4711").unwrap();
+        for lesson in LESSONS {
+            let before = Variant::of_text(&without_annotations(lesson.text()), lesson.name, &number);
+            assert_eq!(
+                of_variant(&Variant::of(lesson, &number).text),
+                short_hash(&before.text),
+                "{}",
+                lesson.name
+            );
+        }
+    }
+
+    #[test]
     fn students_get_their_own_variants_of_an_own_scenario() {
         let plain = "title A\nelect S2\nask Does S2 lead?\ndecide S2 leads term 1\n";
         let with_warning = plain.replace("decide", "reply yes: This is the right answer.\ndecide");

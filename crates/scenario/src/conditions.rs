@@ -161,6 +161,30 @@ impl<'a> View<'a> {
         condition.0.iter().all(|claim| self.is_true(*claim))
     }
 
+    /// See [`Director::count`](crate::Director::count). A count of a later claim would jump as earlier ones come true.
+    pub(crate) fn count(self, condition: &Condition) -> Option<(u32, u32)> {
+        let [Claim { not, fact: Fact::Servers(servers, fact) }, rest @ ..] = &condition.0[..] else {
+            return None;
+        };
+        let members = membership(self.world);
+        let (among, needed) = match (*servers, not) {
+            (Servers::These(_) | Servers::All | Servers::Members, false) => {
+                (self.named(*servers), self.named(*servers).len())
+            }
+            // A joint configuration has two majorities.
+            (Servers::Majority, _) if members.is_joint() => return None,
+            (Servers::Majority, false) => (members.voters, members.voters.len() / 2 + 1),
+            (Servers::Majority, true) => (members.voters, members.voters.len().div_ceil(2)),
+            _ => return None,
+        };
+        let hosts = among.iter().filter_map(|id| self.world.host(id));
+        let (have, needed) =
+            (hosts.filter(|host| self.is_true_of(host, *fact) != *not).count() as u32, u32::from(needed));
+        // Next to “committed”, a count would suggest that copies decide it (§5.4.2).
+        let is_clear = 1 < needed && have < needed && !matches!(fact, ServerFact::Commit(..));
+        (is_clear && rest.iter().all(|claim| self.is_true(*claim))).then_some((have, needed))
+    }
+
     /// Describes the actual state behind the first false claim.
     pub(crate) fn found(self, condition: &Condition) -> String {
         let wrong = condition.0.iter().find(|claim| !self.is_true(**claim));

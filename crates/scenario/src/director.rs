@@ -167,6 +167,19 @@ impl Director {
         &self.goals
     }
 
+    /// The conditions of the `never` lines so far, each with its line.
+    #[must_use]
+    pub fn nevers(&self) -> &[(u32, Condition)] {
+        &self.nevers
+    }
+
+    /// How many servers fulfill a condition, and how many have to. None unless that count is all that is missing, and is
+    /// about the first claim.
+    #[must_use]
+    pub fn count(&self, condition: &Condition, world: &World, judges: &Judges) -> Option<(u32, u32)> {
+        View { world, judges, excerpt: &self.excerpt }.count(condition)
+    }
+
     /// The questions asked so far, with the answers decided so far.
     pub fn questions(&self) -> impl Iterator<Item = QuizQuestion> {
         self.questions.iter().filter_map(|question| self.question(*question))
@@ -392,7 +405,11 @@ impl Director {
                 self.task = DirectorTask::Until(condition, now + within)
             }
             Statement::At { time, event } => self.task = DirectorTask::At(time, event),
-            Statement::Say(_) | Statement::ShowTimers | Statement::Hint(_) | Statement::Solution => {}
+            Statement::Say(_)
+            | Statement::Show(_)
+            | Statement::Label(_)
+            | Statement::Hint(_)
+            | Statement::Solution => {}
             Statement::Expect(condition) => {
                 let view = View { world, judges, excerpt: &self.excerpt };
                 if !view.holds(&condition) {
@@ -407,7 +424,7 @@ impl Director {
                 self.begin_goal(condition, reached);
             }
             Statement::Quiz(QuizLine::Ask(_)) => self.questions.extend(self.line.map(|index| (index, None))),
-            Statement::Quiz(QuizLine::Choice(..) | QuizLine::Reply(..)) => {}
+            Statement::Quiz(QuizLine::Choice(..) | QuizLine::Reply(..) | QuizLine::OtherReply(_)) => {}
             Statement::Quiz(QuizLine::Decide(_)) => self.decide(world, judges),
             Statement::Repeat(times) => self.blocks.push((self.next, times.saturating_sub(1))),
             Statement::End => self.end_block(),

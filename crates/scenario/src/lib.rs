@@ -70,6 +70,7 @@ pub use narrate::{
     rule_broken_by, weigh,
 };
 pub use nearest::nearest;
+pub use parse::is_annotation;
 pub use quiz::{AnswerKind, QuizQuestion};
 pub use reasons::ReasonKind;
 pub use replayed::replayed;
@@ -77,6 +78,6 @@ pub use sim::MessageKind;
 pub use syntax::{
     Claim, ClientFact, Compare, Condition, Decision, Fact, Instruction, Line, Measure, MemberChange, Party,
     Pick, Quantity, QuizAnswer, QuizLine, Route, Scenario, Selection, ServerFact, ServerRole, Servers,
-    Statement, Text, Traits, Who,
+    Statement, Symbol, Text, Traits, Who,
 };
 pub use why_not::{Holders, Prediction, Question, holders, why_not, why_not_after};

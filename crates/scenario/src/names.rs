@@ -1,6 +1,6 @@
 //! Keywords and their values, for parsing and printing.
 
-use crate::{Compare, MessageKind, QuizAnswer, ServerRole, Servers};
+use crate::{Compare, MessageKind, QuizAnswer, ServerRole, Servers, Symbol};
 
 pub(crate) const SERVERS: [(&str, Servers); 6] = [
     ("leader", Servers::Leader),
@@ -18,6 +18,13 @@ pub(crate) const ROLES: [(&str, ServerRole); 6] = [
     ("running", ServerRole::Running),
     ("crashed", ServerRole::Crashed),
     ("paused", ServerRole::Paused),
+];
+
+pub(crate) const SYMBOLS: [(&str, Symbol); 4] = [
+    ("timers", Symbol::Timers),
+    ("commits", Symbol::Commits),
+    ("indexes", Symbol::Indexes),
+    ("delays", Symbol::Delays),
 ];
 
 pub(crate) const KINDS: [(&str, MessageKind); 13] = [

@@ -8,7 +8,7 @@ use sim::{
     SettingUnit, Setup, Span, Trace,
 };
 
-use crate::names::{ANSWERS, COMPARISONS, KINDS, ROLES, SERVERS, name_of};
+use crate::names::{ANSWERS, COMPARISONS, KINDS, ROLES, SERVERS, SYMBOLS, name_of};
 use crate::parse::DEFAULT_TIMEOUT;
 use crate::servers::{OperandValue, Verb};
 use crate::{
@@ -150,7 +150,8 @@ impl Display for Statement {
             Statement::ExpectRefused(instruction) => write!(f, "expect   refused {instruction}"),
             Statement::Never(condition) => write!(f, "never    {condition}"),
             Statement::Goal(condition) => write!(f, "goal     {condition}"),
-            Statement::ShowTimers => f.write_str("show     timers"),
+            Statement::Show(symbol) => write!(f, "show     {}", name_of(&SYMBOLS, *symbol)),
+            Statement::Label(text) => write!(f, "label    {text}"),
             Statement::Hint(text) => write!(f, "hint     {text}"),
             Statement::Solution => f.write_str("solution"),
             Statement::Quiz(line) => line.fmt(f),
@@ -461,6 +462,7 @@ impl Display for QuizLine {
             QuizLine::Ask(text) => write!(f, "ask      {text}"),
             QuizLine::Choice(condition, text) => write!(f, "choice   {condition}: {text}"),
             QuizLine::Reply(answer, text) => write!(f, "reply    {answer}: {text}"),
+            QuizLine::OtherReply(text) => write!(f, "reply    other: {text}"),
             QuizLine::Decide(Decision::Choice) => f.write_str("decide"),
             QuizLine::Decide(decision) => write!(f, "decide   {decision}"),
         }

@@ -20,6 +20,8 @@ pub struct QuizQuestion {
     pub choices: Vec<(Condition, Text)>,
     /// The replies to certain answers, each with its line.
     pub replies: Vec<(u32, QuizAnswer, Text)>,
+    /// The reply to all other wrong answers.
+    pub other_reply: Option<Text>,
     /// How the run decides the answer, and the line where it does.
     pub decision: (u32, Decision),
     /// The right answer, once it is decided.
@@ -47,7 +49,7 @@ impl QuizQuestion {
         let Line { number: line, statement: Statement::Quiz(QuizLine::Ask(text)) } = lines.get(index)? else {
             return None;
         };
-        let (mut choices, mut replies) = (Vec::new(), Vec::new());
+        let (mut choices, mut replies, mut other_reply) = (Vec::new(), Vec::new(), None);
         for Line { number, statement } in &lines[index + 1..] {
             match statement {
                 Statement::Quiz(QuizLine::Choice(condition, text)) => {
@@ -56,6 +58,7 @@ impl QuizQuestion {
                 Statement::Quiz(QuizLine::Reply(answer, text)) => {
                     replies.push((*number, *answer, text.clone()))
                 }
+                Statement::Quiz(QuizLine::OtherReply(text)) => _ = other_reply.get_or_insert(text),
                 _ => break,
             }
         }
@@ -67,7 +70,16 @@ impl QuizQuestion {
             _ => None,
         })?;
         let (line, text, kind) = (*line, text.clone(), decision.1.kind());
-        Some(QuizQuestion { line, text, kind, choices, replies, decision, answer: None })
+        Some(QuizQuestion {
+            line,
+            text,
+            kind,
+            choices,
+            replies,
+            other_reply: other_reply.cloned(),
+            decision,
+            answer: None,
+        })
     }
 
     /// Whether this can be an answer, right or wrong.
@@ -88,8 +100,8 @@ impl QuizQuestion {
     /// The reply to a wrong answer, if there is one.
     #[must_use]
     pub fn reply_to(&self, answer: QuizAnswer) -> Option<&Text> {
-        let is_reply = |(_, to, _): &&(u32, _, _)| *to == answer && self.answer != Some(answer);
-        self.replies.iter().find(is_reply).map(|(.., text)| text)
+        let own = self.replies.iter().find(|(_, to, _)| *to == answer).map(|(.., text)| text);
+        own.or(self.other_reply.as_ref()).filter(|_| self.answer != Some(answer))
     }
 
     /// Whether the answer depends on which entries the servers know to be committed. A picture of the cluster

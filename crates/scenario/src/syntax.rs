@@ -34,6 +34,18 @@ impl Scenario {
     pub fn has_solution(&self) -> bool {
         self.solution() < self.lines.len()
     }
+
+    /// The lines that aren't [annotations](Statement::is_annotation).
+    pub fn lines_without_annotations(&self) -> impl Iterator<Item = &Line> {
+        self.lines.iter().filter(|line| !line.statement.is_annotation())
+    }
+
+    /// The label of the `goal` or `never` in a line, if it has one.
+    #[must_use]
+    pub fn label_of(&self, line: u32) -> Option<&Text> {
+        let next = self.lines.iter().find(|next| line < next.number)?;
+        if let Statement::Label(text) = &next.statement { Some(text) } else { None }
+    }
 }
 
 /// A statement with its line number.
@@ -101,8 +113,8 @@ pub enum Statement {
 
     /// `say …`: a sentence for the reader.
     Say(Text),
-    /// `show timers`: the page draws the election timers throughout the scenario, also in the picture for beginners.
-    ShowTimers,
+    /// `show timers`: from the next step on, the picture has this symbol.
+    Show(Symbol),
     /// `expect S1 leads`: a condition must hold now.
     Expect(Condition),
     /// `expect refused crash S1`: the world or a server must refuse an instruction.
@@ -111,6 +123,8 @@ pub enum Statement {
     Never(Condition),
     /// `goal S2 leads`: something that the visitor should make happen.
     Goal(Condition),
+    /// `label …`: the `goal` or `never` in the line before, in plain words.
+    Label(Text),
     /// `hint …`: help with the goals. A page shows one after another, if the visitor asks.
     Hint(Text),
     /// `solution`: the following lines show one way to reach the goals. A page runs them only if the visitor asks.
@@ -137,6 +151,26 @@ impl Statement {
     pub fn is_step(&self) -> bool {
         self.prose().is_some() || matches!(self, Statement::Quiz(QuizLine::Decide(_)))
     }
+
+    /// Whether the line is `show`, `label` or `reply other`. These change no run, step or answer, so a lesson that gains one
+    /// is still the same lesson for completion codes, sessions and host pages.
+    #[must_use]
+    pub fn is_annotation(&self) -> bool {
+        matches!(self, Statement::Show(_) | Statement::Label(_) | Statement::Quiz(QuizLine::OtherReply(_)))
+    }
+}
+
+/// Something that the picture of a lesson leaves out until it matters.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Symbol {
+    /// `timers`: the election timers.
+    Timers,
+    /// `commits`: whether entries are committed.
+    Commits,
+    /// `indexes`: the leader's next and match indexes.
+    Indexes,
+    /// `delays`: the labels of slow links.
+    Delays,
 }
 
 /// Something to do to the world. Each instruction becomes one or more [`Action`](sim::Action)s.
@@ -439,6 +473,8 @@ pub enum QuizLine {
     Choice(Condition, Text),
     /// `reply no: S2 and S3 are a majority`: a reply to a reader who gave this answer.
     Reply(QuizAnswer, Text),
+    /// `reply other: It takes three`: a reply to each wrong answer that has none of its own.
+    OtherReply(Text),
     /// `decide S1 leads`: the run answers the question.
     Decide(Decision),
 }

@@ -88,7 +88,8 @@ pub fn read_statement(line: &str) -> Result<Option<Statement>, StatementError> {
         Ok(Some(
             Statement::Never(_)
             | Statement::Goal(_)
-            | Statement::ShowTimers
+            | Statement::Show(_)
+            | Statement::Label(_)
             | Statement::Hint(_)
             | Statement::Solution
             | Statement::Quiz(_)

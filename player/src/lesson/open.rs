@@ -162,7 +162,7 @@ impl Player {
             let answers = std::mem::take(&mut self.reading.answers);
             self.begin_full_scenario(scenario, opened);
             self.reading.answers = answers;
-            self.seek(Place::Line(line));
+            self.seek(Place::Line(self.line_for_hosts(line)));
             // Several steps can be at this moment, and the reader has read those before the solution.
             self.select_stop(self.stops().take_while(|stop| stop.number < line).count().saturating_sub(1));
             if !self.is_under_way() {
@@ -185,7 +185,8 @@ impl Player {
     /// Returns to the current step, in a run without the visitor's changes.
     pub fn return_to_lesson(&mut self) {
         let index = self.current_stop();
-        let line = index.and_then(|index| self.stops().nth(index)).map(|line| self.line_in_text(line.number));
+        let line =
+            index.and_then(|index| self.stops().nth(index)).map(|line| self.line_for_hosts(line.number));
         self.begin_without_changes();
         if let Some((index, line)) = index.zip(line) {
             self.seek(Place::Line(line));

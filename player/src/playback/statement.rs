@@ -112,7 +112,8 @@ impl Player {
             }
             Statement::Never(_)
             | Statement::Goal(_)
-            | Statement::ShowTimers
+            | Statement::Show(_)
+            | Statement::Label(_)
             | Statement::Hint(_)
             | Statement::Solution
             | Statement::Quiz(_)

@@ -3,7 +3,7 @@
 use experiment::{Experiment, Item, News};
 use lessons::Lesson;
 use raft::LogIndex;
-use scenario::{Instruction, Line, Scenario, Statement, Text};
+use scenario::{Instruction, Line, Scenario, Statement, Symbol, Text};
 use sim::{Moment, ServerAction};
 
 use super::Phase;
@@ -211,9 +211,12 @@ impl Player {
         })
     }
 
-    /// Whether the open scenario has `show timers`.
-    pub fn shows_timers(&self) -> bool {
-        self.run.scenario().lines.iter().any(|line| line.statement == Statement::ShowTimers)
+    /// Whether a `show` line for a symbol stands before the current step. One before the first step counts from the start.
+    pub fn shows(&self, symbol: Symbol) -> bool {
+        let step = self.current_line().or_else(|| self.stops().next()).map_or(u32::MAX, |line| line.number);
+        let mut before = self.run.scenario().lines.iter().take_while(|line| line.number < step);
+        before.any(|line| matches!(line.statement, Statement::Show(shown) if shown == symbol))
+            || self.reading.opened.as_ref().is_some_and(|opened| opened.lacks_annotations)
     }
 
     fn hints(&self) -> impl Iterator<Item = &Text> {

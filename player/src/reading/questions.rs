@@ -126,6 +126,14 @@ impl Player {
         i64::try_from(self.world().hosts().len()).ok()
     }
 
+    /// Why the reader's first answer is wrong, translated, once the run has decided. Every lesson and practice question has
+    /// a reply to each wrong answer; an author's scenario may not.
+    pub fn reply(&self) -> Option<String> {
+        let quiz =
+            self.quiz().filter(|quiz| quiz.stage == QuizStage::Decided && quiz.question.answer.is_some())?;
+        quiz.question.reply_to(quiz.given?).map(|reply| lesson_line(reply.as_str()))
+    }
+
     /// The decision of Raft behind the answer that is shown, if there is one.
     pub fn reason_of_answer(&self) -> Option<&Sentence> {
         self.reading.answers.shown.as_ref()?.1.as_ref()
@@ -148,11 +156,10 @@ impl Player {
 
     /// The number of words below the question once it is decided.
     pub(crate) fn words_of_answer(&self) -> usize {
-        let Some(Quiz { question, stage: QuizStage::Decided, given }) = self.quiz() else {
+        if self.quiz().is_none_or(|quiz| quiz.stage != QuizStage::Decided) {
             return 0;
-        };
-        let reply = given.and_then(|given| question.reply_to(given)).map_or("", scenario::Text::as_str);
-        let reply = lesson_line(reply);
+        }
+        let reply = self.reply().unwrap_or_default();
         let reason = self.reason_of_answer().map(|sentence| [&*sentence.headline, &*sentence.detail]);
         let texts = reason.into_iter().flatten().chain([&*reply]);
         texts.map(words).sum()

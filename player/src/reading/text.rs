@@ -22,6 +22,15 @@ impl Player {
         self.reading.opened.as_ref().and_then(in_text).unwrap_or(number)
     }
 
+    /// The number by which a host page names a line of the open scenario. A lesson's annotations aren't counted, so that
+    /// `start="line 12"` stays the same moment when the lesson gains one.
+    pub fn line_for_hosts(&self, number: u32) -> u32 {
+        let shown = self.line_in_text(number);
+        let text = self.reading.text().filter(|_| self.lesson().is_some()).map_or("", |text| text);
+        let before = text.lines().take((shown as usize).saturating_sub(1));
+        shown - before.filter(|line| scenario::is_annotation(line)).count() as u32
+    }
+
     /// The line number of the current statement, or of the last one; `None` without a scenario.
     pub fn current_line_number(&self) -> Option<u32> {
         let line = self.run.director().line()?;
@@ -46,21 +55,31 @@ impl Player {
 
     /// After a reload, the run is still this lesson, unless another version has changed it.
     pub(crate) fn recognize_lesson(&mut self, name: &str) {
-        let lines = &self.run.scenario().lines;
         let Some(lesson) = Lesson::named(name) else { return };
         let Some(text) = lesson.loaded_text() else { return };
         let Ok(whole) = Scenario::parse(text) else { return };
-        let is_same = |(opened, line): (&Line, &Line)| opened.statement == line.statement;
-        if lines.len() <= whole.lines.len() && lines.iter().zip(&whole.lines).all(is_same) {
-            let numbers = Some(whole.lines.iter().map(|line| line.number).collect());
-            let opened = OpenScenario {
-                name: Some(lesson.name),
-                text: text.into(),
-                numbers,
-                ..OpenScenario::default()
-            };
-            self.reading.opened = Some(opened);
+        let (mut rest, mut numbers, mut lacks_annotations) =
+            (whole.lines.iter().peekable(), Vec::new(), false);
+        for Line { statement, .. } in &self.run.scenario().lines {
+            while rest
+                .next_if(|line| line.statement.is_annotation() && line.statement != *statement)
+                .is_some()
+            {
+                lacks_annotations = true;
+            }
+            match rest.next_if(|line| line.statement == *statement) {
+                Some(line) => numbers.push(line.number),
+                None if statement.is_annotation() => numbers.push(numbers.last().copied().unwrap_or(1)),
+                None => return,
+            }
         }
+        self.reading.opened = Some(OpenScenario {
+            name: Some(lesson.name),
+            text: text.into(),
+            numbers: Some(numbers),
+            lacks_annotations,
+            ..OpenScenario::default()
+        });
     }
 
     /// The kind of the open question, if it is for practice.

@@ -97,7 +97,9 @@ pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> Pictu
     };
     PictureView {
         timers: match inputs.is_plain {
-            true if player.world().leader().is_some() && !player.shows_timers() => Vec::new(),
+            true if player.world().leader().is_some() && !player.shows(scenario::Symbol::Timers) => {
+                Vec::new()
+            }
             true => plain::timers(world).map(left).collect(),
             false => each(timeout),
         },

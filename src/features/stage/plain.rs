@@ -84,7 +84,7 @@ pub(super) fn label(host: &Host, values: &[StoredValue]) -> String {
 /// What a question can depend on and only the picture shows, in words: the arcs, and the values that aren't safe yet.
 pub(crate) fn drawn(player: &Player) -> String {
     let mut sentences = Vec::new();
-    if player.shows_timers() {
+    if player.shows(scenario::Symbol::Timers) {
         let left = timers(player.world()).map(|(host, left)| format!("{} {} %", host.id(), left.part() / 10));
         sentences.push(tr!("Time left to wait: {}.", left.collect::<Vec<_>>().join(translated(", "))));
     }

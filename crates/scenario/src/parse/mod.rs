@@ -16,6 +16,7 @@ use self::header::Header;
 use self::words::Words;
 pub(crate) use self::words::{Expected, ends_word, is_operator_char, plain_word_length};
 use crate::file::with_newlines;
+use crate::names::{SYMBOLS, words_of};
 use crate::nearest::nearest;
 use crate::{
     Condition, Instruction, Line, QuizLine, Scenario, ScenarioError, ScenarioErrors, Statement, Text,
@@ -27,8 +28,10 @@ pub(crate) const DEFAULT_TIMEOUT: Duration = Duration::from_millis(10_000);
 /// All words that can start a statement.
 fn statements() -> Vec<&'static str> {
     let setup = ["title", "servers", "seed", "start", "trace"];
-    let flow =
-        ["elect", "try", "wait", "until", "at", "say", "show", "expect", "never", "goal", "hint", "solution"];
+    let flow = [
+        "elect", "try", "wait", "until", "at", "say", "show", "expect", "never", "goal", "label", "hint",
+        "solution",
+    ];
     [&setup[..], &instructions::verbs(), &flow, &["ask", "choice", "reply", "decide", "repeat", "end"]]
         .concat()
 }
@@ -95,6 +98,14 @@ impl Statement {
         reader.read(1, line)?;
         Ok(reader.lines.pop().map(|line| line.statement))
     }
+}
+
+/// Whether a line of text is an [annotation](Statement::is_annotation).
+#[must_use]
+pub fn is_annotation(line: &str) -> bool {
+    // Parsing every line of a lesson would be slow.
+    matches!(line.split_whitespace().next(), Some("show" | "label" | "reply"))
+        && matches!(Statement::parse(line), Ok(Some(statement)) if statement.is_annotation())
 }
 
 impl Condition {
@@ -249,13 +260,16 @@ impl Words<'_> {
                 Statement::At { time, event }
             }
             "say" => Statement::Say(self.text()?),
-            "show" => self.expect("timers").map(|()| Statement::ShowTimers)?,
+            "show" => {
+                Statement::Show(self.take_named(&SYMBOLS).ok_or_else(|| self.expected(&words_of(&SYMBOLS)))?)
+            }
             "expect" if self.take("refused") => {
                 Statement::ExpectRefused(self.tried("expected an instruction, such as crash S1")?)
             }
             "expect" => Statement::Expect(self.condition()?),
             "never" => Statement::Never(self.condition()?),
             "goal" => Statement::Goal(self.condition()?),
+            "label" => Statement::Label(self.text()?),
             "hint" => Statement::Hint(self.text()?),
             "solution" => Statement::Solution,
             "ask" => Statement::Quiz(QuizLine::Ask(self.text()?)),

@@ -18,11 +18,15 @@ impl Words<'_> {
         Ok(QuizLine::Choice(condition, self.text()?))
     }
 
-    /// The rest of a `reply` line: `no: some text`.
+    /// The rest of a `reply` line: `no: some text`, or `other: some text`.
     pub(super) fn reply(&mut self) -> Parsed<QuizLine> {
-        let answer = self.answer()?;
+        let answer = if self.take("other") { None } else { Some(self.answer()?) };
         self.colon()?;
-        Ok(QuizLine::Reply(answer, self.text()?))
+        let text = self.text()?;
+        Ok(match answer {
+            Some(answer) => QuizLine::Reply(answer, text),
+            None => QuizLine::OtherReply(text),
+        })
     }
 
     /// The colon before a text, which is full-width in Chinese.
@@ -136,11 +140,11 @@ impl QuizQuestion {
     }
 }
 
-/// The errors in how the lines of questions belong together.
+/// The errors in how the lines of questions and labels belong together.
 pub(super) fn check(lines: &[Line]) -> Vec<ScenarioError> {
     let mut errors = Vec::new();
     let mut report = |line: u32, problem: String| errors.push(Words::new(line, "").error(problem));
-    let (mut depth, mut is_open, mut is_asking) = (0, false, false);
+    let (mut depth, mut is_open, mut is_asking, mut can_be_labeled) = (0, false, false, false);
     for (index, Line { number, statement }) in lines.iter().enumerate() {
         match statement {
             Statement::Repeat(_) => depth += 1,
@@ -152,14 +156,20 @@ pub(super) fn check(lines: &[Line]) -> Vec<ScenarioError> {
                 Some(question) => problems(&question).for_each(|(line, problem)| report(line, problem)),
                 None => report(*number, "this question has no answer: add a “decide” line".to_owned()),
             },
-            Statement::Quiz(QuizLine::Choice(..) | QuizLine::Reply(..)) if !is_asking => {
+            Statement::Quiz(QuizLine::Choice(..) | QuizLine::Reply(..) | QuizLine::OtherReply(_))
+                if !is_asking =>
+            {
                 report(*number, "this belongs directly after a question".to_owned());
             }
             Statement::Quiz(QuizLine::Decide(_)) if !is_open => {
                 report(*number, "this “decide” has no “ask”".to_owned());
             }
+            Statement::Label(_) if !can_be_labeled => {
+                report(*number, "this belongs directly after a “goal” or a “never”".to_owned());
+            }
             _ => {}
         }
+        can_be_labeled = matches!(statement, Statement::Goal(_) | Statement::Never(_));
         is_asking = matches!(statement, Statement::Quiz(line) if !matches!(line, QuizLine::Decide(_)));
         is_open = is_asking || is_open && !matches!(statement, Statement::Quiz(_));
     }

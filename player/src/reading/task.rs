@@ -1,0 +1,54 @@
+//! The goals and rules of a task, as a checklist.
+
+use language::lesson_line;
+use scenario::Condition;
+
+use crate::Player;
+
+/// A `goal` or a `never`, as a line of a checklist.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct TaskLine {
+    /// Its translated label; without one, its condition as code.
+    pub words: String,
+    /// How far the reader is with it.
+    pub state: TaskState,
+}
+
+/// How far the reader is with a `goal` or a `never`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum TaskState {
+    /// A goal that isn't reached. If only more servers are missing: how many there are, and how many it takes.
+    Open(Option<(u32, u32)>),
+    /// A goal that is reached.
+    Reached,
+    /// A `never` that has held so far.
+    Kept,
+    /// A `never` that has happened.
+    Broken,
+}
+
+impl Player {
+    /// The goals that are set, and then the `never`s in force.
+    pub fn task_lines(&self) -> Vec<TaskLine> {
+        let (director, mut lines) = (self.run.director(), Vec::new());
+        let mut add = |line, prefix: &str, condition: &Condition, state| {
+            let label = director.scenario().label_of(line);
+            let words =
+                label.map_or_else(|| format!("{prefix}{condition}"), |label| lesson_line(label.as_str()));
+            lines.push(TaskLine { words, state });
+        };
+        for goal in director.goals() {
+            let state = match goal.reached {
+                true => TaskState::Reached,
+                false => TaskState::Open(director.count(&goal.condition, self.world(), self.run.judges())),
+            };
+            add(goal.line, "", &goal.condition, state);
+        }
+        for (line, condition) in director.nevers() {
+            let is_broken = director.failure().is_some_and(|failure| failure.line == *line);
+            // The bare condition would say the opposite of the rule.
+            add(*line, "never ", condition, if is_broken { TaskState::Broken } else { TaskState::Kept });
+        }
+        lines
+    }
+}
