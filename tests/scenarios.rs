@@ -262,6 +262,38 @@ fn a_lesson_decides_its_questions_and_replies_to_wrong_answers() {
 }
 
 #[test]
+fn each_goal_and_never_of_a_lesson_has_a_label_that_fits_one_line() {
+    check_all(|text| {
+        let Ok(scenario) = Scenario::parse(text) else { return Vec::new() };
+        let rules = scenario
+            .lines
+            .iter()
+            .filter(|line| matches!(line.statement, Statement::Goal(_) | Statement::Never(_)));
+        let fits = |line| scenario.label_of(line).is_some_and(|label| label.as_str().chars().count() <= 45);
+        let message = "it needs a label of at most 45 characters";
+        rules
+            .filter(|line| !fits(line.number))
+            .map(|line| Failure { line: line.number, message: message.to_owned() })
+            .collect()
+    });
+}
+
+#[test]
+fn labels_and_replies_are_printed_as_they_are_read_and_only_stand_after_their_lines() {
+    let text = "show     indexes\ngoal     a leader\nlabel    A server leads\nask      Which term?\nreply    other: No.\ndecide   S1 term\n";
+    assert!(Scenario::parse(text).expect("it is valid").to_string().ends_with(text));
+    for (text, problem) in [
+        ("say Now.\nlabel A", "directly after a “goal” or a “never”"),
+        ("goal a leader\nlabel A\nlabel B", "directly after a “goal” or a “never”"),
+        ("say Now.\nreply other: No.", "directly after a question"),
+        ("show arcs", "timers, commits, indexes, delays"),
+    ] {
+        let errors = Scenario::parse(text).expect_err(text).to_string();
+        assert!(errors.contains(problem), "{errors}");
+    }
+}
+
+#[test]
 fn every_topic_has_a_task() {
     for topic in lessons::chapters().map(|chapter| chapter.lessons) {
         assert!(topic.iter().any(|lesson| lesson.is_task()), "{}", topic[0].topic);

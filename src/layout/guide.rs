@@ -207,9 +207,9 @@ mod tests {
             [
                 "Five servers have just started",
                 "There is no leader.",
-                "The arc around each server shows how much longer it will wait for a leader.",
+                "The ring around each server is its timer. It shows how much longer the server will wait for a leader.",
                 "S3 asks the others for their votes.",
-                "S3's arc ran out first",
+                "S3's timer ran out first",
                 "Each election starts a new term",
                 "S3 is the leader.",
                 "The leader keeps sending messages",
