@@ -14,12 +14,15 @@ use lessons::{LESSONS, Lesson, Practice};
 /// The first line of the stored text, and of a file.
 const FIRST_LINE: &str = "raft-progress 1";
 const DONE: &str = "done ";
+const SHOWN: &str = "shown ";
 const MISSED: &str = " missed";
 
 /// What the visitor has learned.
 #[derive(Default)]
 pub struct LearningProgress {
     done: Vec<Done>,
+    /// The tasks whose solution the visitor has watched. They aren't done, but the course goes on after them.
+    shown: Vec<&'static Lesson>,
     /// The unfinished lesson that was opened last. It isn't in the text, which a second tab would overwrite with each lesson.
     left: Option<&'static Lesson>,
     /// The visitor's tests for broken servers.
@@ -57,9 +60,9 @@ impl LearningProgress {
         lessons.iter().filter(|lesson| self.has_done(lesson)).count()
     }
 
-    /// The lesson that was opened last, unless it is finished.
+    /// The lesson that was opened last, unless it is finished or its solution was shown.
     pub fn left(&self) -> Option<&'static Lesson> {
-        self.left.filter(|lesson| !self.has_done(lesson))
+        self.left.filter(|lesson| !self.has_done(lesson) && !self.shown.contains(lesson))
     }
 
     /// Records that a lesson was opened. False if that changes nothing.
@@ -68,10 +71,13 @@ impl LearningProgress {
     }
 
     /// The lesson to continue with: the one that was left, or else the next unfinished one after the latest finished one.
+    /// Tasks whose solution was shown come last.
     pub fn next(&self) -> Option<&'static Lesson> {
         let latest = self.done.last().map(|done| done.lesson);
         let later = LESSONS.iter().skip_while(|lesson| Some(*lesson) != latest);
-        self.left.into_iter().chain(later).chain(LESSONS).find(|lesson| !self.has_done(lesson))
+        let unseen =
+            self.left.into_iter().chain(later).chain(LESSONS).filter(|lesson| !self.shown.contains(lesson));
+        unseen.chain(self.shown.iter().copied()).find(|lesson| !self.has_done(lesson))
     }
 
     /// The lesson to ask about again: one with a wrong answer, or else the one that was read the longest
@@ -85,7 +91,13 @@ impl LearningProgress {
     pub fn text(&self) -> String {
         let missed = |done: &Done| if done.missed { MISSED } else { "" };
         let done = self.done.iter().map(|done| format!("{DONE}{}{}\n", done.lesson.name, missed(done)));
-        format!("{FIRST_LINE}\n{}{}{}", done.collect::<String>(), self.reviews.lines(), self.tests.lines())
+        let shown = self.shown.iter().map(|lesson| format!("{SHOWN}{}\n", lesson.name));
+        format!(
+            "{FIRST_LINE}\n{}{}{}",
+            done.chain(shown).collect::<String>(),
+            self.reviews.lines(),
+            self.tests.lines()
+        )
     }
 
     /// Whether a file contains progress.
@@ -98,6 +110,9 @@ impl LearningProgress {
         for line in text.lines() {
             self.tests.add(line);
             self.reviews.add(line);
+            if let Some(task) = line.trim().strip_prefix(SHOWN).and_then(Lesson::named) {
+                self.record_shown(task);
+            }
         }
         for line in text.lines().filter_map(|line| line.trim().strip_prefix(DONE)) {
             let name = line.strip_suffix(MISSED).unwrap_or(line);
@@ -121,6 +136,13 @@ impl LearningProgress {
     pub(crate) fn record_practice(&mut self, kind: Practice, is_right: bool) {
         if !is_right || self.reviews.knows(ReviewItem::Practice(kind)) {
             self.answered(ReviewItem::Practice(kind), is_right);
+        }
+    }
+
+    /// Records that the visitor has watched the solution of a task.
+    pub(crate) fn record_shown(&mut self, task: &'static Lesson) {
+        if !self.shown.contains(&task) {
+            self.shown.push(task);
         }
     }
 

@@ -75,7 +75,9 @@ impl Player {
                     .answered(asked, self.reading.answers.to(question.line).flatten() == question.answer);
             }
         }
-        if !self.is_review() && !self.shows_solution() {
+        if self.shows_solution() {
+            self.progress.record_shown(lesson);
+        } else if !self.is_review() {
             self.progress.finish(lesson, self.has_missed());
         }
         true
