@@ -4,7 +4,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use experiment::run;
-use scenario::{Director, Failure, Scenario, ScenarioError, Statement};
+use scenario::{Director, Failure, QuizAnswer, QuizQuestion, Scenario, ScenarioError, Statement};
 
 /// The names of the lessons. Links and course pages contain them, so none may disappear.
 const LESSONS: &[&str] = &[
@@ -259,6 +259,45 @@ fn a_lesson_decides_its_questions_and_replies_to_wrong_answers() {
         }
         found
     });
+}
+
+/// The questions of a scenario to which some wrong answer gets no reply. Typed numbers are a sample.
+fn without_reply(text: &str) -> Vec<Failure> {
+    let scenario = Scenario::parse(text).expect(text);
+    let servers = |bits: u32| (1..=9).filter(|n| bits & 1 << (n - 1) != 0).map(raft::ServerId::new).collect();
+    let answers = [QuizAnswer::Yes, QuizAnswer::No, QuizAnswer::None]
+        .into_iter()
+        .chain((0..8).map(QuizAnswer::Choice))
+        .chain((-1..=12).chain([1_000]).map(QuizAnswer::Number))
+        .chain((1..1 << scenario.setup.servers).map(|bits| QuizAnswer::Servers(servers(bits))));
+    let questions = run(&scenario, &mut |_, _| {}).expect(text).questions;
+    let failure = |question: &QuizQuestion| {
+        assert_eq!(question.reply_to(question.answer.expect(text)), None, "the right answer needs no reply");
+        let mut wrong =
+            answers.clone().filter(|given| question.accepts(*given) && question.answer != Some(*given));
+        let given = wrong.find(|given| question.reply_to(*given).is_none())?;
+        Some(Failure {
+            line: question.line,
+            message: format!("“{given}” gets no reply to “{}”", question.text),
+        })
+    };
+    questions.iter().filter_map(failure).collect()
+}
+
+#[test]
+fn every_wrong_answer_to_a_lesson_gets_a_reply() {
+    check_all(without_reply);
+}
+
+#[test]
+fn every_wrong_answer_to_a_practice_question_gets_a_reply() {
+    for kind in lessons::Practice::ALL {
+        for (level, seed) in
+            (0..=lessons::Practice::HARDEST).flat_map(|level| (0..8).map(move |seed| (level, seed)))
+        {
+            assert_eq!(without_reply(&kind.question(level, seed)), [], "{kind:?} {level} {seed}");
+        }
+    }
 }
 
 #[test]

@@ -353,7 +353,7 @@ fn any_session_opens_or_gives_an_error() {
     let (mut opened, mut errors) = ([0; 2], [0; 3]);
     for (seed, experiment) in sessions(12) {
         let text = text(&experiment);
-        for _ in 0..40 {
+        for _ in 0..100 {
             let strange = signed(&edit(&text, &mut dice));
             match arrive(&strange, 100_000) {
                 Ok(again) => opened[usize::from(again.has_changed())] += 1,

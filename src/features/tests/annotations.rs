@@ -1,10 +1,12 @@
 //! What `show`, `label` and `reply` lines do in the player, and what they must leave as it was.
 
 use lessons::{LESSONS, Lesson};
-use player::{Place, Player, TaskState};
+use player::{LearningProgress, Place, Player, SessionSource, TaskState};
 use raft::ServerId;
-use scenario::Symbol;
+use scenario::{QuizAnswer, Symbol};
 use sim::{Action, ServerAction, Setup};
+
+use crate::features::{sessions, time};
 
 fn run(player: &mut Player) {
     player.settle();
@@ -118,5 +120,64 @@ fn a_line_that_a_host_page_names_is_the_same_moment_as_before_the_lesson_had_ann
             });
             assert_eq!(now, then, "{}, line {line}", lesson.name);
         }
+    }
+}
+
+#[test]
+fn a_wrong_answer_gets_its_reply_once_the_run_has_decided() {
+    let text = "elect S1 term 1\nask Which term?\nreply 2: Not two.\nreply other: Not that.\nwait 1ms\ndecide S1 term";
+    for (given, expected) in
+        [(Some(2), Some("Not two.")), (Some(5), Some("Not that.")), (Some(1), None), (None, None)]
+    {
+        let mut player = opened(text);
+        next(&mut player);
+        player.show_answer(given.map(QuizAnswer::Number));
+        assert_eq!(player.reply(), None);
+        read_to_end(&mut player);
+        assert_eq!(player.reply().as_deref(), expected);
+    }
+}
+
+#[test]
+fn a_session_from_before_the_annotations_is_still_its_lesson_and_has_every_symbol() {
+    let lesson = Lesson::named("log-figure-8").expect("it exists");
+    for (text, has_timers) in [(without_annotations(lesson.text()), true), (lesson.text().to_owned(), false)]
+    {
+        let mut player = opened(&text);
+        next(&mut player);
+        let session = experiment::Session::of(
+            &player.run,
+            vec![format!("lesson {}", lesson.name), "scene frame".to_owned()],
+        );
+        let mut page = super::page("");
+        let session = session.expect("it can be saved").to_string();
+        super::update(&mut page, sessions::Command::OpenText(SessionSource::Link, Ok(session)));
+        while page.player.is_opening() {
+            super::update(&mut page, time::Command::Pass(16_667));
+        }
+        assert_eq!(
+            (page.player.lesson(), page.player.shows(Symbol::Timers)),
+            (Some(lesson.name), has_timers)
+        );
+    }
+}
+
+#[test]
+fn a_task_whose_solution_was_shown_stays_undone_but_is_not_the_next_lesson() {
+    let task = Lesson::named("basics-8-your-turn").expect("it exists");
+    let mut player = opened(task.text());
+    lessons::basics()
+        .filter(|lesson| *lesson != task)
+        .for_each(|lesson| player.progress.add(&format!("done {}", lesson.name)));
+    player.progress.record_opened(task);
+    read_to_end(&mut player);
+    player.solve();
+    run(&mut player);
+    read_to_end(&mut player);
+    let mut reloaded = LearningProgress::default();
+    reloaded.add(&player.progress.text());
+    for progress in [&player.progress, &reloaded] {
+        let next = LESSONS.iter().find(|lesson| !lesson.is_basic());
+        assert_eq!((progress.has_done(task), progress.left(), progress.next()), (false, None, next));
     }
 }

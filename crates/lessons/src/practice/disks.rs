@@ -82,6 +82,7 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
     if asked == Commit {
         let on = |entry| format!("Entry {entry} is on {} of {servers} disks", copies(&saved, &all, entry));
         ask!(text, answer, "What is S{s}'s last committed entry?");
+        add!(text, "reply other: S{s} commits up to the last entry that is on a majority of the disks.");
         for entry in 1..agreed {
             reply!(text, entry, "{}, and that's enough.", on(agreed));
         }
@@ -104,6 +105,7 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
     let (decision, why) = if asked == Copies {
         let count = copies(&saved, &all, entry);
         ask!(text, answer, "How many servers will have entry {entry} when they restart?");
+        add!(text, "reply other: A server has the entry after a restart only if its disk had written it.");
         for wrong in 0..=servers {
             let why = if wrong < count {
                 "An entry that is on disk survives a crash, whether or not it's committed."
@@ -123,6 +125,10 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
             text,
             answer,
             "They restart, and all links work again. Which servers could win the next election?"
+        );
+        add!(
+            text,
+            "reply other: Only the disks count. A candidate needs a majority of the servers to have no more entries on disk than it has."
         );
         reply!(
             text,

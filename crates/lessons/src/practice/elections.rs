@@ -33,6 +33,10 @@ pub(super) fn win(text: &mut Script, servers: usize, level: u64, dice: &mut Dice
         add!(text, "expect {} last term <= {term}", names(&past.voters(*server, &crashed)));
     }
     ask!(text, names(&winners), "Which servers could win the next election?");
+    add!(
+        text,
+        "reply other: To win, a server must be running, and its log must be at least as up-to-date as those of a running majority."
+    );
     let majority = past.majority();
     let (best, longest) = (past.best(&crashed), past.longest(&crashed));
     let too_few = format!(
@@ -103,6 +107,10 @@ pub(super) fn safe(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
         add!(text, "expect {} entry {entry} term {term}", names(&holders(entry)));
     }
     ask!(text, kept, "What is the last entry in S{leader}'s log that no future leader can replace?");
+    add!(
+        text,
+        "reply other: An entry is safe if every server that could still win an election has it. Look for the last such entry."
+    );
     for (wrong, why) in [
         (
             on(past.majority()),

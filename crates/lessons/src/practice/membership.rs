@@ -99,6 +99,10 @@ pub(super) fn change(text: &mut Script, servers: usize, level: u64, dice: &mut D
         ("A configuration counts as soon as it's in the log.", on(answer, &new, "new"))
     };
     ask!(text, answer, "What will be S{s}'s last committed entry when all replies have arrived?");
+    add!(
+        text,
+        "reply other: S{s} commits up to the last entry that is on a majority of each configuration that counts."
+    );
     for entry in 1..=last {
         if entry < answer {
             reply!(text, entry, "Entry {answer} is on {enough}, and that's enough.");

@@ -86,6 +86,10 @@ pub(super) fn read(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
     };
     let answer = value.map_or("none".to_owned(), |value| value.to_string());
     ask!(text, answer, "A client asks S{a} for x. Which value does it get within 300 ms, if any?");
+    add!(
+        text,
+        "reply other: A read returns only the latest committed value of x, and only if the leader can be sure of it."
+    );
     reply!(text, "none", "{why}");
     let stale = "That value is out of date. A read must return the latest committed write.";
     if since != Majority {

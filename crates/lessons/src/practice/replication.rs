@@ -66,6 +66,7 @@ pub(super) fn commit(text: &mut Script, servers: usize, level: u64, dice: &mut D
     let copies: Vec<usize> = reached.iter().map(|followers| followers.len() + 1).collect();
     let answer = copies.iter().filter(|count| majority <= **count).count();
     ask!(text, answer, "What will be S{s}'s last committed entry when all replies have arrived?");
+    add!(text, "reply other: S{s} commits up to the last entry that a majority has, its own copy included.");
     for (index, count) in copies.iter().enumerate() {
         let entry = index + 1;
         if entry < answer {
@@ -127,6 +128,10 @@ pub(super) fn value(text: &mut Script, servers: usize, level: u64, dice: &mut Di
         answer,
         "S{} will be the next leader. What will x be once it has committed an entry of its own?",
         next + 1
+    );
+    add!(
+        text,
+        "reply other: The new leader commits all entries in its log, so x has the value from the last of them that sets x."
     );
     for (index, wrong) in values.iter().enumerate() {
         if index < entries(next) {

@@ -82,6 +82,7 @@ pub(super) fn retry(text: &mut Script, servers: usize, level: u64, dice: &mut Di
     };
     let amounts_text = formats::list(&amounts.iter().map(usize::to_string).collect::<Vec<_>>());
     ask!(text, answer, "They want to add {amounts_text} to x, respectively. What will x be in the end?");
+    add!(text, "reply other: {why}");
     for wrong in [once, before + once, before] {
         reply!(text, wrong, "{why}");
     }

@@ -61,6 +61,7 @@ impl Additions<'_> {
         add!(text, "say S{s} has committed entry {committed}, but its latest messages to S{f} were lost.");
         add!(text, "expect S{s} commit {committed} and S{f} log {stored} and S{f} applied {applied}");
         ask!(text, applied, "S{f} takes a snapshot now. What is the last entry that it replaces?");
+        add!(text, "reply other: A snapshot ends with the last entry that its server has applied.");
         for entry in applied..=committed {
             let why = if entry <= stored {
                 "hasn't heard that this entry is committed"
@@ -96,6 +97,10 @@ impl Additions<'_> {
         );
         add!(text, "expect all value x {x} and S{f} snapshot {entry}");
         ask!(text, saved, "What will x be on S{f} when it restarts, before it hears from S{s}?");
+        add!(
+            text,
+            "reply other: S{f} starts with exactly the value in its own snapshot, and applies nothing until it hears from the leader."
+        );
         reply!(
             text,
             x,
@@ -152,6 +157,7 @@ impl Additions<'_> {
             )
         };
         ask!(text, answer, "What will be the last entry in S{f}'s snapshot when it has caught up?");
+        add!(text, "reply other: {why}");
         for wrong in [base, own] {
             reply!(text, wrong, "{why}");
         }
@@ -197,6 +203,7 @@ impl Additions<'_> {
             )
         };
         ask!(text, answer, "What will x be on S{f} once the snapshot has arrived?");
+        add!(text, "reply other: {why}");
         reply!(text, x, "That's the value on S{s} now. The snapshot only has the value after entry {entry}.");
         for wrong in [before, saved] {
             reply!(text, wrong, "{why}");
