@@ -8,16 +8,36 @@ mod caption;
 mod drawer;
 mod drawings;
 mod guide;
+mod playing;
 mod timeline;
 mod tray;
 mod turn;
 
+use crate::features::lesson::step::is_led;
 use crate::features::opening::overlay;
 use crate::features::prelude::*;
 use crate::features::time::transport;
-use crate::features::{Page, loading, look, notices, stage};
+use crate::features::{Page, loading, look, notices, server, stage};
 use crate::ui::{drawn, style};
 pub(crate) use drawings::{Drawings, PaneSlot};
+
+/// The classes of the element around the page. The style sheet can't look for these states itself without slowing down
+/// every frame.
+pub(crate) fn classes(page: &Page) -> Classes {
+    let (cx, player) = (&page.view_context(), &page.player);
+    let has_frame = LazyFeature::of_scene(player.scene).is_none();
+    let states = [
+        (guide::is_cockpit(cx), "in-cockpit"),
+        (is_led(player) && !guide::is_brief(cx), "in-lesson"),
+        (player.is_presenting, "in-class"),
+        (player.spotlight.evidence().is_some(), "with-evidence"),
+        (
+            player.world().setup().flaws().iter().next().is_some() && !cx.screen.tools.keeps_secret,
+            "with-flaw",
+        ),
+    ];
+    classes!("app", states.map(|(holds, class)| (has_frame && holds).then_some(class)).to_vec())
+}
 
 /// The page.
 pub(crate) fn layout(page: &Page, drawings: &Drawings, on: &Callback<Command>) -> Html {
@@ -58,13 +78,21 @@ fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html 
     let (card, tabs) = (drawings.show(PaneSlot::Card, cx), drawer::tabs(cx));
     let menu = player.selected_server().filter(|_| detail != Detail::Tools);
     let place = menu.map(|server| stage::beside_server(&cx.for_feature(), server));
+    let has_card = player.selected_server().is_some() || LazyFeature::of_card(player).is_some();
     let class = classes!(
         "frame",
         (player.scene == Scene::Welcome).then_some("welcome"),
         player.is_presenting.then_some("present"),
         player.has_guests().then_some("guests"),
         guide::is_brief(cx).then_some("brief"),
+        guide::is_cockpit(cx).then_some("cockpit"),
+        player.waits_for_answer().then_some("asking"),
+        (player.has_entry() && cx.screen.visible(player).shows(Panel::Tab(Tab::Logs)))
+            .then_some("with-entries"),
+        (!tabs.is_empty()).then_some("with-drawer"),
+        (has_card && cx.screen.visible(player).shows(Panel::Card)).then_some("with-card"),
         (detail == Detail::Tools).then_some("with-tools"),
+        (detail == Detail::Tools && drawer::is_wide(cx.screen.open_panel())).then_some("wide-tool"),
     );
     html! {
         <div {class} data-wrong={player.mistaken_guest().map(|(server, _)| server.number().to_string())}>
@@ -76,7 +104,7 @@ fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html 
                         if let Some(summary) = summary(cx) {
                             <p class="unseen">{ summary }</p>
                         }
-                        <div class="pictures">
+                        <div class={classes!("pictures", compares.then_some("compared"))}>
                             { compares.then(|| stage::name_of_shown(player)) }
                             { drawings.show(PaneSlot::Stage, cx) }
                             { beside.clone() }
@@ -84,6 +112,7 @@ fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html 
                                 <div class={classes!("popup", place.is_some().then_some("beside-server"))} ~style={style(place.clone().unwrap_or_default())}>{ card.clone() }</div>
                             }
                         </div>
+                        { (player.scene == Scene::Welcome).then(|| turn::invitation(player)) }
                     </div>
                     if detail == Detail::Tools && tabs.is_empty() {
                         { card.clone() }
@@ -109,7 +138,8 @@ pub(crate) fn summary(cx: &ViewContext) -> Option<String> {
 
 /// A lesson without entries has no use for the logs.
 pub(crate) fn shows_logs(cx: &ViewContext) -> bool {
-    !cx.player.has_scenario() || cx.screen.detail(cx.player) == Detail::Tools || cx.player.expects_entries()
+    let has_entries = cx.player.expects_entries() || cx.is_task_with(server::Command::Request);
+    !cx.player.has_scenario() || cx.screen.detail(cx.player) == Detail::Tools || has_entries
 }
 
 /// The timeline and the playback.

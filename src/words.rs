@@ -3,6 +3,7 @@
 
 pub(crate) mod glossary;
 mod placement;
+mod servers;
 
 use language::{tr, translated};
 use wasm_bindgen::JsCast;
@@ -13,14 +14,20 @@ use crate::platform::is_in;
 use crate::platform::listener::Listener;
 use crate::ui::use_stored;
 pub(crate) use crate::words::glossary::{GlossaryWord, WORDS};
+pub(crate) use servers::{Looks, term_class};
 
 /// A sentence whose technical words are marked. It belongs into [`Explained`].
 pub(crate) fn marked(sentence: &str) -> Html {
+    marked_with(sentence, &Looks::default())
+}
+
+/// The same, and its servers look like themselves.
+pub(crate) fn marked_with(sentence: &str, looks: &Looks) -> Html {
     let piece = |(text, word): glossary::Piece<'_>| match word {
         Some(GlossaryWord { name, meaning, .. }) => html! {
             <span class="word" role="button" tabindex="0" data-word={*name} aria-description={translated(meaning)}>{ text }</span>
         },
-        None => html! { text },
+        None => looks.text(text),
     };
     glossary::pieces(sentence).into_iter().map(piece).collect()
 }

@@ -39,7 +39,9 @@
     // Measuring would lay out this cluster in vain.
     stage.replaceChildren();
     const sizeOf = (shape) => shape.dataset.size.split(" ").map(Number);
-    const shape = shapes.find((shape) => sizeOf(shape)[1] <= stage.clientHeight) ?? shapes.at(-1);
+    // A phone's stage is narrower than the first shape, and has high ones instead.
+    const fits = ([width, height]) => height <= stage.clientHeight && (height < 400 || width < 420 === stage.clientWidth < 420);
+    const shape = shapes.find((shape) => fits(sizeOf(shape))) ?? shapes.at(-1);
     stage.replaceWith(shape.content);
     return sizeOf(shape);
   };

@@ -24,6 +24,8 @@ pub struct State {
     is_asked: bool,
     /// How often a presenter has gone on after the last step.
     pub(crate) presented: u64,
+    /// The run that the visit began with.
+    first_run: Option<u64>,
 }
 
 /// The votes of a class.
@@ -39,7 +41,7 @@ struct Votes {
 impl Feature for State {
     fn on_event(&mut self, event: &PlayerEvent, player: &mut Player, screen: &mut Screen) {
         if let PlayerEvent::Opened(_) | PlayerEvent::Reopened(..) = event {
-            *self = State { presented: self.presented, ..State::default() };
+            *self = State { presented: self.presented, first_run: self.first_run, ..State::default() };
             record_lesson(player, screen);
         }
     }

@@ -92,6 +92,11 @@ impl Allowed {
 }
 
 impl ViewContext<'_> {
+    /// Whether the solution of the open task uses this command.
+    pub(crate) fn is_task_with(&self, command: impl Into<Command>) -> bool {
+        self.controls_of_task().is_some_and(|ids| ids.contains(&command.into().id()))
+    }
+
     /// The ids of the controls that the solution of the open task uses; `None` if the visitor is to have all of them.
     pub(crate) fn controls_of_task(&self) -> Option<Vec<&'static str>> {
         if self.screen.detail(self.player) == Detail::Tools {

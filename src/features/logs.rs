@@ -1,6 +1,7 @@
 //! The table of logs.
 
 mod command;
+mod copies;
 mod entry;
 pub(crate) mod panel;
 mod table;

@@ -1,13 +1,15 @@
 //! The picture of the cluster: servers, links and messages, with tools for partitions and links.
 //!
-//! `picture` composes the stage from `inputs`, and `ring` has its geometry. Labels are placed outside the ring (`ring`,
-//! `islands`), because messages fly inside it.
+//! `picture` composes the stage from `inputs`, and `ring` has its geometry. A step's `focus` is bright, and the rest is quiet.
+//! All words stand on a `plate`, which takes the first free place in the `space`. There is no other drawing of a cluster.
 
 mod arc;
 mod bar;
 mod beside;
 mod clients;
 mod command;
+mod flights;
+mod focus;
 mod inputs;
 mod islands;
 mod legend;
@@ -17,13 +19,18 @@ mod message;
 mod pad;
 mod picture;
 pub(crate) mod plain;
+mod plate;
+mod replies;
 mod ring;
 mod server;
-mod shape;
+mod space;
 pub(crate) mod state;
+mod tally;
+pub(crate) mod timers;
 mod tools;
 mod traces;
 mod traffic;
+mod wording;
 
 use player::Dropped;
 use sim::BranchId;
@@ -51,6 +58,10 @@ pub struct State {
     size: Option<(u32, u32)>,
     /// Whether `size` is that of the first picture, and the browser is yet to measure the real one.
     is_prerendered: bool,
+    /// The real size, while the picture keeps the shape of the first one.
+    measured: Option<(u32, u32)>,
+    /// For how long this reader has watched timers.
+    timers_seen_us: u64,
     /// The message that the visitor dropped last, and on which branch.
     dropped: Option<(Dropped, BranchId)>,
 }
@@ -67,9 +78,14 @@ pub enum Tool {
 /// The height of the flattest cluster that a first picture has. It serves all lower stages, too.
 pub(crate) const LOWEST_SHAPE: u32 = 150;
 
+/// The label of a timer stays until the reader has watched timers run for this long.
+const TIMER_LABEL_US: u64 = 10_000_000;
+/// The line of the preferences that says so.
+const MET_TIMERS: &str = "met timers";
+
 impl Feature for State {
     fn begin_run(&mut self) {
-        *self = State { size: self.size, is_prerendered: self.is_prerendered, ..State::default() };
+        (self.tool, self.link, self.dropped, self.traffic) = Default::default();
     }
 
     fn on_event(&mut self, event: &PlayerEvent, player: &mut Player, _: &mut Screen) {
@@ -82,8 +98,26 @@ impl Feature for State {
         self.traffic.record(run.happened());
     }
 
-    fn tick(&mut self, _: u64, player: &mut Player, _: &mut Screen) {
+    fn tick(&mut self, elapsed_us: u64, player: &mut Player, screen: &mut Screen) {
         self.traffic.now = player.world().now();
+        if player.has_scenario() && player.is_moving() {
+            self.size = self.measured.take().or(self.size);
+        }
+        if self.timers_seen_us < TIMER_LABEL_US && player.is_moving() && inputs::has_timers(player, screen) {
+            self.timers_seen_us += elapsed_us;
+            screen.preferences.has_changed |= TIMER_LABEL_US <= self.timers_seen_us;
+        }
+    }
+
+    fn preferences(&self, _: &Player, _: &Screen, lines: &mut Vec<String>) {
+        lines.extend((TIMER_LABEL_US <= self.timers_seen_us).then(|| MET_TIMERS.to_owned()));
+    }
+
+    fn restore_preference(&mut self, line: &str, _: &mut Player, _: &mut Screen) -> bool {
+        if line == MET_TIMERS {
+            self.timers_seen_us = TIMER_LABEL_US;
+        }
+        line == MET_TIMERS
     }
 }
 

@@ -11,7 +11,7 @@ pub use command::Command;
 pub(super) const PANEL: PanelEntry = PanelEntry {
     name: "why",
     shows: "events and their reasons",
-    control: crate::control::button("open-why", "Events", "What happened, and why")
+    control: crate::control::button("open-why", "What happened", "What happened, and why")
         .help("Explain what happened"),
     pane: Pane::new(Follows::Events, |cx, on| panel::why(&cx.for_feature(), on).into())
         .unless(Player::waits_for_answer),

@@ -6,7 +6,7 @@ use sim::Status;
 
 use crate::features::prelude::*;
 use crate::ui::memo;
-use crate::words::{Explained, marked};
+use crate::words::{Explained, Looks, marked};
 
 /// The announcements for screen readers.
 pub(crate) fn spoken(player: &Player) -> Html {
@@ -49,7 +49,7 @@ pub(super) fn latest(cx: &ViewContext) -> Html {
         Some(sentence) => (sentence.headline.clone(), sentence.detail.clone()),
         None => beginning(cx.player.world().hosts().len()),
     };
-    memo(draw, (headline, detail))
+    memo(draw, (headline, detail, Looks::of(cx.player.world())))
 }
 
 /// Who leads; and what is down, and what is committed.
@@ -91,10 +91,10 @@ fn committed(run: &Experiment) -> String {
     }
 }
 
-fn draw((headline, detail): &(String, String)) -> Html {
+fn draw((headline, detail, looks): &(String, String, Looks)) -> Html {
     html! {
         <Explained>
-            <div class="headline" data-caption="">{ headline }</div>
+            <div class="headline" data-caption="">{ looks.text(headline) }</div>
             <p class="detail">{ marked(detail) }</p>
         </Explained>
     }
@@ -109,7 +109,7 @@ fn beginning(servers: usize) -> (String, String) {
         servers => (
             tr!("{servers} servers have just started, and there is no leader yet"),
             tr!(
-                "The first server whose timer expires asks the others for their votes. The arcs show the timers."
+                "The first server whose timer expires asks the others for their votes. The rings show the timers."
             ),
         ),
     }

@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use crate::features::prelude::*;
-use crate::features::shared::draw::english;
+use crate::features::shared::draw::{choice, english};
 use crate::features::{look, scenarios};
 use crate::ui::memo;
 
@@ -17,13 +17,39 @@ fn open(tab: Tab) -> Command {
     Command::Look(look::Command::Open(tab))
 }
 
-/// The commands of the tabs; none if the drawer is closed or has no panel.
-pub(super) fn tabs(cx: &ViewContext) -> Vec<Command> {
+/// The tabs with their panels.
+const GROUPS: [(&str, &[Option<Tab>]); 5] = [
+    (translatable("Events"), &[Some(Tab::Why), Some(Tab::WhyNot)]),
+    (translatable("Messages"), &[Some(Tab::SpaceTime), Some(Tab::Clients)]),
+    (translatable("Cluster"), &[Some(Tab::World), Some(Tab::Cluster)]),
+    // *Catch the bug* is a page of the scenario's panel.
+    (translatable("Rules"), &[Some(Tab::FigureTwo), None]),
+    (translatable("Lab"), &[Some(Tab::Scenario), Some(Tab::Experiments), Some(Tab::Compare)]),
+];
+
+/// Whether a panel needs more room than the card of free play has. It then takes the place of the logs.
+pub(super) fn is_wide(tab: Tab) -> bool {
+    !matches!(tab, Tab::Why | Tab::WhyNot | Tab::World | Tab::Cluster)
+}
+
+/// A tab, with the commands that open its panels.
+type Group = (&'static str, Vec<Command>);
+
+/// The tabs; none if the drawer is closed or has no panel. A few panels have a tab each.
+pub(super) fn tabs(cx: &ViewContext) -> Vec<Group> {
     let visible = cx.screen.visible(cx.player);
-    let panels = Tab::ALL.iter().filter(|tab| **tab != Tab::Logs && visible.shows(Panel::Tab(**tab)));
-    let all = panels.map(|tab| open(*tab)).chain(visible.shows(Panel::Tab(Tab::Scenario)).then_some(CATCH));
-    // The open panel is there even if its tab is locked.
-    all.filter(|tab| *tab == chosen(cx) || cx.availability(tab) != Availability::Hidden).collect()
+    let group = |(name, panels): (&'static str, &[Option<Tab>])| {
+        let shown = panels.iter().filter(|tab| visible.shows(Panel::Tab(tab.unwrap_or(Tab::Scenario))));
+        // The open panel is there even if its tab is locked.
+        let is_allowed = |tab: &Command| *tab == chosen(cx) || cx.availability(tab) != Availability::Hidden;
+        (name, shown.map(|tab| tab.map_or(CATCH, open)).filter(is_allowed).collect::<Vec<_>>())
+    };
+    let groups: Vec<Group> = GROUPS.into_iter().map(group).filter(|(_, panels)| !panels.is_empty()).collect();
+    let all = || groups.iter().flat_map(|(_, panels)| panels);
+    if all().count() < GROUPS.len() {
+        return all().map(|panel| (panel.control().label, vec![panel.clone()])).collect();
+    }
+    groups
 }
 
 fn chosen(cx: &ViewContext) -> Command {
@@ -36,7 +62,7 @@ fn chosen(cx: &ViewContext) -> Command {
 /// The drawer. `beside` is the cluster on another branch, for screens that have no room for it on the stage.
 pub(super) fn drawer(
     cx: &ViewContext,
-    tabs: Vec<Command>,
+    tabs: Vec<Group>,
     card: Html,
     panel: Html,
     beside: Html,
@@ -65,12 +91,12 @@ pub(super) fn drawer(
 
 #[derive(PartialEq)]
 struct TabsProps {
-    tabs: Vec<Command>,
+    tabs: Vec<Group>,
     chosen: Command,
     on: Callback<Command>,
 }
 
-/// A list of tabs. The arrow keys move between them.
+/// A list of tabs, and the panels of the chosen one. The arrow keys move between the tabs.
 fn list(TabsProps { tabs, chosen, on }: &TabsProps) -> Html {
     let onkeydown = |event: KeyboardEvent| {
         let tab = event.target_dyn_into::<HtmlElement>();
@@ -86,19 +112,28 @@ fn list(TabsProps { tabs, chosen, on }: &TabsProps) -> Html {
             neighbor.click();
         }
     };
-    let tab = |command: &Command| {
-        let (control, selected) = (command.control(), command == chosen);
-        let tabindex = if selected { "0" } else { "-1" };
+    let tab = |(name, panels): &Group| {
+        let selected = panels.contains(chosen);
+        let (command, tabindex) = if selected { (chosen, "0") } else { (&panels[0], "-1") };
+        let ids: Vec<&str> = panels.iter().map(Command::id).collect();
         html! {
-            <button type="button" role="tab" data-control={control.id} {tabindex}
+            <button type="button" role="tab" data-control={command.id()} data-panels={ids.join(" ")} {tabindex}
                 aria-selected={selected.to_string()} aria-controls={PANEL} onclick={click(command.clone(), on)}>
-                { translated(control.label) }
+                { translated(name) }
             </button>
         }
     };
+    let group = tabs.iter().find(|(_, panels)| 1 < panels.len() && panels.contains(chosen));
     html! {
-        <div class="tab-list" role="tablist" aria-label={translated("Panels")} {onkeydown}>
-            { for tabs.iter().map(tab) }
+        <div class="tabs">
+            <div class="tab-list" role="tablist" aria-label={translated("Panels")} {onkeydown}>
+                { for tabs.iter().map(tab) }
+            </div>
+            if let Some((name, panels)) = group {
+                <div class="words" role="group" aria-label={translated(name)}>
+                    { for panels.iter().map(|panel| choice(panel.clone(), panel == chosen, on)) }
+                </div>
+            }
         </div>
     }
 }

@@ -1,8 +1,8 @@
 //! The guide: the card beside the cluster that says what happens, and has the main button.
 
-use player::{Prompt, QuizStage};
+use player::{Prompt, Quiz, QuizStage};
 
-use super::{caption, turn};
+use super::{caption, playing, turn};
 use crate::features::lesson::review::due;
 use crate::features::lesson::step::{self, OFF_COURSE, StepText, flaws, has_words, is_led, live, said};
 use crate::features::lesson::{class, question, task};
@@ -10,6 +10,7 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::english;
 use crate::features::stage::{plain, state, toolbar};
 use crate::ui::{aloud, memo};
+use crate::words::Looks;
 
 const RAFT: &str = translatable(
     "Raft is a way to keep the same data on several servers, so that it survives when some of them crash.",
@@ -21,11 +22,23 @@ pub(super) fn is_brief(cx: &ViewContext) -> bool {
     !cx.screen.visible(cx.player).shows(Panel::Caption) || has_other_controls && !has_words(cx.player)
 }
 
+/// Whether this is free play with the tools. A wide window then has them in the guide's card.
+pub(super) fn is_cockpit(cx: &ViewContext) -> bool {
+    let (player, visible) = (cx.player, cx.screen.visible(cx.player));
+    let has_panels = visible.shows(Panel::Caption) && cx.screen.open_panel() != Tab::Logs;
+    is_brief(cx)
+        && cx.screen.detail(player) == Detail::Tools
+        && has_panels
+        && !player.has_guests()
+        && !player.shows_trace()
+}
+
 /// The guide.
 pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let player = cx.player;
     let trace = player.shows_trace().then(|| cx.feature_view(LazyFeature::Traces, on));
-    let tools = (cx.screen.detail(player) == Detail::Tools).then(|| toolbar(&cx.for_feature(), on));
+    let tools =
+        (cx.screen.detail(player) == Detail::Tools).then(|| toolbar(&cx.for_feature(), is_cockpit(cx), on));
     if is_brief(cx) {
         let has_caption = cx.screen.visible(player).shows(Panel::Caption);
         return html! {
@@ -35,22 +48,27 @@ pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
                     { has_caption.then(|| caption::latest(cx)) }
                     { (!player.has_guests()).then(|| caption::spoken(player)) }
                 </div>
+                { is_cockpit(cx).then(|| playing::actions(cx, on)) }
                 { tools }
             </div>
         };
     }
-    let (quiz, is_plain) = (player.quiz(), cx.screen.detail(player) == Detail::Values);
+    let (quiz, is_plain) = (quiz(player), cx.screen.detail(player) == Detail::Values);
     let (acts, way) = turn::turn(cx, on);
     let stage = quiz.as_ref().map(|quiz| if quiz.stage == QuizStage::Open { "asks" } else { "answered" });
     html! {
-        <div class={classes!("guide", stage, (!player.has_scenario()).then_some("free"))}>
+        <div class={classes!("guide", stage, (!player.has_scenario()).then_some("free"), has_task(player).then_some("tasked"))}>
             if is_led(player) {
+                // The bar has it for screen readers, and on narrow screens.
+                <p class="lesson-title" aria-hidden="true">{ player.scenario_title().map(lesson_line) }</p>
                 { step::position(cx, on) }
+                { step::earlier(player, usize::from(is_before_answer(player))) }
             }
             <div class="page"><div>
                 { trace }
                 <div class="caption">
                     { sentence(cx, is_plain) }
+                    { has_task(player).then(|| task::progress(player)) }
                     // For beginners, the events have too many technical words.
                     { if is_plain || !is_led(player) { spoken(player) } else { caption::spoken(player) } }
                 </div>
@@ -73,18 +91,27 @@ pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
+/// Whether the reader works on a task, which then has the card to itself.
+fn has_task(player: &Player) -> bool {
+    is_led(player) && player.is_hands_on_task() && !player.has_reached_goals()
+}
+
+fn quiz(player: &Player) -> Option<Quiz> {
+    player.quiz().filter(|_| !has_task(player))
+}
+
 /// The sentence. It is the name of its group, so that a screen reader reads it if the focus goes there.
 fn sentence(cx: &ViewContext, is_plain: bool) -> Html {
-    let (player, text) = (cx.player, words(cx.player, is_plain));
+    let (player, text, looks) = (cx.player, words(cx.player, is_plain), Looks::of(cx.player.world()));
     // At the end, the last sentence returns, which was read before.
     let is_new = prompt(player) == Prompt::Step && (player.is_at_step() || player.sentence().is_none());
     html! {
         <div class="lesson" role="group" aria-labelledby="sentence" tabindex="-1">
             <div id="sentence" lang={english(prompt(player) != Prompt::Event && player.practice().is_some())} aria-live={if is_new { live(player) } else { "off" }}>
                 if is_plain {
-                    <p class="sentence" data-sentence="" aria-atomic="true">{ text }</p>
+                    <p class="sentence" data-sentence="" aria-atomic="true">{ looks.text(&text) }</p>
                 } else {
-                    { memo(step::sentence, StepText { text, is_announced: step::is_announced(player) }) }
+                    { memo(step::sentence, StepText { text, is_announced: step::is_announced(player), looks }) }
                 }
             </div>
             if !is_plain && !is_led(player) {
@@ -99,7 +126,7 @@ fn sentence(cx: &ViewContext, is_plain: bool) -> Html {
 fn spoken(player: &Player) -> Html {
     let words = match prompt(player) {
         _ if player.is_hands_on_task() && player.is_for_beginners() => state::sentence(player.world()),
-        Prompt::Event => words(player, true),
+        Prompt::Event => event(player, true),
         Prompt::Step | Prompt::StepBefore => String::new(),
     };
     let words = aloud(words, player.caption.announcement_count());
@@ -115,19 +142,30 @@ fn prompt(player: &Player) -> Prompt {
     }
 }
 
+/// Whether the reader is at a question that the run is yet to decide. It follows the sentence of the step before.
+fn is_before_answer(player: &Player) -> bool {
+    player.is_at_question() && player.quiz().is_none_or(|quiz| quiz.stage != QuizStage::Decided)
+}
+
+/// A sentence stays while the cluster plays to the next one. Only a reader who has changed the cluster reads what follows from that.
 fn words(player: &Player, is_plain: bool) -> String {
+    let stays = has_task(player) || is_led(player) && !player.can_undo() && !player.is_hands_on_task();
     match prompt(player) {
         _ if player.scene == Scene::Welcome => translated(RAFT).to_owned(),
-        Prompt::Step => said(player, 0),
-        // The question itself follows.
-        Prompt::StepBefore => said(player, 1),
-        Prompt::Event if !is_led(player) || player.is_hands_on_task() && player.is_for_beginners() => {
+        Prompt::Event if !stays => event(player, is_plain),
+        // The answer has taken its place.
+        _ if player.is_at_question() && !is_before_answer(player) => String::new(),
+        _ => said(player, usize::from(player.is_at_question())),
+    }
+}
+
+fn event(player: &Player, is_plain: bool) -> String {
+    match () {
+        () if !is_led(player) || player.is_hands_on_task() && player.is_for_beginners() => {
             state::sentence(player.world())
         }
-        Prompt::Event if is_plain => state::event(player.world()),
-        // The rule below the answer says the same.
-        Prompt::Event if player.quiz().is_some_and(|quiz| quiz.stage == QuizStage::Decided) => String::new(),
-        Prompt::Event => happened(player),
+        () if is_plain => state::event(player.world()),
+        () => happened(player),
     }
 }
 
@@ -138,7 +176,7 @@ fn happened(player: &Player) -> String {
 /// The question, its answer, and what to remember.
 fn feedback(cx: &ViewContext, is_plain: bool, on: &Callback<Command>) -> Html {
     let player = cx.player;
-    let quiz = player.quiz();
+    let quiz = quiz(player);
     let is_open = quiz.as_ref().is_some_and(|quiz| quiz.stage == QuizStage::Open);
     html! {
         <>
@@ -174,62 +212,45 @@ mod tests {
     use crate::features::shared::options::Options;
     use crate::features::time;
 
-    /// What is above the cluster while a lesson plays from step to step, without repetitions.
-    fn read(name: &str) -> Vec<String> {
+    /// What the card shows, and what a screen reader hears besides, while a lesson plays from step to step. Without repetitions.
+    fn read(name: &str) -> [Vec<String>; 2] {
         let (options, _) = Options::parse(&format!("scenario={name}"));
         let mut page = Page::new(&options, 1, Vec::new());
-        let mut read = vec![words(&page.player, true)];
-        let mut note = |page: &Page| {
-            let words = words(&page.player, true);
-            if read.last() != Some(&words) {
-                read.push(words);
-            }
-        };
+        let (mut shown, mut heard) = (vec![words(&page.player, true)], Vec::new());
         while page.player.has_next_step() {
             let next = page.next_without_answer();
             page.update(next, &mut Vec::new());
-            note(&page);
-            while page.player.is_moving() && !page.player.is_hands_on_task() {
+            loop {
+                shown.push(words(&page.player, true));
+                let is_before_answer = page.player.prediction_score().1 == 0;
+                heard.extend(is_before_answer.then(|| event(&page.player, true)));
+                if !page.player.is_moving() {
+                    break;
+                }
                 page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
-                note(&page);
             }
         }
-        read
+        shown.retain(|words| !words.is_empty());
+        shown.dedup();
+        [shown, heard]
     }
 
     #[test]
-    fn the_sentence_says_what_happens_between_the_steps() {
-        let read = read("basics-3-leader");
-        let begins: Vec<&str> =
-            read.iter().map(|words| words.split_once(", ").map_or(&**words, |(first, _)| first)).collect();
-        assert_eq!(
-            begins,
-            [
-                "Five servers have just started",
-                "There is no leader.",
-                "The ring around each server is its timer. It shows how much longer the server will wait for a leader.",
-                "S3 asks the others for their votes.",
-                "S3's timer ran out first",
-                "Each election starts a new term",
-                "S3 is the leader.",
-                "The leader keeps sending messages",
-            ]
-        );
-    }
-
-    #[test]
-    fn between_the_steps_the_sentence_answers_no_question() {
-        let read = read("basics-6-split");
-        for happens in
-            ["The network is split. S1 is the leader.", "The network is split. S1 and S3 are leaders."]
-        {
-            assert!(read.iter().any(|words| words == happens), "{read:?}");
+    fn a_sentence_stays_while_the_cluster_plays_to_the_next_one() {
+        for name in ["basics-3-leader", "election-first"] {
+            let text = lessons::Lesson::named(name).expect("it exists").text();
+            let said: Vec<&str> = text.lines().filter_map(|line| line.strip_prefix("say ")).collect();
+            assert_eq!(read(name)[0], said);
         }
-        let asked = read
-            .iter()
-            .position(|words| words.starts_with("Now each side has a leader"))
-            .expect("it is said");
-        let spoiler = read[..asked].iter().find(|words| words.contains("can't") || words.contains("safe"));
-        assert_eq!(spoiler, None);
+    }
+
+    #[test]
+    fn between_the_steps_a_screen_reader_hears_what_happens_but_no_answer() {
+        let [_, heard] = read("basics-6-split");
+        assert!(
+            heard.iter().any(|words| words == "The network is split. S1 and S3 are leaders."),
+            "{heard:?}"
+        );
+        assert_eq!(heard.iter().find(|words| words.contains("can't") || words.contains("safe")), None);
     }
 }

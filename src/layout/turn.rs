@@ -1,16 +1,17 @@
 //! What the visitor can do next: the options and tools in the guide, and the row with its main button.
 
 use lessons::Lesson;
-use player::servers::{all_servers, is_any_cut};
 use player::{Audience, Quiz, QuizStage};
-use sim::Status;
 
-use crate::features::lesson::step::{is_at_end, is_led};
+use super::playing;
+use crate::features::lesson::step::{is_at_end, is_led, live, shield};
 use crate::features::lesson::{class, code, task};
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
-use crate::features::stage::state;
-use crate::features::{lesson, practice, server, stage, time};
+use crate::features::stage::{state, timers};
+use crate::features::{lesson, practice, stage, time};
+use crate::ui::aloud;
+use crate::words::Looks;
 
 /// What stands below the sentence, and the row at the bottom.
 pub(super) fn turn(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
@@ -22,10 +23,16 @@ pub(super) fn turn(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
 }
 
 /// The main button has the same place in every step of every lesson.
-fn way(player: &Player, other: Html, main: Html) -> Html {
+fn way(cx: &ViewContext, other: Html, main: Html) -> Html {
     // At a question it is a new element, so that the focus leaves it for the options.
-    let key = u8::from(player.waits_for_answer());
-    html! { <div class="way"><div>{ other }</div><div {key} class="forward">{ main }</div></div> }
+    let key = u8::from(cx.player.waits_for_answer());
+    html! {
+        <div class="way">
+            <div key="other">{ other }</div>
+            <div {key} class="forward">{ main }</div>
+            { shield(&cx.for_feature()).unwrap_or(html! { <key="none"></> }) }
+        </div>
+    }
 }
 
 fn welcome(cx: &ViewContext, on: &Callback<Command>) -> Html {
@@ -55,14 +62,14 @@ fn lesson(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
     // In front of a class, Next does what the remote does.
     let (acts, main) = match player.quiz() {
         Some(Quiz { question, stage: QuizStage::Open, .. }) => {
-            (class::answers(&cx.for_feature(), &question, on), None)
+            (class::answers(&cx.for_feature(), &question, on), Some(cx.button(lesson::Command::ShowMe, on)))
         }
         _ if is_at_end(player) => (code(cx, on), onward(cx, on)),
         _ if player.is_hands_on_task() => (tools_for_task(cx, on), Some(play_or_pause(player, on))),
         _ => (Html::default(), None),
     };
     let main = main.filter(|_| !player.is_presenting).unwrap_or_else(|| cx.button(lesson::Command::Next, on));
-    (acts, way(player, cx.button(lesson::Command::Back, on), main))
+    (acts, way(cx, cx.button(lesson::Command::Back, on), main))
 }
 
 /// What the reader solves a task with, and how it stands.
@@ -73,7 +80,10 @@ fn tools_for_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
         Some(_) if player.is_for_beginners() => state::sentence(player.world()),
         Some(sentence) => tr!("{}.", sentence.headline),
         None if player.is_presenting => String::new(),
-        None if has_long_timers(player.world()) => {
+        None if cx.is_task_with(stage::Command::Cut) => {
+            tr!("Click or tap a link to cut it, or a server for its actions.")
+        }
+        None if player.world().hosts().iter().any(|host| timers::is_long(player.world(), host)) => {
             tr!("{} Some election timers are very long here.", translated(CLICK))
         }
         None => translated(CLICK).to_owned(),
@@ -83,7 +93,7 @@ fn tools_for_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
             <p class="state">{ words }</p>
             if !player.is_presenting {
                 if cx.screen.detail(player) == Detail::Logs {
-                    { stage::toolbar(&cx.for_feature(), on) }
+                    { stage::toolbar(&cx.for_feature(), false, on) }
                 }
                 { task::help(cx, on) }
             }
@@ -91,19 +101,11 @@ fn tools_for_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Tasks lengthen timers so that no election spoils them. The reader must not wait for one.
-fn has_long_timers(world: &World) -> bool {
-    let is_long = |host: &Host| {
-        Duration::from_millis(10_000) <= world.setup().of(host.id()).config.election_timeout_min
-    };
-    world.hosts().iter().any(is_long)
-}
-
 /// At the end of a lesson: what to remember, and what comes next.
 pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let known = cx.player.reading().text().map_or_else(String::new, |text| lessons::translated_known(text));
     let credit = if cx.player.shows_solution() {
-        translated("That is one way. ")
+        translated("That is one way. The task stays open until you solve it yourself. ")
     } else {
         translated("✓ You did it. ")
     };
@@ -184,49 +186,34 @@ fn play_or_pause(player: &Player, on: &Callback<Command>) -> Html {
     }
 }
 
-/// A timeout and a request are always in sight.
+/// Free play without the tools, and a question that a beginner tries.
 fn play(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
-    let (player, world) = (cx.player, cx.player.world());
-    let send = labeled_button(stage::Command::Send, translatable("Send a request"), on);
+    let hint = html! { <p class="hint">{ translated("Or click a server or a message in the picture.") }</p> };
+    let back = cx.player.is_trying().then(|| {
+        let back = labeled_button(lesson::Command::Next, translatable("Back to the lesson"), on);
+        way(cx, play_or_pause(cx.player, on), back)
+    });
     let acts = html! {
         <>
-            <div class="task">
-                { play_or_pause(player, on) }
-                { network(world, on) }
-                { player.is_trying().then(|| send.clone()) }
-            </div>
-            <p class="hint">{ translated("Click or tap a server. Time out starts an election.") }</p>
+            { playing::actions(cx, on) }
+            <div class="task">{ back.is_none().then(|| play_or_pause(cx.player, on)) }{ hint }</div>
         </>
     };
-    if player.is_trying() {
-        return (
-            acts,
-            way(
-                player,
-                Html::default(),
-                labeled_button(lesson::Command::Next, translatable("Back to the lesson"), on),
-            ),
-        );
-    }
-    let waits =
-        |host: &&Host| matches!(host.status(), Status::Follower | Status::Candidate) && !host.is_paused();
-    let chosen = player.selected_server().and_then(|server| world.host(server));
-    let server = chosen.into_iter().chain(world.hosts()).find(waits).map_or(ServerId::new(1), Host::id);
-    let time_out = server::Command::TimeOutOne(server);
-    let time_out = html! {
-        <button type="button" data-control={time_out.control().id} onclick={click(time_out, on)}>{ tr!("Time out {server}") }</button>
-    };
-    (acts, way(player, time_out, send))
+    (acts, back.unwrap_or_default())
 }
 
-/// Splits the network, with the leader on the smaller side, or connects all servers again.
-fn network(world: &World, on: &Callback<Command>) -> Option<Html> {
-    if is_any_cut(world) {
-        return Some(labeled_button(stage::Command::HealAll, translatable("Reconnect"), on));
+/// Below the cluster of the start page: what a tap does, and then what follows from it.
+pub(super) fn invitation(player: &Player) -> Html {
+    let words = match player.can_undo() {
+        true => state::sentence(player.world()),
+        false => tr!("Tap a server to crash it. Tap it again to restart it."),
+    };
+    html! {
+        <>
+            <p class="invitation" aria-hidden={player.can_undo().then_some("true")}>{ Looks::of(player.world()).text(&words) }</p>
+            <div class="unseen" aria-live={live(player)}>
+                { player.can_undo().then(|| aloud(words, player.caption.announcement_count())) }
+            </div>
+        </>
     }
-    let smaller = (world.hosts().len().saturating_sub(1) / 2).max(1);
-    let others = all_servers(world).iter().filter(|server| Some(*server) != world.leader());
-    let group: ServerSet = world.leader().into_iter().chain(others).take(smaller).collect();
-    (1 < world.hosts().len())
-        .then(|| labeled_button(stage::Command::Split(group), translatable("Split the network"), on))
 }

@@ -54,7 +54,7 @@ pub(super) fn visit(route: Route, root: &str) -> Page {
 pub(super) fn first_picture(page: &Page, seed: Option<u64>) -> String {
     render(html! {
         <div class="mount">
-            <div class="app" data-seed={seed.map(|seed| seed.to_string())}>{ layout(page, &drawings(page), &Callback::noop()) }</div>
+            <div class={crate::layout::classes(page)} data-seed={seed.map(|seed| seed.to_string())}>{ layout(page, &drawings(page), &Callback::noop()) }</div>
         </div>
     })
 }
@@ -76,12 +76,13 @@ pub struct Shape {
 pub(super) fn shapes(page: &mut Page) -> Vec<Shape> {
     const ROUND: (u32, u32) = (420, 440);
     const PHONE_WIDTH: u32 = 374;
-    let low = [370, 330, 290, 260, 230, 200, 175, stage::LOWEST_SHAPE].map(|height| (PHONE_WIDTH, height));
+    let on_phone = |height| (PHONE_WIDTH, height);
+    let (high, low) = ([520, 470, 420], [370, 330, 290, 260, 230, 200, 175, stage::LOWEST_SHAPE]);
     let shape = |(width, height)| {
         page.update(stage::Command::Resize(width, height), &mut Vec::new());
         Shape { width, height, html: render(drawings(page).show(PaneSlot::Stage, &page.view_context())) }
     };
-    [ROUND].into_iter().chain(low).map(shape).collect()
+    [ROUND].into_iter().chain(high.into_iter().chain(low).map(on_phone)).map(shape).collect()
 }
 
 /// The cluster and the logs at this moment. They have a shadow root, which keeps the playground's style away from the text.

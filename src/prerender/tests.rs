@@ -115,6 +115,6 @@ fn other_words_change_nothing_that_a_lesson_does_or_draws() {
 
 #[test]
 fn a_statement_changes_what_a_lesson_draws() {
-    let lesson = lessons::Lesson::named("basics-3-leader").expect("it exists");
-    assert_ne!(behavior(&lesson.text().replace("show timers", "")), behavior(lesson.text()));
+    let lesson = lessons::Lesson::named("log-next-index").expect("it exists");
+    assert_ne!(behavior(&lesson.text().replace("show indexes", "")), behavior(lesson.text()));
 }

@@ -10,9 +10,9 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Movement {
     /// When it reaches each place, in milliseconds of the page's timeline.
-    pub(crate) times: [f64; 3],
+    pub(crate) times: [f64; 4],
     /// The places, as CSS transforms.
-    pub(crate) transforms: [AttrValue; 3],
+    pub(crate) transforms: [AttrValue; 4],
 }
 
 /// Moves an element.
@@ -39,7 +39,7 @@ extern "C" {
 }
 
 fn start(Movement { times, transforms }: &Movement, element: &Animated) -> Animation {
-    let [start, _, end] = *times;
+    let [start, .., end] = *times;
     let keyframes = Object::new();
     put(&keyframes, "transform", transforms.each_ref().map(|transform| transform.as_str().into()));
     put(&keyframes, "offset", times.map(|at| ((at - start) / (end - start)).into()));
@@ -48,7 +48,7 @@ fn start(Movement { times, transforms }: &Movement, element: &Animated) -> Anima
     animation
 }
 
-fn put(keyframes: &Object, name: &str, values: [JsValue; 3]) {
+fn put(keyframes: &Object, name: &str, values: [JsValue; 4]) {
     // This only fails for frozen objects.
     let _ = Reflect::set(keyframes, &name.into(), &Array::from_iter(values));
 }

@@ -1,15 +1,15 @@
 // Runs in a page: goes through lessons step by step, and measures each screen. No time has to pass for a layout, so it
 // skips from step to step.
 
-/** Runs in the page, so it refers to nothing outside itself. `least` has the smallest letters, letters in the picture, targets and cells of the logs, in pixels. */
+/** Runs in the page, so it refers to nothing outside itself. `least` has the smallest letters, letters in the picture (`drawn`), targets, targets in the picture (`shape`) and cells of the logs, in pixels. With `scrolls`, a card may have to be scrolled. */
 export function installRuler(least) {
   const playground = document.querySelector("raft-playground");
   const root = playground.shadowRoot;
   const all = (selector) => [...root.querySelectorAll(selector)];
   const range = document.createRange();
 
-  /** Messages move, so they may be anywhere. */
-  const isSeen = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".unseen, .msg, style, title");
+  /** Earlier sentences leave the card when it is full. */
+  const isSeen = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".unseen, .earlier, style, title");
   const size = ({ left, top, right, bottom }) => [right - left, bottom - top];
   const common = (one, other) => ({
     left: Math.max(one.left, other.left),
@@ -54,7 +54,7 @@ export function installRuler(least) {
 
   /** What can be pressed, except words in a sentence. */
   function targets() {
-    const found = all("button, select, input, summary, a, [role=button]:not(.word), td[data-index]");
+    const found = all("button, select, input, summary, a, [role=button]:not(.word, .msg), td[data-index]");
     const isPressed = (target) => isSeen(target) && !target.closest(".rule") && getComputedStyle(target).pointerEvents !== "none";
     return found.filter(isPressed).map((target) => {
       // The whole entry of a list can be pressed.
@@ -68,7 +68,7 @@ export function installRuler(least) {
   function pointsOf({ element, box }, frame) {
     const wire = element.querySelector(".wire");
     if (wire) {
-      const along = [0.5, 0.4, 0.6, 0.3, 0.7].map((part) => wire.getPointAtLength(part * wire.getTotalLength()).matrixTransform(wire.getScreenCTM()));
+      const along = [0.5, 0.4, 0.6, 0.3, 0.7, 0.1, 0.9].map((part) => wire.getPointAtLength(part * wire.getTotalLength()).matrixTransform(wire.getScreenCTM()));
       return along.flatMap(({ x, y }) => [0, -8, 8].map((aside) => ({ x: x + aside, y })));
     }
     const seen = common(box, frame);
@@ -77,6 +77,13 @@ export function installRuler(least) {
 
   /** The blocks of the column with the words. */
   const BLOCKS = ".guide :is(.lesson-top, .sentence, .asked, .said-reply, .known, .state, .hint, .quiz, .flawed)";
+
+  /** A link is long, and the tool *Cut* does the same with two servers. */
+  const minTarget = (element) =>
+    (element.matches("td") ? least.cell : element.matches(".link") ? 24 : element.closest("svg") ? least.shape : null) ?? least.target;
+
+  /** What a reader must see without scrolling: the current sentence or the instruction, and an open question with its answers. */
+  const TO_READ = ".guide:not(.answered, :has(.known)) .sentence, .asks :is(.asked, .quiz)";
 
   /** What is wrong with the screen. */
   function measure() {
@@ -89,7 +96,18 @@ export function installRuler(least) {
       const isShortened = getComputedStyle(element.closest("td") ?? element).textOverflow === "ellipsis";
       if (!isShortened && (width < wholeWidth - 1.5 || height < wholeHeight - 1.5)) faults.add(`cut off: ${name}`);
     }
+    for (const { element, box, name } of texts.filter(({ element }) => !least.scrolls && element.closest(TO_READ))) {
+      const isHit = (y) => element.closest(TO_READ).contains(root.elementFromPoint((box.left + box.right) / 2, y));
+      if (!isHit(box.top + 1) || !isHit(box.bottom - 1)) faults.add(`can't be read: ${name}`);
+    }
     const bodies = all(".server .body").map((element) => ({ element, box: element.getBoundingClientRect() }));
+    for (const message of all(".msg .box").map((element) => element.getBoundingClientRect())) {
+      const isOn = ({ box: { left, top, width } }) => {
+        const [x, y] = [left + width / 2, top + width / 2];
+        return Math.hypot(Math.max(message.left - x, x - message.right, 0), Math.max(message.top - y, y - message.bottom, 0)) < width / 2 - 1;
+      };
+      if (bodies.some(isOn)) faults.add("a message lies on a server");
+    }
     const seen = texts.map((text) => ({ ...text, box: common(text.box, now(text.element)) }));
     const touch = (one, other) => size(common(one.box, other.box)).every((length) => 1.5 < length);
     // A menu is in front of the cluster.
@@ -106,10 +124,10 @@ export function installRuler(least) {
       const wire = element.querySelector(".wire");
       const { strokeWidth, vectorEffect } = wire ? getComputedStyle(wire) : {};
       const smallest = wire ? parseFloat(strokeWidth) * (vectorEffect === "none" ? wire.getScreenCTM().a : 1) : Math.min(...size(box));
-      if (smallest < (element.matches("td") ? (least.cell ?? least.target) : least.target) - 0.1) faults.add(`small target: ${name}`);
+      if (smallest < minTarget(element) - 0.1) faults.add(`small target: ${name}`);
       const frame = now(element);
       const isInSight = ({ x, y }) => frame.left < x && x < frame.right && frame.top < y && y < frame.bottom;
-      const isAside = (hit) => hit.closest(".msg") || (hit.closest(".popup") && element.closest("svg"));
+      const isAside = (hit) => hit.closest(".msg, .shield") || (hit.closest(".popup") && element.closest("svg"));
       const isOnTop = ({ x, y }) => element.contains(root.elementsFromPoint(x, y).find((hit) => !isAside(hit)));
       const points = pointsOf(target, frame);
       if (points.length && points.every(isInSight) && !points.some(isOnTop)) faults.add(`covered target: ${name}`);
@@ -130,7 +148,7 @@ export function installRuler(least) {
       if (menu && !element.closest("svg") && touch({ box }, { box: menu })) faults.add(`under the menu: ${nameOf(element)}`);
     }
     // What the step names is marked in the cluster and in the logs. The end of a task says how things stand instead.
-    const said = root.querySelector(".lesson-top") && !isOver() ? root.querySelector(".sentence").textContent : "";
+    const said = root.querySelector(".lesson-top") && !isOver() && !root.querySelector(".answered") ? root.querySelector(".sentence").textContent : "";
     for (const [, number] of said.matchAll(/\bS(\d)\b/g)) {
       if (all(`:is([data-server="${number}"], [data-log="${number}"]):not(.named)`).length) faults.add(`not marked: S${number}`);
     }

@@ -16,6 +16,7 @@ const CROWDED = ["log-figure-7", "basics-8-your-turn", "membership-dead-majority
 /** At 200 % zoom, a pixel is two. */
 const SCREENS = [
   { name: "a phone", viewport: { width: 390, height: 844 }, letters: 12, drawn: 11, target: 44 },
+  { name: "a phone in its browser", viewport: { width: 390, height: 664 }, letters: 12, drawn: 9, target: 44, shape: 24 },
   { name: "a laptop", viewport: { width: 1280, height: 800 }, letters: 12, target: 24 },
   { name: "a low laptop", viewport: { width: 1366, height: 650 }, letters: 12, target: 24 },
   {

@@ -226,8 +226,14 @@ export async function onServer(page, number, name) {
   await page.locator(`.card [data-control="${name}"]`).click();
 }
 
-/** Opens a panel with the pointer. */
-export const openPanel = (page, name) => control(page, `open-${name}`).click();
+/** Opens a panel with the pointer: its tab, and then the panel if the tab has several. */
+export async function openPanel(page, name) {
+  const id = name === "catch" ? "show-catch" : `open-${name}`;
+  await page.locator(`[role=tab][data-panels~="${id}"]`).first().click();
+  await settled(page);
+  const other = page.locator(`.tabs > .words [data-control="${id}"][aria-pressed=false]`).first();
+  if (await other.count()) await other.click();
+}
 
 /** Opens all folded sections of the World panel, which has to be open. */
 export async function unfoldWorld(page) {

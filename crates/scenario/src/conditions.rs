@@ -178,8 +178,7 @@ impl<'a> View<'a> {
             _ => return None,
         };
         let hosts = among.iter().filter_map(|id| self.world.host(id));
-        let (have, needed) =
-            (hosts.filter(|host| self.is_true_of(host, *fact) != *not).count() as u32, u32::from(needed));
+        let have = hosts.filter(|host| self.is_true_of(host, *fact) != *not).count() as u32;
         // Next to “committed”, a count would suggest that copies decide it (§5.4.2).
         let is_clear = 1 < needed && have < needed && !matches!(fact, ServerFact::Commit(..));
         (is_clear && rest.iter().all(|claim| self.is_true(*claim))).then_some((have, needed))

@@ -1,6 +1,9 @@
-//! The servers and entries that the current step speaks of, so that the picture can mark them.
+//! The servers and entries that the current step speaks of, which are the focus of the picture.
+//!
+//! *S3* and *entry 4* are names, which a scenario writes in the same way in every language (docs/scenario-language.md).
 
 use raft::{ServerId, ServerSet};
+use scenario::{AnswerKind, Line, Statement};
 
 use super::Prompt;
 use crate::Player;
@@ -46,6 +49,11 @@ impl Named {
 }
 
 impl Player {
+    /// Whether the current step is a question, so that the sentence to read is the one before it.
+    pub fn is_at_question(&self) -> bool {
+        self.asked_here().is_some()
+    }
+
     /// What the current step and its question name. A step names nothing while the cluster moves on from it.
     pub fn named(&self) -> Named {
         let asked = self.quiz().map(|quiz| quiz.question.text);
@@ -59,7 +67,34 @@ impl Player {
         for text in step.map(|(_, text)| text).into_iter().chain(&asked).filter(|_| !self.is_free()) {
             named.read(text.as_str(), all_servers(self.world()));
         }
+        // What is expected after a question would answer it.
+        if let Some((line, _)) =
+            step.filter(|_| named == Named::default() && asked.is_none() && !self.is_free())
+        {
+            named.servers = self.expected_of(line);
+        }
         named
+    }
+
+    /// The servers that the `expect` lines after a step are about; none if one of them is about a group.
+    fn expected_of(&self, step: u32) -> ServerSet {
+        const GROUPS: [&str; 8] =
+            ["all", "majority", "minority", "followers", "leader", "logs", "some", "none"];
+        let after = self.run.scenario().lines.iter().skip_while(|line| line.number <= step);
+        let is_expected = |line: &&Line| matches!(line.statement, Statement::Expect(_));
+        let code: Vec<String> =
+            after.take_while(is_expected).map(|line| line.statement.to_string()).collect();
+        let (code, mut named) = (code.join(" "), Named::default());
+        if !code.split(' ').any(|word| GROUPS.contains(&word)) {
+            named.read(&code, all_servers(self.world()));
+        }
+        named.servers
+    }
+
+    /// Whether the servers that the step doesn't name are drawn quietly: not if the reader has to choose among all.
+    pub fn dims_the_rest(&self) -> bool {
+        let is_choice = |kind| matches!(kind, AnswerKind::Server | AnswerKind::Servers);
+        !self.is_hands_on_task() && !self.open_question().is_some_and(|question| is_choice(question.kind))
     }
 }
 

@@ -62,10 +62,10 @@ fn waits_for_class(player: &Player) -> bool {
     player.waits_for_answer() || player.is_hands_on_task() && !player.has_reached_goals()
 }
 
-/// The answers to choose from, and the button that shows the right one; while presenting, with the votes of the class.
+/// The answers to choose from; while presenting, with the votes of the class and the button that shows the right one.
 pub(crate) fn answers(cx: &FeatureContext<State>, question: &QuizQuestion, on: &Callback<Command>) -> Html {
     if !cx.player.is_presenting {
-        return question::answers(cx.player, question, &[], cx.view.button(lesson::Command::ShowMe, on), on);
+        return question::answers(cx.player, question, &[], Html::default(), on);
     }
     let (typed, counted) =
         cx.state.votes(cx.player).map_or(("", &[][..]), |votes| (&votes.typed, &votes.counted));

@@ -120,7 +120,10 @@ impl CommandHandler<State> for Command {
                 let code = player.completion_code().map(|(_, code)| code.to_owned());
                 screen.effects.extend(code.map(SideEffect::Copy));
             }
-            Command::Arrive => super::record_lesson(player, screen),
+            Command::Arrive => {
+                state.first_run = Some(player.runs());
+                super::record_lesson(player, screen);
+            }
             // The lesson has waited behind the list.
             Command::Open(name)
                 if player.scene.is_list() && player.lesson() == Some(name) && player.has_next_step() =>

@@ -11,6 +11,7 @@ use crate::features::lesson;
 use crate::features::prelude::*;
 use crate::features::shared::draw::{english, field};
 use crate::ui::source;
+use crate::words::Looks;
 
 /// The answers with a button of their own.
 fn buttons(player: &Player, question: &QuizQuestion) -> Vec<QuizAnswer> {
@@ -107,7 +108,7 @@ pub(crate) fn try_it(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> O
 pub(crate) fn explained(player: &Player, quiz: &Quiz) -> Html {
     html! {
         <>
-            <p class="asked" lang={english(player.practice().is_some())} aria-atomic="true">{ lesson_line(quiz.question.text.as_str()) }</p>
+            <p class="asked" lang={english(player.practice().is_some())} aria-atomic="true">{ Looks::of(player.world()).text(&lesson_line(quiz.question.text.as_str())) }</p>
             if quiz.stage != QuizStage::Open {
                 { graded(player, quiz) }
             }
@@ -126,9 +127,12 @@ pub(crate) fn rule(player: &Player, quiz: &Quiz) -> Option<Html> {
     )
 }
 
-/// The class of options that are sentences, so that each gets a line of its own.
+/// The class of options that are words: sentences get a line each, and two short ones share one.
 fn is_long(question: &QuizQuestion) -> Option<&'static str> {
-    (question.kind == AnswerKind::Choice).then_some("long")
+    const MAX_SHORT: usize = 16;
+    let is_short = |index: u8| language::width(&words(question, QuizAnswer::Choice(index))) <= MAX_SHORT;
+    let are_short = (0..).zip(&question.choices).all(|(index, _)| is_short(index));
+    (question.kind == AnswerKind::Choice).then_some(if are_short { "long halves" } else { "long" })
 }
 
 /// The options with the reader's answer marked. Once the run has decided, also the right one, and the verdict with its reply.
@@ -153,8 +157,6 @@ fn graded(player: &Player, quiz: &Quiz) -> Html {
     let verdict = given
         .zip(right)
         .map(|(given, right)| if given == right { translated("Right. ") } else { translated("Not quite. ") });
-    let reply =
-        given.filter(|_| right.is_some() && given != right).and_then(|given| question.reply_to(given));
     let bare = |answer| words(question, answer).trim_end_matches(['.', '。']).to_owned();
     html! {
         <>
@@ -166,7 +168,7 @@ fn graded(player: &Player, quiz: &Quiz) -> Html {
                     { given.map(|given| tr!("You said: {}. ", bare(given))) }
                     { right.filter(|_| given != right).map(|right| tr!("The answer: {}. ", bare(right))) }
                 </span>
-                { reply.map(|reply| lesson_line(reply.as_str())) }
+                { player.reply().map(|reply| Looks::of(player.world()).text(&reply)) }
                 { (right.is_none() && player.is_moving() && !player.is_trying()).then_some(translated("Watch what happens.")) }
             </p>
         </>

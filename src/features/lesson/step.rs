@@ -7,7 +7,7 @@ use scenario::{Statement, flaw_does};
 use crate::features::prelude::*;
 use crate::features::shared::draw::choice;
 use crate::features::{lesson, scenarios};
-use crate::words::{Explained, marked};
+use crate::words::{Explained, Looks, marked_with};
 
 /// What to do if the lesson can't go on.
 pub(crate) const OFF_COURSE: &str = translatable(
@@ -60,6 +60,31 @@ pub(crate) fn said(player: &Player, steps_ago: usize) -> String {
     let index = player.sentence().and_then(|index| index.checked_sub(steps_ago));
     let text = index.and_then(|index| player.sentences().nth(index));
     text.map_or_else(|| intro(player), |(_, text)| lesson_line(text.as_str()))
+}
+
+/// The sentences before the one that is `steps_ago` steps back, the latest first. The style sheet shows those that fit.
+pub(crate) fn earlier(player: &Player, steps_ago: usize) -> Html {
+    /// More than a tall card has room for.
+    const MAX_EARLIER: usize = 6;
+    let lines = player.stops().filter(|line| line.statement.prose().is_some());
+    let before = lines.take(player.sentence().unwrap_or(0).saturating_sub(steps_ago));
+    let said = |line: &scenario::Line| match &line.statement {
+        Statement::Say(text) => Some(html! { <p>{ lesson_line(text.as_str()) }</p> }),
+        _ => None,
+    };
+    let said: Vec<Html> = before.filter_map(said).collect();
+    // A screen reader has read them, and *Back* reads them again.
+    html! { <div class="earlier" aria-hidden="true">{ for said.into_iter().rev().take(MAX_EARLIER) }</div> }
+}
+
+/// Covers the main button for a moment whenever there is something new to read, so that a quick second tap skips nothing.
+/// The first step of a visit has none, because the program takes over from the first picture at any moment.
+pub(crate) fn shield(cx: &FeatureContext<super::State>) -> Option<Html> {
+    let player = cx.player;
+    let is_decided = player.quiz().is_some_and(|quiz| quiz.stage == player::QuizStage::Decided);
+    let key = format!("{} {} {is_decided}", player.runs(), player.sentence()?);
+    let is_first = player.sentence() == Some(0) && cx.state.first_run.is_none_or(|run| run == player.runs());
+    (!is_first).then(|| html! { <i {key} class="shield" /> })
 }
 
 /// The text before the first step.
@@ -123,14 +148,15 @@ fn success(violations: &[Verdict]) -> String {
 pub(crate) struct StepText {
     pub(crate) text: String,
     pub(crate) is_announced: bool,
+    pub(crate) looks: Looks,
 }
 
 /// The sentence of the step. A screen reader reads all of it, even if a part has not changed.
-pub(crate) fn sentence(StepText { text, is_announced }: &StepText) -> Html {
+pub(crate) fn sentence(StepText { text, is_announced, looks }: &StepText) -> Html {
     html! {
         <Explained>
             <p class="sentence" data-sentence="" aria-atomic="true"
-                aria-live={is_announced.then_some("off")}>{ marked(text) }</p>
+                aria-live={is_announced.then_some("off")}>{ marked_with(text, looks) }</p>
         </Explained>
     }
 }

@@ -1,14 +1,32 @@
 //! What a reader gets for the task of a lesson, and the ways from a lesson to writing Raft and its tests.
 
+use player::{TaskLine, TaskState};
+
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
 use crate::features::{catch, lesson};
 
 /// The message for a reader who has done what a `never` line forbids.
 pub(crate) fn broken_rule(player: &Player) -> String {
-    let what =
-        player.run.director().failure().map_or_else(String::new, |failure| format!(" ({})", failure.message));
-    tr!("That breaks a rule of the task{what}. Start over, and try another way.")
+    match player.task_lines().into_iter().find(|line| line.state == TaskState::Broken) {
+        Some(line) => tr!("That breaks the rule “{}”. Start over, and try another way.", line.words),
+        None => tr!("That breaks a rule of the task. Start over, and try another way."),
+    }
+}
+
+/// A line of progress for each goal and each rule.
+pub(crate) fn progress(player: &Player) -> Html {
+    let line = |TaskLine { words, state }| {
+        let (class, state) = match state {
+            TaskState::Open(Some((some, all))) => ("is-open", tr!("{} of {}", some, all)),
+            TaskState::Open(None) => ("is-open", tr!("to do")),
+            TaskState::Reached => ("is-met", tr!("done")),
+            TaskState::Kept => ("is-met", tr!("so far")),
+            TaskState::Broken => ("broken", tr!("broken")),
+        };
+        html! { <li {class}><span>{ words }</span>{ " " }<b>{ state }</b></li> }
+    };
+    html! { <ul class="goals">{ for player.task_lines().into_iter().map(line) }</ul> }
 }
 
 /// The latest hint that the reader has asked for.

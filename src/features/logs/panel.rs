@@ -8,7 +8,8 @@ use raft::{LogIndex, Term};
 use web_sys::Element;
 
 use super::LogView;
-use super::table::{Cell, Columns, Row, Table};
+use super::copies::Copies;
+use super::table::{Cell, Columns, MAX_WIDE_COLUMNS, Row, Table};
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
 use crate::features::{logs, look};
@@ -70,33 +71,56 @@ pub(crate) fn Logs(LogsProps { table, entry, on }: &LogsProps) -> Html {
     });
     let (onfocusin, onkeyup) = (track_focus.reform(Event::from), track_focus.reform(Event::from));
     let onfocusout = track_focus.reform(Event::from);
+    let is_empty = table.rows.iter().all(|row| row.base == 0 && row.cells.is_empty());
     html! {
-        <div role="group" class="logs" aria-label={translated("Logs")}>
+        <div role="group" class={classes!("logs", is_empty.then_some("empty"))} aria-label={translated("Logs")}>
             <div class="heading">
-                <h2>{ translated("Logs") }<small>{ translated(" The number is the entry's term.") }</small></h2>
+                <h2>{ translated("Logs") }</h2>
                 if table.view.from.is_some() {
                     { button(logs::Command::End, None, on) }
                 }
-                { legend() }
+                { legend(table) }
             </div>
             <div class={classes!("scroller", ringed)} ref={node.clone()} {onscroll} {onfocusin} {onkeyup} {onfocusout}>
                 { grid(table, node, scrolled, on) }
             </div>
+            { table.copies.as_ref().map(Copies::draw) }
             { entry.clone() }
         </div>
     }
 }
 
-/// The symbols of the table.
-fn legend() -> Html {
+/// The symbols that the table has at the moment.
+fn legend(table: &Table) -> Html {
+    let cells = || table.rows.iter().flat_map(|row| &row.cells);
     html! {
         <ul class="legend">
-            <li>{ words::entry_symbol(true) }</li>
-            <li>{ words::entry_symbol(false) }</li>
-            <li class="leaders"><i class="swatch unsynced" />{ translated("not on disk") }</li>
-            <li class="leaders"><i class="tick next" />{ translated("next to send") }{ "\u{2003}" }<i class="tick match" />{ translated("matching") }</li>
+            if !is_wide(table) {
+                <li>{ translated("number: term") }</li>
+            }
+            if table.has_commits {
+                <li>{ words::entry_symbol(true) }</li>
+                <li>{ words::entry_symbol(false) }</li>
+            }
+            // While time runs, it would flicker.
+            if table.is_paused && cells().any(|cell| !cell.on_disk) {
+                <li><i class="swatch unsynced" />{ translated("not on disk") }</li>
+            }
+            if table.rows.iter().any(|row| row.progress.is_some()) {
+                <li><i class="tick next" />{ translated("next to send") }</li>
+                <li><i class="tick match" />{ translated("matching") }</li>
+            }
         </ul>
     }
+}
+
+fn columns(table: &Table) -> u64 {
+    table.view.capacity + u64::from(1 < table.columns.first)
+}
+
+/// Whether the cells have room for words.
+fn is_wide(table: &Table) -> bool {
+    table.is_whole && columns(table) <= MAX_WIDE_COLUMNS
 }
 
 /// The table. The focus is on the table as a whole, because cells come and go with the logs.
@@ -123,11 +147,11 @@ fn grid(table: &Rc<Table>, scroller: NodeRef, scrolled: Callback<()>, on: &Callb
     let Columns { first, until, last, .. } = table.columns;
     let is_visible = |cell: LogCell| cell.index.is_none_or(|LogIndex(at)| first <= at && at <= until);
     let chosen = table.chosen.filter(|cell| is_visible(*cell)).map(|_| CHOSEN_ID);
-    let columns = table.view.capacity + u64::from(1 < first);
+    let columns = columns(table);
     // The style sheet leaves out what has no room.
     let has_state =
         table.rows.iter().any(|row| row.machine.as_ref().is_some_and(|values| !values.is_empty()));
-    let crowding = [(4 < columns, "several"), (6 < columns, "many"), (!has_state, "stateless")];
+    let crowding = [(!is_wide(table), "several"), (6 < columns, "many"), (!has_state, "stateless")];
     let class = match table.is_whole {
         true => classes!("whole", crowding.map(|(is, class)| is.then_some(class)).to_vec()),
         false => classes!(table.scrolls().then_some("scrolls")),
@@ -138,10 +162,10 @@ fn grid(table: &Rc<Table>, scroller: NodeRef, scrolled: Callback<()>, on: &Callb
     html! {
         <table {class} ~style={style(size)} data-style={prerendered} role="grid" tabindex="0" aria-label={translated("Logs of all servers")} aria-activedescendant={chosen}
             aria-colcount={(last + 2).to_string()} {onkeydown} {onclick}>
-            { indexes(&table.columns) }
+            { indexes(table) }
             <tbody>
                 for row in table.rows.iter() {
-                    { keyed(u64::from(row.server.number()), log_row, (row.clone(), table.columns)) }
+                    { keyed(u64::from(row.server.number()), log_row, (row.clone(), table.columns, is_wide(table))) }
                 }
             </tbody>
         </table>
@@ -159,8 +183,23 @@ fn spacer(columns: u64) -> Html {
     html! { <td class="spacer" aria-hidden="true" ~style={style(format!("min-width:{}px", columns * PITCH - 3))} /> }
 }
 
-fn indexes(columns: &Columns) -> Html {
-    let Columns { start, first, until, last } = *columns;
+/// A part of the frame around the entries in focus, if this index is one of them.
+fn frame(row: &Row, index: u64) -> Option<Html> {
+    let is = |index: u64| row.framed.contains(&index);
+    let class = classes!((!is(index - 1)).then_some("first"), (!is(index + 1)).then_some("last"));
+    is(index).then(|| html! { <u {class} /> })
+}
+
+fn indexes(table: &Table) -> Html {
+    let Columns { start, first, until, last } = table.columns;
+    let header = |index: u64| {
+        let frame = table.rows.first().and_then(|row| frame(row, index));
+        html! {
+            <th scope="col" key={index} class={frame.is_some().then_some("framed")} aria-colindex={(index + 1).to_string()}>
+                { if is_wide(table) { tr!("entry {index}") } else { index.to_string() } }{ frame }
+            </th>
+        }
+    };
     html! {
         <thead>
             <tr aria-rowindex="1">
@@ -169,9 +208,7 @@ fn indexes(columns: &Columns) -> Html {
                     <th scope="col" class="base">{ tr!("up to {}", start - 1) }</th>
                 }
                 { spacer(first - start) }
-                for index in first..=until {
-                    <th scope="col" key={index} aria-colindex={(index + 1).to_string()}>{ index }</th>
-                }
+                { for (first..=until).map(header) }
                 { spacer(last - until) }
                 <th scope="col" class="kv"><span>{ translated("state") }</span></th>
             </tr>
@@ -180,7 +217,7 @@ fn indexes(columns: &Columns) -> Html {
 }
 
 /// The log of a server.
-fn log_row((row, columns): &(Rc<Row>, Columns)) -> Html {
+fn log_row((row, columns, is_wide): &(Rc<Row>, Columns, bool)) -> Html {
     let Columns { start, first, until, last } = *columns;
     let machine = row.machine.clone().unwrap_or("—".to_owned());
     let covered = row.base.min(until);
@@ -188,7 +225,7 @@ fn log_row((row, columns): &(Rc<Row>, Columns)) -> Html {
     let chosen = row.chosen.is_some_and(|cell| cell.index.is_none());
     let is_next = row.progress.is_some_and(|marks| marks.next == last + 1);
     html! {
-        <tr class={classes!(row.status.name(), row.is_selected.then_some("selected"), row.is_named.then_some("named"))} data-log={row.server.number().to_string()}>
+        <tr class={classes!(row.status.name(), row.is_selected.then_some("selected"), row.is_named.then_some("named"), row.is_quiet.then_some("quiet"))} data-log={row.server.number().to_string()}>
             <th scope="row">{ row.server }{ " " }{ text::sign(row.status) }</th>
             if 1 < start {
                 <td class="cell snapshot base">{ (row.base + 1 == start).then(|| snapshot_label(row, 1)) }</td>
@@ -201,7 +238,7 @@ fn log_row((row, columns): &(Rc<Row>, Columns)) -> Html {
                 </td>
             }
             for index in rest..=until {
-                { cell(row, first, index) }
+                { cell(row, first, index, *is_wide) }
             }
             { spacer(last - until) }
             <td class={classes!("kv", chosen.then_some("chosen"), is_next.then_some("next"))} data-index="state" title={machine.clone()}
@@ -217,7 +254,7 @@ fn snapshot_label(row: &Row, columns: u64) -> Html {
     html! { <span {title}>{ word }<b>{ "≤ " }{ row.base }</b>{ " t" }{ row.base_term }</span> }
 }
 
-fn cell(row: &Row, first: u64, index: u64) -> Html {
+fn cell(row: &Row, first: u64, index: u64, is_wide: bool) -> Html {
     let is = |class: &'static str, condition: bool| condition.then_some(class);
     let chosen = row.chosen.is_some_and(|cell| cell.index == Some(LogIndex(index)));
     let marks = [
@@ -225,10 +262,12 @@ fn cell(row: &Row, first: u64, index: u64) -> Html {
         is("match", row.progress.is_some_and(|marks| marks.matched == index)),
         is("chosen", chosen),
         is("named", row.named.contains(&index)),
+        is("framed", row.framed.contains(&index)),
+        is("quiet", row.dims_entries && !row.framed.contains(&index)),
     ];
     let id = is(CHOSEN_ID, chosen);
     let Some(cell) = row.cell(first, index) else {
-        return html! { <td key={index} class={classes!("none", marks.to_vec())} {id} data-index={index.to_string()} /> };
+        return html! { <td key={index} class={classes!("none", marks.to_vec())} {id} data-index={index.to_string()}>{ frame(row, index) }</td> };
     };
     let state = [
         if MAX_CELL_CHARS < language::width(&cell.label) { "long" } else { "" },
@@ -239,7 +278,7 @@ fn cell(row: &Row, first: u64, index: u64) -> Html {
     html! {
         <td key={index} class={classes!("cell", term_class(Term(cell.term)), state.to_vec(), marks.to_vec())} {id}
             data-index={index.to_string()} aria-label={label(cell, index)}>
-            <b>{ cell.term }</b><i>{ &cell.label }</i>
+            <i>{ &cell.label }</i><b>{ if is_wide { tr!("term {}", cell.term) } else { cell.term.to_string() } }</b>{ frame(row, index) }
         </td>
     }
 }

@@ -3,8 +3,10 @@
 
 use player::{Commits, LogCell};
 use raft::{Command, Entry, LogIndex};
+use scenario::Symbol;
 use sim::Status;
 
+use super::copies::{Copies, copies};
 use super::{LogView, State};
 use crate::features::prelude::*;
 use crate::features::shared::classes::Extent;
@@ -19,6 +21,11 @@ pub(crate) struct Table {
     pub(crate) is_whole: bool,
     /// The selected cell.
     pub(crate) chosen: Option<LogCell>,
+    /// The entry in focus.
+    pub(crate) copies: Option<Copies>,
+    /// Whether the entries show if they are committed.
+    pub(crate) has_commits: bool,
+    pub(crate) is_paused: bool,
     /// One row for each server.
     pub(crate) rows: Vec<Rc<Row>>,
 }
@@ -56,6 +63,12 @@ pub(crate) struct Row {
     /// Whether the current step names its server, and which of its entries.
     pub(crate) is_named: bool,
     pub(crate) named: Vec<u64>,
+    /// The indexes in focus, in any log. Each has a frame.
+    pub(crate) framed: Vec<u64>,
+    /// Whether the step is about other servers.
+    pub(crate) is_quiet: bool,
+    /// Whether the step is about the framed entries only.
+    pub(crate) dims_entries: bool,
     /// Whether its server is selected.
     pub(crate) is_selected: bool,
     /// The selected cell, if it is in this row.
@@ -80,7 +93,8 @@ pub(crate) struct Cell {
     pub(crate) label: String,
     /// Its whole command.
     pub(crate) command: String,
-    /// Whether the server knows that it is committed; `None` while a question asks about it.
+    /// Whether the server knows that it is committed; `None` while a question asks about it, or before the lesson has
+    /// explained it.
     pub(crate) committed: Option<bool>,
     /// Whether it is on the server's own disk.
     pub(crate) on_disk: bool,
@@ -94,6 +108,9 @@ const OVERSCAN: u64 = 6;
 /// The maximum number of columns that a phone can show together.
 const MAX_WHOLE_COLUMNS: u64 = 14;
 
+/// The maximum number of columns that have room for words. In free play, longer logs scroll.
+pub(super) const MAX_WIDE_COLUMNS: u64 = 4;
+
 /// So that empty logs look like logs.
 const MIN_COLUMNS: u64 = 3;
 
@@ -104,29 +121,33 @@ impl Table {
         let bases: Vec<LogIndex> = world.hosts().iter().map(|host| world.snapshot_index(host)).collect();
         let start = bases.iter().min().map_or(0, |base| base.0) + 1;
         let end = world.hosts().iter().map(|host| host.log().last_index().0).max().unwrap_or(0);
-        let is_whole =
-            (cx.player.has_scenario() || cx.player.has_guests()) && end < start + MAX_WHOLE_COLUMNS;
+        let is_told = cx.player.has_scenario() || cx.player.has_guests();
+        let is_whole = end < start + if is_told { MAX_WHOLE_COLUMNS } else { MAX_WIDE_COLUMNS };
         let view = if is_whole {
             LogView { from: None, capacity: end.max(start + MIN_COLUMNS - 1) + 1 - start }
         } else {
             view
         };
-        // In free play, the table starts with empty columns, so that it does not grow from nothing.
         let last = end.max(start + if is_whole { view.capacity } else { room(view, start) } - 1);
         let from = view.from.unwrap_or((last + 1).saturating_sub(view.capacity)).clamp(start, last);
         let overscan = if extent == Extent::Whole { OVERSCAN } else { 0 };
         let first = from.saturating_sub(overscan).max(start);
         let until = (from + view.capacity + overscan).min(last);
         let hides_commits = cx.player.hides_commits();
-        let named = cx.player.named();
+        let (named, copies) = (cx.player.named(), copies(cx.player, cx.screen));
+        let has_commits = !hides_commits && cx.screen.draws(Symbol::Commits, cx.player);
+        let (has_indexes, dims) = (cx.screen.draws(Symbol::Indexes, cx.player), cx.player.dims_the_rest());
+        let has_tools = cx.screen.detail(cx.player) == Detail::Tools;
+        let framed = named.entries.iter().map(|(_, index)| *index);
+        let framed: Vec<u64> = framed.chain(copies.as_ref().map(|copies| copies.index.0)).collect();
         let row = |(host, &base): (&Host, &LogIndex)| Row {
             server: host.id(),
             status: host.status(),
             base: base.0,
             base_term: host.log().term_at(base).map_or(0, |term| term.0),
-            cells: cells(cx.player, host, first.max(base.0 + 1)..=until),
+            cells: cells(cx.player, host, [has_commits, has_tools], first.max(base.0 + 1)..=until),
             machine: host.server().filter(|_| !hides_commits).map(|_| machine(host)),
-            progress: progress(world, host.id()),
+            progress: progress(world, host.id()).filter(|_| has_indexes),
             is_named: named.servers.contains(host.id()),
             named: named
                 .entries
@@ -134,11 +155,26 @@ impl Table {
                 .filter(|(holders, _)| holders.contains(host.id()))
                 .map(|(_, index)| *index)
                 .collect(),
+            framed: framed.clone(),
+            is_quiet: dims
+                && !named.servers.is_empty()
+                && !named.servers.contains(host.id())
+                && named.entries.is_empty(),
+            dims_entries: dims && !named.entries.is_empty(),
             is_selected: cx.player.selected_server() == Some(host.id()),
             chosen: cx.player.cell.filter(|cell| cell.server == host.id()),
         };
         let rows = world.hosts().iter().zip(&bases).map(row).map(Rc::new).collect();
-        Table { columns: Columns { start, first, until, last }, view, is_whole, chosen: cx.player.cell, rows }
+        Table {
+            columns: Columns { start, first, until, last },
+            view,
+            is_whole,
+            chosen: cx.player.cell,
+            copies,
+            has_commits,
+            is_paused: !cx.player.is_moving(),
+            rows,
+        }
     }
 
     /// Whether there are more columns than fit.
@@ -187,17 +223,23 @@ fn room(view: LogView, start: u64) -> u64 {
     view.capacity.saturating_sub(if 1 < start { 2 } else { 0 }).max(1)
 }
 
-fn cells(player: &Player, host: &Host, drawn: std::ops::RangeInclusive<u64>) -> Vec<Cell> {
-    let (state, hides_commits) = (host.server().map(raft::Server::state), player.hides_commits());
+/// Only the tools show what the latest step has changed.
+fn cells(
+    player: &Player,
+    host: &Host,
+    [has_commits, has_tools]: [bool; 2],
+    drawn: std::ops::RangeInclusive<u64>,
+) -> Vec<Cell> {
+    let state = host.server().map(raft::Server::state);
     let is_committed = Commits::of(&player.run).in_log_of(host);
     let on_disk = |entry: &Entry| state.is_none_or(|state| entry.index <= state.log().durable_index());
     let cell = |entry: &Entry| Cell {
         term: entry.term.0,
         label: label(&entry.command),
         command: text::entry_label(&entry.command),
-        committed: (!hides_commits).then(|| is_committed(entry)),
+        committed: has_commits.then(|| is_committed(entry)),
         on_disk: on_disk(entry),
-        changed: player.changed().entry(host, entry.index),
+        changed: has_tools && player.changed().entry(host, entry.index),
     };
     drawn.map_while(|index| host.log().entry(LogIndex(index))).map(cell).collect()
 }
@@ -254,10 +296,7 @@ mod tests {
     #[test]
     fn an_empty_table_has_space_for_new_entries() {
         let table = Table::new(&page("servers=3", 0).view_context().for_feature(), Extent::Whole);
-        assert_eq!(
-            (table.columns.start, table.columns.last, table.rows.len()),
-            (1, LogView::default().capacity, 3)
-        );
+        assert_eq!((table.columns.start, table.columns.last, table.rows.len()), (1, MIN_COLUMNS, 3));
         assert!(table.rows.iter().all(|row| row.cells.is_empty() && row.progress.is_none()));
     }
 
@@ -316,9 +355,9 @@ mod tests {
 
     #[test]
     fn the_progress_of_followers_and_committed_entries_of_crashed_servers_are_shown() {
-        let mut page = page("servers=3&load=250&speed=1", 200);
+        let mut page = page("servers=3&load=250&speed=1&panels=all", 200);
         let leader = page.player.world().leader().unwrap();
-        let table = Table::new(&page.view_context().for_feature(), Extent::Whole);
+        let table = look(&mut page, crate::features::look::Command::Select(leader));
         for row in &table.rows {
             assert_eq!(row.progress.is_none(), row.server == leader);
         }

@@ -8,7 +8,7 @@ use super::State;
 use crate::control::{Control, button};
 use crate::features::prelude::*;
 use crate::features::shared::options::Options;
-use crate::features::{files, lesson, loading, stage};
+use crate::features::{files, lesson, loading, server, stage};
 
 commands! {
     "look", "View" {
@@ -39,10 +39,10 @@ commands! {
         /// Show a cluster without a lesson, and a panel.
         PlayWith(Tab) = button("play-with", "", "Play with the cluster and a tool").always();
         /// Open the drawer with the tools.
-        ShowTools = button("all-tools", "Show tools", "Show the tools")
+        ShowTools = button("all-tools", "Tools", "Show the tools")
             .help("Show the events, the timeline, the settings and all other tools").always();
         /// Close the drawer.
-        HideTools = button("all-tools", "Hide tools", "Hide the tools").always();
+        HideTools = button("all-tools", "Tools", "Hide the tools").always();
         /// Open a server's card.
         Select(ServerId) = one_of(&["choose-server"]);
         /// Open a server's card by keyboard. The focus follows if the card is a menu.
@@ -130,6 +130,7 @@ impl CommandHandler<State> for Command {
         let on_stage = match *self {
             Command::Select(server) | Command::ChooseServer(server) | Command::OpenMenu(server) => {
                 match answer_with(server, &cx.view) {
+                    _ if cx.player.scene == Scene::Welcome => return crash_or_restart(server, &cx.view),
                     Some(answer) => return Some(answer.into()),
                     None => stage::Command::Pick(server),
                 }
@@ -146,11 +147,7 @@ impl CommandHandler<State> for Command {
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         let has_card = screen.visible(player).shows(Panel::Card);
         match self {
-            Command::SelectMessage(_) if screen.detail(player) == Detail::Values => {}
-            Command::Select(server) | Command::ChooseServer(server) if player.scene == Scene::Welcome => {
-                player.play_freely();
-                screen.then(Command::ChooseServer(server));
-            }
+            Command::SelectMessage(_) if player.scene == Scene::Welcome => {}
             Command::Select(server) => player.select(Selected::Server(server), has_card),
             Command::OpenMenu(server) => {
                 screen.then(Command::Select(server));
@@ -203,6 +200,7 @@ impl CommandHandler<State> for Command {
             Command::Play => {
                 player.play_freely();
                 screen.shows_tools = player.shows.host_panels;
+                screen.enter_free_play(player);
             }
             Command::PlayWith(tab) => {
                 player.play_freely();
@@ -220,6 +218,13 @@ impl CommandHandler<State> for Command {
             Command::ReduceMotion(reduce) => screen.reduced_motion = reduce,
         }
     }
+}
+
+/// What a click on a server does on the start page.
+fn crash_or_restart(server: ServerId, cx: &ViewContext) -> Option<crate::features::Command> {
+    let runs = cx.player.world().server(server).is_some();
+    let command = if runs { server::Command::CrashOne(server) } else { server::Command::RestartOne(server) };
+    (cx.availability(command.clone()) == Availability::Enabled).then(|| command.into())
 }
 
 /// What a click on a server means at a question about servers. With tools, it opens the server's card.

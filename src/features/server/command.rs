@@ -19,7 +19,7 @@ commands! {
         CutOff = button("cut-off", "Cut off", "Cut off")
             .help("Cut all links between it and the other servers").keys(&["x"]);
         /// Heal all links of the selected server.
-        Reconnect = button("reconnect", "Reconnect", "Reconnect")
+        Reconnect = button("reconnect", "Heal links", "Heal its links")
             .help("Heal all links between it and the other servers").keys(&["x"]);
         /// Send the request to the selected server.
         Request = button("request", "Request", "Send the request").help("Send the request to this server").keys(&["r"]);
@@ -33,6 +33,10 @@ commands! {
         Set(ServerSetting) => VALUES;
         /// Make the election timer of this server expire.
         TimeOutOne(ServerId) = button("time-out", "Time out", "Trigger an election timeout");
+        /// Crash this server.
+        CrashOne(ServerId) = button("crash", "Crash", "Crash");
+        /// Restart this server.
+        RestartOne(ServerId) = button("restart", "Restart", "Restart");
         /// Type a value.
         Type(ServerSetting, String);
         /// Edit the request.
@@ -144,6 +148,8 @@ impl Command {
         match self {
             Command::Do(action) => Ok(sim::Action::Server(server()?, action.clone())),
             Command::TimeOutOne(server) => Ok(sim::Action::Server(*server, ServerAction::TimeOut)),
+            Command::CrashOne(server) => Ok(sim::Action::Server(*server, ServerAction::Crash)),
+            Command::RestartOne(server) => Ok(sim::Action::Server(*server, ServerAction::Restart)),
             Command::CutOff => on_links(LinkAction::Cut),
             Command::Reconnect => on_links(LinkAction::Heal),
             Command::Request => player.request.ask(player.selected_server()),

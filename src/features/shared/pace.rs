@@ -6,11 +6,12 @@
 
 use player::{Player, Speed};
 
-/// The longest sleep, so that the clock and the timeline keep moving.
-const MAX_REST_US: u64 = 125_000;
-/// The longest sleep while neither is visible. The player takes a much longer frame for a stall.
-const MAX_REST_WITHOUT_CLOCK_US: u64 = 200_000;
-/// The shortest sleep. Events that are closer together share a frame, because the gap is too short to see.
+/// The longest sleep, so that the clock and the timeline keep moving. The player takes a much longer frame for a stall.
+const MAX_REST_US: u64 = 200_000;
+/// Events that are closer together in virtual time share a frame. A message's words wait at both ends of its way for longer
+/// than this, so the gap can't be seen.
+const SHARED_US: u64 = 3_500;
+/// The shortest sleep.
 const MIN_REST_US: u64 = 25_000;
 
 /// Steady playback: a linear map from virtual time to the document timeline, the clock of the browser's animations.
@@ -46,13 +47,13 @@ impl SteadyPace {
     }
 
     /// How long the program can sleep, in wall-clock time: until the next event. `None` if the next frame may differ.
-    pub(crate) fn rest_us(player: &Player, pace: Option<SteadyPace>, has_clock: bool) -> Option<u64> {
+    pub(crate) fn rest_us(player: &Player, pace: Option<SteadyPace>) -> Option<u64> {
         // Until the pace is known, the browser moves nothing.
         let is_known = |passes: &bool| pace.is_some() || !passes;
         let passes = player.time_passes().filter(is_known).filter(|_| player.is_steady())?;
         let next = player.run.next_at().filter(|_| passes);
         let until_next = next.map(|at| player.speed().wall_us(at.since(player.world().now()).as_micros()));
-        let longest = if has_clock { MAX_REST_US } else { MAX_REST_WITHOUT_CLOCK_US };
-        Some(until_next.map_or(longest, |until| until.clamp(MIN_REST_US, longest)))
+        let shortest = player.speed().wall_us(SHARED_US).clamp(MIN_REST_US, MAX_REST_US);
+        Some(until_next.map_or(MAX_REST_US, |until| until.clamp(shortest, MAX_REST_US)))
     }
 }

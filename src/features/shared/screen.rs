@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use experiment::SessionError;
 use player::{Notice, Player, PlayerEvent, Scene};
 use raft::Time;
+use scenario::Symbol;
 use trials::Chance;
 
 use super::allowed::Allowed;
@@ -182,6 +183,25 @@ impl Screen {
         }
     }
 
+    /// Whether the picture draws a symbol. A lesson says when it has explained one.
+    pub(crate) fn draws(&self, symbol: Symbol, player: &Player) -> bool {
+        let has_tools = self.detail(player) == Detail::Tools;
+        player.shows(symbol)
+            || match symbol {
+                Symbol::Indexes => {
+                    has_tools && (!player.is_free() || player.selected_server().is_some())
+                        || player.practice().is_some()
+                }
+                _ => has_tools || player.current_lesson().is_none() || player.is_hands_on_task(),
+            }
+    }
+
+    /// Shows the tools if this is free play on our own site. A host page chooses its panels itself.
+    pub(crate) fn enter_free_play(&mut self, player: &Player) {
+        let is_free = player.scene == Scene::Frame && !player.has_scenario();
+        self.shows_tools |= is_free && self.location.site.is_some();
+    }
+
     /// The panels that are visible now.
     pub fn visible(&self, player: &Player) -> Panels {
         let all = [Panel::Caption, Panel::Header, Panel::Card, Panel::Tab(Tab::Logs)];
@@ -201,7 +221,7 @@ impl Screen {
             (scene, ..) if scene != Scene::Frame => Route::Scene(scene),
             (_, Some(practice), ..) => Route::Practice(practice),
             (_, _, Some(lesson), _) => Route::Lesson(lesson),
-            (.., None | Some(Tab::Logs)) => Route::Playground,
+            (.., None | Some(Tab::Logs | Tab::Why)) => Route::Playground,
             (.., Some(Tab::Scenario)) if self.tools.scenario_tab == ScenarioTab::Catch => Route::Catch,
             (.., Some(tab)) => Route::Tool(tab),
         }

@@ -64,8 +64,8 @@ pub(super) fn arc(class: &'static str, at: Vector, r: f64, left: Left, key: u8) 
         let movement = match left {
             Left::Part(_) => None,
             Left::Runs([start, end]) => Some(Movement {
-                times: [start, f64::midpoint(start, end), end],
-                transforms: turned.map(AttrValue::Static),
+                times: [start, start, f64::midpoint(start, end), end],
+                transforms: [0, 0, 1, 2].map(|index| AttrValue::Static(turned[index])),
             }),
         };
         moving(0, format!("rotate({})", px(degrees)), movement, html! { <path d={way.clone()} /> })
@@ -77,6 +77,7 @@ pub(super) fn arc(class: &'static str, at: Vector, r: f64, left: Left, key: u8) 
     };
     html! {
         <g {class} {key} transform={translate(at)}>
+            <circle r={px(r)} />
             <svg x="-99" y="-99" width="99.5" height="198" viewBox="-99 -99 99.5 198">
                 { half((180.0 - gone).max(0.0), ["rotate(180deg)", "rotate(0deg)", "rotate(0deg)"]) }
             </svg>

@@ -19,19 +19,19 @@ struct Bar {
     waiting: usize,
 }
 
-/// The toolbar. In a task it has only the tools that the task needs.
-pub(crate) fn toolbar(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+/// The toolbar. In a task it has only the tools that the task needs, and beside the buttons of free play those that they lack.
+pub(crate) fn toolbar(cx: &FeatureContext<State>, has_actions: bool, on: &Callback<Command>) -> Html {
     use stage::Command::{CancelTool, Choose, Cut, HealAll, Part, Send};
     let task = cx.view.controls_of_task();
     let needs = |command: stage::Command| task.as_ref().is_none_or(|ids| ids.contains(&command.control().id));
     let (cuts, parts) = (needs(Cut), needs(Part));
     let tools = [
-        (Send, task.is_none()),
+        (Send, task.is_none() && !has_actions),
         (Cut, cuts),
         (Choose, parts),
         (Part, true),
         (CancelTool, true),
-        (HealAll, cuts || parts || needs(HealAll)),
+        (HealAll, (cuts || parts || needs(HealAll)) && !has_actions),
     ];
     let all = tools.into_iter().filter_map(|(command, is_wanted)| is_wanted.then_some(command));
     let world = cx.player.world();

@@ -40,7 +40,7 @@ commands! {
         Pick(ServerId);
         /// The picture has this width and height, in pixels.
         Resize(u32, u32) = IDLE;
-        /// The first picture was drawn for this size. The cluster keeps that shape until its size changes, so that it doesn't jump.
+        /// The first picture was drawn for this size. The cluster keeps that shape until it moves or its size changes, so that it doesn't jump.
         KeepShape(u32, u32) = IDLE;
         /// Cancel the tool and deselect the link.
         Clear;
@@ -92,8 +92,9 @@ impl CommandHandler<State> for Command {
             Command::Resize(width, height) => {
                 // A tap on the first picture may have opened the drawer before the first measurement.
                 let fits = state.size.is_some_and(|(_, kept)| kept <= height.max(LOWEST_SHAPE));
+                state.measured = Some((width, height));
                 if !(std::mem::take(&mut state.is_prerendered) && fits) {
-                    state.size = Some((width, height));
+                    state.size = state.measured.take();
                 }
             }
             Command::KeepShape(width, height) => {

@@ -1,6 +1,7 @@
 //! Everything that the stage depends on, and what its parts share.
 
 use player::{Changed, Dropped, Highlight};
+use scenario::Symbol;
 use sim::{Flight, MessageId};
 
 use super::traffic::Traffic;
@@ -33,14 +34,37 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) changed: Option<&'a Changed>,
     /// Whether beginners see the servers.
     pub(crate) is_plain: bool,
-    /// Whether a click on a link cuts it. On a lesson's picture, that would mostly be a slip.
-    pub(crate) has_links: bool,
-    /// The servers that the current step names.
-    pub(crate) named: ServerSet,
+    pub(crate) has_tools: bool,
+    pub(crate) links: LinkUse,
+    pub(crate) has_timers: bool,
+    /// Whether the reader is yet to meet a timer.
+    pub(crate) explains_timers: bool,
+    pub(crate) has_delays: bool,
     /// The region of each server, in a run of a plan.
     pub(crate) sites: &'a [String],
     /// The size of the picture in pixels, once the browser has measured it.
     pub(crate) size: Option<(u32, u32)>,
+}
+
+/// What a click on a link does.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub(crate) enum LinkUse {
+    /// Nothing. On a lesson's picture, it would mostly be a slip.
+    #[default]
+    None,
+    /// It cuts the link, which appears under the pointer.
+    Hidden,
+    /// It cuts the link, and all links are drawn, so that none gives a solution away.
+    Offered,
+}
+
+/// Whether timers matter now. Beginners who play need them only to see who will ask for votes next.
+pub(super) fn has_timers(player: &Player, screen: &Screen) -> bool {
+    let plays = player.is_free() || player.is_hands_on_task();
+    match screen.detail(player) {
+        Detail::Values if plays => player.world().leader().is_none(),
+        _ => screen.draws(Symbol::Timers, player),
+    }
 }
 
 impl<'a> StageInputs<'a> {
@@ -59,8 +83,11 @@ impl<'a> StageInputs<'a> {
             traffic: None,
             changed: None,
             is_plain: false,
-            has_links: false,
-            named: ServerSet::EMPTY,
+            has_tools: false,
+            links: LinkUse::None,
+            has_timers: true,
+            explains_timers: false,
+            has_delays: true,
             sites: &[],
             size: None,
         }
@@ -70,7 +97,8 @@ impl<'a> StageInputs<'a> {
     pub(crate) fn of(cx: &FeatureContext<'a, State>) -> StageInputs<'a> {
         let (state, player, screen) = (cx.state, cx.player, cx.screen);
         let is_fast = player.is_playing() && (!player.speed().is_readable() || player.is_fast_forwarding());
-        let is_plain = screen.detail(player) == Detail::Values;
+        let (is_plain, has_tools) =
+            (screen.detail(player) == Detail::Values, screen.detail(player) == Detail::Tools);
         StageInputs {
             pace: screen.pace,
             reduced_motion: screen.reduced_motion,
@@ -80,8 +108,16 @@ impl<'a> StageInputs<'a> {
             traffic: is_fast.then_some(&state.traffic),
             changed: Some(player.changed()),
             is_plain,
-            has_links: screen.detail(player) == Detail::Tools || state.tool.is_some() || state.link.is_some(),
-            named: if is_plain { super::state::named(player) } else { player.named().servers },
+            has_tools,
+            links: match state.tool {
+                Some(Tool::Cut(_)) => LinkUse::Offered,
+                _ if cx.view.is_task_with(super::Command::Cut) => LinkUse::Offered,
+                tool if has_tools || tool.is_some() || state.link.is_some() => LinkUse::Hidden,
+                _ => LinkUse::None,
+            },
+            has_timers: has_timers(player, screen),
+            explains_timers: state.timers_seen_us < super::TIMER_LABEL_US,
+            has_delays: screen.draws(Symbol::Delays, player),
             sites: &screen.tools.sites,
             // The start page must look like the first picture.
             size: state.size.filter(|_| player.scene != Scene::Welcome),
@@ -100,6 +136,31 @@ impl<'a> StageInputs<'a> {
     pub(super) fn cuts(self) -> bool {
         matches!(self.tool, Some(Tool::Cut(_)))
     }
+}
+
+/// Messages that wait at a paused server form a row of this length. Thousands come while the page stays open.
+const MAX_ROW_LENGTH: usize = 4;
+
+/// The visible messages in the order of sending: all of them, or at high speeds only those that do not move.
+pub(super) fn visible(inputs: StageInputs<'_>) -> Vec<(MessageId, &Flight)> {
+    // A beginner's first picture has no messages: they are left from setting the lesson up.
+    if inputs.is_plain && inputs.player.sentence() == Some(0) && inputs.player.is_at_step() {
+        return Vec::new();
+    }
+    let row = |flight: &Flight| (flight.waits, flight.packet.from(), flight.packet.to());
+    let mut visible: Vec<(MessageId, &Flight)> = Vec::new();
+    for (id, flight) in inputs.run.world().flights() {
+        let is_shown = match () {
+            () if inputs.selection == Some(Selected::Message(id)) => true,
+            () if flight.waits => {
+                visible.iter().filter(|(_, other)| row(other) == row(flight)).count() < MAX_ROW_LENGTH
+                    || inputs.highlight.number(id).is_some()
+            }
+            () => inputs.traffic.is_none() || flight.held.is_some(),
+        };
+        visible.extend(is_shown.then_some((id, flight)));
+    }
+    visible
 }
 
 /// How far a message has travelled, in thousandths.

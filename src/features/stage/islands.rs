@@ -6,7 +6,7 @@ use raft::Flaw;
 use sim::Status;
 
 use super::inputs::press_handlers;
-use super::ring::{BODY, Ring, Trajectory, are_apart, covers, translate};
+use super::ring::{BODY, Ring, TAG_HALF, are_apart, covers, translate};
 use crate::features::prelude::*;
 use crate::features::stage;
 use crate::ui::point::{ORIGIN, Vector, px};
@@ -71,6 +71,11 @@ impl NetworkSide {
     /// The number of voters in the group: *2 of 5*.
     fn share(&self) -> String {
         tr!("{} of {}", self.votes.0, self.votes.1)
+    }
+
+    /// Half the size of its label.
+    fn half_name(&self) -> Vector {
+        if let QuorumStatus::LeaderWithoutMajority(_) = self.quorum { LONG_NAME } else { NAME }
     }
 
     fn quorum(&self) -> String {
@@ -166,8 +171,8 @@ const BUTTON: Vector = Vector { x: 46.0, y: 21.0 };
 /// first a label may touch its island or a client, and then it may stand inside the ring.
 pub(super) fn names(ring: Ring, groups: &[NetworkSide]) -> Vec<Vector> {
     let (mut names, mut taken) = (Vec::new(), buttons(ring, groups));
-    for NetworkSide { servers, quorum, .. } in groups {
-        let half = if let QuorumStatus::LeaderWithoutMajority(_) = quorum { LONG_NAME } else { NAME };
+    for group @ NetworkSide { servers, .. } in groups {
+        let half = group.half_name();
         let share = 1.0 / f64::from(servers.len());
         let middle = servers.iter().fold(ORIGIN, |sum, server| sum.plus(ring.position(server), share));
         let is_free = |at| {
@@ -241,23 +246,21 @@ fn nearest(ring: Ring, to: Vector, half: Vector, is_free: impl Fn(Vector) -> boo
 fn is_clear(ring: Ring, at: Vector, half: Vector) -> bool {
     ring.servers.iter().all(|server| {
         let (label, label_half) = ring.label(server);
-        !covers(at, half, ring.position(server)) && are_apart(at, label, half, label_half)
+        !covers(at, half, ring.position(server))
+            && are_apart(at, label, half, label_half)
+            && are_apart(at, ring.tag(server), half, TAG_HALF)
     })
+}
+
+/// What the labels of a partition take up: the center of each, and half its size.
+pub(super) fn areas(ring: Ring, groups: &[NetworkSide]) -> impl Iterator<Item = (Vector, Vector)> {
+    let names = names(ring, groups).into_iter().zip(groups);
+    names.map(|(at, group)| (at, group.half_name()))
 }
 
 /// The buttons between the islands: the center of each, and half its size.
 pub(super) fn buttons(ring: Ring, groups: &[NetworkSide]) -> Vec<(Vector, Vector)> {
     gaps(ring, groups).into_iter().map(|gap| (gap.heal, BUTTON)).collect()
-}
-
-/// The position on a path that is closest to this part of it, in thousandths, and where an ✕ covers no
-/// button.
-pub(super) fn clear_of(buttons: &[(Vector, Vector)], way: Trajectory, thousandths: u64) -> Vector {
-    const CROSS: Vector = Vector { x: 9.0, y: 9.0 };
-    let is_clear = |at: &Vector| buttons.iter().all(|(button, half)| are_apart(*at, *button, CROSS, *half));
-    let around = (0..20).flat_map(|step| [thousandths.saturating_sub(step * 25), thousandths + step * 25]);
-    let mut positions = around.map(|part| way.at(part.min(1_000)));
-    positions.find(is_clear).unwrap_or(way.at(thousandths))
 }
 
 /// The gaps between the groups: one around each group except the largest, if its servers are neighbours.
@@ -357,12 +360,13 @@ fn ground(class: &'static str, island: &Island, more: f64) -> Html {
 pub(super) fn draw_gaps(
     (groups, ring, is_plain, on): &(Vec<NetworkSide>, Ring, bool, Callback<Command>),
 ) -> Html {
+    let is_short = *is_plain || ring.is_tiny();
     html! {
         <g>
             for (group, name) in groups.iter().zip(names(*ring, groups)) {
                 <text class="island-name" aria-hidden="true" transform={translate(name)}>
-                    <tspan class="share" x="0" y={if *is_plain { "6" } else { "-3" }}>{ group.share() }</tspan>
-                    if !is_plain {
+                    <tspan class="share" x="0" y={if is_short { "6" } else { "-3" }}>{ group.share() }</tspan>
+                    if !is_short {
                         <tspan x="0" y="16">{ group.quorum() }</tspan>
                     }
                 </text>

@@ -1,35 +1,35 @@
 //! The symbols of the stage, for the help. The functions of the stage draw them from a short run of a real
 //! cluster, so they always look the same.
 
-use player::servers::all_servers;
-use raft::Role;
 use sim::{ServerAction, Setup, Status};
 
 use super::arc::{Left, arc, timeout};
+use super::focus::StepFocus;
 use super::inputs::StageInputs;
-use super::message::draw_message;
+use super::message::{self, draw_message};
+use super::plate::Plate;
 use super::ring::{BODY, Ring};
-use super::server::draw_server;
-use super::{message, server, shape};
+use super::server::{self, draw_server};
+use super::wording;
 use crate::features::prelude::*;
-use crate::ui::point::{ORIGIN, px};
+use crate::ui::point::ORIGIN;
 
 /// The meaning of a symbol, and how to find it in a cluster.
 type Symbol = (&'static str, fn(&Player) -> Option<Html>);
 
-const SYMBOLS: [Symbol; 8] = [
+const SYMBOLS: [Symbol; 6] = [
     ("Leader. The color stands for its term.", |player| draw_host(player, Status::Leader)),
-    ("Follower. The arc shows how long it will still wait for a leader.", |player| {
+    ("Follower. The ring is its timer: how long it will still wait for a leader.", |player| {
         player.world().leader().and_then(|_| draw_host(player, Status::Follower))
     }),
-    ("Candidate. Each dot is a server, and is filled once that server has voted for it.", |player| {
-        draw_host(player, Status::Candidate)
-    }),
+    ("Candidate. It asks the others for their votes.", |player| draw_host(player, Status::Candidate)),
     ("Crashed server.", |player| draw_host(player, Status::Crashed)),
-    ("A candidate asks for a vote. The answer is ✓ or ✕.", |player| draw_flight(player, "vote ask")),
-    ("The leader sends entries.", |player| draw_flight(player, "append")),
-    ("Heartbeat: a message without entries.", |player| draw_flight(player, "append heartbeat")),
-    ("A follower answers the leader: ✓ or ✕.", |player| draw_flight(player, "ack yes")),
+    ("Requests are dark. Click one for its name and its fields in the paper.", |player| {
+        draw_flight(player, "ask heartbeat")
+    }),
+    ("Replies are light. Without room for its words, a message is a dot.", |player| {
+        draw_flight(player, "yes")
+    }),
 ];
 
 /// The symbols with their meanings.
@@ -69,34 +69,35 @@ fn follower_to_crash(player: &Player) -> Option<ServerId> {
     find(Status::Follower).filter(|_| find(Status::Leader).is_some() && find(Status::Crashed).is_none())
 }
 
-/// The first server with this status. A candidate needs a vote besides its own.
+/// The first server with this status.
 fn draw_host(player: &Player, status: Status) -> Option<Html> {
-    let has_votes = |host: &Host| match host.server().map(raft::Server::role) {
-        Some(Role::Candidate(candidate)) => 1 < candidate.granted().len(),
-        _ => true,
-    };
-    let world = player.world();
-    let host = world.hosts().iter().find(|host| host.status() == status && has_votes(host))?;
-    let ring = Ring::new([host.id()].into_iter().collect());
-    let view = server::view(host, ring, StageInputs::at(player));
-    let part = timeout(world, host).map(|left| Left::Part(left.part()));
-    let timer = part.map(|left| arc("deadline", ORIGIN, BODY + 7.0, left, 0));
-    Some(drawing(BODY + 10.0, html! { <>{ draw_server(&(view, Callback::noop())) }{ timer }</> }))
+    let (world, inputs) = (player.world(), StageInputs::at(player));
+    let host = world.hosts().iter().find(|host| host.status() == status)?;
+    let view = server::view(
+        host,
+        Ring::new([host.id()].into_iter().collect()),
+        &StepFocus::of(inputs),
+        None,
+        inputs,
+    );
+    let timer =
+        timeout(world, host).map(|left| arc("deadline", ORIGIN, BODY + 7.0, Left::Part(left.part()), 0));
+    Some(drawing(html! { <>{ timer }{ draw_server(&(view, Callback::noop())) }</> }))
 }
 
-/// The first message in flight with a shape of this class.
+/// The first message in flight with this class.
 fn draw_flight(player: &Player, class: &str) -> Option<Html> {
     let world = player.world();
-    let (id, flight) = world.flights().find(|(_, flight)| shape::of(&flight.packet).class == class)?;
-    let way = shape::way(&flight.packet, Ring::new(all_servers(world)));
-    let view = message::view(id, flight, way.heading, StageInputs::at(player));
-    Some(drawing(30.0, draw_message(&(view, Callback::noop()))))
+    let worded = world.flights().map(|(id, flight)| (id, flight, wording::of(&flight.packet, world, false)));
+    let (id, flight, wording) = worded.into_iter().find(|(.., wording)| wording.class == class)?;
+    let plate = Plate::line(&wording.words, Ring::new(ServerSet::EMPTY));
+    let view = message::view(id, flight, wording, Some(plate), true, StageInputs::at(player));
+    Some(drawing(draw_message(&(view, Callback::noop()))))
 }
 
-/// An inert SVG that shows the content around the origin, up to this distance.
-fn drawing(reach: f64, content: Html) -> Html {
-    let view_box = [-reach, -reach, 2.0 * reach, 2.0 * reach].map(|number| px(number).to_string()).join(" ");
-    html! { <span class="symbol" inert=true><svg viewBox={view_box}>{ content }</svg></span> }
+/// An inert SVG that shows what is around the origin.
+fn drawing(content: Html) -> Html {
+    html! { <span class="symbol" inert=true><svg viewBox="-58 -60 116 112" font-size="15">{ content }</svg></span> }
 }
 
 #[cfg(test)]

@@ -1,16 +1,18 @@
-//! The links between the servers: intact, or cut in one or both directions, and their faults.
+//! The links between the servers. One is drawn only if it is cut, has a fault, or can be tapped.
 
 use raft::Pace;
-use sim::{Endpoint, Status};
+use sim::Endpoint;
 
-use super::inputs::{StageInputs, press_handlers};
+use super::flights::arrow;
+use super::inputs::{LinkUse, StageInputs, press_handlers};
 use super::islands::NetworkSide;
-use super::ring::{Ring, translate, turn};
-use super::shape;
+use super::plate::Plate;
+use super::ring::{PLATE, Ring, Trajectory};
+use super::space::Space;
 use crate::features::prelude::*;
 use crate::features::shared::dial;
 use crate::features::stage;
-use crate::ui::point::{Vector, px};
+use crate::ui::point::px;
 
 /// With more servers, or in a narrower picture, only the leader's links have room for their round trips.
 const MAX_WITH_ALL_ROUND_TRIPS: usize = 5;
@@ -24,8 +26,7 @@ pub(super) struct LinksView {
     pub(super) everywhere: String,
     /// Whether the links can have the focus.
     reachable: bool,
-    /// Whether beginners see them, who don't use them.
-    are_buttons: bool,
+    usage: LinkUse,
 }
 
 /// The link between two servers.
@@ -35,8 +36,6 @@ pub(super) struct LinkView {
     directions: [DirectionView; 2],
     /// Whether it connects two sides of a partition, whose gap shows that it is cut.
     crosses_partition: bool,
-    /// Whether both servers are running.
-    runs: bool,
     chosen: bool,
     /// Its round trip in the run of a plan, or empty.
     round_trip: String,
@@ -61,7 +60,6 @@ pub(super) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView
     let link = |(a, b): (&Host, &Host)| LinkView {
         directions: [way(inputs, a, b), way(inputs, b, a)],
         crosses_partition: side(a) != side(b),
-        runs: a.status() != Status::Crashed && b.status() != Status::Crashed,
         chosen: inputs.link == Some((a.id(), b.id())),
         round_trip: round_trip(inputs, a.id(), b.id()).unwrap_or_default(),
     };
@@ -69,7 +67,7 @@ pub(super) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView
     let pairs = hosts.iter().enumerate().flat_map(|(i, a)| hosts[i + 1..].iter().map(move |b| (a, b)));
     let mut links: Vec<LinkView> = pairs.map(link).collect();
     let everywhere = take_shared_faults(&mut links).unwrap_or_default();
-    LinksView { links, everywhere, reachable: inputs.cuts(), are_buttons: inputs.has_links }
+    LinksView { links, everywhere, reachable: inputs.cuts(), usage: inputs.links }
 }
 
 /// The label of a link in the run of a plan.
@@ -105,7 +103,10 @@ fn way(inputs: StageInputs<'_>, from: &Host, to: &Host) -> DirectionView {
     let world = inputs.run.world();
     let link = world.link(from.id(), to.id());
     // The distance between two regions is no fault.
-    let usual = link.latency.filter(|_| !inputs.sites.is_empty()).unwrap_or(world.setup().latency);
+    let usual = link
+        .latency
+        .filter(|_| !inputs.sites.is_empty() || !inputs.has_delays)
+        .unwrap_or(world.setup().latency);
     let faults = dial::faults(link, usual);
     DirectionView { from: from.id(), to: to.id(), cut: link.cut, faults, snapshot: snapshot(from, to) }
 }
@@ -140,10 +141,17 @@ impl LinkView {
         label
     }
 
-    fn class(&self) -> Classes {
+    /// Whether it has something to show by itself. The gap of a partition shows all its cuts at once.
+    fn is_drawn(&self) -> bool {
+        let has_fault = self.directions.iter().any(|way| !way.faults.is_empty());
+        let is_cut = self.directions.iter().all(|way| way.cut);
+        !self.crosses_partition && (has_fault || is_cut) || self.chosen || !self.round_trip.is_empty()
+    }
+
+    fn class(&self, usage: LinkUse) -> Classes {
         classes!(
             "link",
-            (!self.runs).then_some("idle"),
+            (self.is_drawn() || usage == LinkUse::Offered).then_some("seen"),
             self.crosses_partition.then_some("parts"),
             self.directions.iter().all(|way| way.cut).then_some("cut"),
             self.chosen.then_some("chosen"),
@@ -154,8 +162,9 @@ impl LinkView {
 
 /// The line between two servers. A click cuts or heals the link.
 pub(super) fn draw_links((view, ring, on): &(LinksView, Ring, Callback<Command>)) -> Html {
+    let are_buttons = view.usage != LinkUse::None;
     html! {
-        <g role={view.are_buttons.then_some("group")} aria-label={view.are_buttons.then_some(translated("Links"))}>
+        <g role={are_buttons.then_some("group")} aria-label={are_buttons.then_some(translated("Links"))}>
             for link in view.links.iter() {
                 { draw(link, *ring, view, on) }
             }
@@ -165,23 +174,23 @@ pub(super) fn draw_links((view, ring, on): &(LinksView, Ring, Callback<Command>)
 
 fn draw(link: &LinkView, ring: Ring, view: &LinksView, on: &Callback<Command>) -> Html {
     let DirectionView { from: low, to: high, .. } = link.directions[0];
-    let (from, to) = (ring.position(low), ring.position(high));
+    let Trajectory { start: from, end: to, .. } = middle(ring, low, high);
     let (onclick, onkeydown) = press_handlers(on, stage::Command::ToggleLink(low, high).into(), false);
     let label = link.label();
     let line = |class: &'static str| {
         html! { <line {class} x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} /> }
     };
-    if !view.are_buttons {
+    if view.usage == LinkUse::None {
         // Only a cut is worth mentioning.
         let is_cut = link.directions.iter().any(|way| way.cut);
         return html! {
-            <g class={link.class()} role={is_cut.then_some("img")} aria-label={is_cut.then_some(label)} aria-hidden={(!is_cut).then_some("true")}>
+            <g class={link.class(view.usage)} role={is_cut.then_some("img")} aria-label={is_cut.then_some(label)} aria-hidden={(!is_cut).then_some("true")}>
                 { line("line") }
             </g>
         };
     }
     html! {
-        <g class={link.class()} role="button" tabindex={if view.reachable { "0" } else { "-1" }} aria-label={label.clone()}
+        <g class={link.class(view.usage)} role="button" tabindex={if view.reachable { "0" } else { "-1" }} aria-label={label.clone()}
             data-link={format!("{}-{}", low.number(), high.number())} {onclick} {onkeydown}>
             <title>{ label }{ translated(". Click to cut or heal it") }</title>
             { line("wire") }
@@ -190,70 +199,47 @@ fn draw(link: &LinkView, ring: Ring, view: &LinksView, on: &Callback<Command>) -
     }
 }
 
-/// The symbols and labels of cuts and faults. They are drawn above the lines, so that no other link crosses
-/// the text.
-pub(super) fn draw_faults((view, ring): &(LinksView, Ring)) -> Html {
-    html! {
-        <g class="faults" aria-hidden="true">
-            for link in view.links.iter() {
-                { faults(link, *ring) }
-            }
-        </g>
-    }
+/// The line between the middles of two servers, from edge to edge.
+fn middle(ring: Ring, one: ServerId, other: ServerId) -> Trajectory {
+    let (from, to) = (ring.position(one), ring.position(other));
+    let heading = to.minus(from).unit();
+    Trajectory { start: from.plus(heading, PLATE), end: to.plus(heading, -PLATE), heading }
 }
 
-fn faults(LinkView { directions, crosses_partition, round_trip, .. }: &LinkView, ring: Ring) -> Html {
-    let [forward, back] = directions;
-    let along = |way: &DirectionView, part| ring.position(way.from).towards(ring.position(way.to), part);
-    let has_one_label = forward.faults.is_empty() || back.faults.is_empty();
-    html! {
-        <>
-            if !crosses_partition && forward.cut && back.cut {
-                <path class="cross" transform={translate(along(forward, NEAR))} d={CROSS} />
-            } else if !crosses_partition {
-                { for directions.iter().filter(|way| way.cut).map(|way| one_way(way, ring)) }
+/// The labels of cuts and faults, each where there is room. A screen reader gets them with the link.
+pub(super) fn labels(view: &LinksView, space: &mut Space) -> Html {
+    let (ring, mut drawn) = (space.ring, Vec::new());
+    let mut arrows = Vec::new();
+    let mut put = |class: &'static str, way: Trajectory, words: &str, short: &str| {
+        let plates = [words, short]
+            .into_iter()
+            .filter(|words| !words.is_empty())
+            .map(|words| Plate::line(words, ring));
+        drawn.extend(
+            plates.into_iter().find_map(|plate| Some(plate.label(class, space.on(way, plate.half)?))),
+        );
+    };
+    let own = |way: &DirectionView| ring.way(Endpoint::Server(way.from), Endpoint::Server(way.to));
+    for link in view.links.iter().filter(|link| !link.crosses_partition) {
+        let [forward, back] = &link.directions;
+        let both = middle(ring, forward.from, forward.to);
+        if forward.cut && back.cut {
+            put("fault", both, &tr!("✕ cut"), "✕");
+        } else if let Some(way) = link.directions.iter().find(|way| way.cut) {
+            arrows.push(arrow(classes!("trail", "one-way"), own(way), Html::default()));
+            put("fault", own(way), &tr!("✕ cut"), "✕");
+        }
+        if forward.faults == back.faults {
+            put("fault slow", both, &forward.faults, "");
+        } else {
+            for way in link.directions.iter().filter(|way| !way.faults.is_empty()) {
+                put("fault slow", own(way), &tr!("to {}: {}", way.to, way.faults), &way.faults);
             }
-            if forward.faults.is_empty() && back.faults.is_empty() {
-                { words("distance", along(forward, 0.5), round_trip) }
-            } else if forward.faults == back.faults {
-                { words("fault", along(forward, FAR), &forward.faults) }
-            } else {
-                for way in directions.iter().filter(|way| !way.faults.is_empty()) {
-                    { words("fault", along(way, if has_one_label { 0.5 } else { 0.3 }), &format!("→{} {}", way.to, way.faults)) }
-                }
-            }
-            for way in directions.iter() {
-                { way.snapshot.as_ref().map(|snapshot| words("fault snap", along(way, 0.62), snapshot)) }
-            }
-        </>
-    }
-}
-
-/// The position of the ✕ along a link: not in the middle, where links cross.
-const NEAR: f64 = 0.4;
-const FAR: f64 = 0.56;
-/// An ✕ at the origin.
-pub(super) const CROSS: &str = "M-7 -7L7 7M-7 7L7 -7";
-
-/// An arrow for the direction that is cut, with an ✕ on it.
-fn one_way(way: &DirectionView, ring: Ring) -> Html {
-    let way = shape::between(Endpoint::Server(way.from), Endpoint::Server(way.to), ring, 0.0);
-    html! {
-        <g class="one-way" transform={translate(way.at(400))}>
-            <path transform={turn(way.heading)} d="M-30 0H26M18 -6L28 0L18 6" />
-            <path class="cross" d={CROSS} />
-        </g>
-    }
-}
-
-fn words(class: &'static str, at: Vector, words: &str) -> Html {
-    let half = language::width(words) as f64 * 3.3 + 8.0;
-    html! {
-        if !words.is_empty() {
-            <g {class} transform={translate(at)}>
-                <rect x={px(-half)} y="-11" width={px(2.0 * half)} height="22" rx="11" />
-                <text y="4">{ words }</text>
-            </g>
+        }
+        put("distance", both, &link.round_trip, "");
+        for way in &link.directions {
+            put("progress", own(way), way.snapshot.as_deref().unwrap_or_default(), "");
         }
     }
+    html! { <g class="faults">{ for arrows }{ for drawn }</g> }
 }

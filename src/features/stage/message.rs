@@ -1,86 +1,102 @@
-//! A message on the stage, drawn around the origin.
+//! A message on the stage, drawn around the origin: its words, or a dot.
 
 use sim::{Flight, MessageId};
 
 use super::inputs::{StageInputs, press_handlers};
-use super::ring::{translate, turn};
-use super::shape;
+use super::plate::Plate;
+use super::ring::translate;
+use super::wording::Wording;
 use crate::features::look;
 use crate::features::prelude::*;
-use crate::ui::point::{Vector, px};
+use crate::ui::point::Vector;
 
 /// A message in flight, except where it is.
 #[derive(Clone, PartialEq)]
 pub(super) struct MessageView {
     pub(super) id: MessageId,
     pub(super) flight: Flight,
-    heading: Vector,
+    words: String,
+    class: &'static str,
+    /// Its words, if there is room for them.
+    pub(super) plate: Option<Plate>,
+    pub(super) is_bright: bool,
     is_selected: bool,
     /// Whether a copy of the message is in flight, too.
     is_twice: bool,
     /// Its number in the highlighted chain of causes.
     number: Option<u32>,
-    /// Whether it only shows that something is on its way.
+    /// Whether beginners see it.
     is_plain: bool,
 }
 
-/// A message as the visitor sees it, flying in this direction.
-pub(super) fn view(id: MessageId, flight: &Flight, heading: Vector, inputs: StageInputs<'_>) -> MessageView {
+pub(super) fn view(
+    id: MessageId,
+    flight: &Flight,
+    Wording { words, class }: Wording,
+    plate: Option<Plate>,
+    is_bright: bool,
+    inputs: StageInputs<'_>,
+) -> MessageView {
+    let mut flights = inputs.run.world().flights();
     MessageView {
         id,
         flight: flight.clone(),
-        heading,
+        words,
+        class,
+        plate,
+        is_bright,
         is_selected: inputs.selection == Some(Selected::Message(id)),
-        is_twice: inputs
-            .run
-            .world()
-            .flights()
-            .any(|(other, copy)| other != id && copy.packet == flight.packet),
+        is_twice: flights.any(|(other, copy)| other != id && copy.packet == flight.packet),
         number: inputs.highlight.number(id),
         is_plain: inputs.is_plain,
     }
 }
 
-/// A message.
+/// A message. A click opens its card, which has its name in the paper.
 pub(super) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Html {
-    let MessageView { id, flight, heading, is_selected, is_twice, number, is_plain } = view;
-    let shape = shape::of(&flight.packet);
+    let MessageView { id, flight, plate, is_selected, is_plain, .. } = view;
     let class = classes!(
         "msg",
-        shape.class,
+        "plate",
+        view.class,
         is_selected.then_some("selected"),
+        (!view.is_bright).then_some("quiet"),
         flight.held.is_some().then_some("held"),
         flight.waits.then_some("waits"),
-        flight.doomed.then_some("doomed"),
-        is_twice.then_some("twice"),
+        view.is_twice.then_some("twice"),
     );
     let (onclick, onkeydown) = press_handlers(on, look::Command::SelectMessage(*id).into(), *is_selected);
+    let top = plate.as_ref().map_or(6.0, |plate| plate.half.y);
     html! {
-        <g {class} tabindex={(!is_plain).then_some("0")} role={(!is_plain).then_some("button")} aria-label={(!is_plain).then(|| label(flight, *is_twice))}
-            aria-pressed={(!is_plain).then(|| is_selected.to_string())} aria-hidden={is_plain.then_some("true")} data-message={id.0.to_string()}
+        // Beginners reach the servers and the main button without passing every message; the key `m` selects one.
+        <g {class} tabindex={if *is_plain { "-1" } else { "0" }} role="button" aria-label={label(view)}
+            aria-pressed={is_selected.to_string()} data-message={id.0.to_string()}
             data-kind={text::kind(&flight.packet)} {onclick} {onkeydown}>
             <circle class="hit" r="22" />
-            <path class="head" transform={turn(*heading)} d={shape.arrow(*heading)} />
-            { shape.form }
-            if flight.held.is_some() {
-                <path class="bars" d={format!("M{} -13v8m5 -8v8", px(shape.half.0))} />
+            if let Some(plate) = plate {
+                { plate.draw() }
+            } else {
+                <circle class="box" r="6" />
             }
-            if *is_twice {
-                <text class="times" x={px(shape.half.0 + 3.0)} y={px(shape.half.1 + 7.0)}>{ "×2" }</text>
-            }
-            { number.map(|number| badge(Vector { x: 0.0, y: -shape.half.1 - 10.0 }, number)) }
+            { view.number.map(|number| badge(Vector { x: 0.0, y: -top - 10.0 }, number)) }
         </g>
     }
 }
 
-fn label(flight: &Flight, is_twice: bool) -> String {
-    let what = match () {
+fn label(MessageView { flight, words, is_twice, is_plain, .. }: &MessageView) -> String {
+    let state = match () {
         () if flight.held.is_some() => translatable(", held"),
         () if flight.waits => translatable(", waiting for the paused server"),
-        () if is_twice => translatable(", with a copy in flight"),
+        () if *is_twice => translatable(", with a copy in flight"),
         () => "",
     };
-    text::message(flight) + translated(what)
+    let (from, to) = (text::endpoint(flight.packet.from()), text::endpoint(flight.packet.to()));
+    let what = if *is_plain {
+        tr!("“{words}” from {from} to {to}")
+    } else {
+        tr!("“{words}”: {}", text::message(flight))
+    };
+    what + translated(state)
 }
 
 /// A number in the highlighted chain of causes.

@@ -1,23 +1,26 @@
 //! The stage: the servers in a ring, and the messages between them.
 
+use player::Named;
 use player::servers::all_servers;
-use sim::{Flight, MessageId};
 
-use super::arc::{Left, Remaining, arc, timeout};
+use super::arc::{Left, Remaining, arc};
 use super::clients::draw_clients;
-use super::inputs::{LOST_AFTER, StageInputs, progress};
+use super::flights::{Placement, draw_way};
+use super::focus::StepFocus;
+use super::inputs::StageInputs;
 use super::islands::{Labels, NetworkSide};
 use super::links::LinksView;
 use super::message::{MessageView, draw_message};
 use super::pad::Pad;
-use super::ring::{BODY, Ring, Trajectory, translate};
+use super::ring::{BODY, Ring, translate};
 use super::server::ServerView;
+use super::space::Space;
 use super::traces::LossView;
-use super::{islands, links, message, plain, server, shape, traces};
+use super::{flights, islands, links, replies, server, tally, timers, traces};
 use crate::features::prelude::*;
 use crate::features::shared::pane::{Backdrop, Drawing};
-use crate::ui::point::{Vector, px};
-use crate::ui::{Movement, keyed, memo, moving, use_size};
+use crate::ui::point::px;
+use crate::ui::{keyed, memo, moving, use_size};
 
 /// The parts of the stage that only change when something happens.
 #[derive(Clone, PartialEq)]
@@ -31,8 +34,16 @@ pub(crate) struct Background {
     seen: Labels,
     /// Whether drawn lines cut links.
     cuts: bool,
-    /// Whether beginners see it: only the servers react to clicks.
+    /// Whether beginners see it.
     is_plain: bool,
+    focus: StepFocus,
+    /// The labels of links, the tallies, the clients and the explanation of a timer.
+    labels: Html,
+    /// The server whose timer is explained.
+    taught: Option<ServerId>,
+    has_clients: bool,
+    /// The room that all this leaves for the messages.
+    space: Space,
 }
 
 /// Most frames share the same background, and an [`Rc`] only compares addresses first if its content is `Eq`.
@@ -51,8 +62,8 @@ pub(crate) struct PictureView {
     losses: Vec<LossView>,
     flows: String,
     chain: Html,
-    /// The clients, which beginners see.
-    clients: Html,
+    /// The replies that have arrived.
+    replies: Html,
 }
 
 /// The layout for the size of the picture.
@@ -69,14 +80,51 @@ pub(super) fn ring(inputs: StageInputs<'_>) -> Ring {
     inputs.size.map_or(ring, |(width, height)| ring.fitted(width.into(), height.into(), readable))
 }
 
+/// More tallies would leave no room for the messages.
+const MAX_TALLIES: usize = 2;
+
 /// The current background.
 pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
     let world = inputs.run.world();
-    let (ring, groups) = (ring(inputs), islands::groups(world));
+    let (ring, groups, focus) = (ring(inputs), islands::groups(world), StepFocus::of(inputs));
+    let links = links::view(&groups, inputs);
+    let server = |host, votes| server::view(host, ring, &focus, votes, inputs);
+    let mut servers: Vec<_> = world.hosts().iter().map(|host| server(host, None)).collect();
+    let mut space = Space::new(ring);
+    servers.iter().flat_map(|server| &server.areas).for_each(|(at, half)| space.take(*at, *half));
+    if !groups.is_empty() {
+        let buttons = if inputs.is_plain { Vec::new() } else { islands::buttons(ring, &groups) };
+        islands::areas(ring, &groups).chain(buttons).for_each(|(at, half)| space.take(at, half));
+    }
+    // What stays longest is placed first, so that it doesn't jump.
+    let faults = links::labels(&links, &mut space);
+    let has_clients = inputs.is_plain && inputs.player.scene != Scene::Welcome;
+    let clients = if has_clients { draw_clients(inputs.run.operations(), &mut space) } else { Vec::new() };
+    let has_clients = !clients.is_empty();
+    let (counted, mut tallies) = (tally::tallies(inputs), Vec::new());
+    for one in &counted {
+        let drawn = (counted.len() <= MAX_TALLIES).then(|| tally::draw(one, &mut space)).flatten();
+        let is_its =
+            |(host, _): &(&Host, _)| host.id() == one.server && host.status() == sim::Status::Candidate;
+        if let Some((host, view)) =
+            world.hosts().iter().zip(&mut servers).find(is_its).filter(|_| drawn.is_none())
+        {
+            *view = server(host, Some(one.lines[0].clone()));
+            view.areas.iter().for_each(|(at, half)| space.take(*at, *half));
+        }
+        tallies.extend(drawn);
+    }
+    let (taught, explanation) =
+        inputs.explains_timers.then(|| timers::explanation(&mut space, inputs)).flatten().unzip();
     Rc::new(Background {
         ring,
-        links: links::view(&groups, inputs),
-        servers: world.hosts().iter().map(|host| server::view(host, ring, inputs)).collect(),
+        links,
+        servers,
+        focus,
+        labels: html! { <>{ faults }<g>{ for clients }</g><g>{ for tallies }</g><g>{ explanation }</g></> },
+        taught,
+        has_clients,
+        space,
         seen: match inputs.is_plain {
             _ if inputs.player.waits_for_answer() => Labels::Servers,
             true => Labels::Share,
@@ -90,92 +138,25 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
 
 /// The moving parts, on a known background.
 pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> PictureView {
-    let (world, ring, player) = (inputs.run.world(), background.ring, inputs.player);
+    let (world, ring, mut space) = (inputs.run.world(), background.ring, background.space.clone());
     let left = |(host, left): (&Host, Remaining)| (host.id(), left.on(host, world.now(), inputs.pace));
-    let each = |of: fn(&World, &Host) -> Option<Remaining>| {
-        world.hosts().iter().filter_map(|host| Some(left((host, of(world, host)?)))).collect()
-    };
+    let leases = world.hosts().iter().filter_map(|host| Some((host, server::lease(world, host)?)));
     PictureView {
-        timers: match inputs.is_plain {
-            true if player.world().leader().is_some() && !player.shows(scenario::Symbol::Timers) => {
-                Vec::new()
-            }
-            true => plain::timers(world).map(left).collect(),
-            false => each(timeout),
-        },
-        leases: each(server::lease),
-        messages: messages(ring, inputs),
-        losses: if inputs.traffic.is_none() {
-            traces::losses(inputs, ring, &background.groups)
-        } else {
-            Vec::new()
-        },
+        timers: timers::running(inputs).map(left).collect(),
+        leases: leases.map(left).collect(),
+        messages: flights::place(&mut space, &background.focus, background.has_clients, inputs),
+        replies: replies::arrived(&background.focus, inputs)
+            .iter()
+            .map(|one| replies::draw(one, &mut space))
+            .collect(),
+        losses: if inputs.traffic.is_none() { traces::losses(inputs, &mut space) } else { Vec::new() },
         flows: match inputs.traffic {
             Some(traffic) if !inputs.is_plain => traces::flows(traffic, ring),
             _ => String::new(),
         },
         chain: traces::draw_chain(&inputs.highlight.arrows, ring),
-        clients: match inputs.is_plain && player.scene != Scene::Welcome {
-            true => draw_clients(player.run.operations(), ring),
-            false => Html::default(),
-        },
         background,
     }
-}
-
-/// Where a message is, or where it comes from if the browser moves it.
-#[derive(Clone, PartialEq)]
-pub(super) struct Placement {
-    position: Vector,
-    movement: Option<Movement>,
-}
-
-fn placement(way: Trajectory, id: MessageId, flight: &Flight, inputs: StageInputs<'_>) -> Placement {
-    let is_still = flight.waits || flight.held.is_some() || inputs.reduced_motion;
-    let Some(pace) = inputs.pace.filter(|_| !is_still) else {
-        return Placement {
-            position: way.at(progress(inputs.run.world().now(), inputs, id, flight)),
-            movement: None,
-        };
-    };
-    let end = way.at(if flight.doomed { LOST_AFTER } else { 1_000 });
-    let [sent, arrives] = [flight.sent, flight.arrives].map(|at| pace.moment_ms(at.as_micros()));
-    // At its end it stays until the program notices.
-    let times = [sent, arrives, arrives + 1_000.0];
-    let moved = |at: Vector| format!("translate({}px,{}px)", px(at.x), px(at.y)).into();
-    let transforms = [way.start, end, end].map(moved);
-    Placement { position: way.start, movement: Some(Movement { times, transforms }) }
-}
-
-/// Messages that wait at a paused server form a row of this length. More of them would only be on top of the last one,
-/// and thousands come while the page stays open.
-const MAX_ROW_LENGTH: usize = 4;
-
-/// The visible messages: all of them, or at high speeds only those that do not move.
-fn messages(ring: Ring, inputs: StageInputs<'_>) -> Vec<(MessageView, Placement)> {
-    let is_selected = |id| inputs.selection == Some(Selected::Message(id));
-    let is_still = |id, flight: &Flight| flight.held.is_some() || flight.waits || is_selected(id);
-    let is_shown = |(id, flight): &(MessageId, &Flight)| inputs.traffic.is_none() || is_still(*id, flight);
-    // A beginner's first picture has no messages: they are left from setting the lesson up, and nothing has explained them.
-    if inputs.is_plain && inputs.player.sentence() == Some(0) && inputs.player.is_at_step() {
-        return Vec::new();
-    }
-    let row = |flight: &Flight| (flight.waits, flight.packet.from(), flight.packet.to());
-    let mut views: Vec<(MessageView, Placement)> = Vec::new();
-    for (id, flight) in inputs.run.world().flights().filter(is_shown) {
-        let way = shape::way(&flight.packet, ring);
-        let mut placement = placement(way, id, flight, inputs);
-        if flight.waits {
-            let before = views.iter().filter(|(other, _)| row(&other.flight) == row(flight)).count();
-            if MAX_ROW_LENGTH <= before && !is_selected(id) && inputs.highlight.number(id).is_none() {
-                continue;
-            }
-            placement.position =
-                placement.position.plus(way.heading, -24.0 * before.min(MAX_ROW_LENGTH - 1) as f64);
-        }
-        views.push((message::view(id, flight, way.heading, inputs), placement));
-    }
-    views
 }
 
 /// The stage. The picture of another branch is not the main one. This function renders what moves in every frame; the other parts are only
@@ -185,20 +166,29 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
     let ring = background.ring;
     let is_main = *is_main;
     let view_box = ring.view_box().map(|number| px(number).to_string()).join(" ");
-    let arcs = |class, all: &[(ServerId, Left)], r| {
-        let arcs = all.iter().map(|&(id, left)| arc(class, ring.position(id), r, left, id.number()));
-        html! { <g>{ for arcs }</g> }
+    let timer = |&(id, left): &(ServerId, Left)| {
+        let class = match () {
+            () if background.taught == Some(id) => "deadline taught",
+            () if background.focus.bright.contains(id) => "deadline",
+            () => "deadline quiet",
+        };
+        arc(class, ring.position(id), BODY + 7.0, left, id.number())
     };
+    let lease =
+        |&(id, left): &(ServerId, Left)| arc("lease", ring.position(id), BODY - 3.0, left, id.number());
     html! {
         <div class={classes!("picture", background.cuts.then_some("cutting"), background.is_plain.then_some("plain-picture"))}>
             if !background.links.everywhere.is_empty() {
                 <p class="everywhere">{ background.links.everywhere.clone() }</p>
             }
-            <svg viewBox={view_box} role="group" aria-label={translated("Cluster")} aria-owns={is_main.then_some(LINKS)}>
+            <svg viewBox={view_box} font-size={px(ring.letters)} role="group" aria-label={translated("Cluster")} aria-owns={is_main.then_some(LINKS)}>
                 { memo(below, (background.clone(), is_main, on.clone())) }
                 <path class="flow" d={view.flows.clone()} />
-                { arcs("deadline", &view.timers, BODY + 7.0) }
-                { arcs("lease", &view.leases, BODY - 3.0) }
+                <g>{ for view.messages.iter().map(|(message, at)| keyed(message.id.0, draw_way, (at.clone(), message.is_bright))) }</g>
+                <g>{ view.replies.clone() }</g>
+                <g>{ for view.timers.iter().map(timer) }</g>
+                { memo(servers, (background.clone(), on.clone())) }
+                <g>{ for view.leases.iter().map(lease) }</g>
                 { memo(above, (background.clone(), on.clone())) }
                 { view.chain.clone() }
                 <g>{ for view.losses.iter().map(traces::loss) }</g>
@@ -207,7 +197,6 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
                         { moving(message.id.0, translate(at.position), at.movement.clone(), memo(draw_message, (message.clone(), on.clone()))) }
                     }
                 </g>
-                { view.clients.clone() }
             </svg>
             if is_main {
                 <Ruler on={on.clone()} />
@@ -232,7 +221,7 @@ fn Ruler(RulerProps { on }: &RulerProps) -> Html {
 /// The element with the links. They are drawn below the servers, but read after them.
 const LINKS: &str = "links";
 
-/// The parts below the messages: sides of a partition, links and servers. The picture of another branch is not the main
+/// The parts below the messages: sides of a partition, and links. The picture of another branch is not the main
 /// one.
 fn below((background, is_main, on): &(Rc<Background>, bool, Callback<Command>)) -> Html {
     let ring = background.ring;
@@ -252,24 +241,29 @@ fn below((background, is_main, on): &(Rc<Background>, bool, Callback<Command>)) 
             if background.cuts {
                 <Pad {ring} {on} />
             }
-            <g>
-                for server in background.servers.iter() {
-                    { keyed(u64::from(server.id.number()), server::draw_server, (server.clone(), on.clone())) }
-                }
-            </g>
         </g>
     }
 }
 
-/// The parts between servers and messages: faults, and buttons to heal links.
+fn servers((background, on): &(Rc<Background>, Callback<Command>)) -> Html {
+    html! {
+        <g>
+            for server in background.servers.iter() {
+                { keyed(u64::from(server.id.number()), server::draw_server, (server.clone(), on.clone())) }
+            }
+        </g>
+    }
+}
+
+/// The parts between servers and messages: labels, and buttons to heal links.
 fn above((background, on): &(Rc<Background>, Callback<Command>)) -> Html {
     let ring = background.ring;
     html! {
         <g>
-            { memo(links::draw_faults, (background.links.clone(), ring)) }
             if !background.groups.is_empty() {
                 { memo(islands::draw_gaps, (background.groups.clone(), ring, background.is_plain, on.clone())) }
             }
+            { background.labels.clone() }
         </g>
     }
 }
@@ -282,14 +276,14 @@ pub(crate) const PANE: Pane = Pane::new(Follows::Events, |cx, _| {
 
 struct StageBackdrop {
     background: Rc<Background>,
-    of: (u64, ServerSet, ServerSet),
+    of: (u64, ServerSet, Named),
 }
 
-/// The number of events, the leaders with a valid lease, and the servers that the step names.
-fn depends_on(player: &Player) -> (u64, ServerSet, ServerSet) {
+/// The number of events, the leaders with a valid lease, and what the step names.
+fn depends_on(player: &Player) -> (u64, ServerSet, Named) {
     let world = player.world();
     let holders = world.hosts().iter().filter(|host| server::lease(world, host).is_some());
-    (world.events(), holders.map(Host::id).collect(), super::state::named(player))
+    (world.events(), holders.map(Host::id).collect(), player.named())
 }
 
 impl Backdrop for StageBackdrop {

@@ -2,9 +2,10 @@
 //! that explain them.
 
 use raft::{Command, Entry, Term};
+use scenario::Symbol;
 use sim::{Key, Operation, Status};
 
-use super::arc::{Remaining, timeout};
+use super::arc::timeout;
 use super::ring::{BODY, Ring};
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
@@ -15,9 +16,11 @@ use crate::ui::point::px;
 pub(crate) struct StoredValue {
     /// As in *x=7*.
     pub(crate) text: String,
-    term: Term,
+    pub(super) term: Term,
+    /// How many servers have it.
+    pub(super) copies: u32,
     /// Whether enough servers have stored it; `None` while a question asks about that.
-    safe: Option<bool>,
+    pub(super) safe: Option<bool>,
 }
 
 impl StoredValue {
@@ -31,10 +34,6 @@ impl StoredValue {
 /// again is there once. A value is safe when more than half of the servers have stored it; crashed ones keep it.
 pub(crate) fn values(world: &World, host: &Host, hides_commits: bool) -> Vec<StoredValue> {
     let has = |host: &Host, entry: &Entry| host.log().term_at(entry.index) == Some(entry.term);
-    let is_safe = |entry: &Entry| {
-        let holders = world.hosts().iter().filter(|host| has(host, entry)).count();
-        world.hosts().len() < 2 * holders
-    };
     let operation = |entry: &Entry| match &entry.command {
         Command::Client(command) => Operation::from_bytes(&command.bytes),
         _ => None,
@@ -45,7 +44,8 @@ pub(crate) fn values(world: &World, host: &Host, hides_commits: bool) -> Vec<Sto
             Operation::Set { key, value } => format!("{key}={value}"),
             operation => text::operation(operation),
         };
-        let safe = (!hides_commits).then(|| is_safe(entry));
+        let copies = world.hosts().iter().filter(|host| has(host, entry)).count() as u32;
+        let safe = (!hides_commits).then_some(world.hosts().len() < 2 * copies as usize);
         if safe == Some(true) && matches!(operation, Operation::Set { .. }) {
             values.retain(|(key, _)| *key != operation.key());
         } else if matches!(operation, Operation::Set { .. })
@@ -53,15 +53,9 @@ pub(crate) fn values(world: &World, host: &Host, hides_commits: bool) -> Vec<Sto
         {
             continue;
         }
-        values.push((operation.key(), StoredValue { text, term: entry.term, safe }));
+        values.push((operation.key(), StoredValue { text, term: entry.term, copies, safe }));
     }
     values.into_iter().map(|(_, value)| value).collect()
-}
-
-/// The arcs: how much of its time to wait for a leader each server has left, until it runs out.
-pub(super) fn timers(world: &World) -> impl Iterator<Item = (&Host, Remaining)> {
-    let waits = world.hosts().iter().filter(|host| host.status() == Status::Follower);
-    waits.filter_map(|host| Some((host, timeout(world, host)?)))
 }
 
 /// A description of the server for screen readers.
@@ -81,11 +75,13 @@ pub(super) fn label(host: &Host, values: &[StoredValue]) -> String {
     }
 }
 
-/// What a question can depend on and only the picture shows, in words: the arcs, and the values that aren't safe yet.
+/// What a question can depend on and only the picture shows, in words: the timers, and the values that aren't safe yet.
 pub(crate) fn drawn(player: &Player) -> String {
     let mut sentences = Vec::new();
-    if player.shows(scenario::Symbol::Timers) {
-        let left = timers(player.world()).map(|(host, left)| format!("{} {} %", host.id(), left.part() / 10));
+    if player.shows(Symbol::Timers) {
+        let left =
+            |host: &Host| Some(format!("{} {} %", host.id(), timeout(player.world(), host)?.part() / 10));
+        let left = player.world().hosts().iter().filter_map(left);
         sentences.push(tr!("Time left to wait: {}.", left.collect::<Vec<_>>().join(translated(", "))));
     }
     for host in player.world().hosts() {
@@ -110,8 +106,8 @@ pub(super) fn cells(server: ServerId, values: &[StoredValue], ring: Ring) -> Htm
     let shown = shown(values);
     let width = |text: &str| language::width(text) as f64 * CHAR_WIDTH + 10.0;
     let all = shown.iter().map(|value| width(&value.text) + GAP).sum::<f64>() - GAP;
-    let y = if ring.label_above(server) { -BODY - 31.0 } else { BODY + 31.0 };
-    let mut left = ring.shift_of(server, (all / 10.8) as usize) - all / 2.0;
+    let y = if ring.label_above(server) { -BODY - 36.0 } else { BODY + 36.0 };
+    let mut left = ring.shift_of(server, all / 2.0) - all / 2.0;
     let cell = |value: &StoredValue| {
         let (at, width) = (left, width(&value.text));
         left += width + GAP;

@@ -1,6 +1,7 @@
 //! The layout of the stage.
 
 use raft::{ServerId, ServerSet};
+use sim::Endpoint;
 
 use crate::text::thousandths;
 use crate::ui::point::{ORIGIN, Vector};
@@ -30,13 +31,21 @@ pub(crate) struct Ring {
     label: f64,
     /// The width of the picture, which may have room beside the servers.
     width: f64,
+    /// The size of its words. In a small picture they are larger, so that they stay readable.
+    pub(super) letters: f64,
 }
 
 /// The radius of a server, and of the plate around it with the arc of its timer.
 pub(super) const BODY: f64 = 40.0;
 pub(super) const PLATE: f64 = 51.0;
-/// The height of a label, with values or notes.
-const LABEL: f64 = 50.0;
+/// How far the middle of the tag with a server's role is from that of the server.
+const TAG: f64 = BODY + 5.0;
+/// Half the size of such a tag.
+pub(super) const TAG_HALF: Vector = Vector { x: 56.0, y: 15.0 };
+/// The height of the tag and a label, with values or notes.
+const LABEL: f64 = 52.0;
+/// A narrower picture is that of a phone, whose height is worth using. `www/poster.js` has the same limit.
+const NARROW_PX: f64 = 420.0;
 /// Half the width of a label.
 const LABEL_HALF_WIDTH: f64 = 60.0;
 
@@ -45,13 +54,13 @@ impl Ring {
     pub(crate) fn new(servers: ServerSet) -> Ring {
         let radius = match servers.len() {
             0 | 1 => 0.0,
-            2 => 120.0,
-            3 => 160.0,
-            4 | 5 => 185.0,
+            2 => 150.0,
+            3 => 200.0,
+            4 | 5 => 190.0,
             6 | 7 => 215.0,
             _ => 270.0,
         };
-        Ring { servers, radius: Vector { x: radius, y: radius }, label: 0.0, width: 0.0 }
+        Ring { servers, radius: Vector { x: radius, y: radius }, label: 0.0, width: 0.0, letters: 15.0 }
     }
 
     /// This ring with room for a label beside each server.
@@ -60,7 +69,7 @@ impl Ring {
     }
 
     /// This ring in a picture of this many pixels. Before it is drawn with fewer pixels for a unit than `readable`, it gets
-    /// flatter or narrower.
+    /// flatter or narrower. On a phone it gets higher.
     pub(super) fn fitted(self, width: f64, height: f64, readable: f64) -> Ring {
         const MAX_STRETCH: f64 = 1.6;
         const MIN_STRETCH: f64 = 0.42;
@@ -71,12 +80,21 @@ impl Ring {
         let stretch = |room: f64, span: f64, max: f64| (room / span.max(1.0)).max(MIN_STRETCH).min(max);
         let at = |scale: f64| {
             let x = stretch(width / scale - margin.x, span.x, MAX_STRETCH);
-            let y = stretch(height / scale - margin.y, span.y, 1.0);
+            let y = stretch(height / scale - margin.y, span.y, if width < NARROW_PX { 1.35 } else { 1.0 });
             Ring { radius: Vector { x: (self.radius.x * x).floor(), y: (self.radius.y * y).floor() }, ..self }
         };
         let scales = (0..40).map(|step| readable - 0.02 * f64::from(step)).take_while(|scale| round < *scale);
-        let ring = scales.map(at).find(|ring| ring.has_room()).unwrap_or(self);
-        Ring { width: (ring.extent().y * width / height.max(1.0)).floor().min(3.0 * whole_width), ..ring }
+        let round = (width < NARROW_PX).then_some(round);
+        let ring = scales.chain(round).map(at).find(|ring| ring.has_room()).unwrap_or(self);
+        let scale = (width / ring.view_box()[2]).min(height / ring.extent().y);
+        let width = (ring.extent().y * width / height.max(1.0)).floor().min(3.0 * whole_width);
+        let letters = (10.5 / scale).ceil().min(30.0).max(if scale < 0.85 { 18.0 } else { 15.0 });
+        Ring { width, letters, ..ring }
+    }
+
+    /// Whether the picture is so small that its servers have room only for their names.
+    pub(super) fn is_tiny(self) -> bool {
+        20.0 < self.letters
     }
 
     /// Whether no server and no label touches another.
@@ -85,6 +103,7 @@ impl Ring {
             let ((label, half), (beside, _)) = (self.label(one), self.label(other));
             let is_free = !covers(label, half, self.position(other)) && are_apart(label, beside, half, half);
             2.0 * PLATE + 4.0 <= self.position(one).distance(self.position(other))
+                && !covers(self.tag(one), TAG_HALF, self.position(other))
                 && (self.label == 0.0 || is_free)
         };
         self.servers.iter().all(|one| self.servers.without(one).iter().all(|other| are_clear(one, other)))
@@ -100,16 +119,22 @@ impl Ring {
         Vector { x: self.radius.x * unit.x, y: self.radius.y * unit.y }
     }
 
-    /// How far a label with this many characters moves to the right of its server, so that it stays visible.
-    pub(super) fn shift_of(self, server: ServerId, chars: usize) -> f64 {
+    /// How far a label of half this width moves to the right of its server, so that it stays visible.
+    pub(super) fn shift_of(self, server: ServerId, half_width: f64) -> f64 {
         let ([left, ..], x) = (self.view_box(), self.position(server).x);
-        let max = (-left - chars as f64 * 5.4).max(0.0);
+        let max = (-left - half_width).max(0.0);
         x.max(-max).min(max) - x
     }
 
     /// Whether the label of a server is above it, away from the center.
     pub(crate) fn label_above(self, server: ServerId) -> bool {
         self.position(server).y < 1.0
+    }
+
+    /// The center of the tag with a server's role.
+    pub(super) fn tag(self, server: ServerId) -> Vector {
+        self.position(server)
+            .plus(Vector { x: 0.0, y: TAG }, if self.label_above(server) { -1.0 } else { 1.0 })
     }
 
     /// The center of a server's label, with half its width and height.
@@ -126,6 +151,18 @@ impl Ring {
     /// or below.
     pub(crate) fn client(self, server: ServerId) -> Vector {
         self.position(server).plus(Vector { x: self.side(server), y: 0.0 }, BODY + 92.0)
+    }
+
+    /// The path of a message, from edge to edge.
+    pub(super) fn way(self, from: Endpoint, to: Endpoint) -> Trajectory {
+        let end = |end, other| match (end, other) {
+            (Endpoint::Server(server), _) => (self.position(server), PLATE),
+            (_, Endpoint::Server(server)) => (self.client(server), 0.0),
+            // Clients do not send messages to each other.
+            _ => (ORIGIN, 0.0),
+        };
+        let ((from, leave_from), (to, leave_to)) = (end(from, to), end(to, from));
+        Trajectory::new(from, to, leave_from, leave_to)
     }
 
     /// The side of a server that is away from the center: -1 for left, 1 for right.
@@ -146,7 +183,7 @@ impl Ring {
         let positions = || self.servers.iter().map(|server| self.position(server));
         let [right, bottom] =
             [|at: Vector| at.x, |at: Vector| at.y].map(|of| positions().map(of).fold(0.0, f64::max));
-        let side = if self.label == 0.0 { PLATE + 2.0 } else { LABEL_HALF_WIDTH + 4.0 };
+        let side = if self.label == 0.0 { TAG_HALF.x + 2.0 } else { LABEL_HALF_WIDTH + 4.0 };
         Vector {
             x: 2.0 * (right + side),
             y: self.radius.y + bottom + self.edge(true) + self.edge(1 < self.servers.len()),
@@ -160,7 +197,7 @@ impl Ring {
     }
 
     fn edge(self, has_label: bool) -> f64 {
-        (PLATE + 2.0).max(if has_label { BODY + self.label } else { 0.0 })
+        if has_label { (TAG + TAG_HALF.y + 2.0).max(BODY + self.label) } else { PLATE + 2.0 }
     }
 }
 
@@ -168,7 +205,7 @@ impl Ring {
 pub(super) fn covers(at: Vector, half: Vector, server: Vector) -> bool {
     let away = server.minus(at);
     let beyond = Vector { x: (away.x.abs() - half.x).max(0.0), y: (away.y.abs() - half.y).max(0.0) };
-    beyond.distance(ORIGIN) < PLATE - 1.0
+    beyond.distance(ORIGIN) < PLATE - 2.0
 }
 
 /// Whether two rectangles of these sizes do not overlap.
@@ -203,7 +240,7 @@ impl Trajectory {
     }
 }
 
-const ASIDE: f64 = 11.0;
+const ASIDE: f64 = 8.0;
 
 /// Moves a drawing from the origin to a point.
 pub(crate) fn translate(point: Vector) -> String {

@@ -1,12 +1,14 @@
-//! A server on the stage: its name, its role by shape, its term by number and color, and its votes.
+//! A server on the stage: its name, its term by number and color, and its role in words.
 
 use player::servers::{is_cut_off, membership_for};
-use raft::{Membership, Progress, Role, Term};
+use raft::{Membership, Role, Term};
 use sim::{ClockRate, Status};
 
 use super::arc::Remaining;
+use super::focus::StepFocus;
 use super::inputs::{StageInputs, press_handlers};
 use super::plain;
+use super::plate::Plate;
 use super::ring::{BODY, PLATE, Ring, translate};
 use crate::features::look;
 use crate::features::prelude::*;
@@ -24,11 +26,19 @@ pub(super) struct ServerView {
     pub(super) label: AttrValue,
     class: Classes,
     position: Vector,
+    /// What its tag and its label take up: each center, with half the size.
+    pub(super) areas: Vec<(Vector, Vector)>,
     drawing: Html,
 }
 
-/// Draws a server.
-pub(super) fn view(host: &Host, ring: Ring, inputs: StageInputs<'_>) -> ServerView {
+/// Draws a server. Its tag has the `votes` of a candidate whose tally has found no room.
+pub(super) fn view(
+    host: &Host,
+    ring: Ring,
+    focus: &StepFocus,
+    votes: Option<String>,
+    inputs: StageInputs<'_>,
+) -> ServerView {
     let world = inputs.run.world();
     let (id, status, term, position) = (host.id(), host.status(), host.term(), ring.position(host.id()));
     let membership = membership_for(host, world);
@@ -41,34 +51,36 @@ pub(super) fn view(host: &Host, ring: Ring, inputs: StageInputs<'_>) -> ServerVi
         is_selected.then_some("selected"),
         inputs.has_chosen(id).then_some("chosen"),
         inputs.highlight.servers.contains(id).then_some("lit"),
-        inputs.changed.is_some_and(|changed| changed.server(host)).then_some("changed"),
-        inputs.named.contains(id).then_some("named"),
+        inputs.changed.is_some_and(|changed| inputs.has_tools && changed.server(host)).then_some("changed"),
+        focus.named.contains(id).then_some("named"),
+        (!focus.bright.contains(id)).then_some("quiet"),
         host.is_paused().then_some("paused"),
-        is_pre_candidate(host).then_some("pre"),
         is_outside.then_some("outside"),
     );
     let (what, numbers) = (role_text(host, membership), inputs.highlight.numbers_of(id));
     let values = inputs.is_plain.then(|| plain::values(world, host, inputs.player.hides_commits()));
-    let votes = if inputs.is_plain { Vec::new() } else { votes(host) };
-    let raised = -7.0 * votes.len() as f64;
+    let tag = votes.or_else(|| tag(host, what, inputs.is_plain)).map(|words| Plate::line(words, ring));
+    let remarks = if inputs.is_plain { String::new() } else { remarks(host, inputs) };
+    let has_label = !remarks.is_empty() || values.as_ref().is_some_and(|values| !values.is_empty());
+    // A long role at the edge of the picture moves inward.
+    let tag =
+        tag.map(|tag| (ring.tag(id).plus(Vector { x: ring.shift_of(id, tag.half.x), y: 0.0 }, 1.0), tag));
+    let areas =
+        tag.iter().map(|(at, tag)| (*at, tag.half)).chain(has_label.then(|| ring.label(id))).collect();
     let drawing = html! {
         <>
             <circle class="halo" r={px(PLATE)} />
             { body(host, !is_outside && !membership.is_voter(id)) }
-            <text class="name" y={px(if inputs.is_plain { 8.0 } else { raised - 2.0 })}>{ symbol(host) }{ id }</text>
+            <text class="name" y={if inputs.is_plain || ring.is_tiny() { ".35em" } else { "-1" }}>{ id.to_string() }</text>
             if let Some(values) = &values {
                 { plain::cells(id, values, ring) }
             } else {
-                <text class="term" y={px(raised + 18.0)}>{ if term.0 < 100 { tr!("term {term}") } else { format!("t{term}") } }</text>
-                { outer_label(id, &remarks(host, inputs), ring) }
-            }
-            <g>
-                for (row, votes) in votes.iter().enumerate() {
-                    for (index, &vote) in votes.iter().enumerate() {
-                        { pip(vote, is_pre_candidate(host), (index, votes.len()), row) }
-                    }
+                if !ring.is_tiny() {
+                    <text class="term" y="19">{ if term.0 < 100 { tr!("term {term}") } else { format!("t{term}") } }</text>
                 }
-            </g>
+                { outer_label(id, &remarks, ring) }
+            }
+            { tag.map(|(at, tag)| tag.label("role", at.minus(position))) }
             if !numbers.is_empty() {
                 { badge(&numbers, BODY * 1.15 * ring.side(id)) }
             }
@@ -78,15 +90,27 @@ pub(super) fn view(host: &Host, ring: Ring, inputs: StageInputs<'_>) -> ServerVi
         Some(values) => plain::label(host, &values),
         None => label(world, host, inputs, what),
     };
-    ServerView { id, status, term, is_selected, label: label.into(), class, position, drawing }
+    ServerView { id, status, term, is_selected, label: label.into(), class, position, areas, drawing }
 }
 
-/// What its shape doesn't say: an unusual role, unusual settings, its lease and its region.
+/// Its role in words. Most servers are followers, which need none.
+fn tag(host: &Host, role: &'static str, is_plain: bool) -> Option<String> {
+    match host.status() {
+        Status::Leader if host.is_paused() => Some(tr!("paused leader")),
+        Status::Follower if role == Status::Follower.name() => None,
+        Status::Candidate if is_plain => Some(tr!("wants votes")),
+        Status::Crashed => Some(format!("✕ {}", translated(Status::Crashed.name()))),
+        Status::Leader => Some(format!("★ {}", translated(role))),
+        _ => Some(translated(role).to_owned()),
+    }
+}
+
+/// What its tag doesn't say: the state of a crashed disk, unusual settings, its lease and its region.
 pub(super) fn remarks(host: &Host, inputs: StageInputs<'_>) -> String {
-    let world = inputs.run.world();
+    let (world, status) = (inputs.run.world(), host.status());
     let role = role_text(host, membership_for(host, world));
     let mut remarks = Vec::from_iter(inputs.sites.get(usize::from(host.id().number()) - 1).cloned());
-    remarks.extend((role != host.status().name()).then(|| translated(role).to_owned()));
+    remarks.extend((status == Status::Crashed && role != status.name()).then(|| translated(role).to_owned()));
     remarks.extend(notes(host, world));
     remarks.extend(lease(world, host).map(|_| tr!("lease")));
     remarks.join(translated(", "))
@@ -94,10 +118,10 @@ pub(super) fn remarks(host: &Host, inputs: StageInputs<'_>) -> String {
 
 /// On the side away from the center of the ring, where no messages fly.
 fn outer_label(id: ServerId, words: &str, ring: Ring) -> Html {
-    let y = if ring.label_above(id) { -BODY - 22.0 } else { BODY + 33.0 };
+    let y = if ring.label_above(id) { -BODY - 28.0 } else { BODY + 39.0 };
     html! {
         if !words.is_empty() {
-            <text class="notes" x={px(ring.shift_of(id, language::width(words)))} y={px(y)}>{ words }</text>
+            <text class="notes" x={px(ring.shift_of(id, language::width(words) as f64 * 0.3 * ring.letters))} y={px(y)}>{ words }</text>
         }
     }
 }
@@ -172,7 +196,7 @@ fn label(world: &World, host: &Host, inputs: StageInputs<'_>, what: &str) -> Str
     parts.push(translated(what).to_owned());
     parts.extend(host.is_paused().then(name));
     parts.push(tr!("term {}", host.term()));
-    if let Some(Role::Candidate(candidate)) = role(host) {
+    if let Some(Role::Candidate(candidate)) = role(host).filter(|_| !inputs.player.waits_for_answer()) {
         parts.push(match (candidate.is_pre_vote(), candidate.granted().len()) {
             (true, 1) => tr!("1 pre-vote"),
             (true, votes) => tr!("{votes} pre-votes"),
@@ -192,32 +216,6 @@ fn label(world: &World, host: &Host, inputs: StageInputs<'_>, what: &str) -> Str
     let server = host.server().filter(|_| !inputs.player.hides_commits());
     parts.extend(server.map(|server| tr!("committed {}", server.state().commit_index())));
     parts.join(translated(", "))
-}
-
-/// The class of each candidate's vote, for each half of the configuration that it uses; in a joint configuration the old
-/// half comes first. For a leader: which servers have a joint configuration.
-pub(super) fn votes(host: &Host) -> Vec<Vec<&'static str>> {
-    let Some(server) = host.server() else {
-        return Vec::new();
-    };
-    let membership = server.state().membership();
-    let halves = membership.is_joint().then_some(membership.outgoing).into_iter().chain([membership.voters]);
-    let (granted, refused) = match server.role() {
-        Role::Candidate(candidate) => (candidate.granted(), candidate.refused()),
-        Role::Leader(leader) if membership.is_joint() => {
-            let index = server.state().log().membership_index();
-            let holds = |(_, progress): &(ServerId, &Progress)| index <= progress.match_index;
-            let own = (index <= server.state().log().durable_index()).then_some(host.id());
-            (leader.followers().filter(holds).map(|(id, _)| id).chain(own).collect(), ServerSet::EMPTY)
-        }
-        Role::Follower(_) | Role::Leader(_) => return Vec::new(),
-    };
-    let vote = |voter| match voter {
-        voter if granted.contains(voter) => "pip yes",
-        voter if refused.contains(voter) => "pip no",
-        _ => "pip wait",
-    };
-    halves.map(|half| half.iter().map(vote).collect()).collect()
 }
 
 /// A server that reacts to clicks.
@@ -245,7 +243,7 @@ fn badge(numbers: &str, x: f64) -> Html {
     }
 }
 
-/// A voter is round and a learner is square. A paused server is hatched, and its timer does not move.
+/// A voter is round and a learner is square. A paused server is hatched.
 fn body(host: &Host, is_learner: bool) -> Html {
     let half = BODY * 0.86;
     let shape = |class: &'static str, fill: Option<&'static str>| match is_learner {
@@ -259,30 +257,7 @@ fn body(host: &Host, is_learner: bool) -> Html {
             { shape("body", None) }
             if host.is_paused() {
                 { shape("hatch", Some("url(#hatch)")) }
-                <circle class="deadline stopped" r={px(BODY + 7.0)} />
             }
         </>
     }
-}
-
-fn symbol(host: &Host) -> &'static str {
-    match host.status() {
-        _ if host.is_paused() => "‖",
-        Status::Candidate if is_pre_candidate(host) => "?",
-        status => text::sign(status),
-    }
-}
-
-/// A vote: filled if granted, crossed if refused, hollow if pending. A pre-vote is square, because it is
-/// not a vote yet.
-fn pip(class: &'static str, pre_vote: bool, (index, all): (usize, usize), row: usize) -> Html {
-    let gap = (1.5 * BODY / all as f64).min(12.0);
-    let x = (index as f64 - (all - 1) as f64 / 2.0) * gap;
-    let y = BODY * 0.66 - x * x / 90.0 - row as f64 * 10.0;
-    let r = (gap * 0.4).min(4.6);
-    if pre_vote {
-        let side = px(2.0 * r);
-        return html! { <rect {class} x={px(x - r)} y={px(y - r)} width={side.clone()} height={side} /> };
-    }
-    html! { <circle {class} cx={px(x)} cy={px(y)} r={px(r)} /> }
 }

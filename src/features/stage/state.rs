@@ -3,7 +3,6 @@
 use language::translatable;
 use language::{gap, tr, translated};
 use player::servers::{all_servers, has_quorum, sides};
-use player::{Named, Player, Prompt};
 use raft::{Command, Entry, ServerSet};
 use sim::{Client, Host, Operation, Status, World};
 
@@ -105,17 +104,6 @@ pub(crate) fn event(world: &World) -> String {
     format!("{}{split}{what}", crashed_prefix(world))
 }
 
-/// The servers that the reader reads about: in a step, or in the [`event`] at which a beginners' lesson waits.
-pub(super) fn named(player: &Player) -> ServerSet {
-    let waits = player.is_for_beginners() && !player.is_playing() && !player.is_hands_on_task();
-    if !waits || player.prompt() != Prompt::Event {
-        return player.named().servers;
-    }
-    let mut named = Named::default();
-    named.read(&event(player.world()), all_servers(player.world()));
-    named.servers
-}
-
 /// The beginning of a text, if servers have crashed: *S1 and S2 have crashed.*
 fn crashed_prefix(world: &World) -> String {
     let crashed = with(world, Status::Crashed);
@@ -136,7 +124,7 @@ fn without_leader(world: &World, groups: &[ServerSet], problem: &str) -> String 
         None if !groups.is_empty() => {
             tr!("{problem} The network is split, and no side has more than half of the servers.")
         }
-        None => tr!("{problem} The first server whose arc runs out asks the others for their votes."),
+        None => tr!("{problem} The first server whose timer runs out asks the others for their votes."),
     }
 }
 
@@ -270,7 +258,7 @@ mod tests {
         act(&mut page, crash(1));
         page.update(stage::Command::Send, &mut Vec::new());
         let text = sentence(page.player.world());
-        assert!(text.starts_with("x=8 has to wait for a new leader. The first server whose arc"), "{text}");
+        assert!(text.starts_with("x=8 has to wait for a new leader. The first server whose timer"), "{text}");
         until(&mut page, "x=8 has to wait until its client finds the new leader");
         until(&mut page, "The other four still have x=8.");
         act(&mut page, crash(2));

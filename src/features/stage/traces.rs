@@ -1,38 +1,35 @@
 //! Traces of messages: where they were lost, how they flow at speeds that are too high to follow one, and
 //! the highlighted chain of causes.
 
-use std::cell::LazyCell;
-
 use experiment::News;
 use player::Dropped;
 use sim::{Endpoint, EventKind, LossCause, MessageId};
 
 use super::inputs::{LOST_AFTER, StageInputs, progress};
-use super::islands::NetworkSide;
-use super::links::CROSS;
 use super::message::badge;
-use super::ring::{Ring, Trajectory, translate};
+use super::plate::Plate;
+use super::ring::{Ring, Trajectory};
+use super::space::Space;
 use super::traffic::Traffic;
-use super::{islands, shape};
 use crate::features::prelude::*;
 use crate::ui::point::{Vector, draw_arrow};
 
 /// An ✕ where a message was lost.
-#[derive(Clone, Copy, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug)]
 pub(super) struct LossView {
     pub(super) id: MessageId,
-    pub(super) at: Vector,
+    at: Vector,
+    plate: Plate,
     /// Its age, in tenths of the time that it is visible.
-    pub(super) age: u64,
+    age: u64,
 }
 
 /// How long the ✕ of a lost message is visible, in virtual time.
 const FADE_US: u64 = 20_000;
 
 /// The messages that were lost recently, or by the latest step.
-pub(super) fn losses(inputs: StageInputs<'_>, ring: Ring, groups: &[NetworkSide]) -> Vec<LossView> {
+pub(super) fn losses(inputs: StageInputs<'_>, space: &mut Space) -> Vec<LossView> {
     let world = inputs.run.world();
-    let buttons = LazyCell::new(|| islands::buttons(ring, groups));
     // In tenths of the time that it is visible.
     let age = |at: Time| world.now().since(at).as_micros() * 10 / FADE_US;
     let is_fresh = |moment: Moment| age(moment.at) < 10 || moment.events == world.events();
@@ -40,14 +37,22 @@ pub(super) fn losses(inputs: StageInputs<'_>, ring: Ring, groups: &[NetworkSide]
     let lost = fresh.filter_map(|item| {
         let News::Happened(event) = &item.news else { return None };
         let EventKind::Lost { id, packet, cause } = &event.kind else { return None };
-        let at = islands::clear_of(&buttons, shape::way(packet, ring), where_lost(*cause));
-        Some(LossView { id: *id, at, age: age(event.at).min(9) })
+        Some((*id, packet, where_lost(*cause), age(event.at).min(9)))
     });
-    let dropped = inputs.dropped.filter(|dropped| age(dropped.at) < 10).map(|Dropped { id, flight, at }| {
-        let way = shape::way(&flight.packet, ring);
-        LossView { id: *id, at: way.at(progress(*at, inputs, *id, flight)), age: age(*at) }
+    let dropped = inputs.dropped.filter(|dropped| age(dropped.at) < 10);
+    let dropped = dropped.map(|Dropped { id, flight, at }| {
+        (*id, &flight.packet, progress(*at, inputs, *id, flight), age(*at))
     });
-    lost.chain(dropped).collect()
+    let place = |(id, packet, wanted, age): (MessageId, &sim::Packet, u64, u64)| {
+        let way = space.ring.way(packet.from(), packet.to());
+        [tr!("✕ lost"), "✕".to_owned()].into_iter().find_map(|words| {
+            let plate = Plate::line(words, space.ring);
+            let at = way.at(space.along(way, plate.half, wanted)?);
+            space.take(at, plate.half);
+            Some(LossView { id, at, plate, age })
+        })
+    };
+    dropped.into_iter().chain(lost).filter_map(place).collect()
 }
 
 fn where_lost(cause: LossCause) -> u64 {
@@ -55,13 +60,12 @@ fn where_lost(cause: LossCause) -> u64 {
         LossCause::Intercepted => 100,
         LossCause::LinkCut | LossCause::Dropped => 420,
         LossCause::Chance => LOST_AFTER,
-        LossCause::ReceiverCrashed | LossCause::OtherCluster => 1_000,
+        LossCause::ReceiverCrashed | LossCause::OtherCluster => 850,
     }
 }
 
-pub(super) fn loss(LossView { id, at, age }: &LossView) -> Html {
-    let opacity = format!("0.{}", 10 - age.clamp(&1, &9));
-    html! { <g key={id.0}><path class="cross lost" transform={translate(*at)} {opacity} d={CROSS} /></g> }
+pub(super) fn loss(LossView { id, at, plate, age }: &LossView) -> Html {
+    html! { <g key={id.0} opacity={format!("0.{}", 10 - age.clamp(&1, &9))}>{ plate.label("lost", *at) }</g> }
 }
 
 /// All recent traffic, in wedges that are wide at the sender and narrow at the receiver.
@@ -71,7 +75,7 @@ pub(super) fn flows(traffic: &Traffic, ring: Ring) -> String {
     let ways = ends.iter().flat_map(|from| ends.iter().map(move |to| (*from, *to)));
     let wedge = |(from, to)| match traffic.flow_width(from, to) {
         0 => String::new(),
-        flow_width => wedge(shape::between(from, to, ring, 4.0), flow_width),
+        flow_width => wedge(ring.way(from, to), flow_width),
     };
     ways.map(wedge).collect()
 }
@@ -101,7 +105,7 @@ fn arrow(from: Endpoint, to: Endpoint, number: u32, ring: Ring) -> Html {
     if from == to || !exists(from) || !exists(to) {
         return html! {};
     }
-    let way = shape::between(from, to, ring, 0.0);
+    let way = ring.way(from, to);
     let mut path = String::new();
     draw_arrow(&mut path, [way.start, way.end], Some((12.0, 6.0)));
     html! {

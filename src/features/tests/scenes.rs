@@ -40,16 +40,24 @@ fn the_first_visit_shows_a_value_on_all_servers_and_heartbeats() {
 }
 
 #[test]
-fn a_click_on_a_server_of_the_start_page_opens_its_menu_and_an_action_closes_it() {
+fn on_the_start_page_a_click_crashes_a_server_and_the_next_one_restarts_it() {
     let mut page = first_visit();
-    click(&mut page, S2);
-    assert_eq!((route(&page), page.player.selected_server()), (Route::Playground, Some(S2)));
-    update(&mut page, server::Command::Do(sim::ServerAction::Crash));
-    assert!(
-        page.player.world().server(S2).is_none()
-            && page.player.selection().is_none()
-            && page.player.is_moving()
-    );
+    for runs in [false, true] {
+        click(&mut page, S2);
+        assert_eq!(
+            (route(&page), page.player.world().server(S2).is_some()),
+            (Route::Scene(Scene::Welcome), runs)
+        );
+        assert!(page.player.selection().is_none() && page.player.is_moving());
+    }
+}
+
+#[test]
+fn free_play_on_the_site_has_its_tools_from_the_start() {
+    let mut page = first_visit();
+    page.screen.location.site = Some("/".to_owned());
+    update(&mut page, look::Command::Play);
+    assert_eq!((route(&page), page.screen.detail(&page.player)), (Route::Playground, Detail::Tools));
 }
 
 #[test]
@@ -84,10 +92,12 @@ fn the_drawer_opens_and_closes_without_losing_the_place_in_a_lesson() {
 fn every_place_has_an_address_of_its_own_that_leads_there() {
     for place in Route::all().into_iter().filter(|place| *place != Route::Help) {
         assert_eq!(Route::parse(&place.path()), Some(place));
-        assert_eq!(route(&visit(&format!("at={}", place.path()))), place);
+        // The playground opens with this tool.
+        let reached = if place == Route::Tool(Tab::Why) { Route::Playground } else { place };
+        assert_eq!(route(&visit(&format!("at={}", place.path()))), reached);
         let mut page = first_visit();
         update(&mut page, place.command());
-        assert_eq!(route(&page), place);
+        assert_eq!(route(&page), reached);
     }
 }
 

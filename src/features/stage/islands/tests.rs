@@ -133,26 +133,6 @@ fn a_partition_can_be_healed_at_its_gap_unless_the_islands_cross() {
 }
 
 #[test]
-fn the_cross_of_a_lost_message_covers_no_button() {
-    let ring = ring(5);
-    for groups in partitions(5, 2) {
-        let labels = buttons(ring, &groups);
-        for (from, to) in groups[0].servers.iter().flat_map(|a| groups[1].servers.iter().map(move |b| (a, b)))
-        {
-            for (from, to) in [(from, to), (to, from)] {
-                let margin = BODY + 14.0;
-                let way = Trajectory::new(ring.position(from), ring.position(to), margin, margin);
-                let at = clear_of(&labels, way, 420);
-                let covers = |(label, half): &(Vector, Vector)| {
-                    (at.x - label.x).abs() < half.x + 7.0 && (at.y - label.y).abs() < half.y + 7.0
-                };
-                assert!(!labels.iter().any(covers), "{from} to {to}: {groups:?}");
-            }
-        }
-    }
-}
-
-#[test]
 fn a_side_counts_the_voters_although_a_new_server_knows_no_members_yet() {
     let text = "servers 3\nelect S1\nrequest set x 1\nuntil C1 answered\nadd S4\npartition S1 | S2 S3 S4";
     let mut run = Experiment::new(scenario::Scenario::parse(text).unwrap()).unwrap();

@@ -3,7 +3,7 @@ use sim::ServerAction;
 
 use super::*;
 use crate::features::shared::options::Options;
-use crate::features::stage::server::votes;
+use crate::features::stage::plain;
 use crate::features::{Command, Page, lesson, look, server, stage, time};
 
 fn view(page: &Page) -> PictureView {
@@ -70,8 +70,8 @@ fn a_candidate_shows_the_votes_of_its_configuration() {
     });
     update(&mut page, Command::Look(look::Command::Select(s4)));
     update(&mut page, Command::Server(server::Command::Do(ServerAction::TimeOut)));
-    until(&mut page, |page| votes(&page.player.world().hosts()[3]).concat().contains(&"pip yes"));
-    assert_eq!(votes(&page.player.world().hosts()[3])[0].len(), 4);
+    let tallies = tally::tallies(StageInputs::of(&page.view_context().for_feature()));
+    assert_eq!(tallies.iter().map(|tally| &tally.lines).collect::<Vec<_>>(), [&["1 of 4 votes", "needs 3"]]);
 }
 
 #[test]
@@ -87,10 +87,9 @@ fn a_dropped_message_leaves_a_mark_that_fades() {
     let mut page = page("servers=3&paused");
     until(&mut page, |page| 1 < page.player.world().flights().count());
     let (id, _) = page.player.world().flights().last().unwrap();
-    let at = view(&page).messages.iter().find(|(message, _)| message.id == id).unwrap().1.position;
     page.act(sim::Action::Message(id, sim::MessageAction::Drop));
-    let marks = |page: &Page| view(page).losses.iter().map(|loss| (loss.id, loss.at)).collect::<Vec<_>>();
-    assert_eq!(marks(&page), [(id, at)]);
+    let marks = |page: &Page| view(page).losses.iter().map(|loss| loss.id).collect::<Vec<_>>();
+    assert_eq!(marks(&page), [id]);
     update(&mut page, Command::Time(time::Command::PreviousEvent));
     assert_eq!(marks(&page), [], "it is on its way again");
     until(&mut page, |page| view(page).losses.is_empty() && page.player.world().flight(id).is_none());
@@ -148,7 +147,7 @@ fn paused_servers_empty_disks_and_slow_disks_are_labelled() {
     let act = |page: &mut Page, action| page.act(sim::Action::Server(id, action));
     act(&mut page, ServerAction::Pause);
     assert!(label(&page).starts_with("S2, paused, follower, term 0"), "{}", label(&page));
-    assert!(view(&page).timers.iter().all(|(server, _)| *server != id), "its arc stands still");
+    assert!(view(&page).timers.iter().all(|(server, _)| *server != id), "its timer stands still");
     act(&mut page, ServerAction::SetClock(sim::ClockRate::new(1_500).unwrap()));
     act(&mut page, ServerAction::SetDiskLatency(sim::Span::millis(40, 40)));
     assert!(label(&page).contains("clock ×1.5, disk 40 ms"), "{}", label(&page));
@@ -183,7 +182,7 @@ fn queued_requests_are_counted_next_to_the_button() {
     for _ in 0..15 {
         update(&mut page, Command::Stage(stage::Command::Send));
     }
-    let toolbar = stage::toolbar(&page.view_context().for_feature(), &Callback::noop());
+    let toolbar = stage::toolbar(&page.view_context().for_feature(), false, &Callback::noop());
     assert!(crate::features::tests::texts(toolbar).contains(&"14 queued".to_owned()));
 }
 
@@ -198,7 +197,7 @@ fn what_a_question_depends_on_is_told_as_well_as_drawn() {
         page
     };
     let told = plain::drawn(&asked("basics-3-leader").player);
-    let left = told.strip_prefix("Time left to wait: ").expect("it is about the arcs");
+    let left = told.strip_prefix("Time left to wait: ").expect("it is about the timers");
     assert_eq!(left.matches(" %").count(), 5, "{told}");
     let unsaved = asked("basics-5-unsaved");
     assert_eq!(plain::drawn(&unsaved.player), "x=2 on S1 isn't safe yet.");
@@ -207,4 +206,114 @@ fn what_a_question_depends_on_is_told_as_well_as_drawn() {
     // The picture hides which side of a partition has a majority, and so do the words.
     let split = view(&asked("basics-6-split")).background;
     assert_eq!(split.groups[0].label(split.seen), "S1 and S2 can reach each other");
+}
+
+/// Calls `check` at each step of a lesson, with the name of the step. The first button answers each question.
+fn each_step(name: &str, mut check: impl FnMut(&mut Page, &str)) {
+    let mut page = page(&format!("scenario={name}"));
+    loop {
+        let step = format!("{name} {:?}", page.player.sentence());
+        check(&mut page, &step);
+        if !page.player.has_next_step() {
+            return;
+        }
+        let next = page.next_without_answer();
+        update(&mut page, Command::Lesson(next));
+        while page.player.is_moving() && !page.player.is_hands_on_task() {
+            update(&mut page, Command::Time(time::Command::Pass(250_000)));
+        }
+    }
+}
+
+/// The picture at the first step whose sentence begins so.
+fn at_step(name: &str, beginning: &str) -> PictureView {
+    let mut found = None;
+    each_step(name, |page, _| {
+        if found.is_none() && crate::features::lesson::step::said(&page.player, 0).starts_with(beginning) {
+            found = Some(view(page));
+        }
+    });
+    found.expect("the lesson has this step")
+}
+
+fn words(view: &PictureView) -> Vec<&str> {
+    view.messages.iter().filter_map(|(message, _)| Some(&*message.plate.as_ref()?.lines[0])).collect()
+}
+
+#[test]
+fn messages_say_what_they_are() {
+    assert_eq!(words(&at_step("log-replication", "S1 adds the command")), ["Store x←7"; 2]);
+    assert_eq!(words(&at_step("log-replication", "The entry is on their disks"))[2..], ["Stored"; 2]);
+    assert!(words(&at_step("election-first", "More than half")).contains(&"Heartbeat"));
+}
+
+#[test]
+fn what_a_step_names_is_bright_with_its_messages_and_the_rest_is_quiet() {
+    let view = at_step("log-heartbeat-check", "S1 leads term 3");
+    assert_eq!(view.background.focus.bright, [1, 3].map(ServerId::new).into_iter().collect());
+    for (message, _) in &view.messages {
+        let is_for_s3 = message.flight.packet.to() == sim::Endpoint::Server(ServerId::new(3));
+        assert_eq!((message.is_bright, message.plate.is_some()), (is_for_s3, is_for_s3));
+    }
+}
+
+#[test]
+fn a_new_leader_keeps_the_votes_that_it_got_as_gray_lines() {
+    let texts = crate::features::tests::texts(at_step("election-first", "More than half").replies);
+    assert!(texts.contains(&"said “Yes”".to_owned()), "{texts:?}");
+}
+
+/// No message lies on a server or on another one, and no tally stands beside an open question.
+fn holds_at_each_step_of(name: &str) {
+    each_step(name, |page, step| {
+        let inputs = StageInputs::of(&page.view_context().for_feature());
+        assert!(!page.player.waits_for_answer() || tally::tallies(inputs).is_empty(), "{step}");
+        for (width, height) in [(374, 150), (374, 260), (374, 480), (500, 540)] {
+            update(page, Command::Stage(stage::Command::Resize(width, height)));
+            let view = view(page);
+            let ring = view.background.ring;
+            let size = |message: &MessageView| message.plate.as_ref().map(|plate| plate.half);
+            for (index, (message, at)) in view.messages.iter().enumerate() {
+                let half = size(message).unwrap_or(crate::ui::point::ORIGIN);
+                let is_on = |server| stage::ring::covers(at.position, half, ring.position(server));
+                assert!(!ring.servers.iter().any(is_on), "{step}, {height} high: {:?}", message.flight);
+                for (other, there) in &view.messages[..index] {
+                    let sizes = size(message).zip(size(other));
+                    let are_apart =
+                        |(one, other)| stage::ring::are_apart(at.position, there.position, one, other);
+                    assert!(sizes.is_none_or(are_apart), "{step}, {height} high");
+                }
+            }
+        }
+    });
+}
+
+#[test]
+fn messages_lie_on_nothing_and_no_tally_answers_a_question() {
+    ["election-same-candidate", "log-figure-7", "basics-6-split"].into_iter().for_each(holds_at_each_step_of);
+}
+
+#[test]
+#[ignore = "slow"]
+fn sweep_messages_lie_on_nothing_and_no_tally_answers_a_question() {
+    lessons::LESSONS.iter().for_each(|lesson| holds_at_each_step_of(lesson.name));
+}
+
+#[test]
+fn a_timer_is_drawn_once_the_lesson_says_so_and_labeled_until_the_reader_has_met_it() {
+    assert!(at_step("log-replication", "S1 adds the command").timers.is_empty());
+    let mut page = page("servers=3");
+    assert!(view(&page).background.taught.is_some());
+    let mut effects = Vec::new();
+    for _ in 0..50 {
+        page.update(time::Command::Pass(250_000), &mut effects);
+    }
+    assert_eq!(view(&page).background.taught, None);
+    let saved = effects.into_iter().find_map(|effect| match effect {
+        SideEffect::SavePreferences(text) => Some(text),
+        _ => None,
+    });
+    let mut again = self::page("servers=3");
+    again.restore_preferences(&saved.expect("it is remembered"));
+    assert_eq!((view(&again).background.taught, view(&again).timers.len()), (None, 3));
 }

@@ -1,0 +1,193 @@
+//! Where the messages are drawn. A message slides along its link to the nearest free place, never over a server. Without
+//! room for its words, it is a dot.
+
+use sim::{Endpoint, Flight};
+
+use super::focus::StepFocus;
+use super::inputs::{LOST_AFTER, StageInputs, progress, visible};
+use super::message::{self, MessageView};
+use super::plate::Plate;
+use super::ring::{PLATE, Trajectory, are_apart, translate, turn};
+use super::space::Space;
+use super::wording;
+use crate::features::prelude::*;
+use crate::features::shared::pace::SteadyPace;
+use crate::ui::Movement;
+use crate::ui::point::{Vector, px};
+
+/// More words can't be read at a glance.
+const MAX_WORDED: usize = 4;
+/// Words keep to this part of their way, in thousandths, because the ends are crowded.
+const MIDDLE: [u64; 2] = [350, 750];
+/// Half the size of a dot, with its margin.
+pub(super) const DOT: Vector = Vector { x: 8.0, y: 8.0 };
+
+/// Where a message is.
+#[derive(Clone, PartialEq)]
+pub(super) struct Placement {
+    pub(super) way: Trajectory,
+    /// Its position, or where it starts if the browser moves it.
+    pub(super) position: Vector,
+    pub(super) movement: Option<Movement>,
+    /// How much of its way lies behind it, in thousandths.
+    behind: u64,
+}
+
+impl Placement {
+    fn still(way: Trajectory, behind: u64) -> Placement {
+        Placement { way, position: way.at(behind), movement: None, behind }
+    }
+}
+
+/// A message that the browser moves. It waits at both ends of its free stretch, and has its true speed in between.
+struct Glide<'a> {
+    flight: &'a Flight,
+    way: Trajectory,
+    stretch: [u64; 2],
+    half: Vector,
+}
+
+impl Glide<'_> {
+    fn reach(&self) -> u64 {
+        if self.flight.doomed { LOST_AFTER } else { 1_000 }
+    }
+
+    fn duration_us(&self) -> u64 {
+        self.flight.arrives.since(self.flight.sent).as_micros().max(1)
+    }
+
+    fn at(&self, time: Time) -> Vector {
+        let part = time.since(self.flight.sent).as_micros() * self.reach() / self.duration_us();
+        self.way.at(part.min(self.stretch[1]).max(self.stretch[0]))
+    }
+
+    /// Whether it will touch another one.
+    fn meets(&self, other: &Glide<'_>, now: Time) -> bool {
+        let left = self.flight.arrives.min(other.flight.arrives).since(now).as_micros();
+        let mut times = (0..=4).map(|quarter| now + Duration::from_micros(left * quarter / 4));
+        times.any(|time| !are_apart(self.at(time), other.at(time), self.half, other.half))
+    }
+
+    fn placement(&self, pace: SteadyPace) -> Placement {
+        let [from, to] = self.stretch;
+        let time =
+            |part| pace.moment_ms(self.flight.sent.as_micros() + self.duration_us() * part / self.reach());
+        // At its end it stays until the program notices. An animation that began later would cost a frame.
+        let times = [time(0), time(from), time(to), time(self.reach().max(to)) + 1_000.0];
+        let moved = |at: Vector| format!("translate({}px,{}px)", px(at.x), px(at.y)).into();
+        let transforms = [from, from, to, to].map(|part| moved(self.way.at(part)));
+        Placement { movement: Some(Movement { times, transforms }), ..Placement::still(self.way, from) }
+    }
+}
+
+/// Places the visible messages. `has_clients` says that the clients stand in the picture, instead of their messages.
+pub(super) fn place(
+    space: &mut Space,
+    focus: &StepFocus,
+    has_clients: bool,
+    inputs: StageInputs<'_>,
+) -> Vec<(MessageView, Placement)> {
+    let (world, ring) = (inputs.run.world(), space.ring);
+    let mut flights = visible(inputs);
+    // The newest get words first. But in motion the oldest keep theirs, or words would flicker.
+    flights.sort_by_key(|(id, flight)| {
+        let age = if inputs.pace.is_some() { id.0 } else { u64::MAX - id.0 };
+        (inputs.selection != Some(Selected::Message(*id)), !focus.has(&flight.packet), flight.waits, age)
+    });
+    let (mut placed, mut glides, mut worded) = (Vec::new(), Vec::<Glide<'_>>::new(), 0);
+    for (id, flight) in flights {
+        let (from, to) = (flight.packet.from(), flight.packet.to());
+        let (way, is_bright) = (ring.way(from, to), focus.has(&flight.packet));
+        let (wording, wanted) =
+            (wording::of(&flight.packet, world, inputs.is_plain), progress(world.now(), inputs, id, flight));
+        let state = match () {
+            () if flight.held.is_some() => Some(tr!("held")),
+            () if flight.waits => Some(tr!("waiting")),
+            () => wording::check(&flight.packet, &focus.entries),
+        };
+        let client = match (from, to) {
+            (Endpoint::Client(_), Endpoint::Server(server)) => Some((server, tr!("from a client"))),
+            (Endpoint::Server(server), Endpoint::Client(_)) => Some((server, tr!("to the client"))),
+            _ => None,
+        };
+        if client.is_some() && has_clients {
+            continue;
+        }
+        let second = state.or_else(|| client.as_ref().map(|(_, whose)| whose.clone()));
+        let plates =
+            [second.map(|second| vec![wording.words.clone(), second]), Some(vec![wording.words.clone()])];
+        let may_speak = is_bright && worded < MAX_WORDED || inputs.selection == Some(Selected::Message(id));
+        let plates =
+            plates.into_iter().flatten().filter(|_| may_speak).map(|lines| Some(Plate::new(lines, ring)));
+        let pace = inputs.pace.filter(|_| !flight.waits && flight.held.is_none() && !inputs.reduced_motion);
+        let found = plates.chain([None]).find_map(|plate| {
+            let half = plate.as_ref().map_or(DOT, |plate| plate.half.plus(DOT, 0.25));
+            let [first, last] = if plate.is_some() && !flight.waits { MIDDLE } else { [0, 1_000] };
+            let placement = match (&client, pace) {
+                (Some((server, _)), _) => to_client(*server, from, half, space)?,
+                (None, Some(pace)) => {
+                    let [start, end] = space.stretch(way, half)?;
+                    let last = if flight.doomed { last.min(LOST_AFTER) } else { last };
+                    let glide = Glide {
+                        flight,
+                        way,
+                        stretch: [first, last].map(|part| part.clamp(start, end)),
+                        half,
+                    };
+                    let placement = glide.placement(pace);
+                    if plate.is_some() && glides.iter().any(|other| glide.meets(other, world.now())) {
+                        return None;
+                    }
+                    glides.extend(plate.is_some().then_some(glide));
+                    placement
+                }
+                (None, None) => {
+                    let part = space.along(way, half, wanted.clamp(first, last))?;
+                    space.take(way.at(part), half);
+                    Placement::still(way, part)
+                }
+            };
+            Some((plate, placement))
+        });
+        // A link is so crowded that dots lie on each other.
+        let crowded = || Placement::still(way, Space::new(ring).along(way, DOT, wanted).unwrap_or(wanted));
+        let (plate, placement) = found.unwrap_or_else(|| (None, crowded()));
+        worded += usize::from(plate.is_some());
+        placed.push((message::view(id, flight, wording, plate, is_bright, inputs), placement));
+    }
+    // The order of the Tab key must not change.
+    placed.sort_by_key(|(message, _)| message.id);
+    placed
+}
+
+/// Clients have no place in the ring, so their messages stand beside the server, with an arrow to it or from it.
+fn to_client(server: ServerId, from: Endpoint, half: Vector, space: &mut Space) -> Option<Placement> {
+    let (position, center) = (space.beside(server, half, 22.0)?, space.ring.position(server));
+    let heading = position.minus(center).unit();
+    let inside = (half.x / heading.x.abs().max(0.001)).min(half.y / heading.y.abs().max(0.001));
+    let (near, far) = (center.plus(heading, PLATE), position.plus(heading, -inside));
+    let (start, end) = if from == Endpoint::Server(server) { (near, far) } else { (far, near) };
+    let way = Trajectory { start, end, heading: end.minus(start).unit() };
+    Some(Placement { position, ..Placement::still(way, 1_000) })
+}
+
+/// An arrow along a path, which is solid up to `behind` and dotted ahead.
+pub(super) fn arrow(class: Classes, way: Trajectory, behind: Html) -> Html {
+    let length = px(way.start.distance(way.end));
+    html! {
+        <g {class} transform={format!("{} {}", translate(way.start), turn(way.heading))}>
+            <path class="rest" d={format!("M0 0H{length}")} />
+            <path d={format!("M{length} 0m-9 -5.5l9 5.5l-9 5.5")} />
+            { behind }
+        </g>
+    }
+}
+
+/// The link of a message.
+pub(super) fn draw_way((placement, is_bright): &(Placement, bool)) -> Html {
+    let Placement { way, movement, behind, .. } = placement;
+    let solid = html! { <path d={format!("M0 0H{}", px(way.start.distance(way.at(*behind))))} /> };
+    // Only what the eye follows moves, because each animation costs time in every frame.
+    let class = classes!("trail", movement.is_some().then_some("gliding"), (!is_bright).then_some("quiet"));
+    arrow(class, *way, solid)
+}

@@ -1,0 +1,40 @@
+//! The election timers in the picture: when they are drawn, and the label that explains them once.
+
+use sim::Status;
+
+use super::arc::{Remaining, timeout};
+use super::inputs::StageInputs;
+use super::plate::Plate;
+use super::ring::PLATE;
+use super::space::Space;
+use crate::features::prelude::*;
+
+/// Tasks lengthen timers so that no election spoils them. The reader must not wait for one.
+pub(crate) fn is_long(world: &World, host: &Host) -> bool {
+    Duration::from_millis(10_000) <= world.setup().of(host.id()).config.election_timeout_min
+}
+
+/// The timers that are drawn.
+pub(super) fn running(inputs: StageInputs<'_>) -> impl Iterator<Item = (&Host, Remaining)> {
+    let world = inputs.run.world();
+    let matters = move |host: &&Host| {
+        inputs.has_timers
+            && (!inputs.is_plain || host.status() == Status::Follower)
+            && (inputs.has_tools || !is_long(world, host))
+    };
+    world.hosts().iter().filter(matters).filter_map(|host| Some((host, timeout(world, host)?)))
+}
+
+/// The label for a reader who hasn't met a timer yet, and the server that it points at.
+pub(super) fn explanation(space: &mut Space, inputs: StageInputs<'_>) -> Option<(ServerId, Html)> {
+    let servers: Vec<ServerId> = running(inputs).map(|(host, _)| host.id()).collect();
+    let mut tries =
+        [true, false].into_iter().flat_map(|is_whole| servers.iter().rev().map(move |id| (is_whole, *id)));
+    tries.find_map(|(is_whole, server)| {
+        let lines = [tr!("timer"), tr!("at zero: an election")];
+        let plate = Plate::new(lines.into_iter().take(1 + usize::from(is_whole)).collect(), space.ring);
+        let (at, center) = (space.beside(server, plate.half, 8.0)?, space.ring.position(server));
+        let pointer = format!("M{}L{at}", center.plus(at.minus(center).unit(), PLATE));
+        Some((server, html! { <><path class="pointer" d={pointer} />{ plate.label("taught", at) }</> }))
+    })
+}

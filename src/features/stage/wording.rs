@@ -1,0 +1,102 @@
+//! What each message says, in everyday words. Its card has the name and the fields of the paper.
+
+use raft::{AppendEntries, AppendOutcome, Body, Command, InstallOutcome, Message, VotePurpose};
+use sim::{Answer, Ask, Operation, Packet};
+
+use crate::features::prelude::*;
+
+/// What a message says.
+pub(super) struct Wording {
+    pub(super) words: String,
+    /// Its classes: whether it asks, agrees or refuses.
+    pub(super) class: &'static str,
+}
+
+pub(super) fn of(packet: &Packet, world: &World, is_plain: bool) -> Wording {
+    let asks = |words| Wording { words, class: "ask" };
+    let answers = |agrees, words| Wording { words, class: if agrees { "yes" } else { "no" } };
+    let message = match packet {
+        Packet::Raft(message) => message,
+        Packet::Request { ask: Ask::Operation(operation), .. } => return asks(asked(*operation)),
+        Packet::Request { ask: Ask::Session, .. } => return asks(tr!("New session")),
+        Packet::Answer { answer, .. } => {
+            return match *answer {
+                Answer::Done { .. } | Answer::Accepted | Answer::SessionOpened { .. } => {
+                    answers(true, tr!("Done"))
+                }
+                Answer::Refused => answers(false, tr!("No effect")),
+                Answer::NoSession => answers(false, tr!("No session")),
+                Answer::NotLeader { leader: Some(leader) } => answers(false, tr!("Ask {leader}")),
+                Answer::NotLeader { leader: None } => answers(false, tr!("Not the leader")),
+            };
+        }
+    };
+    match &message.body {
+        Body::RequestVote(request) if request.purpose == VotePurpose::PreVote => asks(tr!("Would you vote?")),
+        Body::RequestVote(_) => asks(tr!("Vote for me?")),
+        Body::RequestVoteReply(reply) => answers(reply.vote_granted, vote(reply.vote_granted)),
+        Body::AppendEntries(request) if request.entries.is_empty() => {
+            Wording { words: tr!("Heartbeat"), class: "ask heartbeat" }
+        }
+        Body::AppendEntries(request) => asks(entries(request, is_plain)),
+        Body::AppendEntriesReply(reply) => match reply.outcome {
+            AppendOutcome::Matches { match_index } if is_news(message, match_index, world) => {
+                answers(true, tr!("Stored"))
+            }
+            AppendOutcome::Matches { .. } => answers(true, tr!("OK")),
+            AppendOutcome::Mismatch { .. } => answers(false, tr!("No match")),
+            AppendOutcome::StaleTerm => answers(false, tr!("Old term")),
+        },
+        Body::InstallSnapshot(_) => asks(tr!("Snapshot")),
+        Body::InstallSnapshotReply(reply) => match reply.outcome {
+            InstallOutcome::Wants { .. } => answers(true, tr!("Send more")),
+            InstallOutcome::Covers { .. } => answers(true, tr!("Stored")),
+            InstallOutcome::StaleTerm => answers(false, tr!("Old term")),
+        },
+        Body::TimeoutNow => asks(tr!("Take over")),
+    }
+}
+
+pub(super) fn vote(is_granted: bool) -> String {
+    if is_granted { tr!("Yes") } else { tr!("No") }
+}
+
+/// What a client asks for.
+pub(super) fn asked(operation: Operation) -> String {
+    match operation {
+        Operation::Set { key, value } => tr!("Set {key} to {value}"),
+        Operation::Get { key } => tr!("What is {key}?"),
+        operation => text::operation(operation),
+    }
+}
+
+fn entries(request: &AppendEntries, is_plain: bool) -> String {
+    let mut entries = request.entries.iter();
+    match (entries.next(), request.entries.len()) {
+        (Some(entry), 1)
+            if matches!(entry.command, Command::Client(_)) && !World::is_filler(&entry.command) =>
+        {
+            tr!("Store {}", text::entry_label(&entry.command))
+        }
+        // Beginners don't know entries yet.
+        _ if is_plain => tr!("Store this"),
+        (Some(entry), 1) => tr!("Store entry {}", entry.index),
+        (_, many) => tr!("Store {many} entries"),
+    }
+}
+
+/// Whether a reply confirms more than its receiver knows. The reply to a heartbeat doesn't.
+fn is_news(reply: &Message, matched: raft::LogIndex, world: &World) -> bool {
+    let leader = world.host(reply.to).and_then(Host::leading);
+    let known =
+        leader.and_then(|(_, leader)| leader.followers().find(|(follower, _)| *follower == reply.from));
+    known.is_some_and(|(_, progress)| progress.match_index < matched)
+}
+
+/// What else a heartbeat says, if the step is about the entry that it checks (§5.3).
+pub(super) fn check(packet: &Packet, entries: &[(ServerSet, u64)]) -> Option<String> {
+    let Packet::Raft(Message { body: Body::AppendEntries(request), .. }) = packet else { return None };
+    let (index, term) = (request.prev_log_index, request.prev_log_term);
+    let is_named = request.entries.is_empty() && entries.iter().any(|(_, named)| *named == index.0);
+    is_named.then(|| tr!("My entry {index} is from term {term}"))
+}

@@ -1,0 +1,59 @@
+//! The names of servers in a sentence look like those servers, so that the eye finds them in the picture.
+
+use raft::{ServerId, Term};
+use sim::{Status, World};
+use yew::prelude::*;
+
+/// The class for the colors of a term. The number is always shown, too.
+pub(crate) fn term_class(term: Term) -> &'static str {
+    const CLASSES: [&str; 9] = ["t8", "t1", "t2", "t3", "t4", "t5", "t6", "t7", "t0"];
+    if term == Term::ZERO { CLASSES[8] } else { CLASSES[(term.0 % 8) as usize] }
+}
+
+/// How each server looks at the moment.
+#[derive(Clone, PartialEq, Default)]
+pub(crate) struct Looks(Vec<(ServerId, Term, Status)>);
+
+impl Looks {
+    pub(crate) fn of(world: &World) -> Looks {
+        Looks(world.hosts().iter().map(|host| (host.id(), host.term(), host.status())).collect())
+    }
+
+    /// A text in which these servers look like themselves.
+    pub(crate) fn text(&self, text: &str) -> Html {
+        let (mut pieces, mut done, mut start) = (Vec::new(), 0, 0);
+        let ends =
+            text.char_indices().chain([(text.len(), ' ')]).filter(|(_, next)| !next.is_ascii_alphanumeric());
+        for (end, next) in ends {
+            let number = text[start..end].strip_prefix('S').and_then(|number| number.parse().ok());
+            if let Some((id, term, status)) = self.0.iter().find(|(id, ..)| Some(id.number()) == number) {
+                let class = classes!("server-name", term_class(*term), status.name());
+                pieces.extend([
+                    html! { &text[done..start] },
+                    html! { <span {class}>{ id.to_string() }</span> },
+                ]);
+                done = end;
+            }
+            start = end + next.len_utf8();
+        }
+        pieces.into_iter().chain([html! { &text[done..] }]).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn eight_terms_in_a_row_have_different_colors() {
+        let classes: Vec<_> = [0, 1, 2, 7, 8, 9, 16].map(Term).map(term_class).into();
+        assert_eq!(classes, ["t0", "t1", "t2", "t7", "t8", "t1", "t8"]);
+    }
+
+    #[test]
+    fn only_the_names_of_existing_servers_look_like_servers() {
+        let looks = Looks(vec![(ServerId::new(1), Term(2), Status::Leader)]);
+        let pieces = crate::features::tests::texts(looks.text("S1's log: S12, OS1, S2 和S1。"));
+        assert_eq!(pieces.iter().filter(|piece| *piece == "S1").count(), 2, "{pieces:?}");
+    }
+}
