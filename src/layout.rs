@@ -112,7 +112,7 @@ fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html 
                                 <div class={classes!("popup", place.is_some().then_some("beside-server"))} ~style={style(place.clone().unwrap_or_default())}>{ card.clone() }</div>
                             }
                         </div>
-                        { (player.scene == Scene::Welcome).then(|| turn::invitation(player)) }
+                        { (player.scene == Scene::Welcome).then(|| turn::narration(player)) }
                     </div>
                     if detail == Detail::Tools && tabs.is_empty() {
                         { card.clone() }

@@ -62,7 +62,7 @@ impl LearningProgress {
 
     /// The lesson that was opened last, unless it is finished or its solution was shown.
     pub fn left(&self) -> Option<&'static Lesson> {
-        self.left.filter(|lesson| !self.has_done(lesson) && !self.shown.contains(lesson))
+        self.left.filter(|lesson| self.is_ahead(lesson))
     }
 
     /// Records that a lesson was opened. False if that changes nothing.
@@ -137,6 +137,11 @@ impl LearningProgress {
         if !is_right || self.reviews.knows(ReviewItem::Practice(kind)) {
             self.answered(ReviewItem::Practice(kind), is_right);
         }
+    }
+
+    /// Whether the course still leads to a lesson: it is neither done nor a task whose solution was shown.
+    pub fn is_ahead(&self, lesson: &Lesson) -> bool {
+        !self.has_done(lesson) && !self.shown.contains(&lesson)
     }
 
     /// Records that the visitor has watched the solution of a task.

@@ -86,7 +86,9 @@ fn crumbs(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
             let chapter = lesson.chapter()?;
             let number = chapter.lessons.iter().take_while(|other| *other != lesson).count() + 1;
             let link = list(LibraryPage::Chapter(chapter))?;
-            Some(html! { <>{ link }<span>{ tr!("{number} of {}", chapter.lessons.len()) }</span></> })
+            Some(
+                html! { <>{ link }<span data-chapter={LibraryPage::Chapter(chapter).title().to_owned()}>{ tr!("{number} of {}", chapter.lessons.len()) }</span></> },
+            )
         }
         (_, Some(_)) => list(LibraryPage::Practice),
         _ if !cx.screen.tools.sites.is_empty() => {

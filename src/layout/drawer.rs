@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use crate::features::prelude::*;
-use crate::features::shared::draw::{choice, english};
+use crate::features::shared::draw::english;
 use crate::features::{look, scenarios};
 use crate::ui::memo;
 
@@ -75,7 +75,7 @@ pub(super) fn drawer(
     html! {
         <div class="drawer">
             if has_tabs {
-                { memo(list, TabsProps { tabs, chosen: chosen(cx), on: on.clone() }) }
+                { memo(lists, TabsProps { tabs, chosen: chosen(cx), on: on.clone() }) }
             }
             { card }
             <div class="panel" {lang} id={PANEL} tabindex="-1" role={if has_tabs { "tabpanel" } else { "group" }} aria-label={name}>
@@ -96,8 +96,25 @@ struct TabsProps {
     on: Callback<Command>,
 }
 
-/// A list of tabs, and the panels of the chosen one. The arrow keys move between the tabs.
-fn list(TabsProps { tabs, chosen, on }: &TabsProps) -> Html {
+/// The tabs, and below them the panels of the chosen one.
+fn lists(TabsProps { tabs, chosen, on }: &TabsProps) -> Html {
+    let group = tabs.iter().find(|(_, panels)| 1 < panels.len() && panels.contains(chosen));
+    let panels = group.map(|(name, panels)| {
+        let tabs: Vec<Group> =
+            panels.iter().map(|panel| (panel.control().label, vec![panel.clone()])).collect();
+        list("tab-list inner", name, &tabs, chosen, on)
+    });
+    html! { <div class="tabs">{ list("tab-list", translatable("Panels"), tabs, chosen, on) }{ panels }</div> }
+}
+
+/// A list of tabs. The arrow keys move between them.
+fn list(
+    class: &'static str,
+    name: &'static str,
+    tabs: &[Group],
+    chosen: &Command,
+    on: &Callback<Command>,
+) -> Html {
     let onkeydown = |event: KeyboardEvent| {
         let tab = event.target_dyn_into::<HtmlElement>();
         let neighbor = tab.and_then(|tab| match &*event.key() {
@@ -116,24 +133,14 @@ fn list(TabsProps { tabs, chosen, on }: &TabsProps) -> Html {
         let selected = panels.contains(chosen);
         let (command, tabindex) = if selected { (chosen, "0") } else { (&panels[0], "-1") };
         let ids: Vec<&str> = panels.iter().map(Command::id).collect();
+        // Each control is there once.
+        let id = (!selected || panels.len() == 1).then(|| command.id());
         html! {
-            <button type="button" role="tab" data-control={command.id()} data-panels={ids.join(" ")} {tabindex}
+            <button type="button" role="tab" data-control={id} data-panels={ids.join(" ")} {tabindex}
                 aria-selected={selected.to_string()} aria-controls={PANEL} onclick={click(command.clone(), on)}>
                 { translated(name) }
             </button>
         }
     };
-    let group = tabs.iter().find(|(_, panels)| 1 < panels.len() && panels.contains(chosen));
-    html! {
-        <div class="tabs">
-            <div class="tab-list" role="tablist" aria-label={translated("Panels")} {onkeydown}>
-                { for tabs.iter().map(tab) }
-            </div>
-            if let Some((name, panels)) = group {
-                <div class="words" role="group" aria-label={translated(name)}>
-                    { for panels.iter().map(|panel| choice(panel.clone(), panel == chosen, on)) }
-                </div>
-            }
-        </div>
-    }
+    html! { <div {class} role="tablist" aria-label={translated(name)} {onkeydown}>{ for tabs.iter().map(tab) }</div> }
 }

@@ -46,7 +46,7 @@ fn welcome(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <>
             if let Some(lesson) = next {
-                { choice(Route::Lesson(lesson), translated("Learn Raft"), &if lesson.is_basic() { lessons } else { lesson_line(lesson.title()) }) }
+                { choice(Route::Lesson(lesson), translated("Learn Raft"), &if !cx.player.progress.has_any() { lessons } else { lesson_line(lesson.title()) }) }
             }
             { choice(Route::Playground, translated("Let me play"), translated("crash a server and watch")) }
             <p class="audiences">{ for Audience::ALL.map(audience) }</p>
@@ -203,14 +203,14 @@ fn play(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
 }
 
 /// Below the cluster of the start page: what a tap does, and then what follows from it.
-pub(super) fn invitation(player: &Player) -> Html {
+pub(super) fn narration(player: &Player) -> Html {
     let words = match player.can_undo() {
         true => state::sentence(player.world()),
         false => tr!("Tap a server to crash it. Tap it again to restart it."),
     };
     html! {
         <>
-            <p class="invitation" aria-hidden={player.can_undo().then_some("true")}>{ Looks::of(player.world()).text(&words) }</p>
+            <p class="narration" aria-hidden={player.can_undo().then_some("true")}>{ Looks::of(player.world()).text(&words) }</p>
             <div class="unseen" aria-live={live(player)}>
                 { player.can_undo().then(|| aloud(words, player.caption.announcement_count())) }
             </div>

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { aLeader, axeFindings, drawn, holds, inShare, look, ONLY_COLOURS, openLesson, shows, start, unfoldWorld } from "./visit.mjs";
+import { aLeader, axeFindings, drawn, holds, inShare, look, ONLY_COLOURS, openLesson, openPanel, shows, start, unfoldWorld } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -72,8 +72,7 @@ const OPEN = {
     await page.keyboard.press("Escape");
   },
   "the Cluster panel": async (page) => {
-    await click(page, "open-world");
-    await click(page, "open-cluster");
+    await openPanel(page, "cluster");
   },
   "the Clients panel": async (page) => {
     await page.keyboard.press("G");

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { focused, installEars } from "./ears.mjs";
 import { test } from "./test.mjs";
-import { control, holds, look, named, newPage, onServer, pass, ready, shows, start, state } from "./visit.mjs";
+import { control, drawn, holds, look, named, newPage, onServer, pass, ready, shows, start, state } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -65,10 +65,10 @@ test("who listens hears each question before the answer, then the explanation, a
     await page.keyboard.press("Enter");
     heard = await settle(page);
   }
-  await tabTo(page, /^Continue/);
+  await tabTo(page, /^Start.*The first election/);
   await page.keyboard.press("Enter");
   await settle(page);
-  assert.equal((await state(page)).scenario.name, "basics-8-your-turn", "a task that was only watched isn't finished");
+  assert.equal((await state(page)).scenario.name, "election-first", "a task that was only watched doesn't hold the reader back");
   assert.deepEqual(errors, []);
 });
 
@@ -83,7 +83,7 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
       await forward.click();
       await settle(page);
       if (await question(page)) {
-        assert.equal(await forward.getAttribute("aria-disabled"), "true");
+        assert.equal(await forward.count(), 0);
         await page.getByRole("button", { name: "3", exact: true }).click();
         await settle(page);
       }
@@ -96,10 +96,34 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
   });
 }
 
+test("a tap right after a sentence has appeared doesn't skip it, and a later one goes on", async () => {
+  const { page } = await visit("?scenario=election-first", { viewport: { width: 390, height: 664 }, hasTouch: true });
+  const place = await wayForward(page).boundingBox();
+  const tap = () => page.touchscreen.tap(place.x + place.width / 2, place.y + place.height / 2);
+  const animate = (how) => look(page, (root, how) => root.querySelector(".shield").getAnimations()[0][how](), how);
+  // However slow the machine is, the second tap comes at once.
+  await look(page, (root) => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(".shield { animation-play-state: paused }");
+    root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
+  });
+  await tap();
+  await holds(page, ({ scenario }) => scenario.sentence === 2);
+  await drawn(page);
+  await tap();
+  assert.equal((await state(page)).playing, false);
+  await animate("finish");
+  await wayForward(page).click();
+  await holds(page, ({ scenario }) => scenario.sentence === 3);
+});
+
 test("a double click counts once, so that nobody skips a question, a sentence or a lesson", async () => {
   const { page, errors } = await visit("?scenario=basics-1-crash");
   const place = await wayForward(page).boundingBox();
-  const twice = () => page.mouse.dblclick(place.x + place.width / 2, place.y + place.height / 2);
+  const twice = async () => {
+    await page.locator(".shield").waitFor({ state: "hidden" });
+    await page.mouse.dblclick(place.x + place.width / 2, place.y + place.height / 2);
+  };
   const read = [];
   while (!(await look(page, (root) => root.querySelector(".known")))) {
     await twice();

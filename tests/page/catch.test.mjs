@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { start, until } from "./visit.mjs";
+import { openPanel, start, until } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -22,6 +22,7 @@ async function choose(page, name) {
 
 test("a visitor catches a bug with the keyboard, sees both runs, and finds the test again after a reload", async () => {
   const { page, errors } = await open("?seed=1&panels=all");
+  await page.getByRole("tab", { name: "Rules" }).press("Enter");
   await page.getByRole("tab", { name: "Catch the bug" }).press("Enter");
   await choose(page, "The forgotten vote");
   const text = page.getByRole("textbox", { name: "Your test" });
@@ -41,14 +42,14 @@ test("a visitor catches a bug with the keyboard, sees both runs, and finds the t
   await page.locator(".catch .errors").getByText("line 3").waitFor();
 
   await page.reload();
-  await page.getByRole("tab", { name: "Catch the bug" }).click();
+  await openPanel(page, "catch");
   await page.getByText("1 of 25 caught").waitFor();
   assert.deepEqual(errors, []);
 });
 
 test("tests for all bugs in one text make a completion code that the lecturer can check", async () => {
   const { page, errors } = await open("?seed=1&panels=all");
-  await page.getByRole("tab", { name: "Catch the bug" }).click();
+  await openPanel(page, "catch");
   await choose(page, "One text for all");
   await page.getByRole("textbox", { name: "Your test" }).fill(`title Votes survive\n${TEST}`);
   await choose(page, "Check all");

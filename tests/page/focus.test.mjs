@@ -294,6 +294,7 @@ test("a screen reader finds headings, a summary, and the servers before the link
 
 test("with increased contrast, links and empty log cells stand out, and no text is pale", async () => {
   const { page, errors } = await open("?seed=1&paused", { contrast: "more" });
+  await page.keyboard.press("q");
   for (const colorScheme of ["light", "dark"]) {
     await page.emulateMedia({ colorScheme, contrast: "more" });
     const found = await look(page, (root) => {

@@ -1,7 +1,7 @@
 // Runs in a page: goes through lessons step by step, and measures each screen. No time has to pass for a layout, so it
 // skips from step to step.
 
-/** Runs in the page, so it refers to nothing outside itself. `least` has the smallest letters, letters in the picture (`drawn`), targets, targets in the picture (`shape`) and cells of the logs, in pixels. With `scrolls`, a card may have to be scrolled. */
+/** Runs in the page, so it refers to nothing outside itself. `least` has the smallest letters, letters in the picture (`drawn`), targets, targets in the picture (`shape`) and cells of the logs, in pixels. With `scrolls`, the answers may have to be scrolled into sight. */
 export function installRuler(least) {
   const playground = document.querySelector("raft-playground");
   const root = playground.shadowRoot;
@@ -83,7 +83,7 @@ export function installRuler(least) {
     (element.matches("td") ? least.cell : element.matches(".link") ? 24 : element.closest("svg") ? least.shape : null) ?? least.target;
 
   /** What a reader must see without scrolling: the current sentence or the instruction, and an open question with its answers. */
-  const TO_READ = ".guide:not(.answered, :has(.known)) .sentence, .asks :is(.asked, .quiz)";
+  const TO_READ = `.guide:not(.answered, :has(.known)) .sentence, .asks .asked${least.scrolls ? "" : ", .asks .quiz"}`;
 
   /** What is wrong with the screen. */
   function measure() {
@@ -96,7 +96,7 @@ export function installRuler(least) {
       const isShortened = getComputedStyle(element.closest("td") ?? element).textOverflow === "ellipsis";
       if (!isShortened && (width < wholeWidth - 1.5 || height < wholeHeight - 1.5)) faults.add(`cut off: ${name}`);
     }
-    for (const { element, box, name } of texts.filter(({ element }) => !least.scrolls && element.closest(TO_READ))) {
+    for (const { element, box, name } of texts.filter(({ element }) => element.closest(TO_READ))) {
       const isHit = (y) => element.closest(TO_READ).contains(root.elementFromPoint((box.left + box.right) / 2, y));
       if (!isHit(box.top + 1) || !isHit(box.bottom - 1)) faults.add(`can't be read: ${name}`);
     }
@@ -213,7 +213,9 @@ export function installRuler(least) {
     for (let number = 1; ; number += 1) {
       await fitted();
       const [faults, places] = [measure(), { main: place(".forward"), cluster: place(".picture > svg") }];
-      if (before && before.main !== places.main) faults.add("the main button moves");
+      // A question has its answers instead of a main button.
+      if (root.querySelector(".quiz")) places.main = before?.main;
+      if (before?.main && before.main !== places.main) faults.add("the main button moves");
       if (presents && before && before.cluster !== places.cluster) faults.add("the cluster moves");
       before = places;
       found.push(...[...faults].map((fault) => `${name} ${number}: ${fault}`));

@@ -30,7 +30,15 @@ const SCREENS = [
   },
   { name: "200 % zoom", viewport: { width: 640, height: 400 }, letters: 10, drawn: 7, target: 24 },
   { name: "a course page", viewport: { width: 640, height: 420 }, letters: 11, drawn: 8, target: 24, isEmbedded: true },
-  { name: "a course page on a phone", viewport: { width: 360, height: 480 }, letters: 11, drawn: 7, target: 24, isEmbedded: true },
+  {
+    name: "a course page on a phone",
+    viewport: { width: 360, height: 480 },
+    letters: 11,
+    drawn: 7,
+    target: 24,
+    isEmbedded: true,
+    scrolls: true,
+  },
   { name: "a phone in Chinese", viewport: { width: 390, height: 844 }, letters: 12, drawn: 11, target: 44, folder: "zh/" },
   { name: "a low laptop in Chinese", viewport: { width: 1366, height: 650 }, letters: 12, target: 24, folder: "zh/" },
   { name: "a projector", viewport: { width: 1920, height: 1080 }, letters: 20, target: 24, presents: true },
@@ -74,12 +82,13 @@ for (const { name, viewport, folder = "", ...least } of CHOSEN.filter(({ name })
     await page.evaluate((done) => (localStorage["raft-playground progress"] = `raft-progress 1\n${done}`), done);
     await page.reload();
     await ready(page);
-    await page.evaluate(installRuler, least);
     for (const view of ["for-implementers", "for-operators", "for-lecturers", "let-me-play", "lessons"]) {
       for (const next of ["welcome", view]) {
         await (next === "lessons" ? inHeader(page, next) : control(page, next).click());
         await shows(page, () => true);
         await drawn(page);
+        // The tools of free play are denser than a lesson.
+        await page.evaluate(installRuler, next === "let-me-play" ? { ...least, target: 24, cell: 15 } : least);
         assert.deepEqual(await page.evaluate(() => window.ruler.faults()), [], next);
       }
     }

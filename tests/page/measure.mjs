@@ -143,8 +143,8 @@ function noteFirsts() {
 
 /** The main thread's work per frame at the default speed, from Chromium's trace, with each panel open and with none. */
 async function frames() {
-  for (const { servers, budget } of [
-    { servers: 5, budget: 50 },
+  for (const { servers, budget, withTool } of [
+    { servers: 5, budget: 50, withTool: 80 },
     { servers: 9, budget: 80 },
   ]) {
     const context = await browser.newContext(DESKTOP);
@@ -152,14 +152,14 @@ async function frames() {
     await page.goto(`${site.url}?seed=1&servers=${servers}&panels=all`);
     console.log(`main thread, ${servers} servers, default speed, by the panel that is open:`);
     for (const panel of [...PANELS, "none"]) {
-      // The budget is for the playground as it opens: without the drawer, and without a client of its own.
+      // The panels have a client that sends requests. The playground as it opens has its events, and no client of its own.
       await (panel === "none" ? page.goto(`${site.url}?seed=1&servers=${servers}&load=0`) : openPanel(page, panel));
       await page.waitForFunction(() => document.querySelector("raft-playground").state?.leader, null, { timeout: 60_000 });
       await page.waitForTimeout(CALMING_MS);
       const busy = await traced(page);
       const perSecond = busy.reduce((sum, ms) => sum + ms, 0) / SECONDS_OF_FRAMES;
       const frames = `p95 ${quantile(busy, 0.95).toFixed(1)} ms, longest ${Math.max(...busy).toFixed(1)} ms`;
-      say(`  ${panel}: each second`, perSecond, "ms", panel === "none" ? budget : undefined, `${busy.length} frames, ${frames}`);
+      say(`  ${panel}: each second`, perSecond, "ms", panel === "none" ? budget : withTool, `${busy.length} frames, ${frames}`);
     }
     await context.close();
   }

@@ -12,7 +12,8 @@ const places = (page) =>
   look(page, (root) => {
     const messages = [...root.querySelectorAll("[data-message]")].map((message) => {
       const { x, y } = message.querySelector(".hit").getBoundingClientRect();
-      return [`message ${message.dataset.message}`, x, y];
+      // A dot that gets its words moves to where they have room.
+      return [`message ${message.dataset.message} ${message.textContent}`, x, y];
     });
     const halves = [...root.querySelectorAll(".picture .deadline svg > g")].map((half, at) => {
       const { a, b } = new DOMMatrix(getComputedStyle(half).transform);

@@ -43,8 +43,10 @@ for (const viewport of WINDOWS) {
   test(`at ${size} stage, panels, timeline and playback controls are visible, and so is an open card`, async () => {
     const { page, errors } = await open("?seed=1&speed=1", { viewport });
     await aLeader(page);
-    const parts = [".picture", ".tab-list", ".bottom"];
-    for (const part of parts) assert.ok(await isInSight(page.locator(part)), part);
+    const parts = [".picture", ".tab-list:not(.inner)", ".bottom"];
+    // A phone has the four buttons where the tabs would be.
+    const first = viewport.width < 560 ? parts.with(1, ".actions") : parts;
+    for (const part of first) assert.ok(await isInSight(page.locator(part)), part);
     for (const key of ["1", "m"]) {
       await page.keyboard.press(key);
       await page.locator(".card").waitFor();
@@ -139,9 +141,9 @@ async function readUntil(page, selector) {
  */
 function misfits(root) {
   const found = [];
-  const isOnlyHeard = (element) => element.closest(".unseen") || element.closest(".guide")?.clientWidth === 1;
+  const isOnlyHeard = (element) => element && (getComputedStyle(element).clipPath === "inset(50%)" || isOnlyHeard(element.parentElement));
   const isSeen = (element) =>
-    element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !isOnlyHeard(element) && !element.closest("style");
+    element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !isOnlyHeard(element) && !element.closest("style, .earlier");
   /** What is left of a box inside the ancestors that cut it off: all of them, or only those that can't be scrolled. */
   const rest = (element, { left, top, right, bottom }, withScrollers) => {
     for (let at = element; at; at = at.parentElement) {
@@ -210,7 +212,7 @@ test("on a phone the main targets are 44 px high", async () => {
   await page.keyboard.press("2");
   await page.locator(".card").waitFor();
   for (const control of ["play", "pause", "next-event", "previous-event", "time-out", "crash"]) {
-    const button = page.locator(`[data-control="${control}"]`).first();
+    const button = page.locator(`[data-control="${control}"]`).last();
     if (!(await button.count())) continue;
     const { height } = await button.boundingBox();
     assert.ok(43.9 <= height, `${control} is ${height} px high`);

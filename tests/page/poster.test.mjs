@@ -202,7 +202,8 @@ test("a page that was slow to arrive asks for the program before its scripts are
 
 test("a page with embedded playgrounds needs no first picture", async () => {
   const { page, release } = await openHeld("course.html");
-  await page.evaluate(() => document.querySelector("raft-playground").scrollIntoView());
+  // Only then does it have its size.
+  await page.evaluate(() => customElements.whenDefined("raft-playground").then(() => document.querySelector("raft-playground").scrollIntoView()));
   await page.getByText("Loading Raft Playground").first().waitFor();
   release();
   await ready(page);

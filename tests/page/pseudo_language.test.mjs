@@ -93,16 +93,22 @@ test("no step of a lesson, and no list of lessons, shows an untranslated word", 
   assert.deepEqual(errors, []);
 });
 
-/** At each step of a lesson: the run, and all elements with their classes and controls, except explained words and long labels. */
+/** At each step of a lesson: the run, and all elements with their classes and controls, except what depends on the length of words. */
 const behavior = (page, lesson) =>
   page.evaluate(async (lesson) => {
     const playground = document.querySelector("raft-playground");
     const steps = [];
     for (await window.ruler.open(lesson); ; await window.ruler.step()) {
-      const elements = [...playground.shadowRoot.querySelectorAll(".app :is([class], [data-control]):not(.word, .word *)")];
+      const elements = [
+        ...playground.shadowRoot.querySelectorAll(
+          ".app :is([class], [data-control]):not(.word, .word *, .plate:not(.msg), .plate:not(.msg) *, .pointer)",
+        ),
+      ];
       steps.push([
         playground.state.digest,
-        ...elements.map((one) => `${[...one.classList].filter((name) => name !== "long")} ${one.dataset.control}`),
+        ...elements.map(
+          (one) => `${[...one.classList].filter((name) => !["long", "halves", "taught"].includes(name))} ${one.dataset.control}`,
+        ),
       ]);
       if (window.ruler.isOver()) return steps;
     }

@@ -230,7 +230,7 @@ test("the tag for an unchanged lesson only names it, and is in sight at once", a
 });
 
 test("Enter on a server moves the focus into its menu, and Escape back", async () => {
-  const { page } = await open("playground/", FIRST);
+  const { page } = await open("learn/election-first/", FIRST);
   await page.locator('[data-server="3"]').press("Enter");
   await shows(page, (root) => root.activeElement?.closest(".popup"));
   await page.keyboard.press("Escape");

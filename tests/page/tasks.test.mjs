@@ -36,7 +36,7 @@ test("a reader breaks the rule of a task, starts over, takes the hints and solve
   await page.keyboard.press("1");
   assert.equal(await control(page, "crash").count(), 0);
   await page.keyboard.press("c");
-  await appears(page, page.getByText("That breaks a rule of the task"));
+  await appears(page, page.getByText("That breaks the rule “No server crashes”"));
   await control(page, "start-over").click();
   for (const hint of ["Only a candidate can become the leader", "Select S3 and press Time out"]) {
     await appears(page, control(page, "task-hint"));

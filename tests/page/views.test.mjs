@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { axeFindings, control, holds, notice, onServer, openPanel, pass, shows, start, state } from "./visit.mjs";
+import { axeFindings, control, drawn, holds, look, notice, onServer, openPanel, pass, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -29,20 +29,27 @@ test("each audience has a page, whose entries lead to lessons, panels and other 
   assert.deepEqual(errors, []);
 });
 
-test("each panel has a tab with its name, and on a laptop all of them are visible", async () => {
-  const { page } = await open("?seed=1");
-  const tabs = ["Events", "Why not?", "Figure 2", "Messages", "Clients", "World", "Members", "Branches", "Text and console", "Experiments", "Catch the bug"];
-  for (const name of ["why-not", "figure-2", "space-time", "clients", "compare", "world", "cluster", "scenario", "experiments", "why"]) {
+test("five tabs have all the tools, and opening one or a server's card doesn't move the cluster", async () => {
+  const { page } = await open("?seed=1&paused", { viewport: { width: 1366, height: 650 } });
+  const servers = () => look(page, (root) => JSON.stringify([...root.querySelectorAll(".server .body")].map((body) => body.getBoundingClientRect())));
+  await drawn(page);
+  const before = await servers();
+  for (const name of ["why-not", "figure-2", "catch", "space-time", "clients", "compare", "world", "cluster", "scenario", "experiments", "why"]) {
     await openPanel(page, name);
-    assert.deepEqual(await page.locator("[role=tab]:visible").allTextContents(), tabs, name);
-    assert.ok(await page.locator(".tab-list").evaluate((row) => row.scrollWidth <= row.clientWidth), name);
+    await page.locator(`.tab-list.inner [aria-selected=true][data-control$="${name}"]`).waitFor();
+    assert.deepEqual(await page.locator(".tab-list:not(.inner) > *").allTextContents(), ["Events", "Messages", "Cluster", "Rules", "Lab"]);
+    await drawn(page);
+    assert.equal(await servers(), before, name);
   }
+  await page.keyboard.press("2");
+  await page.locator(".card").waitFor();
+  await drawn(page);
+  assert.equal(await servers(), before, "a card");
 });
 
 test("the headline doesn't repeat the list of events, and one control sets the size", async () => {
   const { page } = await open("", { firstVisit: true });
   await control(page, "let-me-play").click();
-  await control(page, "all-tools").click();
   assert.equal(await page.locator(".headline").textContent(), "S1 leads term 1");
   await page.locator('[data-menu="servers"]').selectOption("9 servers");
   assert.equal((await state(page)).servers.length, 9);
@@ -66,6 +73,7 @@ test("a lesson is presented with one button, and the votes stand beside their an
 test("a beginner shares a moment with a line of their own, and the reader sees both", async () => {
   const { page, errors, close } = await open("", { firstVisit: true });
   await control(page, "let-me-play").click();
+  await control(page, "all-tools").click();
   await onServer(page, 1, "crash");
   await control(page, "share").click();
   const link = page.locator("dialog input[readonly]");

@@ -214,8 +214,11 @@ export const shows = (page, condition, argument) =>
     return !root.querySelector(".coming") && (${condition})(root, argument);
   }`, argument);
 
+/** Free play has these controls among its four buttons, too, before those of the open card or tool. */
+const TWICE = ["crash", "restart", "time-out", "part"];
+
 /** The first button or field of a control. */
-export const control = (page, name) => page.locator(`[data-control="${name}"]`).first();
+export const control = (page, name) => page.locator(`[data-control="${name}"]`).nth(TWICE.includes(name) ? -1 : 0);
 
 /** The button or link with this name. */
 export const named = (page, name) => page.getByRole("button", { name, exact: true }).or(page.getByRole("link", { name, exact: true }));
@@ -228,10 +231,10 @@ export async function onServer(page, number, name) {
 
 /** Opens a panel with the pointer: its tab, and then the panel if the tab has several. */
 export async function openPanel(page, name) {
-  const id = name === "catch" ? "show-catch" : `open-${name}`;
+  const id = name === "catch" ? "catch" : `open-${name}`;
   await page.locator(`[role=tab][data-panels~="${id}"]`).first().click();
   await settled(page);
-  const other = page.locator(`.tabs > .words [data-control="${id}"][aria-pressed=false]`).first();
+  const other = page.locator(`.tab-list.inner [data-control="${id}"][aria-selected=false]`).first();
   if (await other.count()) await other.click();
 }
 

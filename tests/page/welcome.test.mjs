@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { axeFindings, control, holds, named, newPage, onServer, pass, ready, saved, shows, start } from "./visit.mjs";
+import { axeFindings, control, holds, named, newPage, pass, ready, saved, shows, start } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -37,21 +37,33 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
   });
 }
 
-test("tools appear when there is a use for them, and a click on a server opens its menu", async () => {
+test("on the start page, a tap crashes a server right there, and the next one restarts it", async () => {
+  const { page, errors } = await firstVisit();
+  await page.locator('[data-server="4"]').click();
+  await page.locator(".narration", { hasText: "S4 has crashed. The other four still have x=7." }).waitFor();
+  await page.locator('[data-server="4"]').click();
+  await holds(page, ({ servers }) => servers[3].running);
+  assert.equal(await page.locator(".frame.welcome").count(), 1);
+  assert.deepEqual(errors, []);
+});
+
+test("in free play, a request, a timeout, a crash and a split are one click each, beside the events and the timeline", async () => {
   const { page, errors, button } = await firstVisit();
   await button("Let me play").click();
-  await onServer(page, 4, "crash");
-  await page.locator(".sentence", { hasText: "S4 has crashed. The other four still have x=7." }).waitFor();
+  for (const part of [".tape", '[data-menu="speed"]', ".sentences"]) await page.locator(part).waitFor();
   await button("Send a request").click();
-  await holds(page, ({ servers }) => servers.filter(({ log }) => log.length > 1).length === 4);
-  await onServer(page, 4, "restart");
-  await holds(page, ({ servers }) => servers.every(({ running, log }) => running && log.length > 1));
-  assert.equal(await page.locator(".drawer, .tape").count(), 0);
-  await button("Show tools").click();
-  await page.locator(".tape").waitFor();
-  await page.locator(".drawer").waitFor();
-  await button("Hide tools").click();
-  assert.equal(await page.locator(".drawer, .tape").count(), 0);
+  await holds(page, ({ servers }) => servers.every(({ log }) => log.length > 1));
+  await button("Time out S2").click();
+  await holds(page, ({ servers }) => servers[1].role === "leader");
+  await pass(page, 500);
+  await button("Crash the leader").click();
+  await holds(page, ({ servers }) => !servers[1].running);
+  await button("Restart S2").click();
+  await button("Split the network").click();
+  await page.locator(".island").first().waitFor();
+  await button("Heal all").click();
+  await button("Tools").click();
+  assert.equal(await page.locator(".drawer, .tape, .island").count(), 0);
   assert.deepEqual(errors, []);
 });
 

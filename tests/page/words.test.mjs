@@ -46,6 +46,8 @@ test("on a phone an explanation stays in the window and covers no server", async
   const { page } = await open("?scenario=election-one-vote", { ...PHONE, firstVisit: true });
   await page.locator(".sentence .word").first().waitFor();
   for (const word of await page.locator(".sentence .word").all()) {
+    // The explanation before may lie on this word.
+    await page.locator(".picture").tap({ position: { x: 5, y: 5 } });
     await word.tap();
     const box = await page.locator(".explanation").boundingBox();
     const { width, height } = PHONE.viewport;

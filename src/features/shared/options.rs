@@ -218,7 +218,7 @@ pub const ATTRIBUTES: [Attribute; 20] = [
         .allowed("an interval from 100ms to 60s, or 0 for no requests")
         .describe("The interval between automatic requests in free play.")
         .read(|options, value| set(&mut options.load, read_load(value).ok_or(None))),
-    attribute("panels", "names", "all, behind Show tools")
+    attribute("panels", "names", "all, behind Tools")
         .allowed("all, none, or names of panels, each with a - before it to hide it")
         .describe("The visible panels, which are then there from the start. The first one in the list is open.")
         .read(|options, value| {

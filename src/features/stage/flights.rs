@@ -39,7 +39,7 @@ impl Placement {
     }
 }
 
-/// A message that the browser moves. It waits at both ends of its free stretch, and has its true speed in between.
+/// A message on its way. It waits at both ends of its free stretch, and has its true speed in between.
 struct Glide<'a> {
     flight: &'a Flight,
     way: Trajectory,
@@ -56,9 +56,14 @@ impl Glide<'_> {
         self.flight.arrives.since(self.flight.sent).as_micros().max(1)
     }
 
-    fn at(&self, time: Time) -> Vector {
+    /// How much of its way lies behind it, in thousandths.
+    fn behind(&self, time: Time) -> u64 {
         let part = time.since(self.flight.sent).as_micros() * self.reach() / self.duration_us();
-        self.way.at(part.min(self.stretch[1]).max(self.stretch[0]))
+        part.min(self.stretch[1]).max(self.stretch[0])
+    }
+
+    fn at(&self, time: Time) -> Vector {
+        self.way.at(self.behind(time))
     }
 
     /// Whether it will touch another one.
@@ -68,7 +73,8 @@ impl Glide<'_> {
         times.any(|time| !are_apart(self.at(time), other.at(time), self.half, other.half))
     }
 
-    fn placement(&self, pace: SteadyPace) -> Placement {
+    fn placement(&self, pace: Option<SteadyPace>, now: Time) -> Placement {
+        let Some(pace) = pace else { return Placement::still(self.way, self.behind(now)) };
         let [from, to] = self.stretch;
         let time =
             |part| pace.moment_ms(self.flight.sent.as_micros() + self.duration_us() * part / self.reach());
@@ -89,9 +95,11 @@ pub(super) fn place(
 ) -> Vec<(MessageView, Placement)> {
     let (world, ring) = (inputs.run.world(), space.ring);
     let mut flights = visible(inputs);
-    // The newest get words first. But in motion the oldest keep theirs, or words would flicker.
+    // At a step of a lesson, messages make room for each other, and the newest get words first. Otherwise they keep their
+    // course and their words, so that nothing jumps or flickers, not even when time stops.
+    let is_arranged = inputs.reduced_motion || inputs.player.is_at_step() && !inputs.player.is_free();
     flights.sort_by_key(|(id, flight)| {
-        let age = if inputs.pace.is_some() { id.0 } else { u64::MAX - id.0 };
+        let age = if is_arranged { u64::MAX - id.0 } else { id.0 };
         (inputs.selection != Some(Selected::Message(*id)), !focus.has(&flight.packet), flight.waits, age)
     });
     let (mut placed, mut glides, mut worded) = (Vec::new(), Vec::<Glide<'_>>::new(), 0);
@@ -119,13 +127,13 @@ pub(super) fn place(
         let may_speak = is_bright && worded < MAX_WORDED || inputs.selection == Some(Selected::Message(id));
         let plates =
             plates.into_iter().flatten().filter(|_| may_speak).map(|lines| Some(Plate::new(lines, ring)));
-        let pace = inputs.pace.filter(|_| !flight.waits && flight.held.is_none() && !inputs.reduced_motion);
+        let glides_on = !is_arranged && !flight.waits && flight.held.is_none();
         let found = plates.chain([None]).find_map(|plate| {
             let half = plate.as_ref().map_or(DOT, |plate| plate.half.plus(DOT, 0.25));
             let [first, last] = if plate.is_some() && !flight.waits { MIDDLE } else { [0, 1_000] };
-            let placement = match (&client, pace) {
+            let placement = match (&client, glides_on) {
                 (Some((server, _)), _) => to_client(*server, from, half, space)?,
-                (None, Some(pace)) => {
+                (None, true) => {
                     let [start, end] = space.stretch(way, half)?;
                     let last = if flight.doomed { last.min(LOST_AFTER) } else { last };
                     let glide = Glide {
@@ -134,14 +142,14 @@ pub(super) fn place(
                         stretch: [first, last].map(|part| part.clamp(start, end)),
                         half,
                     };
-                    let placement = glide.placement(pace);
+                    let placement = glide.placement(inputs.pace, world.now());
                     if plate.is_some() && glides.iter().any(|other| glide.meets(other, world.now())) {
                         return None;
                     }
                     glides.extend(plate.is_some().then_some(glide));
                     placement
                 }
-                (None, None) => {
+                (None, false) => {
                     let part = space.along(way, half, wanted.clamp(first, last))?;
                     space.take(way.at(part), half);
                     Placement::still(way, part)

@@ -63,9 +63,9 @@ impl Ring {
         Ring { servers, radius: Vector { x: radius, y: radius }, label: 0.0, width: 0.0, letters: 15.0 }
     }
 
-    /// This ring with room for a label beside each server.
+    /// This ring with room for a label beside each server. It is drawn smaller, so its letters are larger.
     pub(super) fn with_labels(self) -> Ring {
-        Ring { label: LABEL, ..self }
+        Ring { label: LABEL, letters: 18.0, ..self }
     }
 
     /// This ring in a picture of this many pixels. Before it is drawn with fewer pixels for a unit than `readable`, it gets
@@ -88,7 +88,7 @@ impl Ring {
         let ring = scales.chain(round).map(at).find(|ring| ring.has_room()).unwrap_or(self);
         let scale = (width / ring.view_box()[2]).min(height / ring.extent().y);
         let width = (ring.extent().y * width / height.max(1.0)).floor().min(3.0 * whole_width);
-        let letters = (10.5 / scale).ceil().min(30.0).max(if scale < 0.85 { 18.0 } else { 15.0 });
+        let letters = (11.5 / scale).ceil().min(30.0).max(if scale < 0.85 { 18.0 } else { 15.0 });
         Ring { width, letters, ..ring }
     }
 

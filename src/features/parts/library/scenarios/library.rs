@@ -80,7 +80,7 @@ fn chapter(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
     };
     let unfinished = |chapter: Chapter| {
         let mut lessons = progress.next().into_iter().chain(chapter.lessons);
-        lessons.find(|lesson| chapter.lessons.contains(lesson) && !progress.has_done(lesson))
+        lessons.find(|lesson| chapter.lessons.contains(lesson) && progress.is_ahead(lesson))
     };
     let next = std::iter::successors(Some(chapter), |chapter| chapter.next()).find_map(unfinished);
     html! {
