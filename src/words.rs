@@ -160,7 +160,10 @@ fn explanation(word: &GlossaryWord) -> Html {
 
 /// How the logs show an entry that is committed, or not yet.
 pub(crate) fn entry_symbol(committed: bool) -> Html {
-    let (class, name) =
-        if committed { ("done", translated("committed")) } else { ("open", translated("not yet")) };
+    let (class, name) = if committed {
+        ("done", translated("knows it's committed"))
+    } else {
+        ("open", translated("not yet"))
+    };
     html! { <><i class={classes!("swatch", class)} />{ name }</> }
 }

@@ -94,9 +94,9 @@ pub(crate) fn Logs(LogsProps { table, entry, on }: &LogsProps) -> Html {
 fn legend(table: &Table) -> Html {
     let cells = || table.rows.iter().flat_map(|row| &row.cells);
     html! {
-        <ul class="legend">
+        <ul class={classes!("legend", term_class(Term(cells().map(|cell| cell.term).max().unwrap_or(0))))}>
             if !is_wide(table) {
-                <li>{ translated("number: term") }</li>
+                <li>{ translated("bold number: term") }</li>
             }
             if table.has_commits {
                 <li>{ words::entry_symbol(true) }</li>
@@ -250,6 +250,9 @@ fn log_row((row, columns, is_wide): &(Rc<Row>, Columns, bool)) -> Html {
 /// The snapshot of a server: its last index and term, with a short text if there is little room.
 fn snapshot_label(row: &Row, columns: u64) -> Html {
     let title = tr!("snapshot up to entry {}, term {}", row.base, row.base_term);
+    if 5 <= columns {
+        return html! { <span>{ title }</span> };
+    }
     let word = if columns < 3 { "" } else { translated("snapshot ") };
     html! { <span {title}>{ word }<b>{ "≤ " }{ row.base }</b>{ " t" }{ row.base_term }</span> }
 }

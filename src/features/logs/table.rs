@@ -232,7 +232,12 @@ fn cells(
 ) -> Vec<Cell> {
     let state = host.server().map(raft::Server::state);
     let is_committed = Commits::of(&player.run).in_log_of(host);
-    let on_disk = |entry: &Entry| state.is_none_or(|state| entry.index <= state.log().durable_index());
+    // In most lessons a write is over before it matters.
+    let shows_disk = has_tools
+        || player.current_lesson().is_none_or(|lesson| lesson.flaw().is_some())
+        || host.disk_latency().is_some();
+    let on_disk =
+        |entry: &Entry| !shows_disk || state.is_none_or(|state| entry.index <= state.log().durable_index());
     let cell = |entry: &Entry| Cell {
         term: entry.term.0,
         label: label(&entry.command),

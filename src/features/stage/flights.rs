@@ -17,6 +17,7 @@ use crate::ui::point::{Vector, px};
 
 /// More words can't be read at a glance.
 const MAX_WORDED: usize = 4;
+const MAX_REPEATED: usize = 2;
 /// Words keep to this part of their way, in thousandths, because the ends are crowded.
 const MIDDLE: [u64; 2] = [350, 750];
 /// Half the size of a dot, with its margin.
@@ -102,6 +103,15 @@ pub(super) fn place(
         let age = if is_arranged { u64::MAX - id.0 } else { id.0 };
         (inputs.selection != Some(Selected::Message(*id)), !focus.has(&flight.packet), flight.waits, age)
     });
+    if is_arranged {
+        // Four times the same words would leave none for a reply.
+        let mut said = Vec::new();
+        flights.sort_by_cached_key(|(_, flight)| {
+            let words = wording::of(&flight.packet, world, inputs.is_plain).words;
+            said.push(words.clone());
+            (!focus.has(&flight.packet), MAX_REPEATED < said.iter().filter(|other| **other == words).count())
+        });
+    }
     let (mut placed, mut glides, mut worded) = (Vec::new(), Vec::<Glide<'_>>::new(), 0);
     for (id, flight) in flights {
         let (from, to) = (flight.packet.from(), flight.packet.to());
@@ -124,7 +134,7 @@ pub(super) fn place(
         let second = state.or_else(|| client.as_ref().map(|(_, whose)| whose.clone()));
         let plates =
             [second.map(|second| vec![wording.words.clone(), second]), Some(vec![wording.words.clone()])];
-        let may_speak = is_bright && worded < MAX_WORDED || inputs.selection == Some(Selected::Message(id));
+        let may_speak = worded < MAX_WORDED || inputs.selection == Some(Selected::Message(id));
         let plates =
             plates.into_iter().flatten().filter(|_| may_speak).map(|lines| Some(Plate::new(lines, ring)));
         let glides_on = !is_arranged && !flight.waits && flight.held.is_none();

@@ -6,6 +6,7 @@ use raft::Flaw;
 use sim::Status;
 
 use super::inputs::press_handlers;
+use super::plate::Plate;
 use super::ring::{BODY, Ring, TAG_HALF, are_apart, covers, translate};
 use crate::features::prelude::*;
 use crate::features::stage;
@@ -360,21 +361,23 @@ fn ground(class: &'static str, island: &Island, more: f64) -> Html {
 pub(super) fn draw_gaps(
     (groups, ring, is_plain, on): &(Vec<NetworkSide>, Ring, bool, Callback<Command>),
 ) -> Html {
-    let is_short = *is_plain || ring.is_tiny();
+    let is_short = ring.is_tiny();
     html! {
         <g>
             for (group, name) in groups.iter().zip(names(*ring, groups)) {
                 <text class="island-name" aria-hidden="true" transform={translate(name)}>
                     <tspan class="share" x="0" y={if is_short { "6" } else { "-3" }}>{ group.share() }</tspan>
                     if !is_short {
-                        <tspan x="0" y="16">{ group.quorum() }</tspan>
+                        <tspan x="0" y="16">{ if *is_plain { tr!("servers") } else { group.quorum() } }</tspan>
                     }
                 </text>
             }
             for gap in gaps(*ring, groups) {
                 <g class="tear">
                     <path d={gap.path.clone()} />
-                    if !is_plain {
+                    if *is_plain {
+                        { Plate::line(tr!("split"), *ring).label("said", gap.heal) }
+                    } else {
                         { heal(&gap, on) }
                     }
                 </g>

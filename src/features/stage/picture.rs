@@ -80,7 +80,7 @@ pub(super) fn ring(inputs: StageInputs<'_>) -> Ring {
     inputs.size.map_or(ring, |(width, height)| ring.fitted(width.into(), height.into(), readable))
 }
 
-/// More tallies would leave no room for the messages.
+/// In a small picture, more tallies would leave no room for the messages.
 const MAX_TALLIES: usize = 2;
 
 /// The current background.
@@ -93,7 +93,7 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
     let mut space = Space::new(ring);
     servers.iter().flat_map(|server| &server.areas).for_each(|(at, half)| space.take(*at, *half));
     if !groups.is_empty() {
-        let buttons = if inputs.is_plain { Vec::new() } else { islands::buttons(ring, &groups) };
+        let buttons = islands::buttons(ring, &groups);
         islands::areas(ring, &groups).chain(buttons).for_each(|(at, half)| space.take(at, half));
     }
     // What stays longest is placed first, so that it doesn't jump.
@@ -103,7 +103,8 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
     let has_clients = !clients.is_empty();
     let (counted, mut tallies) = (tally::tallies(inputs), Vec::new());
     for one in &counted {
-        let drawn = (counted.len() <= MAX_TALLIES).then(|| tally::draw(one, &mut space)).flatten();
+        let drawn =
+            (counted.len() <= MAX_TALLIES || ring.is_large()).then(|| tally::draw(one, &mut space)).flatten();
         let is_its =
             |(host, _): &(&Host, _)| host.id() == one.server && host.status() == sim::Status::Candidate;
         if let Some((host, view)) =
@@ -185,13 +186,14 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
                 { memo(below, (background.clone(), is_main, on.clone())) }
                 <path class="flow" d={view.flows.clone()} />
                 <g>{ for view.messages.iter().map(|(message, at)| keyed(message.id.0, draw_way, (at.clone(), message.is_bright))) }</g>
+                { traces::draw_losses(&view.losses, true) }
                 <g>{ view.replies.clone() }</g>
                 <g>{ for view.timers.iter().map(timer) }</g>
                 { memo(servers, (background.clone(), on.clone())) }
                 <g>{ for view.leases.iter().map(lease) }</g>
                 { memo(above, (background.clone(), on.clone())) }
                 { view.chain.clone() }
-                <g>{ for view.losses.iter().map(traces::loss) }</g>
+                { traces::draw_losses(&view.losses, false) }
                 <g>
                     for (message, at) in view.messages.iter() {
                         { moving(message.id.0, translate(at.position), at.movement.clone(), memo(draw_message, (message.clone(), on.clone()))) }

@@ -24,7 +24,7 @@ impl Plate {
         let widths = lines
             .iter()
             .enumerate()
-            .map(|(index, line)| line.chars().map(letter).sum::<f64>() * if index == 0 { 1.0 } else { 0.88 });
+            .map(|(index, line)| line.chars().map(letter).sum::<f64>() * if index == 0 { 1.0 } else { 0.94 });
         let (width, line_height) = (widths.fold(1.0, f64::max) * ring.letters, 1.2 * ring.letters);
         let half = Vector { x: width / 2.0 + 8.0, y: lines.len() as f64 * line_height / 2.0 + 4.0 };
         Plate { lines, half, line_height }

@@ -10,7 +10,6 @@ use super::focus::StepFocus;
 use super::inputs::{StageInputs, visible};
 use super::plate::Plate;
 use super::space::Space;
-use super::wording;
 use crate::features::prelude::*;
 
 /// Who has said what to whom.
@@ -31,15 +30,15 @@ pub(super) fn arrived(focus: &StepFocus, inputs: StageInputs<'_>) -> Vec<(Server
         let Some(host) = world.host(*server).filter(|host| host.server().is_some()) else { continue };
         match *reason {
             Reason::CountedVote { from, term, .. } if term == host.term() => {
-                add(from, *server, wording::vote(true))
+                add(from, *server, tr!("voted Yes"))
             }
             Reason::BecameLeader { term, voters, .. } if term == host.term() => {
-                voters.iter().for_each(|voter| add(voter, *server, wording::vote(true)))
+                voters.iter().for_each(|voter| add(voter, *server, tr!("voted Yes")))
             }
             Reason::Committed { index, .. } if is_named(focus, index) => {
                 let followers = host.leading().into_iter().flat_map(|(_, leader)| leader.followers());
                 for (follower, _) in followers.filter(|(_, progress)| index <= progress.match_index) {
-                    add(follower, *server, tr!("Stored"));
+                    add(follower, *server, tr!("said “Stored”"));
                 }
             }
             _ => {}
@@ -61,7 +60,7 @@ fn is_named(focus: &StepFocus, index: LogIndex) -> bool {
 /// A reply, with its words if the messages have left room for them.
 pub(super) fn draw((from, to, words): &(ServerId, ServerId, String), space: &mut Space) -> Html {
     let way = space.ring.way(Endpoint::Server(*from), Endpoint::Server(*to));
-    let plate = Plate::line(tr!("said “{words}”"), space.ring);
+    let plate = Plate::line(words, space.ring);
     let label = space.on(way, plate.half).map(|at| plate.label("said", at));
     html! { <>{ arrow(classes!("trail", "past"), way, Html::default()) }{ label }</> }
 }

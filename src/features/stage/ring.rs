@@ -92,6 +92,10 @@ impl Ring {
         Ring { width, letters, ..ring }
     }
 
+    pub(super) fn is_large(self) -> bool {
+        self.letters < 18.0 && NARROW_PX < self.width
+    }
+
     /// Whether the picture is so small that its servers have room only for their names.
     pub(super) fn is_tiny(self) -> bool {
         20.0 < self.letters

@@ -31,7 +31,7 @@ pub(super) fn explanation(space: &mut Space, inputs: StageInputs<'_>) -> Option<
     let mut tries =
         [true, false].into_iter().flat_map(|is_whole| servers.iter().rev().map(move |id| (is_whole, *id)));
     tries.find_map(|(is_whole, server)| {
-        let lines = [tr!("timer"), tr!("at zero: an election")];
+        let lines = [tr!("timer"), tr!("if it runs out: election")];
         let plate = Plate::new(lines.into_iter().take(1 + usize::from(is_whole)).collect(), space.ring);
         let (at, center) = (space.beside(server, plate.half, 8.0)?, space.ring.position(server));
         let pointer = format!("M{}L{at}", center.plus(at.minus(center).unit(), PLATE));

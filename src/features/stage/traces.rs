@@ -5,12 +5,14 @@ use experiment::News;
 use player::Dropped;
 use sim::{Endpoint, EventKind, LossCause, MessageId};
 
+use super::flights::arrow;
 use super::inputs::{LOST_AFTER, StageInputs, progress};
 use super::message::badge;
 use super::plate::Plate;
 use super::ring::{Ring, Trajectory};
 use super::space::Space;
 use super::traffic::Traffic;
+use super::wording;
 use crate::features::prelude::*;
 use crate::ui::point::{Vector, draw_arrow};
 
@@ -18,6 +20,7 @@ use crate::ui::point::{Vector, draw_arrow};
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct LossView {
     pub(super) id: MessageId,
+    way: Trajectory,
     at: Vector,
     plate: Plate,
     /// Its age, in tenths of the time that it is visible.
@@ -45,11 +48,14 @@ pub(super) fn losses(inputs: StageInputs<'_>, space: &mut Space) -> Vec<LossView
     });
     let place = |(id, packet, wanted, age): (MessageId, &sim::Packet, u64, u64)| {
         let way = space.ring.way(packet.from(), packet.to());
-        [tr!("✕ lost"), "✕".to_owned()].into_iter().find_map(|words| {
-            let plate = Plate::line(words, space.ring);
+        let (lost, words) = (tr!("✕ lost"), wording::of(packet, world, inputs.is_plain).words);
+        // While time runs, more than a word can't be read.
+        let whole = (!inputs.player.is_moving()).then(|| vec![lost.clone(), words]);
+        whole.into_iter().chain([vec![lost], vec!["✕".to_owned()]]).find_map(|lines| {
+            let plate = Plate::new(lines, space.ring);
             let at = way.at(space.along(way, plate.half, wanted)?);
             space.take(at, plate.half);
-            Some(LossView { id, at, plate, age })
+            Some(LossView { id, way, at, plate, age: if inputs.player.is_at_step() { 0 } else { age } })
         })
     };
     dropped.into_iter().chain(lost).filter_map(place).collect()
@@ -57,15 +63,22 @@ pub(super) fn losses(inputs: StageInputs<'_>, space: &mut Space) -> Vec<LossView
 
 fn where_lost(cause: LossCause) -> u64 {
     match cause {
-        LossCause::Intercepted => 100,
-        LossCause::LinkCut | LossCause::Dropped => 420,
+        LossCause::Intercepted | LossCause::LinkCut | LossCause::Dropped => 420,
         LossCause::Chance => LOST_AFTER,
         LossCause::ReceiverCrashed | LossCause::OtherCluster => 850,
     }
 }
 
-pub(super) fn loss(LossView { id, at, plate, age }: &LossView) -> Html {
-    html! { <g key={id.0} opacity={format!("0.{}", 10 - age.clamp(&1, &9))}>{ plate.label("lost", *at) }</g> }
+/// The links of lost messages, or their labels, which lie above all links.
+pub(super) fn draw_losses(losses: &[LossView], are_links: bool) -> Html {
+    let loss = |LossView { id, way, at, plate, age }: &LossView| {
+        let drawn = match are_links {
+            true => arrow(classes!("trail", "one-way"), *way, Html::default()),
+            false => plate.label(classes!("fault", "lost"), *at),
+        };
+        html! { <g key={id.0} opacity={(0 < *age).then(|| format!("0.{}", 10 - age))}>{ drawn }</g> }
+    };
+    html! { <g>{ for losses.iter().map(loss) }</g> }
 }
 
 /// All recent traffic, in wedges that are wide at the sender and narrow at the receiver.

@@ -34,7 +34,8 @@ pub(super) fn of(packet: &Packet, world: &World, is_plain: bool) -> Wording {
     match &message.body {
         Body::RequestVote(request) if request.purpose == VotePurpose::PreVote => asks(tr!("Would you vote?")),
         Body::RequestVote(_) => asks(tr!("Vote for me?")),
-        Body::RequestVoteReply(reply) => answers(reply.vote_granted, vote(reply.vote_granted)),
+        Body::RequestVoteReply(reply) if reply.vote_granted => answers(true, tr!("Yes")),
+        Body::RequestVoteReply(_) => answers(false, tr!("No")),
         Body::AppendEntries(request) if request.entries.is_empty() => {
             Wording { words: tr!("Heartbeat"), class: "ask heartbeat" }
         }
@@ -55,10 +56,6 @@ pub(super) fn of(packet: &Packet, world: &World, is_plain: bool) -> Wording {
         },
         Body::TimeoutNow => asks(tr!("Take over")),
     }
-}
-
-pub(super) fn vote(is_granted: bool) -> String {
-    if is_granted { tr!("Yes") } else { tr!("No") }
 }
 
 /// What a client asks for.

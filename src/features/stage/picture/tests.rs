@@ -253,14 +253,14 @@ fn what_a_step_names_is_bright_with_its_messages_and_the_rest_is_quiet() {
     assert_eq!(view.background.focus.bright, [1, 3].map(ServerId::new).into_iter().collect());
     for (message, _) in &view.messages {
         let is_for_s3 = message.flight.packet.to() == sim::Endpoint::Server(ServerId::new(3));
-        assert_eq!((message.is_bright, message.plate.is_some()), (is_for_s3, is_for_s3));
+        assert_eq!(message.is_bright, is_for_s3);
     }
 }
 
 #[test]
 fn a_new_leader_keeps_the_votes_that_it_got_as_gray_lines() {
     let texts = crate::features::tests::texts(at_step("election-first", "More than half").replies);
-    assert!(texts.contains(&"said “Yes”".to_owned()), "{texts:?}");
+    assert!(texts.contains(&"voted Yes".to_owned()), "{texts:?}");
 }
 
 /// No message lies on a server or on another one, and no tally stands beside an open question.
