@@ -1,7 +1,7 @@
 //! Where the messages are drawn. A message slides along its link to the nearest free place, never over a server. Without
 //! room for its words, it is a dot.
 
-use sim::{Endpoint, Flight};
+use sim::{Endpoint, Flight, MessageId};
 
 use super::focus::StepFocus;
 use super::inputs::{LOST_AFTER, StageInputs, progress, visible};
@@ -9,7 +9,7 @@ use super::message::{self, MessageView};
 use super::plate::Plate;
 use super::ring::{PLATE, Trajectory, are_apart, translate, turn};
 use super::space::Space;
-use super::wording;
+use super::wording::{self, Wording};
 use crate::features::prelude::*;
 use crate::features::shared::pace::SteadyPace;
 use crate::ui::Movement;
@@ -17,7 +17,6 @@ use crate::ui::point::{Vector, px};
 
 /// More words can't be read at a glance.
 const MAX_WORDED: usize = 4;
-const MAX_REPEATED: usize = 2;
 /// Words keep to this part of their way, in thousandths, because the ends are crowded.
 const MIDDLE: [u64; 2] = [350, 750];
 /// Half the size of a dot, with its margin.
@@ -87,6 +86,24 @@ impl Glide<'_> {
     }
 }
 
+/// The visible messages in the order in which they get words. At a step the newest come first; otherwise the oldest keep
+/// their words, which would flicker.
+fn by_rank<'a>(focus: &StepFocus, is_arranged: bool, inputs: StageInputs<'a>) -> Vec<(MessageId, &'a Flight, Wording)> {
+    let mut flights = visible(inputs);
+    if is_arranged {
+        flights.reverse();
+    }
+    let mut ranked: Vec<(_, (MessageId, &Flight, Wording))> = Vec::new();
+    for (id, flight) in flights {
+        let wording = wording::of(&flight.packet, inputs.run.world(), inputs.is_plain);
+        // Four times the same words would leave none for a reply.
+        let is_repeated = is_arranged && 2 <= ranked.iter().filter(|(_, (.., other))| other.words == wording.words).count();
+        let rank = (inputs.selection != Some(Selected::Message(id)), !focus.has(&flight.packet), flight.waits, is_repeated);
+        ranked.insert(ranked.partition_point(|(other, _)| *other <= rank), (rank, (id, flight, wording)));
+    }
+    ranked.into_iter().map(|(_, message)| message).collect()
+}
+
 /// Places the visible messages. `has_clients` says that the clients stand in the picture, instead of their messages.
 pub(super) fn place(
     space: &mut Space,
@@ -95,34 +112,13 @@ pub(super) fn place(
     inputs: StageInputs<'_>,
 ) -> Vec<(MessageView, Placement)> {
     let (world, ring) = (inputs.run.world(), space.ring);
-    let mut flights = visible(inputs);
-    // At a step of a lesson, messages make room for each other, and the newest get words first. Otherwise they keep their
-    // course and their words, so that nothing jumps or flickers, not even when time stops.
+    // At a step of a lesson, messages make room for each other. Otherwise they keep their course, so that nothing jumps,
+    // not even when time stops.
     let is_arranged = inputs.reduced_motion || inputs.player.is_at_step() && !inputs.player.is_free();
-    flights.sort_by_key(|(id, flight)| {
-        let age = if is_arranged { u64::MAX - id.0 } else { id.0 };
-        (inputs.selection != Some(Selected::Message(*id)), !focus.has(&flight.packet), flight.waits, age)
-    });
-    if is_arranged {
-        // Four times the same words would leave none for a reply.
-        let mut said = Vec::new();
-        flights.sort_by_cached_key(|(_, flight)| {
-            let words = wording::of(&flight.packet, world, inputs.is_plain).words;
-            said.push(words.clone());
-            (!focus.has(&flight.packet), MAX_REPEATED < said.iter().filter(|other| **other == words).count())
-        });
-    }
     let (mut placed, mut glides, mut worded) = (Vec::new(), Vec::<Glide<'_>>::new(), 0);
-    for (id, flight) in flights {
+    for (id, flight, wording) in by_rank(focus, is_arranged, inputs) {
         let (from, to) = (flight.packet.from(), flight.packet.to());
-        let (way, is_bright) = (ring.way(from, to), focus.has(&flight.packet));
-        let (wording, wanted) =
-            (wording::of(&flight.packet, world, inputs.is_plain), progress(world.now(), inputs, id, flight));
-        let state = match () {
-            () if flight.held.is_some() => Some(tr!("held")),
-            () if flight.waits => Some(tr!("waiting")),
-            () => wording::check(&flight.packet, &focus.entries),
-        };
+        let (way, wanted) = (ring.way(from, to), progress(world.now(), inputs, id, flight));
         let client = match (from, to) {
             (Endpoint::Client(_), Endpoint::Server(server)) => Some((server, tr!("from a client"))),
             (Endpoint::Server(server), Endpoint::Client(_)) => Some((server, tr!("to the client"))),
@@ -131,12 +127,15 @@ pub(super) fn place(
         if client.is_some() && has_clients {
             continue;
         }
-        let second = state.or_else(|| client.as_ref().map(|(_, whose)| whose.clone()));
-        let plates =
-            [second.map(|second| vec![wording.words.clone(), second]), Some(vec![wording.words.clone()])];
-        let may_speak = worded < MAX_WORDED || inputs.selection == Some(Selected::Message(id));
-        let plates =
-            plates.into_iter().flatten().filter(|_| may_speak).map(|lines| Some(Plate::new(lines, ring)));
+        let second = match &client {
+            _ if flight.held.is_some() => Some(tr!("held")),
+            _ if flight.waits => Some(tr!("waiting")),
+            Some((_, whose)) => Some(whose.clone()),
+            None => wording::check(&flight.packet, &focus.entries),
+        };
+        let first = || wording.words.clone();
+        let texts = [second.map(|second| vec![first(), second]), Some(vec![first()])];
+        let plates = texts.into_iter().flatten().filter(|_| worded < MAX_WORDED).map(|lines| Some(Plate::new(lines, ring)));
         let glides_on = !is_arranged && !flight.waits && flight.held.is_none();
         let found = plates.chain([None]).find_map(|plate| {
             let half = plate.as_ref().map_or(DOT, |plate| plate.half.plus(DOT, 0.25));
@@ -171,10 +170,10 @@ pub(super) fn place(
         let crowded = || Placement::still(way, Space::new(ring).along(way, DOT, wanted).unwrap_or(wanted));
         let (plate, placement) = found.unwrap_or_else(|| (None, crowded()));
         worded += usize::from(plate.is_some());
-        placed.push((message::view(id, flight, wording, plate, is_bright, inputs), placement));
+        let message = message::view(id, flight, wording, plate, focus.has(&flight.packet), inputs);
+        // In the order of sending, which is that of the Tab key.
+        placed.insert(placed.partition_point(|(other, _): &(MessageView, _)| other.id < id), (message, placement));
     }
-    // The order of the Tab key must not change.
-    placed.sort_by_key(|(message, _)| message.id);
     placed
 }
 

@@ -82,7 +82,7 @@ pub(super) fn view(
             }
             { tag.map(|(at, tag)| tag.label("role", at.minus(position))) }
             if !numbers.is_empty() {
-                { badge(&numbers, BODY * 1.15 * ring.side(id)) }
+                { badge(&numbers, BODY * 1.3 * ring.side(id)) }
             }
         </>
     };
@@ -236,7 +236,7 @@ pub(super) fn draw_server((view, on): &(ServerView, Callback<Command>)) -> Html 
 fn badge(numbers: &str, x: f64) -> Html {
     let width = 14.0 + 8.0 * numbers.len() as f64;
     html! {
-        <g class="witness" transform={translate(Vector { x, y: -BODY * 0.75 })}>
+        <g class="witness" transform={translate(Vector { x, y: 0.0 })}>
             <rect x={px(-width / 2.0)} y="-11" width={px(width)} height="22" rx="11" />
             <text y="5">{ numbers }</text>
         </g>

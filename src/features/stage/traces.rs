@@ -104,12 +104,12 @@ fn wedge(way: Trajectory, flow_width: u8) -> String {
 pub(super) fn draw_chain(arrows: &[(Endpoint, Endpoint, u32)], ring: Ring) -> Html {
     html! {
         <g class="chain" aria-hidden="true">
-            { for arrows.iter().map(|(from, to, number)| arrow(*from, *to, *number, ring)) }
+            { for arrows.iter().map(|(from, to, number)| cause(*from, *to, *number, ring)) }
         </g>
     }
 }
 
-fn arrow(from: Endpoint, to: Endpoint, number: u32, ring: Ring) -> Html {
+fn cause(from: Endpoint, to: Endpoint, number: u32, ring: Ring) -> Html {
     // Only if the server exists: the other branch may have fewer.
     let exists = |end| match end {
         Endpoint::Server(server) => ring.servers.contains(server),

@@ -82,12 +82,16 @@ fn entries(request: &AppendEntries, is_plain: bool) -> String {
     }
 }
 
-/// Whether a reply confirms more than its receiver knows. The reply to a heartbeat doesn't.
+/// Whether a reply confirms entries that its receiver has sent. A new leader doesn't know of the older ones, either, but
+/// has only checked them with a heartbeat.
 fn is_news(reply: &Message, matched: raft::LogIndex, world: &World) -> bool {
-    let leader = world.host(reply.to).and_then(Host::leading);
-    let known =
-        leader.and_then(|(_, leader)| leader.followers().find(|(follower, _)| *follower == reply.from));
-    known.is_some_and(|(_, progress)| progress.match_index < matched)
+    let Some((host, (_, leader))) = world.host(reply.to).and_then(|host| Some((host, host.leading()?))) else {
+        return false;
+    };
+    leader.followers().any(|(follower, progress)| {
+        let was_sent = host.log().term_at(matched) == Some(host.term()) || progress.next_index <= matched;
+        follower == reply.from && progress.match_index < matched && was_sent
+    })
 }
 
 /// What else a heartbeat says, if the step is about the entry that it checks (§5.3).
