@@ -7,8 +7,8 @@ import { launch } from "../page/serve.mjs";
 import { test } from "../page/test.mjs";
 import { aLeader, newPage } from "../page/visit.mjs";
 
-/** `cargo xtask test release` builds dist/, `serve` and `translate` have tests of their own, and `fmt` would change files. */
-const NOT_RUN_HERE = ["test", "dist", "serve", "translate", "fmt"];
+/** `cargo xtask test release` builds dist/, `serve` and `translate` have tests of their own, and `fmt` and `pictures` change files. */
+const NOT_RUN_HERE = ["test", "dist", "serve", "translate", "fmt", "pictures"];
 
 /** What `-` reads. */
 const INPUT = "title Votes survive a crash\nservers 3\nelect S1\ncrash S2\nexpect S2 vote S1\n";

@@ -79,6 +79,8 @@ Serve, test, measure and release Raft Playground
                              --scorm  also build a SCORM 1.2 package for Moodle and others, of all or these lessons
   cargo xtask measure [--brief] [PART…]
                            measure the built page in Chromium: load, frames, diagram, hour, share, embed
+  cargo xtask pictures [NAME…]
+                           renew the pictures docs/NAME.png from the built page, all or these
   cargo xtask browsers [--brief]
                            test the built page in Firefox and WebKit
   cargo xtask walk [--browser NAME] [--from SEED] [--seeds N] [--steps N] [--minutes N]
@@ -128,6 +130,7 @@ fn dispatch(args: &[&str], caller: &Path) -> Result<ExitCode> {
         ["translate"] => exit_code(translate(&mut Toolbox::new())),
         ["dist", options @ ..] => exit_code(dist::dist(&mut Toolbox::new(), &dist::Options::parse(options)?)),
         ["measure", parts @ ..] => exit_code(measure(&mut Toolbox::new(), parts)),
+        ["pictures", names @ ..] => exit_code(pictures(&mut Toolbox::new(), names)),
         ["browsers", options @ ..] => exit_code(browsers(&mut Toolbox::new(), options)),
         ["walk", options @ ..] => {
             exit_code(walk::walk(&mut Toolbox::new(), &walk::Options::parse(options, caller)?))
@@ -189,6 +192,13 @@ fn measure(tools: &mut Toolbox, parts: &[&str]) -> Result<()> {
     ensure_page(tools)?;
     debian::ensure_chromium(tools)?;
     run::pass_through(tools.command("node").arg("tests/page/measure.mjs").args(parts))
+}
+
+/// Renews the pictures of the README and the manual.
+fn pictures(tools: &mut Toolbox, names: &[&str]) -> Result<()> {
+    ensure_page(tools)?;
+    debian::ensure_chromium(tools)?;
+    run::pass_through(tools.command("node").arg("tests/page/pictures.mjs").args(names))
 }
 
 /// Tests the built page in the browsers that `cargo xtask test` does not use.

@@ -1,0 +1,176 @@
+// Makes the pictures of the README and the manual, docs/NAME.png, from the built page:
+//
+//     cargo xtask pictures [NAME…]
+//
+// Each shows what its alt text says, so look at those that changed. They have 256 colors if Python has Pillow.
+import { spawnSync } from "node:child_process";
+import { readdirSync, writeFileSync } from "node:fs";
+import { EXERCISES } from "../../www/write/exercises.js";
+import { appears, chooseFile, control, drawn, holds, named, newPage, openPanel, pass, ready, shows, start, state } from "./visit.mjs";
+import { learner, result, write } from "./writing.mjs";
+
+const LAPTOP = { viewport: { width: 1280, height: 720 } };
+const DESKTOP = { viewport: { width: 1440, height: 900 } };
+const WIDE = { viewport: { width: 1600, height: 900 } };
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+const LOGS = "crates/incident/tests/logs/etcd-json-quorum-lost";
+
+/** Name, address, window, steps. Rows with the same name stand side by side in one picture. In free play, S1 leads and x is 7. */
+// biome-ignore format: a row begins on one line
+const PICTURES = [
+  ["playground", "playground/?seed=1", LAPTOP, async (page) => {
+    await withoutTimerLabel(page);
+    await run(page, "partition S1 S2 S3 | S4 S5; request C1 S1 set x 8; until S2 commit 2");
+    await run(page, "campaign S5; until S4 vote S5; wait 30ms");
+    await run(page, "request C1 S1 set x 9; until S1 log 3; wait 9ms");
+    await pause(page);
+  }],
+  ["welcome", "", LAPTOP, (page) => holds(page, ({ servers }) => servers.every((server) => server.commit_index > 0))],
+  ["lesson", "learn/log-partition/", LAPTOP, async (page) => {
+    await toQuestion(page);
+    await page.locator(".quiz").getByRole("button", { name: "0", exact: true }).click();
+    await stopped(page);
+  }],
+  ["space-time", "playground/?seed=1", WIDE, async (page) => {
+    await run(page, "wait 60ms; campaign S2; until S2 leads; wait 28ms");
+    await pause(page);
+    await openPanel(page, "space-time");
+  }],
+  ["world", "learn/bug-vote-cleared/", DESKTOP, async (page) => {
+    await toQuestion(page);
+    await page.locator(".quiz").getByRole("button", { name: "2", exact: true }).click();
+    await stopped(page);
+    await page.keyboard.press("X");
+    await appears(page, page.locator(".evidence"));
+  }],
+  ["why", "playground/?seed=1", DESKTOP, async (page) => {
+    await withoutTimerLabel(page);
+    await run(page, "request C1 S1 set x 8; until S1 commit 2; wait 30ms");
+    await pause(page);
+    const commit = page.locator(".sentences li", { hasText: "S1 commits entry 2" }).first();
+    await appears(page, commit);
+    await commit.click();
+    await appears(page, page.locator(".story"));
+  }],
+  ["compare", "playground/?seed=1", WIDE, async (page) => {
+    await run(page, "wait 100ms");
+    await pause(page);
+    await run(page, "request C1 S1 set x 8; wait 600ms");
+    await page.keyboard.press("A");
+    await page.keyboard.press("ArrowLeft");
+    await run(page, "crash S1; wait 500ms");
+    await page.keyboard.press("b");
+    await appears(page, page.locator(".difference"));
+  }],
+  ["phone", "learn/log-partition/", PHONE, toQuestion],
+  ["phone", "learn/safety-two-leaders/", PHONE, (page) => page.locator('[data-server="4"]').click()],
+  ["phone", "playground/?seed=1", PHONE, async (page) => {
+    await withoutTimerLabel(page);
+    await run(page, "request C1 S1 set x 8; until all commit 2");
+    await pause(page);
+  }],
+  ["present", "?scenario=log-figure-8&present", WIDE, async (page) => {
+    await toQuestion(page);
+    await page.locator(".quiz input").fill("12 31");
+  }],
+  ["course", "course/replication.html", LAPTOP, async (page) => {
+    await page.locator("#repair").scrollIntoViewIfNeeded();
+    await page.waitForFunction(() => document.getElementById("repair").state, null, { polling: 50 });
+    await named(page, "S3 copies the entry of S1").click();
+    await appears(page, page.locator("p.answer", { hasText: "Entries 1 and 2, which match." }));
+    await page.locator("#repair-title").evaluate((title) => scrollBy({ top: title.getBoundingClientRect().top - 32, behavior: "instant" }));
+  }],
+  ["incident", "cluster/logs/", LAPTOP, async (page) => {
+    const files = readdirSync(LOGS).map((name) => `${LOGS}/${name}`);
+    await chooseFile(page, files, () => page.getByRole("button", { name: "Open logs" }).click());
+    await appears(page, page.getByRole("heading", { name: "No leader for 13.6 s" }));
+  }],
+  ["plan", "?plan=members:eastus,westus,westeurope", LAPTOP, async (page) => {
+    await shows(page, (root) => root.querySelector(".plan progress")?.value === 100);
+  }],
+  ["write", "?write=10", { ...DESKTOP, realFrames: true }, async (page) => {
+    await result(page);
+    await write(page, EXERCISES[9].solution.replace(/.*currentTerm.*\n/, ""));
+    await page.locator(".frame[data-wrong]").waitFor();
+  }],
+];
+
+/** Runs statements of the scenario language, separated by semicolons. */
+const run = (page, text) => page.evaluate((text) => document.querySelector("raft-playground").run(text), text.replaceAll("; ", "\n"));
+
+/** A timer has a label until it has been watched for ten seconds, which is over at this moment of free play. */
+const withoutTimerLabel = (page) => holds(page, ({ now_us }) => 540_000 <= now_us);
+
+const stopped = (page) => holds(page, ({ playing }) => !playing);
+
+async function pause(page) {
+  if ((await state(page)).playing) await page.keyboard.press("Space");
+}
+
+async function toQuestion(page) {
+  while (!(await page.locator(".quiz").count())) {
+    await control(page, "next-sentence").click();
+    await stopped(page);
+  }
+}
+
+/** Takes the steps of a row, as on a first visit, and returns the screenshot. */
+async function take([, address, window, steps]) {
+  const options = { firstVisit: true, ...window };
+  const { page, errors, close } = await (window.realFrames ? learner(browser, null, options) : newPage(browser, options));
+  await page.goto(site.url + address);
+  if (!window.realFrames && !address.startsWith("course/")) await ready(page);
+  // This browser hides its scrollbars, and would leave their place black in full screen.
+  await page.evaluate(() => document.documentElement.style.setProperty("scrollbar-gutter", "auto"));
+  await steps(page);
+  await page.mouse.move(0, 0);
+  // A click can scroll the page.
+  if (!address.startsWith("course/")) await page.evaluate(() => scrollTo({ top: 0, behavior: "instant" }));
+  // Some panels are redrawn only a few times a second.
+  if (!window.realFrames) await pass(page, 300);
+  await drawn(page);
+  const png = await page.screenshot({ animations: "allow" });
+  await close();
+  if (errors.length) throw new Error(`${address}: ${errors.join("\n")}`);
+  return png;
+}
+
+async function sideBySide(pngs) {
+  const { page, close } = await newPage(browser, { realFrames: true });
+  const images = pngs.map((png) => `<img src="data:image/png;base64,${png.toString("base64")}">`).join("");
+  await page.setContent(
+    `<body style="display: flex; gap: 18px; width: max-content; margin: 0; padding: 12px; background: #d9d7d0">${images}`,
+  );
+  const png = await page.locator("body").screenshot();
+  await close();
+  return png;
+}
+
+function withFewColors(png) {
+  const program = `import sys; from PIL import Image
+picture = Image.open(sys.stdin.buffer).convert("RGB").quantize(method=Image.Quantize.MAXCOVERAGE, kmeans=1)
+picture.save(sys.stdout.buffer, "PNG", optimize=True)`;
+  const { status, stdout } = spawnSync("python3", ["-c", program], { input: png });
+  if (status !== 0) console.log("With Python's Pillow, this picture would be smaller:");
+  return status === 0 ? stdout : png;
+}
+
+const all = [...new Set(PICTURES.map(([name]) => name))];
+const names = process.argv.length > 2 ? process.argv.slice(2) : all;
+const unknown = names.find((name) => !all.includes(name));
+if (unknown) {
+  console.error(`There is no picture "${unknown}". Choose from: ${all.join(", ")}.`);
+  process.exit(2);
+}
+const { browser, site, stop } = await start();
+try {
+  for (const name of names) {
+    const pngs = [];
+    for (const row of PICTURES.filter((row) => row[0] === name)) pngs.push(await take(row));
+    const png = withFewColors(pngs.length === 1 ? pngs[0] : await sideBySide(pngs));
+    writeFileSync(`docs/${name}.png`, png);
+    console.log(`docs/${name}.png: ${Math.round(png.length / 1000)} KB`);
+  }
+} finally {
+  await stop();
+}
