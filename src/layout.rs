@@ -89,6 +89,7 @@ fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html 
         player.waits_for_answer().then_some("asking"),
         (player.has_entry() && cx.screen.visible(player).shows(Panel::Tab(Tab::Logs)))
             .then_some("with-entries"),
+        (5 < player.world().hosts().len()).then_some("crowded"),
         (!tabs.is_empty()).then_some("with-drawer"),
         (has_card && cx.screen.visible(player).shows(Panel::Card)).then_some("with-card"),
         (detail == Detail::Tools).then_some("with-tools"),
@@ -138,7 +139,8 @@ pub(crate) fn summary(cx: &ViewContext) -> Option<String> {
 
 /// A lesson without entries has no use for the logs.
 pub(crate) fn shows_logs(cx: &ViewContext) -> bool {
-    let has_entries = cx.player.expects_entries() || cx.is_task_with(server::Command::Request);
+    let has_entries =
+        cx.player.expects_entries() || !cx.player.is_presenting && cx.is_task_with(server::Command::Request);
     !cx.player.has_scenario() || cx.screen.detail(cx.player) == Detail::Tools || has_entries
 }
 

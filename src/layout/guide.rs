@@ -149,12 +149,13 @@ fn is_before_answer(player: &Player) -> bool {
 
 /// A sentence stays while the cluster plays to the next one. Only a reader who has changed the cluster reads what follows from that.
 fn words(player: &Player, is_plain: bool) -> String {
-    let stays = has_task(player) || is_led(player) && player.is_moving() && !player.can_undo() && !player.is_hands_on_task();
+    let stays = has_task(player)
+        || is_led(player) && player.is_moving() && !player.can_undo() && !player.is_hands_on_task();
     match prompt(player) {
         _ if player.scene == Scene::Welcome => translated(RAFT).to_owned(),
-        Prompt::Event if !stays => event(player, is_plain),
         // The answer has taken its place.
-        _ if player.is_at_question() && !is_before_answer(player) => String::new(),
+        _ if is_led(player) && player.is_at_question() && !is_before_answer(player) => String::new(),
+        Prompt::Event if !stays => event(player, is_plain),
         _ => said(player, usize::from(player.is_at_question())),
     }
 }

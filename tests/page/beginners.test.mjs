@@ -100,19 +100,14 @@ test("a tap right after a sentence has appeared doesn't skip it, and a later one
   const { page } = await visit("?scenario=election-first", { viewport: { width: 390, height: 664 }, hasTouch: true });
   const place = await wayForward(page).boundingBox();
   const tap = () => page.touchscreen.tap(place.x + place.width / 2, place.y + place.height / 2);
-  const animate = (how) => look(page, (root, how) => root.querySelector(".shield").getAnimations()[0][how](), how);
   // However slow the machine is, the second tap comes at once.
-  await look(page, (root) => {
-    const sheet = new CSSStyleSheet();
-    sheet.replaceSync(".shield { animation-play-state: paused }");
-    root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
-  });
+  await page.evaluate(() => document.body.style.setProperty("--shield-time", "1000s"));
   await tap();
   await holds(page, ({ scenario }) => scenario.sentence === 2);
   await drawn(page);
   await tap();
   assert.equal((await state(page)).playing, false);
-  await animate("finish");
+  await look(page, (root) => root.querySelector(".shield").getAnimations()[0].finish());
   await wayForward(page).click();
   await holds(page, ({ scenario }) => scenario.sentence === 3);
 });
@@ -120,10 +115,7 @@ test("a tap right after a sentence has appeared doesn't skip it, and a later one
 test("a double click counts once, so that nobody skips a question, a sentence or a lesson", async () => {
   const { page, errors } = await visit("?scenario=basics-1-crash");
   const place = await wayForward(page).boundingBox();
-  const twice = async () => {
-    await page.locator(".shield").waitFor({ state: "hidden" });
-    await page.mouse.dblclick(place.x + place.width / 2, place.y + place.height / 2);
-  };
+  const twice = () => page.mouse.dblclick(place.x + place.width / 2, place.y + place.height / 2);
   const read = [];
   while (!(await look(page, (root) => root.querySelector(".known")))) {
     await twice();

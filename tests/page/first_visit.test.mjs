@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { aLeader, pass, start } from "./visit.mjs";
+import { appears, aLeader, pass, start } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
 
-test("a new visitor sees an election and its reason within ten seconds, at the default speed", async () => {
+test("a new visitor sees an election within ten seconds, at the default speed, and its reason with one click", async () => {
   // Not a random seed: with three in a hundred, the first vote is split, and the election takes longer.
   const { page, errors } = await open("?seed=1");
   await pass(page, 10_000);
@@ -15,8 +15,8 @@ test("a new visitor sees an election and its reason within ten seconds, at the d
   await page
     .getByText(/becomes leader of term/)
     .first()
-    .waitFor();
-  assert.match(await page.locator(".why").innerText(), /§5\.2/);
+    .click();
+  await appears(page, page.locator(".why .source", { hasText: "§5.2" }).locator("visible=true").first());
   assert.deepEqual(errors, []);
 });
 

@@ -68,7 +68,7 @@ export function installRuler(least) {
   function pointsOf({ element, box }, frame) {
     const wire = element.querySelector(".wire");
     if (wire) {
-      const along = [0.5, 0.4, 0.6, 0.3, 0.7, 0.1, 0.9].map((part) => wire.getPointAtLength(part * wire.getTotalLength()).matrixTransform(wire.getScreenCTM()));
+      const along = [0.5, 0.4, 0.6, 0.3, 0.7].map((part) => wire.getPointAtLength(part * wire.getTotalLength()).matrixTransform(wire.getScreenCTM()));
       return along.flatMap(({ x, y }) => [0, -8, 8].map((aside) => ({ x: x + aside, y })));
     }
     const seen = common(box, frame);
@@ -130,7 +130,9 @@ export function installRuler(least) {
       const isAside = (hit) => hit.closest(".msg, .shield") || (hit.closest(".popup") && element.closest("svg"));
       const isOnTop = ({ x, y }) => element.contains(root.elementsFromPoint(x, y).find((hit) => !isAside(hit)));
       const points = pointsOf(target, frame);
-      if (points.length && points.every(isInSight) && !points.some(isOnTop)) faults.add(`covered target: ${name}`);
+      // In a flat ring, links lie on each other. The tool *Cut* takes two servers instead.
+      const isFlat = wire && root.querySelector(".picture").clientHeight < 280;
+      if (!isFlat && points.length && points.every(isInSight) && !points.some(isOnTop)) faults.add(`covered target: ${name}`);
     }
 
     const blocks = all(BLOCKS).filter((block) => isSeen(block) && block.textContent);

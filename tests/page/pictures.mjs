@@ -120,7 +120,7 @@ async function take([, address, window, steps]) {
   const { page, errors, close } = await (window.realFrames ? learner(browser, null, options) : newPage(browser, options));
   await page.goto(site.url + address);
   if (!window.realFrames && !address.startsWith("course/")) await ready(page);
-  // This browser hides its scrollbars, and would leave their place black in full screen.
+  // This browser hides its scrollbars, and would leave their place empty.
   await page.evaluate(() => document.documentElement.style.setProperty("scrollbar-gutter", "auto"));
   await steps(page);
   await page.mouse.move(0, 0);

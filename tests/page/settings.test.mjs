@@ -19,7 +19,7 @@ const shown = (page) =>
 
 const chosenTab = (page) =>
   look(page, (root) => {
-    return root.querySelector("[role=tab][aria-selected=true]")?.dataset.control;
+    return root.querySelector("[role=tab][aria-selected=true][data-control]")?.dataset.control;
   });
 
 const notices = async (page) => (await state(page)).notices;

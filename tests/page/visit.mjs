@@ -39,7 +39,7 @@ export async function start(how) {
 export async function newPage(browser, { realFrames = false, firstVisit = false, prefetches = false, ...options } = {}) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, ...options });
   context.setDefaultTimeout(LIMIT_MS);
-  const scripts = [installTimers, !realFrames && installClock, !firstVisit && showAllTools, !prefetches && saveData].filter(Boolean);
+  const scripts = [installTimers, liftShield, !realFrames && installClock, !firstVisit && showAllTools, !prefetches && saveData].filter(Boolean);
   await context.addInitScript(scripts.map((script) => `(${script})();`).join("\n"));
   const page = await context.newPage();
   if (SLOWDOWN > 1) {
@@ -67,6 +67,13 @@ export async function newPage(browser, { realFrames = false, firstVisit = false,
   const visit = { page, context, errors, printed, close: async () => visits.delete(visit) && context.close() };
   visits.add(visit);
   return visit;
+}
+
+/** In the page: tests don't read, so the main button takes their next click at once. */
+function liftShield() {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(":root { --shield-time: 0s }");
+  document.adoptedStyleSheets = [sheet];
 }
 
 /** In the page: asks it to download only what is needed. */

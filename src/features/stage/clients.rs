@@ -38,14 +38,16 @@ fn client(asked: &Asked, server: ServerId, space: &mut Space) -> Html {
     let (ring, center) = (space.ring, space.ring.position(server));
     // It keeps its place when the answer comes.
     let plate = |answer: String| Plate::new(vec![asks.clone(), tr!("client: {answer}")], ring);
-    let half = plate(tr!("no answer")).half;
-    let at = space.beside(server, half, 8.0).unwrap_or(center.towards(ring.client(server), -1.0));
-    let mut plate = plate(answer);
-    plate.half = half;
+    let (half, mut whole) = (plate(tr!("no answer")).half, plate(answer.clone()));
+    whole.half = half;
+    let mut plates = [whole, Plate::line(tr!("client: {answer}"), ring)].into_iter();
+    let placed = plates.find_map(|plate| Some((space.beside(server, plate.half, 8.0)?, plate)));
     html! {
         <g class={classes!("plate", "asker", is_done.then_some("told"))} role="img" aria-label={label}>
-            <path class="pointer" d={format!("M{}L{at}", center.plus(at.minus(center).unit(), PLATE - 8.0))} />
-            <g transform={translate(at)}>{ plate.draw() }</g>
+            if let Some((at, plate)) = placed {
+                <path class="pointer" d={format!("M{}L{at}", center.plus(at.minus(center).unit(), PLATE - 8.0))} />
+                <g transform={translate(at)}>{ plate.draw() }</g>
+            }
         </g>
     }
 }

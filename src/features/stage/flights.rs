@@ -88,7 +88,11 @@ impl Glide<'_> {
 
 /// The visible messages in the order in which they get words. At a step the newest come first; otherwise the oldest keep
 /// their words, which would flicker.
-fn by_rank<'a>(focus: &StepFocus, is_arranged: bool, inputs: StageInputs<'a>) -> Vec<(MessageId, &'a Flight, Wording)> {
+fn by_rank<'a>(
+    focus: &StepFocus,
+    is_arranged: bool,
+    inputs: StageInputs<'a>,
+) -> Vec<(MessageId, &'a Flight, Wording)> {
     let mut flights = visible(inputs);
     if is_arranged {
         flights.reverse();
@@ -97,8 +101,14 @@ fn by_rank<'a>(focus: &StepFocus, is_arranged: bool, inputs: StageInputs<'a>) ->
     for (id, flight) in flights {
         let wording = wording::of(&flight.packet, inputs.run.world(), inputs.is_plain);
         // Four times the same words would leave none for a reply.
-        let is_repeated = is_arranged && 2 <= ranked.iter().filter(|(_, (.., other))| other.words == wording.words).count();
-        let rank = (inputs.selection != Some(Selected::Message(id)), !focus.has(&flight.packet), flight.waits, is_repeated);
+        let is_repeated =
+            is_arranged && 2 <= ranked.iter().filter(|(_, (.., other))| other.words == wording.words).count();
+        let rank = (
+            inputs.selection != Some(Selected::Message(id)),
+            !focus.has(&flight.packet),
+            flight.waits,
+            is_repeated,
+        );
         ranked.insert(ranked.partition_point(|(other, _)| *other <= rank), (rank, (id, flight, wording)));
     }
     ranked.into_iter().map(|(_, message)| message).collect()
@@ -111,7 +121,7 @@ pub(super) fn place(
     has_clients: bool,
     inputs: StageInputs<'_>,
 ) -> Vec<(MessageView, Placement)> {
-    let (world, ring) = (inputs.run.world(), space.ring);
+    let (world, ring, bare) = (inputs.run.world(), space.ring, Space::new(space.ring));
     // At a step of a lesson, messages make room for each other. Otherwise they keep their course, so that nothing jumps,
     // not even when time stops.
     let is_arranged = inputs.reduced_motion || inputs.player.is_at_step() && !inputs.player.is_free();
@@ -135,7 +145,11 @@ pub(super) fn place(
         };
         let first = || wording.words.clone();
         let texts = [second.map(|second| vec![first(), second]), Some(vec![first()])];
-        let plates = texts.into_iter().flatten().filter(|_| worded < MAX_WORDED).map(|lines| Some(Plate::new(lines, ring)));
+        let plates = texts
+            .into_iter()
+            .flatten()
+            .filter(|_| worded < MAX_WORDED)
+            .map(|lines| Some(Plate::new(lines, ring)));
         let glides_on = !is_arranged && !flight.waits && flight.held.is_none();
         let found = plates.chain([None]).find_map(|plate| {
             let half = plate.as_ref().map_or(DOT, |plate| plate.half.plus(DOT, 0.25));
@@ -143,7 +157,8 @@ pub(super) fn place(
             let placement = match (&client, glides_on) {
                 (Some((server, _)), _) => to_client(*server, from, half, space)?,
                 (None, true) => {
-                    let [start, end] = space.stretch(way, half)?;
+                    // A dot passes over labels.
+                    let [start, end] = if plate.is_some() { &*space } else { &bare }.stretch(way, half)?;
                     let last = if flight.doomed { last.min(LOST_AFTER) } else { last };
                     let glide = Glide {
                         flight,
@@ -167,12 +182,15 @@ pub(super) fn place(
             Some((plate, placement))
         });
         // A link is so crowded that dots lie on each other.
-        let crowded = || Placement::still(way, Space::new(ring).along(way, DOT, wanted).unwrap_or(wanted));
+        let crowded = || Placement::still(way, bare.along(way, DOT, wanted).unwrap_or(wanted));
         let (plate, placement) = found.unwrap_or_else(|| (None, crowded()));
         worded += usize::from(plate.is_some());
         let message = message::view(id, flight, wording, plate, focus.has(&flight.packet), inputs);
         // In the order of sending, which is that of the Tab key.
-        placed.insert(placed.partition_point(|(other, _): &(MessageView, _)| other.id < id), (message, placement));
+        placed.insert(
+            placed.partition_point(|(other, _): &(MessageView, _)| other.id < id),
+            (message, placement),
+        );
     }
     placed
 }

@@ -7,7 +7,7 @@ use sim::Status;
 
 use super::inputs::press_handlers;
 use super::plate::Plate;
-use super::ring::{BODY, Ring, TAG_HALF, are_apart, covers, translate};
+use super::ring::{BODY, LARGE_LETTERS, Ring, TAG_HALF, are_apart, covers, translate};
 use crate::features::prelude::*;
 use crate::features::stage;
 use crate::ui::point::{ORIGIN, Vector, px};
@@ -165,7 +165,7 @@ fn cross(ring: Ring, one: ServerSet, other: ServerSet) -> bool {
 
 /// Half the width and height of a label, and of a button.
 const NAME: Vector = Vector { x: 50.0, y: 19.0 };
-const LONG_NAME: Vector = Vector { x: 68.0, ..NAME };
+const LONG_NAME: Vector = Vector { x: 75.0, ..NAME };
 const BUTTON: Vector = Vector { x: 46.0, y: 21.0 };
 
 /// The positions of the labels: next to their islands and outside the ring, where no messages fly. If there is no room,
@@ -361,7 +361,7 @@ fn ground(class: &'static str, island: &Island, more: f64) -> Html {
 pub(super) fn draw_gaps(
     (groups, ring, is_plain, on): &(Vec<NetworkSide>, Ring, bool, Callback<Command>),
 ) -> Html {
-    let is_short = ring.is_tiny();
+    let is_short = LARGE_LETTERS < ring.letters;
     html! {
         <g>
             for (group, name) in groups.iter().zip(names(*ring, groups)) {
@@ -392,7 +392,7 @@ fn heal(Gap { group, heal, .. }: &Gap, on: &Callback<Command>) -> Html {
     html! {
         <g class="heal" role="button" tabindex="0" aria-label={label} transform={translate(*heal)}
             {onclick} {onkeydown}>
-            <rect class="hit" x="-34" y="-22" width="68" height="44" />
+            <rect class="hit" x="-34" y="-28" width="68" height="56" />
             <rect class="box" x="-30" y="-13" width="60" height="26" rx="13" />
             <text y="5">{ translated("Heal") }</text>
         </g>

@@ -12,7 +12,7 @@ use super::space::Space;
 use crate::features::prelude::*;
 use crate::features::shared::dial;
 use crate::features::stage;
-use crate::ui::point::px;
+use crate::ui::point::{Vector, px};
 
 /// With more servers, or in a narrower picture, only the leader's links have room for their round trips.
 const MAX_WITH_ALL_ROUND_TRIPS: usize = 5;
@@ -174,10 +174,10 @@ pub(super) fn draw_links((view, ring, on): &(LinksView, Ring, Callback<Command>)
 
 fn draw(link: &LinkView, ring: Ring, view: &LinksView, on: &Callback<Command>) -> Html {
     let DirectionView { from: low, to: high, .. } = link.directions[0];
-    let Trajectory { start: from, end: to, .. } = middle(ring, low, high);
+    let Trajectory { start, end, .. } = middle(ring, low, high);
     let (onclick, onkeydown) = press_handlers(on, stage::Command::ToggleLink(low, high).into(), false);
     let label = link.label();
-    let line = |class: &'static str| {
+    let line = |class: &'static str, from: Vector, to: Vector| {
         html! { <line {class} x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} /> }
     };
     if view.usage == LinkUse::None {
@@ -185,7 +185,7 @@ fn draw(link: &LinkView, ring: Ring, view: &LinksView, on: &Callback<Command>) -
         let is_cut = link.directions.iter().any(|way| way.cut);
         return html! {
             <g class={link.class(view.usage)} role={is_cut.then_some("img")} aria-label={is_cut.then_some(label)} aria-hidden={(!is_cut).then_some("true")}>
-                { line("line") }
+                { line("line", start, end) }
             </g>
         };
     }
@@ -193,8 +193,8 @@ fn draw(link: &LinkView, ring: Ring, view: &LinksView, on: &Callback<Command>) -
         <g class={link.class(view.usage)} role="button" tabindex={if view.reachable { "0" } else { "-1" }} aria-label={label.clone()}
             data-link={format!("{}-{}", low.number(), high.number())} {onclick} {onkeydown}>
             <title>{ label }{ translated(". Click to cut or heal it") }</title>
-            { line("wire") }
-            { line("line") }
+            { line("wire", ring.position(low), ring.position(high)) }
+            { line("line", start, end) }
         </g>
     }
 }
@@ -240,6 +240,14 @@ pub(super) fn labels(view: &LinksView, space: &mut Space) -> Html {
         for way in &link.directions {
             put("progress", own(way), way.snapshot.as_deref().unwrap_or_default(), "");
         }
+    }
+    if !view.everywhere.is_empty() {
+        let plate = Plate::line(&view.everywhere, ring);
+        drawn.extend(
+            ring.servers
+                .iter()
+                .find_map(|server| Some(plate.label("fault slow", space.beside(server, plate.half, 2.0)?))),
+        );
     }
     html! { <g class="faults">{ for arrows }{ for drawn }</g> }
 }

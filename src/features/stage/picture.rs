@@ -12,7 +12,7 @@ use super::islands::{Labels, NetworkSide};
 use super::links::LinksView;
 use super::message::{MessageView, draw_message};
 use super::pad::Pad;
-use super::ring::{BODY, Ring, translate};
+use super::ring::{BODY, LARGE_LETTERS, Ring, translate};
 use super::server::ServerView;
 use super::space::Space;
 use super::traces::LossView;
@@ -77,7 +77,12 @@ pub(super) fn ring(inputs: StageInputs<'_>) -> Ring {
     let ring = if has_labels { ring.with_labels() } else { ring };
     // Beginners see clients between the servers, which need the room.
     let readable = if inputs.is_plain { 0.55 } else { 0.8 };
-    inputs.size.map_or(ring, |(width, height)| ring.fitted(width.into(), height.into(), readable))
+    let mut ring =
+        inputs.size.map_or(ring, |(width, height)| ring.fitted(width.into(), height.into(), readable));
+    if inputs.player.is_presenting {
+        ring.letters = ring.letters.max(LARGE_LETTERS);
+    }
+    ring
 }
 
 /// In a small picture, more tallies would leave no room for the messages.
@@ -180,7 +185,7 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
     html! {
         <div class={classes!("picture", background.cuts.then_some("cutting"), background.is_plain.then_some("plain-picture"))}>
             if !background.links.everywhere.is_empty() {
-                <p class="everywhere">{ background.links.everywhere.clone() }</p>
+                <p class="everywhere unseen">{ background.links.everywhere.clone() }</p>
             }
             <svg viewBox={view_box} font-size={px(ring.letters)} role="group" aria-label={translated("Cluster")} aria-owns={is_main.then_some(LINKS)}>
                 { memo(below, (background.clone(), is_main, on.clone())) }

@@ -44,6 +44,9 @@ const TAG: f64 = BODY + 5.0;
 pub(super) const TAG_HALF: Vector = Vector { x: 56.0, y: 15.0 };
 /// The height of the tag and a label, with values or notes.
 const LABEL: f64 = 52.0;
+/// The size of words, and that in a small picture or on a projector.
+const LETTERS: f64 = 15.0;
+pub(super) const LARGE_LETTERS: f64 = 18.0;
 /// A narrower picture is that of a phone, whose height is worth using. `www/poster.js` has the same limit.
 const NARROW_PX: f64 = 420.0;
 /// Half the width of a label.
@@ -60,12 +63,12 @@ impl Ring {
             6 | 7 => 215.0,
             _ => 270.0,
         };
-        Ring { servers, radius: Vector { x: radius, y: radius }, label: 0.0, width: 0.0, letters: 15.0 }
+        Ring { servers, radius: Vector { x: radius, y: radius }, label: 0.0, width: 0.0, letters: LETTERS }
     }
 
     /// This ring with room for a label beside each server. It is drawn smaller, so its letters are larger.
     pub(super) fn with_labels(self) -> Ring {
-        Ring { label: LABEL, letters: 18.0, ..self }
+        Ring { label: LABEL, letters: LARGE_LETTERS, ..self }
     }
 
     /// This ring in a picture of this many pixels. Before it is drawn with fewer pixels for a unit than `readable`, it gets
@@ -88,12 +91,12 @@ impl Ring {
         let ring = scales.chain(round).map(at).find(|ring| ring.has_room()).unwrap_or(self);
         let scale = (width / ring.view_box()[2]).min(height / ring.extent().y);
         let width = (ring.extent().y * width / height.max(1.0)).floor().min(3.0 * whole_width);
-        let letters = (11.5 / scale).ceil().min(30.0).max(if scale < 0.85 { 18.0 } else { 15.0 });
+        let letters = (11.5 / scale).ceil().min(30.0).max(if scale < 0.85 { LARGE_LETTERS } else { LETTERS });
         Ring { width, letters, ..ring }
     }
 
     pub(super) fn is_large(self) -> bool {
-        self.letters < 18.0 && NARROW_PX < self.width
+        self.letters == LETTERS && NARROW_PX < self.width
     }
 
     /// Whether the picture is so small that its servers have room only for their names.

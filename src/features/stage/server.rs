@@ -61,12 +61,17 @@ pub(super) fn view(
     let values = inputs.is_plain.then(|| plain::values(world, host, inputs.player.hides_commits()));
     let tag = votes.or_else(|| tag(host, what, inputs.is_plain)).map(|words| Plate::line(words, ring));
     let remarks = if inputs.is_plain { String::new() } else { remarks(host, inputs) };
+    let half_remarks = Plate::line(&remarks, ring).half.x;
+    let (label_at, label_half) = ring.label(id);
+    let label_area = (
+        label_at.plus(Vector { x: ring.shift_of(id, half_remarks), y: 0.0 }, 1.0),
+        Vector { x: label_half.x.max(half_remarks), ..label_half },
+    );
     let has_label = !remarks.is_empty() || values.as_ref().is_some_and(|values| !values.is_empty());
     // A long role at the edge of the picture moves inward.
     let tag =
         tag.map(|tag| (ring.tag(id).plus(Vector { x: ring.shift_of(id, tag.half.x), y: 0.0 }, 1.0), tag));
-    let areas =
-        tag.iter().map(|(at, tag)| (*at, tag.half)).chain(has_label.then(|| ring.label(id))).collect();
+    let areas = tag.iter().map(|(at, tag)| (*at, tag.half)).chain(has_label.then_some(label_area)).collect();
     let drawing = html! {
         <>
             <circle class="halo" r={px(PLATE)} />

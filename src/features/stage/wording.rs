@@ -85,7 +85,8 @@ fn entries(request: &AppendEntries, is_plain: bool) -> String {
 /// Whether a reply confirms entries that its receiver has sent. A new leader doesn't know of the older ones, either, but
 /// has only checked them with a heartbeat.
 fn is_news(reply: &Message, matched: raft::LogIndex, world: &World) -> bool {
-    let Some((host, (_, leader))) = world.host(reply.to).and_then(|host| Some((host, host.leading()?))) else {
+    let Some((host, (_, leader))) = world.host(reply.to).and_then(|host| Some((host, host.leading()?)))
+    else {
         return false;
     };
     leader.followers().any(|(follower, progress)| {
