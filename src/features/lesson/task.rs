@@ -63,3 +63,28 @@ pub(crate) fn related(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> 
     let address = format!("{}?write={}", cx.screen.location.address, lesson.exercise()?);
     Some(html! { <a href={address}>{ translated("Write this rule yourself") }</a> })
 }
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests {
+    use sim::{Action, ServerAction};
+
+    use super::*;
+    use crate::features::tests::{page, texts, update};
+
+    #[test]
+    fn a_task_has_a_line_for_each_goal_and_names_the_rule_that_is_broken() {
+        let mut page = page("scenario=task-new-leader");
+        for _ in 0..10 {
+            if !page.player.is_hands_on_task() {
+                update(&mut page, lesson::Command::Next);
+            }
+        }
+        assert_eq!(
+            texts(progress(&page.player)),
+            ["S3 leads all five servers", "to do", "No server crashes", "so far"]
+        );
+        page.act(Action::Server(ServerId::new(1), ServerAction::Crash));
+        assert_eq!(texts(progress(&page.player))[3], "broken");
+        assert!(broken_rule(&page.player).starts_with("That breaks the rule “No server crashes”."));
+    }
+}

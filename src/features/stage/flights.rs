@@ -20,12 +20,12 @@ const MAX_WORDED: usize = 4;
 /// Words keep to this part of their way, in thousandths, because the ends are crowded.
 const MIDDLE: [u64; 2] = [350, 750];
 /// Half the size of a dot, with its margin.
-pub(super) const DOT: Vector = Vector { x: 8.0, y: 8.0 };
+const DOT: Vector = Vector { x: 8.0, y: 8.0 };
 
 /// Where a message is.
 #[derive(Clone, PartialEq)]
 pub(super) struct Placement {
-    pub(super) way: Trajectory,
+    way: Trajectory,
     /// Its position, or where it starts if the browser moves it.
     pub(super) position: Vector,
     pub(super) movement: Option<Movement>,

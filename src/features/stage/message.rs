@@ -63,7 +63,6 @@ pub(super) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Htm
         (!view.is_bright).then_some("quiet"),
         flight.held.is_some().then_some("held"),
         flight.waits.then_some("waits"),
-        view.is_twice.then_some("twice"),
     );
     let (onclick, onkeydown) = press_handlers(on, look::Command::SelectMessage(*id).into(), *is_selected);
     let top = plate.as_ref().map_or(6.0, |plate| plate.half.y);

@@ -183,7 +183,7 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
     let lease =
         |&(id, left): &(ServerId, Left)| arc("lease", ring.position(id), BODY - 3.0, left, id.number());
     html! {
-        <div class={classes!("picture", background.cuts.then_some("cutting"), background.is_plain.then_some("plain-picture"))}>
+        <div class={classes!("picture", background.cuts.then_some("cutting"))}>
             if !background.links.everywhere.is_empty() {
                 <p class="everywhere unseen">{ background.links.everywhere.clone() }</p>
             }

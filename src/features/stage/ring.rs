@@ -91,7 +91,7 @@ impl Ring {
         let ring = scales.chain(round).map(at).find(|ring| ring.has_room()).unwrap_or(self);
         let scale = (width / ring.view_box()[2]).min(height / ring.extent().y);
         let width = (ring.extent().y * width / height.max(1.0)).floor().min(3.0 * whole_width);
-        let letters = (11.5 / scale).ceil().min(30.0).max(if scale < 0.85 { LARGE_LETTERS } else { LETTERS });
+        let letters = (11.5 / scale).ceil().min(34.0).max(if scale < 0.85 { LARGE_LETTERS } else { LETTERS });
         Ring { width, letters, ..ring }
     }
 

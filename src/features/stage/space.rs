@@ -40,16 +40,25 @@ impl Space {
     /// Takes the first free place around a server, at least `gap` away from it. Messages fly inside the ring, so the
     /// outside comes first.
     pub(super) fn beside(&mut self, server: ServerId, half: Vector, gap: f64) -> Option<Vector> {
+        self.around(server, half, gap, 12)
+    }
+
+    /// The same, but only on the outside.
+    pub(super) fn outside(&mut self, server: ServerId, half: Vector, gap: f64) -> Option<Vector> {
+        self.around(server, half, gap, 6)
+    }
+
+    fn around(&mut self, server: ServerId, half: Vector, gap: f64, max_turns: u8) -> Option<Vector> {
         /// Cosine and sine of a 24th of a turn.
         const TURN: Vector = Vector { x: 0.965_925_8, y: 0.258_819 };
         let center = self.ring.position(server);
         let outward = Vector { y: center.y - 1.0, ..center }.unit();
         let mut turn = Vector { x: 1.0, y: 0.0 };
-        for _ in 0..=12 {
+        for _ in 0..=max_turns {
             for (gap, side) in [gap, gap + 22.0].into_iter().flat_map(|gap| [(gap, 1.0), (gap, -1.0)]) {
                 let heading = Vector { x: outward.x * turn.x, y: outward.y * turn.x };
                 let heading = heading.plus(outward.turned(), side * turn.y);
-                let reach = |part: f64, half: f64| half * (1.6 * part).min(1.0).max(-1.0);
+                let reach = |part: f64, half: f64| half * (1.6 * part).clamp(-1.0, 1.0);
                 let beyond = Vector { x: reach(heading.x, half.x), y: reach(heading.y, half.y) };
                 let at = center.plus(heading, PLATE + gap).plus(beyond, 1.0);
                 if self.is_free(at, half) {

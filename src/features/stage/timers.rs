@@ -28,12 +28,14 @@ pub(super) fn running(inputs: StageInputs<'_>) -> impl Iterator<Item = (&Host, R
 /// The label for a reader who hasn't met a timer yet, and the server that it points at.
 pub(super) fn explanation(space: &mut Space, inputs: StageInputs<'_>) -> Option<(ServerId, Html)> {
     let servers: Vec<ServerId> = running(inputs).map(|(host, _)| host.id()).collect();
-    let mut tries =
-        [true, false].into_iter().flat_map(|is_whole| servers.iter().rev().map(move |id| (is_whole, *id)));
-    tries.find_map(|(is_whole, server)| {
+    // It would rather be short than lie on the links.
+    let forms =
+        [(2, Space::outside as fn(&mut Space, _, _, _) -> _), (1, Space::outside), (1, Space::beside)];
+    let mut tries = forms.into_iter().flat_map(|form| servers.iter().rev().map(move |id| (form, *id)));
+    tries.find_map(|((count, place), server)| {
         let lines = [tr!("timer"), tr!("if it runs out: election")];
-        let plate = Plate::new(lines.into_iter().take(1 + usize::from(is_whole)).collect(), space.ring);
-        let (at, center) = (space.beside(server, plate.half, 8.0)?, space.ring.position(server));
+        let plate = Plate::new(lines.into_iter().take(count).collect(), space.ring);
+        let (at, center) = (place(space, server, plate.half, 8.0)?, space.ring.position(server));
         let pointer = format!("M{}L{at}", center.plus(at.minus(center).unit(), PLATE));
         Some((server, html! { <><path class="pointer" d={pointer} />{ plate.label("taught", at) }</> }))
     })
