@@ -25,7 +25,10 @@ pub(super) fn is_brief(cx: &ViewContext) -> bool {
 /// Whether this is free play with the tools. A wide window then has them in the guide's card.
 pub(super) fn is_cockpit(cx: &ViewContext) -> bool {
     let (player, visible) = (cx.player, cx.screen.visible(cx.player));
-    let has_panels = visible.shows(Panel::Caption) && cx.screen.open_panel() != Tab::Logs;
+    // A host page that hides the card doesn't want buttons for the actions on a server.
+    let has_panels =
+        [Panel::Caption, Panel::Card, Panel::Tab(Tab::Logs)].into_iter().all(|panel| visible.shows(panel))
+            && cx.screen.open_panel() != Tab::Logs;
     is_brief(cx)
         && cx.screen.detail(player) == Detail::Tools
         && has_panels

@@ -25,6 +25,8 @@ const box = (selector) => {
 
 async function clickOn(browser, selector) {
   await browser.until(find, selector);
+  // It would take the click.
+  await browser.until(() => !document.querySelector("raft-playground").shadowRoot.querySelector(".shield")?.getAnimations().length);
   const { x, y, width, height } = await browser.run(box, selector);
   await browser.click([x + width / 2, y + height / 2]);
 }
@@ -79,7 +81,7 @@ const JOURNEYS = {
     await browser.until(state);
     await clickOn(browser, '[data-control="let-me-play"]');
     await clickOn(browser, '[data-server="4"] .body');
-    await clickOn(browser, '[data-control="crash"]');
+    await clickOn(browser, '.card [data-control="crash"]');
     await browser.until((words) => document.querySelector("raft-playground").shadowRoot.textContent.includes(words), "S4 has crashed");
     await browser.goTo(`${site.url}learn/basics-1-crash/`);
     await browser.until(find, ".lesson-top");
@@ -104,12 +106,12 @@ const JOURNEYS = {
     await browser.goTo(`${site.url}?seed=1&speed=1&panels=all`);
     const first = await browser.until(leader);
     await clickOn(browser, `[data-server="${first}"] .body`);
-    await clickOn(browser, '[data-control="crash"]');
+    await clickOn(browser, '.card [data-control="crash"]');
     await browser.until((first) => {
       const { leader } = document.querySelector("raft-playground").state;
       return leader && leader !== first;
     }, first);
-    await clickOn(browser, '[data-control="restart"]');
+    await clickOn(browser, '.card [data-control="restart"]');
     await browser.until(() => document.querySelector("raft-playground").state.servers.every((one) => one.running));
   },
 
