@@ -7,11 +7,12 @@ use wasm_bindgen_futures::JsFuture;
 use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Document, Element, HtmlElement};
 
-/// The modules that `www/element.js` imports.
-const IMPORTED: [(&str, &str); 6] = [
+/// The modules that `www/element.js` imports, and those that they import.
+const IMPORTED: [(&str, &str); 7] = [
     ("early", include_str!("../../www/early.js")),
     ("languages", include_str!("../../www/languages.js")),
     ("manners", include_str!("../../www/manners.js")),
+    ("mark", include_str!("../../www/mark.js")),
     ("screens", include_str!("../../www/screens.js")),
     ("sight", include_str!("../../www/sight.js")),
     ("site", include_str!("../../www/site.js")),
@@ -34,7 +35,7 @@ async fn a_timeout_by_click_elects_that_server() {
     let page = Page::open(&[("seed", "1"), ("speed", "1"), ("paused", "")]).await;
     assert_eq!(highest_term(&page.state()), 0, "no election has begun");
     page.click(".server[data-server='4']").await;
-    page.click("[data-control='time-out']").await;
+    page.click(".card [data-control='time-out']").await;
     page.click("[data-control='play']").await;
     let state = page.until("a leader appears", |state| state["leader"].is_u64()).await;
     assert_eq!((state["leader"].as_u64(), highest_term(&state)), (Some(4), 1));
@@ -48,7 +49,7 @@ async fn a_timeout_of_a_follower_starts_a_new_term() {
     let (leader, term) = (state["leader"].clone(), highest_term(&state));
     let follower = servers(&state).find(|server| server["id"] != leader).expect("a follower")["id"].clone();
     page.click(&format!(".server[data-server='{follower}']")).await;
-    page.click("[data-control='time-out']").await;
+    page.click(".card [data-control='time-out']").await;
     page.until("there is a leader of a new term", |state| {
         term < highest_term(state) && servers(state).any(|s| s["role"] == "leader" && s["term"] != term)
     })
@@ -94,9 +95,9 @@ async fn a_crashed_leader_is_replaced() {
     let state = page.until("a leader appears", |state| state["leader"].is_u64()).await;
     let old = state["leader"].clone();
     page.click(&format!(".server[data-server='{old}']")).await;
-    page.click("[data-control='crash']").await;
+    page.click(".card [data-control='crash']").await;
     page.until("another leads", |state| state["leader"].is_u64() && state["leader"] != old).await;
-    page.click("[data-control='restart']").await;
+    page.click(".card [data-control='restart']").await;
     page.until("it is back as a follower", |state| {
         servers(state).any(|server| server["id"] == old && server["role"] == "follower")
     })
@@ -288,14 +289,21 @@ async fn define_once() {
 /// Loads `www/element.js` without a request for each module. The server of the test runner can leave one without an
 /// answer if more than four arrive at once (`TaskPool::spawn` in tiny_http 0.12), and then no test runs.
 async fn element_module() -> JsValue {
-    let address = |source: &str| format!("data:text/javascript,{}", js_sys::encode_uri_component(source));
-    let mut element = include_str!("../../www/element.js").to_owned();
-    for (name, source) in IMPORTED {
-        element = element.replace(&format!("\"./{name}.js\""), &format!("\"{}\"", address(source)));
-    }
     let import = Function::new_with_args("address", "return import(address)");
-    let module = import.call1(&JsValue::NULL, &address(&element).into()).expect("a promise");
-    JsFuture::from(Promise::from(module)).await.expect("the modules load")
+    let module = import.call1(&JsValue::NULL, &inlined(include_str!("../../www/element.js")).into());
+    JsFuture::from(Promise::from(module.expect("a promise"))).await.expect("the modules load")
+}
+
+/// A `data:` address of this module, with all that it imports inside.
+fn inlined(module: &str) -> String {
+    let mut module = module.to_owned();
+    for (name, source) in IMPORTED {
+        let path = format!("\"./{name}.js\"");
+        if module.contains(&path) {
+            module = module.replace(&path, &format!("\"{}\"", inlined(source)));
+        }
+    }
+    format!("data:text/javascript,{}", js_sys::encode_uri_component(&module))
 }
 
 fn set(object: &Object, name: &str, value: &JsValue) {
