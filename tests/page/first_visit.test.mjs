@@ -13,6 +13,7 @@ test("a new visitor sees an election within ten seconds, at the default speed, a
   await pass(page, 10_000);
   await page.locator('[data-role="leader"]').waitFor();
   await page
+    .locator(".sentences")
     .getByText(/becomes leader of term/)
     .first()
     .click();
