@@ -101,15 +101,13 @@ const behavior = (page, lesson) =>
     for (await window.ruler.open(lesson); ; await window.ruler.step()) {
       const elements = [
         ...playground.shadowRoot.querySelectorAll(
-          ".app :is([class], [data-control]):not(.word, .word *, .plate:not(.msg), .plate:not(.msg) *, .pointer)",
+          ".app :is([class], [data-control]):not(.word, .word *, .plate:not(.msg), .plate:not(.msg) *, .pointer, .one-way, .one-way *)",
         ),
       ];
-      steps.push([
-        playground.state.digest,
-        ...elements.map(
-          (one) => `${[...one.classList].filter((name) => !["long", "halves", "taught"].includes(name))} ${one.dataset.control}`,
-        ),
-      ]);
+      // The label “timer” goes to a server with room for it, and brightens that timer. An arrow is drawn if its label has room.
+      const classes = (one) =>
+        one.matches(".deadline") ? ["deadline"] : [...one.classList].filter((name) => !["long", "halves", "taught"].includes(name));
+      steps.push([playground.state.digest, ...elements.map((one) => `${classes(one)} ${one.dataset.control}`)]);
       if (window.ruler.isOver()) return steps;
     }
   }, lesson);
