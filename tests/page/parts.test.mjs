@@ -83,8 +83,9 @@ test("a slow part says that it is coming, and the cluster can be used meanwhile"
   await page.locator("[data-server='2']").first().click();
   await control(page, "crash").click();
   await holds(page, ({ servers }) => servers[1].role === "crashed");
-  await control(page, "close").click();
   release();
+  await page.locator(WORLD).waitFor({ state: "attached" });
+  await control(page, "close").click();
   await page.locator(WORLD).waitFor();
   assert.equal(await status.count(), 0);
   assert.deepEqual(errors, []);
