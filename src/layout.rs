@@ -13,6 +13,7 @@ mod timeline;
 mod tray;
 mod turn;
 
+use crate::features::lesson::question::asks_for_number;
 use crate::features::lesson::step::is_led;
 use crate::features::opening::overlay;
 use crate::features::prelude::*;
@@ -87,6 +88,7 @@ fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html 
         guide::is_brief(cx).then_some("brief"),
         guide::is_cockpit(cx).then_some("cockpit"),
         player.waits_for_answer().then_some("asking"),
+        asks_for_number(player).then_some("asks-number"),
         (player.has_entry() && cx.screen.visible(player).shows(Panel::Tab(Tab::Logs)))
             .then_some("with-entries"),
         (5 < player.world().hosts().len()).then_some("crowded"),

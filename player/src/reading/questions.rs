@@ -140,7 +140,7 @@ impl Player {
     }
 
     /// The open question. An answer that was given counts.
-    pub(crate) fn open_question(&self) -> Option<QuizQuestion> {
+    pub fn open_question(&self) -> Option<QuizQuestion> {
         self.quiz().filter(|quiz| quiz.stage == QuizStage::Open).map(|quiz| quiz.question)
     }
 

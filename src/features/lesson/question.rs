@@ -32,6 +32,11 @@ fn buttons(player: &Player, question: &QuizQuestion) -> Vec<QuizAnswer> {
     answers
 }
 
+/// Whether the open question has a field for a number.
+pub(crate) fn asks_for_number(player: &Player) -> bool {
+    player.open_question().is_some_and(|question| is_typed(&question, &buttons(player, &question)))
+}
+
 /// Whether the answer is a number that has no button.
 fn is_typed(question: &QuizQuestion, buttons: &[QuizAnswer]) -> bool {
     question.kind == AnswerKind::Number && matches!(buttons, [] | [QuizAnswer::None])
