@@ -21,7 +21,7 @@ pub(crate) fn marked(sentence: &str) -> Html {
     marked_with(sentence, &Looks::default())
 }
 
-/// The same, and its servers look like themselves.
+/// A sentence whose technical words are marked, and whose servers look as in the picture. It belongs into [`Explained`].
 pub(crate) fn marked_with(sentence: &str, looks: &Looks) -> Html {
     let piece = |(text, word): glossary::Piece<'_>| match word {
         Some(GlossaryWord { name, meaning, .. }) => html! {

@@ -35,6 +35,11 @@ pub(super) fn is_wide(tab: Tab) -> bool {
 /// A tab, with the commands that open its panels.
 type Group = (&'static str, Vec<Command>);
 
+/// A tab with only this panel.
+fn own_tab(panel: &Command) -> Group {
+    (panel.control().label, vec![panel.clone()])
+}
+
 /// The tabs; none if the drawer is closed or has no panel. A few panels have a tab each.
 pub(super) fn tabs(cx: &ViewContext) -> Vec<Group> {
     let visible = cx.screen.visible(cx.player);
@@ -47,7 +52,7 @@ pub(super) fn tabs(cx: &ViewContext) -> Vec<Group> {
     let groups: Vec<Group> = GROUPS.into_iter().map(group).filter(|(_, panels)| !panels.is_empty()).collect();
     let all = || groups.iter().flat_map(|(_, panels)| panels);
     if all().count() < GROUPS.len() {
-        return all().map(|panel| (panel.control().label, vec![panel.clone()])).collect();
+        return all().map(own_tab).collect();
     }
     groups
 }
@@ -100,8 +105,7 @@ struct TabsProps {
 fn lists(TabsProps { tabs, chosen, on }: &TabsProps) -> Html {
     let group = tabs.iter().find(|(_, panels)| 1 < panels.len() && panels.contains(chosen));
     let panels = group.map(|(name, panels)| {
-        let tabs: Vec<Group> =
-            panels.iter().map(|panel| (panel.control().label, vec![panel.clone()])).collect();
+        let tabs: Vec<Group> = panels.iter().map(own_tab).collect();
         list("tab-list inner", name, &tabs, chosen, on)
     });
     html! { <div class="tabs">{ list("tab-list", translatable("Panels"), tabs, chosen, on) }{ panels }</div> }

@@ -173,7 +173,7 @@ impl<'a> View<'a> {
             }
             // A joint configuration has two majorities.
             (Servers::Majority, _) if members.is_joint() => return None,
-            (Servers::Majority, false) => (members.voters, members.voters.len() / 2 + 1),
+            (Servers::Majority, false) => (members.voters, raft::majority(members.voters)),
             (Servers::Majority, true) => (members.voters, members.voters.len().div_ceil(2)),
             _ => return None,
         };

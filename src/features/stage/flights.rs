@@ -174,9 +174,7 @@ pub(super) fn place(
                     placement
                 }
                 (None, false) => {
-                    let part = space.along(way, half, wanted.clamp(first, last))?;
-                    space.take(way.at(part), half);
-                    Placement::still(way, part)
+                    Placement::still(way, space.take_along(way, half, wanted.clamp(first, last))?)
                 }
             };
             Some((plate, placement))

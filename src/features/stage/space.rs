@@ -43,7 +43,7 @@ impl Space {
         self.around(server, half, gap, 12)
     }
 
-    /// The same, but only on the outside.
+    /// Takes the first free place beside a server that is outside the ring, at least `gap` away from it.
     pub(super) fn outside(&mut self, server: ServerId, half: Vector, gap: f64) -> Option<Vector> {
         self.around(server, half, gap, 6)
     }
@@ -78,11 +78,16 @@ impl Space {
         around.filter(|part| *part <= 1_000).find(|part| self.is_free(way.at(*part), half))
     }
 
+    /// Takes the free place on a path that is nearest to the wanted one, and returns it in thousandths.
+    pub(super) fn take_along(&mut self, way: Trajectory, half: Vector, wanted: u64) -> Option<u64> {
+        let part = self.along(way, half, wanted)?;
+        self.take(way.at(part), half);
+        Some(part)
+    }
+
     /// Takes the free place on a path that is nearest to its middle.
     pub(super) fn on(&mut self, way: Trajectory, half: Vector) -> Option<Vector> {
-        let at = way.at(self.along(way, half, 500)?);
-        self.take(at, half);
-        Some(at)
+        self.take_along(way, half, 500).map(|part| way.at(part))
     }
 
     /// The free stretch of a path around its middle, in thousandths.

@@ -49,7 +49,7 @@ fn votes(host: &Host) -> Vec<Tally> {
         } else {
             tr!("{some} of {all} votes")
         };
-        let needs = match all / 2 + 1 {
+        let needs = match raft::majority(voters) {
             needs if is_old => tr!("needs {needs} old"),
             needs if membership.is_joint() => tr!("needs {needs} new"),
             needs => tr!("needs {needs}"),

@@ -53,8 +53,7 @@ pub(super) fn losses(inputs: StageInputs<'_>, space: &mut Space) -> Vec<LossView
         let whole = (!inputs.player.is_moving()).then(|| vec![lost.clone(), words]);
         whole.into_iter().chain([vec![lost], vec!["✕".to_owned()]]).find_map(|lines| {
             let plate = Plate::new(lines, space.ring);
-            let at = way.at(space.along(way, plate.half, wanted)?);
-            space.take(at, plate.half);
+            let at = way.at(space.take_along(way, plate.half, wanted)?);
             Some(LossView { id, way, at, plate, age: if inputs.player.is_at_step() { 0 } else { age } })
         })
     };
