@@ -35,9 +35,6 @@ function choose(language) {
 export function followLanguage() {
   const [home, ...links] = /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll("#site > a, #site [hreflang]"));
   if (!links.length || window !== parent) return;
-  const { lang } = document.documentElement;
-  // Whoever comes to a translated page stays in its language, also through links that are the same in all.
-  if (!choose() && lang !== "en") choose(lang);
   // Only a page that exists in both languages knows the other's top folder.
   const [own, other] = [home.href, new URL(links[0].dataset.folder ?? "", home.href).href];
   for (const link of links) {

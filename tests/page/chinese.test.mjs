@@ -48,6 +48,16 @@ test("choosing a language keeps the place and the step, and is remembered", asyn
   assert.deepEqual(errors, []);
 });
 
+test("a link opens in its own language, until the visitor chooses one", async () => {
+  const { page } = await open("zh/learn/election-first/", FIRST);
+  assert.equal(
+    await page.locator("#site .offered:visible").evaluate((link) => link.text + getComputedStyle(link, "::before").content),
+    "Englishnone",
+  );
+  await page.goto(`${site.url}learn/election-first/`);
+  await says(page, "Five servers");
+});
+
 test("a choice in another tab doesn't take the run of one that is reloaded", async () => {
   const { page } = await open("playground/", FIRST);
   await page.evaluate(async () => {
