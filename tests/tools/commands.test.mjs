@@ -2,7 +2,11 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { launch } from "../page/serve.mjs";
 import { test } from "../page/test.mjs";
 import { aLeader, newPage } from "../page/visit.mjs";
@@ -62,6 +66,18 @@ test("cargo xtask dist can tell the size of each part, and how it has changed", 
     String(execFileSync("node", ["xtask/size.mjs", "dist", parts])),
     /^first file +\d+ KB +[+-]?\d+ [^]*^incidents +\d+ KB +[+-]?\d+ /m,
   );
+});
+
+test("cargo xtask dist --compress puts a .gz and a .br file with the same content beside each file that shrinks", (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "raft-compress-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  cpSync("dist/site", folder, { recursive: true });
+  execFileSync("node", ["xtask/compress.mjs", folder]);
+  for (const name of readdirSync("dist/site")) {
+    const read = (ending) => readFileSync(join(folder, name + ending));
+    if (name.endsWith(".png")) assert.throws(() => read(".gz"));
+    else assert.deepEqual([gunzipSync(read(".gz")), brotliDecompressSync(read(".br"))], [read(""), read("")]);
+  }
 });
 
 test("cargo xtask serve prints the address of a page on which a cluster runs", async (t) => {

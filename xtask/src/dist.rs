@@ -47,6 +47,8 @@ pub struct Options {
     /// The address where the page will be hosted.
     url: Option<String>,
     npm: bool,
+    /// Whether each file gets compressed copies beside it.
+    compress: bool,
     /// The lessons of the package for learning platforms; all if it is empty.
     scorm: Option<Vec<String>>,
 }
@@ -59,6 +61,7 @@ impl Options {
         while let Some(arg) = args.next() {
             match arg {
                 "--npm" => options.npm = true,
+                "--compress" => options.compress = true,
                 "--scorm" => {
                     let list = args.next_if(|arg| !arg.starts_with("--"));
                     options.scorm = Some(list.map_or(Ok(Vec::new()), lessons::parse)?);
@@ -66,7 +69,7 @@ impl Options {
                 "--url" => options.url = Some(folder_url(args.next())?),
                 other => {
                     return Err(format!(
-                        "`dist` has no option `{other}`; it takes --url URL, --npm and --scorm[=LESSON,…]."
+                        "`dist` has no option `{other}`; it takes --url URL, --compress, --npm and --scorm[=LESSON,…]."
                     ));
                 }
             }
@@ -99,6 +102,9 @@ pub fn dist(tools: &mut Toolbox, options: &Options) -> Result<()> {
     }
     if let Some(lessons) = &options.scorm {
         run::pass_through(tools.command("node").args(["xtask/scorm.mjs", FOLDER, SCORM]).args(lessons))?;
+    }
+    if options.compress {
+        run::pass_through(tools.command("node").args(["xtask/compress.mjs", FOLDER]))?;
     }
     measure(tools)
 }

@@ -72,9 +72,10 @@ Serve, test, measure and release Raft Playground
   cargo xtask test FILE…   run only these files of tests in JavaScript; after `shipped`, in the page as it ships
   cargo xtask fmt          format Rust, JavaScript, Python and Go
   cargo xtask translate    update po/ from the English texts, and list what is left to translate
-  cargo xtask dist [--url URL] [--npm] [--scorm[=LESSON,…]]
+  cargo xtask dist [--url URL] [--compress] [--npm] [--scorm[=LESSON,…]]
                            build the page for release into dist/ and print its size
                              --url  the address where you will host it, for links and previews
+                             --compress  also write a .gz and a .br file beside each file
                              --npm  also build an npm package in dist/npm/
                              --scorm  also build a SCORM 1.2 package for Moodle and others, of all or these lessons
   cargo xtask measure [--brief] [PART…]
