@@ -1,5 +1,8 @@
 // The page for lecturers that checks completion codes (docs/homework.md).
 import { load as loadProgram } from "./files.js";
+import { newerVersion, renewPage } from "./version.js";
+
+newerVersion().then(renewPage);
 
 const by = (id) => document.getElementById(id);
 const say = (textContent, className = "") => Object.assign(by("state"), { textContent, className });

@@ -1,4 +1,4 @@
-// The custom element for a playground. It knows nothing about the program inside: it loads, mounts and removes it,
+// The controller of the custom element (facade.js). It knows nothing about the program inside: it loads, mounts and removes it,
 // forwards calls to it, and reports errors. src/element.rs, src/api and src/features/shared/options.rs define the methods,
 // events and settings, so that each is defined once.
 //
@@ -8,23 +8,22 @@
 // - The element keeps the session before each action of the visitor: after a panic the program must not be called, and
 //   visitors still keep their work.
 // - An off-screen playground draws no frames, and downloads nothing until the visitor scrolls near it: a page can have many.
+// - A playground runs the files of one version. If they are gone, it is handed over to the new version as a whole.
 // - Messages from the parent of an iframe have the same rights as the visitor (forOthers): the parent can be any site, so
 //   locks apply.
 
 import { holdEvents } from "./early.js";
+import { controllerOf, defineFacade, forAuthors, forOthers } from "./facade.js";
 import { LANGUAGES, languageFor, WRITE_IN } from "./languages.js";
 import { giveBack, handOnWheel, isSecondClick, keepKey, outliveTranslation } from "./manners.js";
 import { baseSheet, button, choices, element, linkLine, loading, paragraph, poster, preformatted, save, screen, without } from "./screens.js";
 import { followRoutes, pathIn } from "./site.js";
 import { watchSight, whenNear } from "./sight.js";
+import { newerVersion, reload, renewPage, successorIn } from "./version.js";
 
 const PANIC = "raft-playground-panic";
 /** The visitor asks to reload the page (src/features/loading.rs). */
 const RELOAD = "raft-playground-reload";
-/** The methods for anyone except the author of the page: locked controls stay locked. */
-export const forOthers = Symbol.for("raft-playground for others");
-/** Checks for the author of the page, before any visitor uses a control. */
-export const forAuthors = Symbol.for("raft-playground for authors");
 /**
  * The address of the playground's own page. It is next to this file, unless a bundler has moved the file; webpack
  * then reports a path on the author's disk. `cargo xtask dist --url` replaces this with an address.
@@ -49,13 +48,19 @@ const ADAPTABLE = ["speed", "panels", "controls"];
 /** A scenario inside the element. */
 const TEXT = ':scope > script[type="text/raft"]';
 /** The settings that are also properties; `lang` exists on every element. A test compares them with the program. */
-const SETTINGS = [
+export const SETTINGS = [
   "seed", "servers", "speed", "load", "paused", "scenario", "at", "for", "answers", "autoplay", "present", "panels", "controls", "theme", "start",
   "pin", "link", "write", "plan",
 ];
 
+/** Defines the element. False if another script has done so. */
+export const define = (name, Controller) => defineFacade(name, Controller, [...SETTINGS, "page"]);
+
+/** The number by which an instance of the program names itself in a panic. */
+const instanceNumber = (again, language) => again * LANGUAGES.length + LANGUAGES.indexOf(language);
+
 /**
- * Defines the element.
+ * The class of the controllers that share a program.
  *
  * @param {object} how
  * @param {(again: number, language: string) => Promise<object>} how.load loads the program; `again` is 0 at first, and higher when it
@@ -64,37 +69,33 @@ const SETTINGS = [
  * @param {string | URL} how.panels the address of the style sheet for what the first picture doesn't show
  * @param {string | URL} [how.tools] the address of the style sheet for the parts, unless it comes with them
  * @param {() => Worker} how.createWorker creates a helper for long work (src/app/worker.rs)
- * @param {string} how.name the element's name
  */
-export function define({ load, style, panels, tools, createWorker, name }) {
-  if (customElements.get(name)) return;
+export function controllerClass({ load, style, panels: panelStyle, tools: toolStyle, createWorker }) {
+  /** Once a program has loaded, other playgrounds on the page share it for as long as their files are there. */
+  let hasLoaded = false;
   const programs = LANGUAGES.map((language) =>
     once(async (again) => {
       const loaded = await load(again, language);
       loaded.number_instance(instanceNumber(again, language));
+      hasLoaded = true;
       return loaded;
     }),
   );
-  const sheets = [style, panels, tools].map((address) => once(() => (address ? fetchSheet(address) : new CSSStyleSheet())));
-  customElements.define(name, elementClass(programs, createWorker, ...sheets));
-}
+  const [sheet, panels, tools] = [style, panelStyle, toolStyle].map((address) => once(() => (address ? fetchSheet(address) : new CSSStyleSheet())));
 
-/** The number by which an instance of the program names itself in a panic. */
-const instanceNumber = (again, language) => again * LANGUAGES.length + LANGUAGES.indexOf(language);
-
-function elementClass(programs, createWorker, sheet, panels, tools) {
-  class RaftPlayground extends HTMLElement {
-    static observedAttributes = ["loading"];
-
+  return class {
+    /** The element, and the function that gives it another controller. */
+    #host;
+    #replace;
     /** The page may have put the first picture and its style in here, until the program has loaded. */
-    #root = this.shadowRoot ?? this.attachShadow({ mode: "open" });
-    #style = this.#root.adoptedStyleSheets[0];
+    #root;
+    #style;
     #playground = null;
     /** The loaded program, and the style sheets that hide locked controls. */
     #program = null;
     #locks = [];
     /** An element that was created by the parser, not by a script, may contain what follows it on the page. */
-    #isParsed = this.isConnected || document.readyState === "loading";
+    #isParsed;
     /** Whether the playground shows its starting moment. */
     #isReady = false;
     /** A promise of the playground, once it was requested. */
@@ -133,6 +134,14 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
     /** The line with the link, for print. */
     #printed = linkLine();
     #printing = 0;
+
+    constructor(host, replace) {
+      this.#host = host;
+      this.#replace = replace;
+      this.#root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
+      this.#style = this.#root.adoptedStyleSheets[0];
+      this.#isParsed = host.isConnected || document.readyState === "loading";
+    }
 
     // ── Public interface ──
 
@@ -231,71 +240,64 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
       return this.#ask((playground) => playground.link());
     }
 
-    set link(link) {
-      reflect(this, "link", link);
-    }
-
     /** When the program is loaded: "eager" at once, "lazy" near the viewport, "click" when the visitor starts it. */
     get loading() {
-      const said = this.getAttribute("loading")?.toLowerCase();
+      const said = this.#host.getAttribute("loading")?.toLowerCase();
       if (["eager", "lazy", "click"].includes(said)) return said;
       return this.#ownsAddress ? "eager" : "lazy";
     }
 
-    set loading(when) {
-      reflect(this, "loading", when);
-    }
-
     // ── Life cycle ──
 
-    connectedCallback() {
+    connect() {
       // An element that is only moved keeps its playground.
       if (this.#gone) return;
-      for (const name of [...SETTINGS, "loading", "page"]) takeOver(this, name);
-      this.#folder ??= this.dataset.root && new URL(this.dataset.root, location.href).href;
+      this.#folder ??= this.#host.dataset.root && new URL(this.#host.dataset.root, location.href).href;
       this.#readAddress();
       this.#listen();
-      if (this.#isParsed) Promise.resolve(parsed()).then(() => giveBack(this));
+      if (this.#isParsed) Promise.resolve(parsed()).then(() => giveBack(this.#host));
       this.#wait();
     }
 
-    connectedMoveCallback() {}
-
-    disconnectedCallback() {
+    disconnect() {
       queueMicrotask(() => {
-        if (this.isConnected) return;
+        if (this.#host.isConnected) return;
         // Tabs and frameworks remove an element and put it back later. The visitor then continues at the same moment.
         if (this.#isReady) this.#left = { session: this.#playground.session(), settings: this.#described };
-        this.#gone?.abort();
-        this.#gone = null;
-        this.#stop();
-        this.#root.replaceChildren();
+        this.#leave();
       });
     }
 
-    attributeChangedCallback() {
+    #leave() {
+      this.#gone?.abort();
+      this.#gone = null;
+      this.#stop();
+      this.#root.replaceChildren();
+    }
+
+    loadingChanged() {
       if (this.#gone && !this.#coming) this.#wait();
     }
 
     /** Shows a picture until the playground is needed. */
     #wait() {
       this.#stopWaiting?.();
-      if (this.loading === "eager") return void this.#wake();
-      this.#showBefore(poster(this.#title, () => this.#wake()));
+      if (this.loading === "eager") return void this.wake();
+      this.#showBefore(poster(this.#title, () => this.wake()));
       this.#leadTo(true);
       const comes = this.loading === "lazy" || this.#leftSession;
-      this.#stopWaiting = comes ? whenNear(this, () => this.#wake()) : null;
+      this.#stopWaiting = comes ? whenNear(this.#host, () => this.wake()) : null;
     }
 
     /** Loads the playground, unless it is loaded or loading. */
-    #wake() {
+    wake() {
       if (!this.#gone) return Promise.reject(new Error("The playground is not on a page. Add the element to the document first."));
       // The program continues with the seed of the first picture.
       return this.#coming ?? this.#start(this.#shownSeed(), this.#toReopen());
     }
 
     async #ask(act) {
-      const playground = await this.#wake();
+      const playground = await this.wake();
       while (this.#opening) await this.#opening;
       try {
         return await act(playground);
@@ -318,9 +320,11 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
       this.#root.addEventListener("input", stop, { signal });
       if (!this.#ownsAddress) {
         // Not on the root, because Chromium does not wait for listeners there.
-        this.addEventListener("wheel", (event) => handOnWheel(event, this), { signal, passive: false });
+        this.#host.addEventListener("wheel", (event) => handOnWheel(event, this.#host), { signal, passive: false });
       }
       addEventListener("hashchange", () => this.#ownsAddress && this.#ask((playground) => playground.open(location.hash)).catch(() => {}), { signal });
+      // Print doesn't wait for a download, but a program that is here can draw a picture at once.
+      addEventListener("beforeprint", () => this.wake(), { signal });
       // A hidden page may never be shown again, without any further event.
       addEventListener("pagehide", () => this.#keep(), { signal });
       document.addEventListener("visibilitychange", () => document.hidden && this.#keep(), { signal });
@@ -330,8 +334,8 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
     #observe(settings) {
       const observer = new MutationObserver((changes) => {
         const isChanged = ({ type, target, attributeName: name, oldValue }) =>
-          type === "attributes" && target === this && this.getAttribute(name) !== oldValue &&
-          !(name === "theme" && THEMES.includes(this.theme));
+          type === "attributes" && target === this.#host && this.#host.getAttribute(name) !== oldValue &&
+          !(name === "theme" && THEMES.includes(this.#host.theme));
         const changed = changes.filter(isChanged).map(({ attributeName }) => attributeName);
         // Another language continues the run.
         const session = this.#isReady && String(changed) === "lang" && this.#readText() === this.#text && this.#playground.session();
@@ -342,7 +346,7 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
       });
       const attributeFilter = [...settings, "address", "page"];
       const text = { childList: true, characterData: true, subtree: true };
-      observer.observe(this, { ...text, attributeFilter, attributeOldValue: true });
+      observer.observe(this.#host, { ...text, attributeFilter, attributeOldValue: true });
       this.#observer = observer;
     }
 
@@ -396,6 +400,7 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
         if (!globalThis.WebAssembly) throw new Error("This browser does not support WebAssembly.");
         await parsed();
         await early?.painted;
+        if (!hasLoaded) await this.#renew(run);
         const style = this.#style ?? sheet();
         const [loaded, ...styles] = await Promise.all([this.#load(), style, panels()]);
         styles.push(loaded.toolSheet?.() ?? (await tools()));
@@ -412,7 +417,7 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
         if (picture) held.keepEarlier(picture, focused);
         else if (hadFocus) this.#root.querySelector(".app")?.focus({ preventScroll: true });
       } catch (error) {
-        if (run === this.#run && this.#instance !== again) this.#fail(error);
+        if (run === this.#run && this.#instance !== again) await this.#fail(run, error);
         throw error;
       }
       // A panel that the settings name. If it fails, the playground says so in its place.
@@ -437,6 +442,7 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
       this.#showBefore(loading("Write Raft"));
       const place = element("div", { className: "mount", dir: "ltr" });
       try {
+        await this.#renew(run);
         const view = await WRITE_IN[this.#language]();
         const styles = await Promise.all([this.#style ?? sheet(), view.sheet(), parsed()]);
         if (run !== this.#run) return this.#instead();
@@ -452,10 +458,11 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
           student: settings.get("for"),
           theme: place.dataset.theme,
           page: this.#page,
-          tag: this.localName,
+          tag: this.#host.localName,
           language: this.#language,
-          programOf: (servers) => servers.#wake(),
+          programOf: (servers) => servers[controllerOf].wake(),
           codeFor: async (...what) => (await this.#loader()).written_code(...what),
+          missed: () => this.#renew(run, true).catch(() => {}),
           tell: (type, detail) => run === this.#run && this.#tell(type, detail),
         });
         if (run !== this.#run) {
@@ -464,11 +471,11 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
         }
         this.#writing = writing;
       } catch (error) {
-        if (run === this.#run) this.#fail(error);
+        if (run === this.#run) await this.#fail(run, error);
         throw error;
       }
       this.#tell("ready", { version: VERSION });
-      return this.#writing?.servers.#wake();
+      return this.#writing?.servers[controllerOf].wake();
     }
 
     #readAddress() {
@@ -480,7 +487,7 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
 
     /** What comes before the path of a place in a link. Only the playground's own page in a window of its own is the site. */
     get #site() {
-      if (!this.#ownsAddress || !this.hasAttribute("welcome") || window !== parent) return undefined;
+      if (!this.#ownsAddress || !this.#host.hasAttribute("welcome") || window !== parent) return undefined;
       return this.#folder || `${this.#page}?at=`;
     }
 
@@ -502,9 +509,29 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
     /** Loads the program, and what it needs for the first rendering: the text of the lesson, or the reader for logs. */
     async #load() {
       const loaded = await this.#loader();
-      const isForGuests = this.getRootNode().host?.localName === this.localName && this.classList.contains("servers");
-      await loaded.prepare(this.#query(SETTINGS), this.#readText(), isForGuests);
+      await loaded.prepare(this.#query(SETTINGS), this.#readText(), Boolean(this.#writer));
       return loaded;
+    }
+
+    /** The controller of Write Raft, if this playground shows its servers. */
+    get #writer() {
+      return this.#host.classList.contains("servers") ? this.#host.getRootNode().host?.[controllerOf] : undefined;
+    }
+
+    /**
+     * Goes on in the server's version, if that is another one: the site reloads, and an embedded playground gets a new
+     * controller. In that case it rejects.
+     */
+    async #renew(run, hasFailed) {
+      if (this.#writer) return hasFailed && this.#writer.#renew(this.#writer.#run, true);
+      const newer = await newerVersion(hasFailed);
+      if (this.#site) await renewPage(newer);
+      const successor = await successorIn(newer).catch(() => undefined);
+      if (!successor || run !== this.#run) return;
+      this.#leave();
+      this.#root.adoptedStyleSheets = [];
+      this.#replace(successor.Controller);
+      throw new Error("The playground goes on in a newer version.");
     }
 
     /** The playground's own page has time and reason to download more than it needs. */
@@ -520,12 +547,11 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
     async #reload() {
       const session = this.#playground.session();
       if (session && !this.#ownsAddress) storage((store) => store.setItem(this.#keptForUpdate, session));
-      await renew();
-      location.reload();
+      await reload();
     }
 
     get #keptForUpdate() {
-      return `${keptAs()} ${[...document.querySelectorAll(this.localName)].indexOf(this)} ${this.#described}`;
+      return `${keptAs()} ${[...document.querySelectorAll(this.#host.localName)].indexOf(this.#host)} ${this.#described}`;
     }
 
     /** The result of the run that has replaced this one. */
@@ -559,7 +585,7 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
       this.#program = loaded;
       this.#lock(query);
       this.#playground = loaded.mount(place, query, this.#text, this.#page, this.#ownsAddress, this.#site, this.#welcomes, tell);
-      this.#stopWatching = watchSight(this, place, (isSeen) => this.#playground?.show(isSeen));
+      this.#stopWatching = watchSight(this.#host, place, (isSeen) => this.#playground?.show(isSeen));
       return place;
     }
 
@@ -577,7 +603,9 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
 
     /** Whether beginners are welcomed, because nothing else was asked for. */
     get #welcomes() {
-      return this.hasAttribute("welcome") && window === parent && !(this.#ownsAddress && (this.#search || /^#r\d/.test(location.hash)));
+      // Platforms append parameters of their own.
+      const asksForMore = [...SETTINGS, "lang"].some((name) => new URLSearchParams(this.#search).has(name)) || /^#r\d/.test(location.hash);
+      return this.#host.hasAttribute("welcome") && window === parent && !(this.#ownsAddress && asksForMore);
     }
 
     /** Waits for the first rendering. */
@@ -607,20 +635,20 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
     /** Dispatches an event, which bubbles so that a listener can serve all playgrounds. */
     #tell(type, detail) {
       // The preview in the Embed dialog is not a playground of the host page.
-      const composed = this.getRootNode().host?.localName !== this.localName;
+      const composed = this.#host.getRootNode().host?.localName !== this.#host.localName;
       // In a form, "change" means that a field has changed; on a window, "error" means that a script failed.
-      const bubbles = type !== "change" || !isInForm(this);
+      const bubbles = type !== "change" || !isInForm(this.#host);
       if (type === "error") document.addEventListener(type, stop);
-      this.dispatchEvent(new CustomEvent(type, { detail, bubbles, composed }));
+      this.#host.dispatchEvent(new CustomEvent(type, { detail, bubbles, composed }));
       document.removeEventListener("error", stop);
     }
 
     get #ownsAddress() {
-      return this.hasAttribute("address");
+      return this.#host.hasAttribute("address");
     }
 
     get #title() {
-      return this.title || (!textIn(this.getAttribute("scenario")) && this.getAttribute("scenario")) || "Raft Playground";
+      return this.#host.title || (!textIn(this.#host.getAttribute("scenario")) && this.#host.getAttribute("scenario")) || "Raft Playground";
     }
 
     /** Applies the theme, which may also come from the address of the page. */
@@ -642,14 +670,14 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
     }
 
     #readText() {
-      return this.querySelector(TEXT)?.textContent ?? textIn(this.getAttribute("scenario"));
+      return this.#host.querySelector(TEXT)?.textContent ?? textIn(this.#host.getAttribute("scenario"));
     }
 
     /** The page that links lead to: the author's choice, or this page if it opens links; empty if unknown. */
     get #page() {
       // Links are the same in all languages.
-      const top = this.#folder && new URL(this.dataset.top ?? "", this.#folder).href;
-      const page = this.page ? element("a", { href: this.page }).href : this.#ownsAddress ? top || location.href : PAGE;
+      const top = this.#folder && new URL(this.#host.dataset.top ?? "", this.#folder).href;
+      const page = this.#host.page ? element("a", { href: this.#host.page }).href : this.#ownsAddress ? top || location.href : PAGE;
       return page.split(/[?#]/, 1)[0];
     }
 
@@ -663,6 +691,8 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
       if (!this.#ownsAddress) return null;
       const [navigation] = performance.getEntriesByType("navigation");
       const isAgain = ["reload", "back_forward"].includes(navigation?.type);
+      // A reload for a newer version must not find the run of an earlier visit.
+      if (!isAgain) forgetKept();
       const kept = isAgain && storage((store) => store.getItem(keptAs()));
       if (kept) {
         this.#before = { session: kept, settings: this.#described };
@@ -691,8 +721,8 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
 
     /** Updates the link for print: to the settings, and while paused to the exact moment. */
     #leadTo(isPlaying) {
-      const seed = ["scenario", "link"].some((name) => this.hasAttribute(name)) ? undefined : this.#shownSeed();
-      const query = this.#query(SETTINGS, seed);
+      const seed = ["scenario", "link"].some((name) => this.#host.hasAttribute(name)) ? undefined : this.#shownSeed();
+      const query = this.#query([...SETTINGS, "lang"], seed);
       // A scenario inside the element only exists on this page.
       const isOwn = this.#readText() !== undefined;
       const settings = isOwn ? location.href : this.#page && this.#page + (query && `?${query.replace(/=(?=&|$)/g, "")}`);
@@ -702,7 +732,9 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
       if (isPlaying || !this.#isReady) return;
       const playground = this.#playground;
       const isSame = () => playground !== null && playground === this.#playground;
-      const lead = (link) => isSame() && this.#printed.lead(settings, link);
+      // The link to a moment is the same in all languages.
+      const inLanguage = this.#language === "en" ? "#" : `?lang=${this.#language}#`;
+      const lead = (link) => isSame() && this.#printed.lead(settings, link.replace("#", inLanguage));
       // Waits a moment, because the visitor may step several times.
       this.#printing = setTimeout(() => isSame() && playground.link().then(lead, () => {}), STILL_MS);
     }
@@ -723,7 +755,7 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
       // The allowed origins are not a setting of the playground: see frame.js.
       query.delete("origin");
       for (const name of settings) {
-        const value = this.getAttribute(name);
+        const value = this.#host.getAttribute(name);
         if (value !== null && !query.has(name) && !(name === "scenario" && textIn(value))) query.append(name, value);
       }
       if (seed !== undefined) query.set("seed", seed);
@@ -781,8 +813,9 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
     }
 
     /** Reports that the program did not load. The author's fallback content comes first. */
-    #fail(error) {
-      renew();
+    async #fail(run, error) {
+      await this.#renew(run, true).catch(() => {});
+      if (run !== this.#run) return;
       const message = String(error?.message ?? error);
       const again = button("Try again", () => {
         this.#loader.forget(this.#loader.attempt);
@@ -797,37 +830,7 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
       this.#show(...(this.#ownsAddress ? [] : [element("slot")]), said);
       this.#tell("error", { message });
     }
-  }
-  for (const name of [...SETTINGS, "page"]) reflectAs(RaftPlayground.prototype, name);
-  return RaftPlayground;
-}
-
-/** Defines a property for an attribute, unless there is one. Null removes the attribute. */
-function reflectAs(prototype, name) {
-  if (name in prototype) return;
-  Object.defineProperty(prototype, name, {
-    configurable: true,
-    enumerable: true,
-    get() {
-      return this.getAttribute(name);
-    },
-    set(value) {
-      reflect(this, name, value);
-    },
-  });
-}
-
-/** A property that was set before this script had loaded hides the accessor, so it is set again. */
-function takeOver(element, name) {
-  if (!Object.hasOwn(element, name)) return;
-  const value = element[name];
-  delete element[name];
-  element[name] = value;
-}
-
-function reflect(element, name, value) {
-  if (value === null || value === undefined) element.removeAttribute(name);
-  else element.setAttribute(name, value);
+  };
 }
 
 /** The key of the stored session, which depends on the address. */
@@ -891,15 +894,6 @@ function once(work) {
   };
   return call;
 }
-
-/**
- * After an update, this script can still come from the browser's cache, while the program that belongs to it is gone. Then a
- * reload must find the new one. A page with everything in one file has no program elsewhere.
- */
-const renew = async () => {
-  const isScript = new URL(import.meta.url).pathname.endsWith(".js");
-  if (isScript) await fetch(import.meta.url, { cache: "reload" }).catch(() => {});
-};
 
 async function fetchSheet(address) {
   const answer = await fetch(address);

@@ -3,6 +3,7 @@
 import { ADDRESSES, FOLDER } from "./addresses.js";
 
 export { SANDBOX } from "./addresses.js";
+export { isStored } from "./version.js";
 
 export const style = ADDRESSES["playground.css"];
 export const panels = ADDRESSES["panels.css"];
@@ -10,6 +11,17 @@ export const tools = ADDRESSES["tools.css"];
 
 /** @param {string} name a file of the program */
 export const fetchFile = (name) => fetch(ADDRESSES[name]);
+
+let isPrinting = false;
+for (const type of ["beforeprint", "afterprint"]) globalThis.addEventListener?.(type, () => (isPrinting = type === "beforeprint"));
+
+/** A short text, before the browser lays out the page for print. It doesn't wait for `fetch`. @param {URL} address */
+async function fetchAtOnce(address) {
+  const request = new XMLHttpRequest();
+  request.open("GET", address, false);
+  request.send();
+  return { ok: request.status === 200, status: request.status, text: async () => request.responseText };
+}
 
 /**
  * The translations for the program (crates/language); empty for English.
@@ -42,7 +54,7 @@ export async function load(again = 0, language = "en") {
   catalog.catch(() => {});
   const program = await import(/* @vite-ignore */ /* webpackIgnore: true */ address);
   /** @param {string} name */
-  const lesson = (name) => fetch(new URL(`lessons/${name}.raft`, href));
+  const lesson = (name) => (isPrinting ? fetchAtOnce : fetch)(new URL(`lessons/${name}.raft`, href));
   // `cargo xtask serve` builds the program in one file.
   if (!program.start) await program.default({ module_or_path: first });
   else await program.start(first, { part: fetchFile, lesson: FOLDER ? lesson : undefined });

@@ -10,7 +10,7 @@
 // `origin=https://a.example`, or several with commas between them. Without that setting, the first page that sends
 // "hello" sets the origin. Before "hello", the parent page only receives the events "hello" and "resize".
 
-import { forOthers } from "./element.js";
+import { forOthers } from "./facade.js";
 
 const VERSION = 1;
 const EVENTS = ["ready", "change", "leader", "commit", "goal", "violation", "line", "answer", "complete", "result", "next", "error"];

@@ -2,6 +2,7 @@
 // after another. Everything stays in their browser until they hand in the code.
 import { load as loadProgram } from "./files.js";
 import { element } from "./screens.js";
+import { newerVersion, renewPage } from "./version.js";
 import { pack, unpack } from "./write/packed.js";
 import { storeOf } from "./write/store.js";
 
@@ -360,8 +361,9 @@ async function study(homework, written) {
   else ask(homework);
 }
 
-const settings = new URLSearchParams(location.hash.slice(1));
 addEventListener("hashchange", () => location.reload());
+await renewPage(await newerVersion());
+const settings = new URLSearchParams(location.hash.slice(1));
 if (settings.has("present")) present(settings);
 else if (settings.has("do")) study(new Homework(settings), settings.get("written"));
 else choose().catch(({ message }) => refuse("made", `Can't load the lessons: ${message}. Reload the page.`));

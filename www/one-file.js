@@ -4,6 +4,7 @@
 import createProgram from "./playground.js";
 
 export { SANDBOX } from "./addresses.js";
+export { isStored } from "./version.js";
 
 /** @param {string} id */
 const textOf = (id) => document.getElementById(id)?.textContent ?? "";

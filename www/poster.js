@@ -1,13 +1,14 @@
 // Shows the first picture, which is part of the page (src/prerender/picture.rs), as soon as its element exists. In old
-// browsers it shows a message instead.
+// browsers it shows a message instead. The build defines SETTINGS, the names in an address that are ours.
+/* global SETTINGS */
 {
   // In a frame the author sets the size. In a window the page may scroll (www/page.css).
   document.documentElement.classList.add(window === parent ? "window" : "framed");
 
   const SLOW_MS = 200;
   const isSlow = performance.now() > SLOW_MS;
-  const isNewEnough = CSS.supports("selector(&:has(a))");
-  const TOO_OLD = "This browser is too old for Raft Playground. Use Chrome 123, Firefox 121, Safari 17.5, or newer.";
+  const isNewEnough = CSS.supports("selector(:popover-open)");
+  const TOO_OLD = "This browser is too old for Raft Playground. Use Chrome 123, Firefox 125, Safari 17.5, or newer.";
 
   const isAgain = () => ["reload", "back_forward"].includes(performance.getEntriesByType("navigation")[0]?.type);
 
@@ -22,7 +23,8 @@
     const [picture, ...rest] = [...content.children].filter((child) => !child.matches("style, template"));
     root.append(...rest);
     // Settings, links and reloads lead to another picture than the prepared one.
-    if (location.search.length > 1 || /^#r\d/.test(location.hash) || isAgain() || window !== parent) return;
+    const hasSettings = SETTINGS.some((name) => new URLSearchParams(location.search).has(name));
+    if (hasSettings || /^#r\d/.test(location.hash) || isAgain() || window !== parent) return;
     root.prepend(picture);
     root.early = live(root, picture);
     root.early.painted = new Promise((resolve) => {
@@ -74,7 +76,9 @@
       const wanted = new URLSearchParams(location.search).get("lang") ?? localStorage["raft-playground language"];
       // A reload keeps its run, which belongs to this address.
       if (isAgain() || window !== parent || !wanted || /^zh/i.test(wanted) !== /^zh/.test(link.hreflang)) return;
-      location.replace(link.href + location.search + location.hash);
+      // The link of a shell (xtask/site/offline.mjs) doesn't know the place.
+      const own = document.querySelector("#site > a").href;
+      location.replace(new URL(link.dataset.folder, own) + location.href.slice(own.length));
       return true;
     } catch {
       // The page has no other language, or the storage is blocked.

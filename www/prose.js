@@ -10,7 +10,7 @@
 // Everything is written as text, never as markup, and no node of the host page is removed, because a framework may
 // own it.
 
-import { forAuthors } from "./element.js";
+import { forAuthors } from "./facade.js";
 
 const ACT = "data-raft";
 const GO = "data-raft-go";

@@ -6,20 +6,37 @@
 //
 // The program is loaded when the first element needs it, once for all of them.
 
-import { define } from "./element.js";
+import { controllerClass, define } from "./element.js";
 import { load, panels, style, tools } from "./files.js";
 import { followLanguage } from "./languages.js";
+import { keepOffline } from "./site.js";
+import { newerVersion, successorIn, VERSION } from "./version.js";
 
-export { forOthers } from "./element.js";
+export { forOthers } from "./facade.js";
+
+const createWorker = () => new Worker(new URL("./worker.js", import.meta.url), { type: "module" });
+
+/** What the script of an earlier version needs of this one, when its own files are gone. */
+export const successor = {
+  version: VERSION,
+  Controller: controllerClass({ load, panels, style, tools, createWorker }),
+  /** @param {Element | null} own the playground of the site's own page, which has no text that controls it */
+  accompany: (own) =>
+    own ? import("./frame.js").then(({ listen }) => listen(own)) : import("./prose.js").then(({ watch }) => watch(document)),
+};
+
+/** @param {Element | null} own */
+async function accompany(own) {
+  const newer = await successorIn(await newerVersion()).catch(() => undefined);
+  (newer ?? successor).accompany(own);
+}
 
 // Servers that render pages import this file, too, but have no custom elements.
-if (globalThis.customElements) {
-  const createWorker = () => new Worker(new URL("./worker.js", import.meta.url), { type: "module" });
-  define({ name: "raft-playground", load, panels, style, tools, createWorker });
-
-  // The playground's own page has no such text, but may be in a frame of another page.
+if (globalThis.customElements && define("raft-playground", successor.Controller)) {
   const own = document.querySelector("raft-playground[address]");
-  if (!own) import("./prose.js").then(({ watch }) => watch(document));
-  else if (window.parent !== window) import("./frame.js").then(({ listen }) => listen(own));
-  else followLanguage();
+  if (!own || window.parent !== window) accompany(own);
+  else {
+    followLanguage();
+    own.addEventListener("ready", keepOffline, { once: true });
+  }
 }

@@ -18,7 +18,7 @@ export const baseSheet = lazily(() => {
     .waiting, .screen { box-sizing: border-box; color: CanvasText; font: medium/1.4 system-ui, sans-serif; }
     .waiting {
       flex: 1 1 680px; min-height: 0; display: flex; flex-direction: column; align-items: center;
-      justify-content: safe center; gap: .8em; padding: 1em; overflow: hidden; text-align: center;
+      justify-content: center; justify-content: safe center; gap: .8em; padding: 1em; overflow: hidden; text-align: center;
       background: color-mix(in srgb, CanvasText 4%, Canvas);
     }
     .waiting svg { flex: 0 1 88px; min-height: 0; max-width: 60%; }
@@ -31,8 +31,9 @@ export const baseSheet = lazily(() => {
     .printed { display: none; margin: .4em 0 0; font: small/1.4 system-ui, sans-serif; overflow-wrap: anywhere; }
     @media print {
       :host { break-inside: avoid; }
-      .waiting { flex: 0 1 260px; }
-      .waiting button { display: none; }
+      .waiting { flex: none; border: 1px solid; }
+      .waiting :is(button, svg, p) { display: none; }
+      .waiting::after { content: "This playground was still loading. Print again to get its picture."; }
       .printed { display: block; }
     }
     .screen { margin: auto; padding: 2em 1.2em; max-width: 44em; }

@@ -2,6 +2,8 @@
 // (src/features/shared/route.rs). Each place gets an entry in the browser's history, and each entry keeps the session as the
 // visitor left it, so that going back loses nothing.
 
+import { VERSION } from "./version.js";
+
 const SHARE = '[data-control="share"]';
 /** Opening and closing the tools changes the address, but is no step to go back from. */
 const PLAYGROUND = /^(playground|tools)\//;
@@ -9,6 +11,11 @@ const PLAYGROUND = /^(playground|tools)\//;
 const WITH_TEXTS = /^(learn|chapter|recap|paper|questions)\//;
 /** These settings stay in the address, because they aren't about one run. */
 const LASTING = ["theme", "for", "speed", "panels", "controls", "lang"];
+
+/** The site's scripts are asked for with their version, so that no cache has those of another one. */
+const OF_VERSION = VERSION && `?v=${VERSION}`;
+/** After this time a page has what it needs, and what it fetches in advance is on its way. */
+const SETTLED_MS = 1_500;
 
 const header = () => document.getElementById("site");
 
@@ -22,6 +29,13 @@ export function markSection(path) {
   for (const link of header()?.querySelectorAll("a") ?? []) {
     link.ariaCurrent = link.dataset.for?.split(" ").includes(path.split("/")[0]) ? "true" : null;
   }
+}
+
+/** Lets a page of the site work offline, a while after it has loaded. Only a built site has the link (xtask/site/offline.mjs). */
+export function keepOffline() {
+  const link = header()?.querySelector('[data-control="offline"]');
+  if (!(link instanceof HTMLAnchorElement) || window !== parent) return;
+  setTimeout(() => import(new URL(`../site/keep.js${OF_VERSION}`, link.href).href).catch(() => {}), SETTLED_MS);
 }
 
 /**
@@ -91,7 +105,7 @@ export function followRoutes(app, site) {
   /** @type {Promise<typeof import("./site/texts.js")> | undefined} */
   let texts;
   const showText = () => {
-    if (WITH_TEXTS.test(pathIn(root) ?? "")) texts ??= import(`${root}site/texts.js`);
+    if (WITH_TEXTS.test(pathIn(root) ?? "")) texts ??= import(`${root}site/texts.js${OF_VERSION}`);
     texts?.then(({ show }) => show(pathIn(root))).catch(() => {});
   };
   const show = () => {

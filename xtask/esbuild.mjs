@@ -23,8 +23,8 @@ export const asScript = (globalName) => ({ format: "iife", globalName, define: {
 /** @param {string} css */
 export const minifyStyle = (css) => esbuild.transformSync(css, { ...COMMON, loader: "css" }).code;
 
-/** @param {string} script */
-export const minifyScript = (script) => esbuild.transformSync(script, COMMON).code;
+/** @type {(script: string, define?: Record<string, string>) => string} */
+export const minifyScript = (script, define) => esbuild.transformSync(script, { ...COMMON, define, format: "iife" }).code;
 
 /**
  * One script of a module and all that it imports.

@@ -3,7 +3,7 @@
 //     node xtask/npm.mjs DIRECTORY PACKAGE LAB [URL]
 //
 // Reads the built page in DIRECTORY and `raft-lab` for Node.js in LAB, writes the folder PACKAGE, and prints its size.
-import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { addTeachersPages, startPage } from "./site/places.mjs";
@@ -21,7 +21,7 @@ const OURS = {
   "LICENSE-APACHE": "LICENSE-APACHE",
 };
 /** The single file holds everything a second time, and the pages of text are for a website (xtask/site.mjs). */
-const LEFT_OUT = /^(npm|raft-playground\.html|\..*|site|zh|manual|glossary|paxos|404\.html|sitemap\.xml|robots\.txt)$/;
+const LEFT_OUT = /^(npm|raft-playground\.html|\..*|site|zh|manual|glossary|paxos|offline|404\.html|sitemap\.xml|(robots|version)\.txt|service-worker\.js|manifest\.json)$/;
 
 const [dist, folder, lab, url] = process.argv.slice(2);
 const repository = fileURLToPath(new URL("..", import.meta.url));
@@ -44,8 +44,8 @@ function make() {
   const inner = join(folder, versionOf(folder));
   // Bundlers wouldn't find the file of each lesson, so the program takes the part with all of them (www/addresses.js).
   rmSync(join(inner, "lessons"), { recursive: true });
-  for (const name of readdirSync(inner)) renameSync(join(inner, name), join(folder, name));
-  rmdirSync(inner);
+  cpSync(inner, folder, { recursive: true });
+  rmSync(inner, { recursive: true });
   for (const name of readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".js"))) {
     writeFileSync(join(folder, name), unversioned(readFileSync(join(folder, name), "utf8")));
   }

@@ -1,5 +1,5 @@
-// Turns what trunk has built into the page as it ships: the program in parts and in the folder of its version, bundled
-// scripts, short styles, and the single file.
+// Turns what trunk has built into the page as it ships: the program in parts, bundled scripts, short styles, and the single
+// file. All that a script loads is in the folder of its version (version.mjs).
 //
 //     node xtask/pack.mjs DIRECTORY PARTS [URL]
 //
@@ -12,21 +12,27 @@ import { TRANSLATED, WRITE_FOLDERS } from "./language/po.mjs";
 import { oneFile } from "./one_file.mjs";
 import { write as writeFile } from "./site/html.mjs";
 
-/** The scripts that pages and other scripts load by their address. */
-const ENTRIES = [
-  "raft-playground.js",
+/** The scripts that pages load. Their addresses stay the same. */
+const ENTRIES = ["raft-playground.js", "host.js", "header.js", "homework.js", "check.js"];
+/** The scripts that other scripts load. They belong to one version, as do the files that these load. */
+const INNER = [
   "prose.js",
   "frame.js",
-  "host.js",
   "files.js",
   "worker.js",
-  "header.js",
-  "homework.js",
-  "check.js",
   "write/tasks.js",
   "write/grading.js",
   ...WRITE_FOLDERS.flatMap((folder) => [`${folder}/view.js`, `${folder}/later.js`]),
 ];
+const LOADED = [
+  "past-lessons.txt",
+  "write/write.css",
+  ...WRITE_FOLDERS.flatMap((folder) => [`${folder}/judge.js`, `${folder}/judge-beyond.js`]),
+];
+/** It stays where hosts allow frames (docs/hosting.md). */
+const FRAME = "write/frame.html";
+/** Stands for the folder of the version, until the digest of its files is known. */
+const SOME_VERSION = "app-000000000000";
 const CATALOGS = TRANSLATED.map((language) => `${language}.txt`);
 const STYLES = ["playground.css", "panels.css"];
 
@@ -90,37 +96,43 @@ async function program() {
   return { files, modules, sandbox: `export const SANDBOX = ${JSON.stringify(["playground_bg.wasm", ...parts.sandbox.map(nameOf)])};` };
 }
 
-/**
- * Writes these files and the lessons into the folder of their version, and returns what replaces www/addresses.js.
- *
- * @param {Record<string, string | Buffer>} files
- */
-function writeVersion(files) {
-  const lessons = readdirSync("scenarios").filter((name) => name.endsWith(".raft"));
-  // The digest covers the lessons, too: one part has them all.
-  const folder = `app-${digest(Object.values(files))}/`;
-  // Users of bundlers copy `playground*` and panels.css (npm.md).
-  /** @param {string} name */
-  const pathOf = (name) => folder + (/^(playground|panels)/.test(name) ? name : `playground-${name}`);
-  for (const [name, content] of Object.entries(files)) write(pathOf(name), content);
-  for (const name of lessons) write(`${folder}lessons/${name}`, readFileSync(join("scenarios", name)));
-  const addresses = Object.keys(files).map((name) => `"${name}": new URL("./${pathOf(name)}", import.meta.url)`);
-  return `export const ADDRESSES = { ${addresses.join(", ")} };\nexport const FOLDER = "${folder}";`;
-}
+/** Users of bundlers copy `playground*` and panels.css (npm.md). @param {string} name */
+const fileOf = (name) => (/^(playground|panels)/.test(name) ? name : `playground-${name}`);
 
 for (const name of [...STYLES, "tools.css", "header.css", "homework.css", "write/write.css"]) write(name, minifyStyle(read(name)));
 const { files, modules, sandbox } = await program();
-write("raft-playground.html", await oneFile(dist, files, { ...modules, "addresses.js": sandbox }, url));
+const unversioned = `export const ADDRESSES = {}, FOLDER = "";${sandbox}`;
+write("raft-playground.html", await oneFile(dist, files, { ...modules, "addresses.js": unversioned }, url));
 
 const script = await bundle(dist, "playground.js", { modules });
-const styles = Object.fromEntries(STYLES.map((name) => [name, read(name)]));
-const addresses = writeVersion({ ...files, ...styles, "playground.js": script.code });
-// The addresses are relative to the top folder, so a script in another one can't contain them.
-const how = { modules: { "addresses.js": addresses + sandbox }, options: { external: ["../files.js"] } };
-const entries = await Promise.all(ENTRIES.map((entry) => bundle(dist, entry, how)));
-const replaced = [script, ...entries].flatMap(({ inputs }) => inputs);
-// Homework is graded in English.
-const unused = WRITE_FOLDERS.slice(1).map((folder) => `${folder}/grading.js`);
-for (const name of [...replaced, ...unused, ...STYLES, ...CATALOGS, "tools.css", "playground_bg.wasm", "one-file.js"])
-  rmSync(join(dist, name), { force: true });
-for (const [index, entry] of ENTRIES.entries()) write(entry, entries[index].code);
+const ofProgram = { ...files, ...Object.fromEntries(STYLES.map((name) => [name, read(name)])), "playground.js": script.code };
+const addresses = Object.keys(ofProgram).map((name) => `"${name}": new URL("./${fileOf(name)}", import.meta.url)`);
+// The addresses are relative to one folder, so a script in another one can't contain them.
+const how = {
+  modules: { "addresses.js": `export const ADDRESSES = { ${addresses.join(", ")} }, FOLDER = "${SOME_VERSION}/";${sandbox}` },
+  options: { external: ["../files.js"] },
+};
+const [entries, inner] = await Promise.all([ENTRIES, INNER].map((names) => Promise.all(names.map((name) => bundle(dist, name, how)))));
+
+const lessons = readdirSync("scenarios").filter((name) => name.endsWith(".raft"));
+/** @type {(readonly [string, string | Buffer])[]} Each file by its path in the site. */
+const packed = [
+  ...[
+    ...Object.entries(ofProgram).map(([name, content]) => [fileOf(name), content]),
+    ...INNER.map((name, index) => [name, inner[index].code.replace(/"[\w./]*frame\.html"/, `"../../${FRAME}?v=${SOME_VERSION}"`)]),
+    ...LOADED.map((name) => [name, read(name)]),
+    ...lessons.map((name) => [`lessons/${name}`, readFileSync(join("scenarios", name))]),
+  ].map(([name, content]) => /** @type {const} */ ([`${SOME_VERSION}/${name}`, content])),
+  ...ENTRIES.map(
+    (name, index) => /** @type {const} */ ([name, entries[index].code.replace(/(?<=\b(import|new URL)\("\.\/)/g, `${SOME_VERSION}/`)]),
+  ),
+  [FRAME, read(FRAME)],
+  ["version.txt", `${SOME_VERSION}\n`],
+];
+const version = `app-${digest(packed.map(([, content]) => content))}`;
+
+const replaced = [script, ...entries, ...inner].flatMap(({ inputs }) => inputs);
+for (const name of [...replaced, ...LOADED, ...WRITE_FOLDERS, ...STYLES, ...CATALOGS, "tools.css", "playground_bg.wasm", "one-file.js"])
+  rmSync(join(dist, name), { recursive: true, force: true });
+for (const [path, content] of packed)
+  write(path.replace(SOME_VERSION, version), typeof content === "string" ? content.replaceAll(SOME_VERSION, version) : content);

@@ -1,4 +1,5 @@
-// Writes the pages of the site into a built page, in every language: one for each place, the manual, and the 404 page.
+// Writes the pages of the site into a built page, in every language: one for each place, the manual, and the 404 page. A
+// packed page also gets its service worker.
 //
 //     node xtask/site.mjs DIRECTORY [--prerendered FILE] [--url URL] [--served]
 //
@@ -11,6 +12,7 @@ import { translatedModules } from "./language/scripts.mjs";
 import { read, write } from "./site/html.mjs";
 import { addGlossary, addManual } from "./site/manual.mjs";
 import { addNotFound } from "./site/not_found.mjs";
+import { addOffline } from "./site/offline.mjs";
 import { addPlaces, addTeachersPages } from "./site/places.mjs";
 import { LANGUAGES, styleOf } from "./site/template.mjs";
 import { versionOf } from "./version.mjs";
@@ -22,8 +24,9 @@ const { positionals, values } = parseArgs({
 const [dist] = positionals;
 /** @type {Record<string, import("./site/places.mjs").Drawn | undefined>} */
 const drawn = values.prerendered ? JSON.parse(read(values.prerendered)) : {};
+const version = versionOf(dist).replace(".", "");
 /** @type {import("./site/template.mjs").Site} */
-const site = { program: `${versionOf(dist)}/`.replace("./", ""), url: values.url };
+const site = { version, url: values.url };
 if (values.served) {
   const built = read(join(dist, "index.html"));
   Object.assign(site, { policy: "", tail: built.slice(built.lastIndexOf("<script"), built.lastIndexOf("</body>")) });
@@ -36,7 +39,8 @@ for (const language of LANGUAGES) {
   const { tag, folder, translationOf } = language;
   const [scripts, modules] = [join(dist, folder, "site"), translatedModules("www/site", translationOf)];
   write(join(scripts, "text.css"), styleOf("site/text"));
-  write(join(scripts, "texts.js"), (await bundle("www/site", "texts.js", { modules })).code);
+  for (const name of ["texts.js", "keep.js", "offline.js"]) write(join(scripts, name), (await bundle("www/site", name, { modules })).code);
   addPlaces(dist, site, language, drawn[tag]);
   if (folder) addGlossary(dist, site, language, drawn[tag]?.glossary ?? read("docs/glossary.md"));
 }
+if (version) await addOffline(dist, { ...site, version });

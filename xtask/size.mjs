@@ -32,9 +32,12 @@ const rows = [
   ),
   [
     "scripts of Write Raft",
-    [join(app, "playground-sandbox.js"), ...["view.js", "judge.js", "frame.html", "write.css"].map((name) => join(dist, "write", name))],
+    [
+      join(dist, "write/frame.html"),
+      ...["playground-sandbox.js", "write/view.js", "write/judge.js", "write/write.css"].map((name) => join(app, name)),
+    ],
   ],
-  ["its later tasks", ["later.js", "judge-beyond.js"].map((name) => join(dist, "write", name))],
+  ["its later tasks", ["later.js", "judge-beyond.js"].map((name) => join(app, "write", name))],
   ...TRANSLATED.map((tag) => /** @type {[string, string[]]} */ ([`texts in ${tag}`, [join(app, `playground-${tag}.txt`)]])),
 ];
 const paths = [...new Set(rows.flatMap(([, files]) => files))];

@@ -1,6 +1,6 @@
-// Checks the types of these files like `tsc --checkJs --strict`, with the globals of a browser or of Node.js.
+// Checks the types of these files like `tsc --checkJs --strict`, with the globals of a page, a service worker or Node.js.
 //
-//     node xtask/typecheck.mjs browser|node FILE…
+//     node xtask/typecheck.mjs browser|worker|node FILE…
 //
 // Unlike tsc, it reports no errors in the files that they import, which may be exceptions (xtask/unchecked.txt).
 import { createRequire } from "node:module";
@@ -14,6 +14,7 @@ const ts = createRequire(PACKAGES)("typescript");
 /** @type {Record<string, import("typescript").CompilerOptions>} */
 const GLOBALS = {
   browser: { lib: ["lib.es2023.d.ts", "lib.dom.d.ts", "lib.dom.iterable.d.ts", "lib.dom.asynciterable.d.ts"], types: [] },
+  worker: { lib: ["lib.es2023.d.ts", "lib.webworker.d.ts"], types: [] },
   node: { lib: ["lib.es2023.d.ts"], types: ["node"], typeRoots: [`${PACKAGES}@types`] },
 };
 

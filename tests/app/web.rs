@@ -8,14 +8,17 @@ use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Document, Element, HtmlElement};
 
 /// The modules that `www/element.js` imports, and those that they import.
-const IMPORTED: [(&str, &str); 7] = [
+const IMPORTED: [(&str, &str); 10] = [
+    ("addresses", "export const ADDRESSES = {}, FOLDER = '';"),
     ("early", include_str!("../../www/early.js")),
+    ("facade", include_str!("../../www/facade.js")),
     ("languages", include_str!("../../www/languages.js")),
     ("manners", include_str!("../../www/manners.js")),
     ("mark", include_str!("../../www/mark.js")),
     ("screens", include_str!("../../www/screens.js")),
     ("sight", include_str!("../../www/sight.js")),
     ("site", include_str!("../../www/site.js")),
+    ("version", include_str!("../../www/version.js")),
 ];
 const NAME: &str = "raft-playground";
 
@@ -277,13 +280,13 @@ async fn define_once() {
     let program = JsValue::from(program);
     let load = Closure::<dyn Fn() -> Promise>::new(move || Promise::resolve(&program));
     let how = Object::new();
-    set(&how, "name", &NAME.into());
     set(&how, "style", &"data:text/css,".into());
     set(&how, "panels", &"data:text/css,".into());
     set(&how, "load", &load.into_js_value());
     let module = element_module().await;
-    let define: Function = Reflect::get(&module, &"define".into()).expect("a module").unchecked_into();
-    define.call1(&JsValue::NULL, &how).expect("the element is defined");
+    let function = |name: &str| Function::from(Reflect::get(&module, &name.into()).expect("a module"));
+    let controller = function("controllerClass").call1(&JsValue::NULL, &how).expect("a class");
+    function("define").call2(&JsValue::NULL, &NAME.into(), &controller).expect("the element is defined");
 }
 
 /// Loads `www/element.js` without a request for each module. The server of the test runner can leave one without an

@@ -9,10 +9,10 @@ import { Cluster } from "../../www/write/judge/cluster.js";
 import { Server } from "../../www/write/judge/server.js";
 import { asFunction, asScript } from "../../www/write/program.js";
 import { checkOf, fileOf, loadTask, taskOf } from "../../www/write/tasks.js";
-import { DIST } from "../page/serve.mjs";
+import { DIST, FILES } from "../page/serve.mjs";
 import { plain } from "../page/writing.mjs";
 
-const { SANDBOX, fetchFile } = await import(`${DIST}files.js`);
+const { SANDBOX, fetchFile } = await import(DIST + FILES);
 // Node.js doesn't fetch files.
 const fetching = mock.method(globalThis, "fetch", (address) => readFile(address));
 const glue = String(await fetchFile("sandbox.js"));

@@ -6,6 +6,7 @@
 // prints a summary, and exits with 1 if a test failed. --brief runs only the last test.
 import assert from "node:assert/strict";
 import { EXERCISES } from "../../www/write/exercises.js";
+import { startHost } from "./host.mjs";
 import { serveDist } from "./serve.mjs";
 import { BROWSERS, open } from "./webdriver.mjs";
 import { RAFT } from "./writing.mjs";
@@ -54,6 +55,25 @@ const resultHas = (browser, words) =>
   browser.until((words) => document.querySelector("raft-playground")?.shadowRoot?.querySelector(".result")?.textContent.includes(words), words);
 
 const JOURNEYS = {
+  async "a lesson opens after a deployment, and with the offline copy lessons and Write Raft work without a network"(browser) {
+    const host = await startHost();
+    const opens = async (name) => {
+      await browser.goTo(`${host.url}learn/${name}/`);
+      await browser.until((name) => document.querySelector("raft-playground")?.state?.scenario?.name === name, name);
+    };
+    await opens("election-first");
+    host.deploy();
+    await opens("log-replication");
+    await browser.goTo(`${host.url}offline/`);
+    await browser.until(() => !document.getElementById("store").hidden);
+    await browser.run(() => document.getElementById("store").click());
+    await browser.until(() => document.querySelector("#stored.whole"));
+    host.isDown = true;
+    await opens("log-figure-8");
+    await browser.goTo(`${host.url}?write=12`);
+    await browser.until(find, ".servers.there");
+  },
+
   async "a learner's code runs in the sandbox, without an origin and without a network"(browser, site) {
     await browser.goTo(`${site.url}?write=11`);
     await resultHas(browser, "which Raft forbids");

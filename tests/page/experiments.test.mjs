@@ -58,7 +58,7 @@ test("a measurement can be stopped and started again, and its points open their 
 
 test("where the host page forbids workers, the page does the work itself", async () => {
   const { page } = await newPage(browser);
-  await page.route(`${site.url}worker.js`, (route) => route.abort());
+  await page.route("**/worker.js", (route) => route.abort());
   await page.goto(`${site.url}?seed=1&panels=experiments`);
   await ready(page);
   await page.locator('[data-menu="question"]').selectOption({ index: 3 });

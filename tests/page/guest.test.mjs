@@ -340,3 +340,15 @@ test("in print there are the stage and its link, but no buttons", async () => {
   assert.ok(/\/URI \(http:\/\/127\.0\.0\.1:\d+\/#r1/.test(text), "the link can be clicked");
   assert.deepEqual(errors, []);
 });
+
+test("print gets the picture of a playground that wasn't scrolled to, and a Chinese one links to Chinese", async () => {
+  const { page } = await openPage(`${playground("paused lang=zh")}${tall(4000)}<raft-playground id=far lang=zh scenario=log-figure-8></raft-playground>`);
+  await allThere(page, "raft-playground[paused]");
+  await elapse(page, 800);
+  await shows(page, (root) => root.querySelector(".printed a").href.includes("?lang=zh-Hans#r"));
+  // Browsers lay out the pages before any other task.
+  await page.evaluate(() => addEventListener("afterprint", () => (window.printed = window.far.shadowRoot.querySelectorAll("[data-server]").length)));
+  await page.pdf();
+  assert.equal(await page.evaluate(() => window.printed), 5);
+  assert.match(await page.locator("#far .printed a").textContent(), /\?scenario=log-figure-8&lang=zh$/);
+});

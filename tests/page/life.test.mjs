@@ -65,14 +65,3 @@ test("a server may send the program with a wrong type", async () => {
   await aLeader(page);
   assert.deepEqual(errors, []);
 });
-
-test("if an update has removed the program, a reload finds the new one", async () => {
-  const { page } = await newPage(browser);
-  const asked = [];
-  page.on("request", (request) => asked.push(new URL(request.url()).pathname));
-  await page.route(/\/app-/, (route) => route.fulfill({ status: 404 }));
-  await page.goto(site.url);
-  await page.getByText("reload the page").waitFor();
-  // The browser's cache had the script from before the update.
-  assert.equal(asked.filter((path) => path === "/raft-playground.js").length, 2);
-});

@@ -1,6 +1,6 @@
 // Measures the built page in Chromium, each figure beside its budget (after cargo xtask dist):
 //
-//     node tests/page/measure.mjs [--brief] [load] [frames] [diagram] [hour] [share] [embed]
+//     node tests/page/measure.mjs [--brief] [load] [again] [frames] [diagram] [hour] [share] [embed]
 //
 // The figures depend on the machine and its load. So a figure that is too high is marked, but is no failure. --brief
 // does everything once and for a moment, only to show that it still works.
@@ -8,7 +8,7 @@ import { readdir } from "node:fs/promises";
 import { loadavg } from "node:os";
 import { harness } from "./harness.mjs";
 import { DIST, PROGRAM, launch, serveDist } from "./serve.mjs";
-import { openPanel } from "./visit.mjs";
+import { openPanel, until } from "./visit.mjs";
 
 const IS_BRIEF = process.argv.includes("--brief");
 const DESKTOP = { viewport: { width: 1280, height: 800 } };
@@ -47,7 +47,7 @@ const EMBEDDED = IS_BRIEF ? { counts: [1], loads: 1 } : { counts: [1, 6], loads:
 /** How many playgrounds are added and removed before the first and the last memory measurement. */
 const MOUNTS = { few: 1, many: IS_BRIEF ? 2 : 100 };
 
-const PARTS = { load, frames, diagram, hour, share, embed };
+const PARTS = { load, again, frames, diagram, hour, share, embed };
 
 const quantile = (values, q) => [...values].sort((a, b) => a - b)[Math.min(values.length - 1, Math.floor(q * values.length))];
 const median = (values) => quantile(values, 0.5);
@@ -91,6 +91,42 @@ async function load() {
   Object.assign(times, await loadSlowly(LOADS, ["pictured", "complete"], "learn/log-figure-8/"));
   tell("  a lesson's first step is painted", "pictured", 1_000);
   tell("  its next step can be shown", "complete");
+}
+
+/** A visitor comes back in a new tab. The browser's own cache is empty, as it is outdated an hour later. */
+async function again() {
+  console.log("the second visit on the same phone:");
+  const isJudged = () => document.querySelector("raft-playground")?.shadowRoot?.querySelector(".servers.there");
+  const works = () => document.querySelector("raft-playground")?.state?.servers;
+  for (const [what, first, second, done] of [
+    ["  the start page works", "", "", works],
+    ["  the same lesson works", "learn/log-figure-8/", "learn/log-figure-8/", works],
+    ["  another lesson works", "learn/log-figure-8/", "learn/election-first/", works],
+    ["  Write Raft has judged exercise 1", "?write=1", "?write=1", isJudged],
+  ].slice(IS_BRIEF ? -2 : 0, IS_BRIEF ? -1 : undefined)) {
+    const times = [];
+    for (let run = 0; run < Math.min(LOADS, 3); run += 1) {
+      const context = await browser.newContext({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
+      let page = await context.newPage();
+      await page.goto(site.url + first);
+      await until(page, (file) => caches.match(file).then(Boolean), site.url + PROGRAM.replace(".js", "_bg.wasm"));
+      await page.waitForTimeout(2 * CALMING_MS);
+      await page.close();
+      page = await context.newPage();
+      const cdp = await context.newCDPSession(page);
+      await cdp.send("Network.clearBrowserCache");
+      await cdp.send("ServiceWorker.enable");
+      await cdp.send("ServiceWorker.stopAllWorkers");
+      await cdp.send("Emulation.setCPUThrottlingRate", { rate: SLOW_CPU });
+      // Chromium doesn't slow down the requests of a service worker.
+      site.slowNet = SLOW_NET;
+      await page.goto(site.url + second, { waitUntil: "commit" });
+      times.push(await until(page, done).then(() => page.evaluate(() => performance.now())));
+      site.slowNet = undefined;
+      await context.close();
+    }
+    say(what, median(times), "ms", 1_500, `median of ${times.length} loads`);
+  }
 }
 
 /** Opens the page several times, as most new visitors do, and notes when each of these things is seen first. */

@@ -1,10 +1,12 @@
-// Makes the pictures of the README and the manual, docs/NAME.png, from the built page:
+// Makes the pictures of the README and the manual, docs/NAME.png, from the built page, and with the name `icons` those of
+// the installed site:
 //
 //     cargo xtask pictures [NAME…]
 //
 // Each shows what its alt text says, so look at those that changed. They have 256 colors if Python has Pillow.
 import { spawnSync } from "node:child_process";
 import { readdirSync, writeFileSync } from "node:fs";
+import { MARK } from "../../www/mark.js";
 import { EXERCISES } from "../../www/write/exercises.js";
 import { appears, chooseFile, control, drawn, holds, named, newPage, openPanel, pass, ready, shows, start, state } from "./visit.mjs";
 import { learner, result, write } from "./writing.mjs";
@@ -165,7 +167,23 @@ picture.save(sys.stdout.buffer, "PNG", optimize=True)`;
   return status === 0 ? stdout : png;
 }
 
-const all = [...new Set(PICTURES.map(([name]) => name))];
+/** A phone may crop an icon to a circle, so the mark has a wide margin. */
+async function writeIcon(size) {
+  const { page, close } = await newPage(browser, { realFrames: true, viewport: { width: size, height: size } });
+  const paths = MARK.map(
+    (path) =>
+      `<path ${Object.entries(path)
+        .map(([name, value]) => `${name}="${value}"`)
+        .join(" ")}/>`,
+  );
+  await page.setContent(
+    `<body style="margin: 0; background: #f6f4ef; color: #171b24"><svg display="block" viewBox="-12 -12 56 56">${paths.join("")}`,
+  );
+  writeFileSync(`www/site/icon-${size}.png`, withFewColors(await page.screenshot()));
+  await close();
+}
+
+const all = [...new Set(PICTURES.map(([name]) => name)), "icons"];
 const names = process.argv.length > 2 ? process.argv.slice(2) : all;
 const unknown = names.find((name) => !all.includes(name));
 if (unknown) {
@@ -174,7 +192,8 @@ if (unknown) {
 }
 const { browser, site, stop } = await start();
 try {
-  for (const name of names) {
+  if (names.includes("icons")) await Promise.all([192, 512].map(writeIcon));
+  for (const name of names.filter((name) => name !== "icons")) {
     const pngs = [];
     for (const row of PICTURES.filter((row) => row[0] === name)) pngs.push(await take(row));
     const png = withFewColors(pngs.length === 1 ? pngs[0] : await sideBySide(pngs));

@@ -73,7 +73,7 @@ test("the policy allows only its own two inline scripts, no style attribute, no 
   const sandbox = digest("write/frame.html", /(?<=<script>)[^]*(?=<\/script>)/);
   const built = readFileSync(`${DIST}index.html`, "utf8").replace(/<template[^]*<\/template>/, "");
   const inline = (pattern) => built.match(pattern).map(digestOf).join(" ");
-  assert.equal(directives["script-src"], `'self' ${inline(/(?<=<script>)[^]*?(?=<\/script>)/g)} ${sandbox} 'wasm-unsafe-eval'`);
+  assert.equal(directives["script-src"], `'self' ${inline(/(?<=<script>)[^]*?(?=<\/script>)/g)} ${sandbox} 'wasm-unsafe-eval' blob:`);
   assert.equal(directives["style-src"], `'self' ${inline(/(?<=<style>)[^]*?(?=<\/style>)/g)}`);
   const allowed = new Set(Object.values(directives).flatMap((sources) => sources.split(" ")));
   const others = [...allowed].filter((source) => !source.startsWith("'sha256-"));

@@ -176,6 +176,14 @@ test("with settings in the address, there is no picture until the program has lo
   assert.equal(await page.locator(".deadline").count(), 3);
 });
 
+test("with a platform's parameters in the address, a newcomer is welcomed at once, and gets no notice", async () => {
+  const { page, release } = await openHeld("?fbclid=IwAR2x&utm_source=newsletter");
+  await page.getByRole("link", { name: "Learn Raft" }).waitFor();
+  release();
+  await ready(page);
+  assert.deepEqual([await page.getByRole("link", { name: "Learn Raft" }).count(), await page.locator(".notice").count()], [1, 0]);
+});
+
 test("the page loads each byte once", async () => {
   const { page } = await newPage(browser, { realFrames: true, firstVisit: true, prefetches: true });
   const asked = [];

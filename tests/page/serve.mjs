@@ -3,6 +3,7 @@ import { createServer } from "node:http";
 import { createRequire } from "node:module";
 import { readFile } from "node:fs/promises";
 import { extname, join, normalize, resolve } from "node:path";
+import { setTimeout as timer } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { brotliCompressSync, constants } from "node:zlib";
 import { versionOf } from "../../xtask/version.mjs";
@@ -11,7 +12,9 @@ import { versionOf } from "../../xtask/version.mjs";
 export const DIST = `${resolve(fileURLToPath(new URL("../../", import.meta.url)), process.env.BUILT_PAGE ?? "dist")}/`;
 /** The address of the program, relative to the page. */
 export const PROGRAM = `./${versionOf(DIST)}/playground.js`;
-const TYPES = {
+/** The same for the script that loads it. */
+export const FILES = `./${versionOf(DIST)}/files.js`;
+export const TYPES = {
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript",
   ".css": "text/css",
@@ -23,7 +26,7 @@ const QUIET = ["--disable-background-networking", "--disable-component-update", 
 
 /**
  * Serves dist/ on a free port of this machine, optionally with more headers or compressed with brotli. A test can add
- * pages of its own: `pages` holds the text of each path.
+ * pages of its own: `pages` holds the text of each path. With `slowNet`, answers take their time.
  */
 export const serveDist = (options) => serveFolder(DIST, options);
 
@@ -42,6 +45,7 @@ export async function serveFolder(folder, { brotli = false, headers = {} } = {})
     const path = normalize(new URL(request.url, "http://localhost").pathname).replace(/\/$/, "/index.html");
     try {
       const bytes = await body(path);
+      if (site.slowNet) await timer(site.slowNet.latency + (1_000 * bytes.length) / site.slowNet.downloadThroughput);
       const encoding = brotli ? { "content-encoding": "br" } : {};
       response.writeHead(200, { "content-type": TYPES[extname(path)] ?? "application/octet-stream", ...encoding, ...headers });
       response.end(bytes);
@@ -53,7 +57,8 @@ export async function serveFolder(folder, { brotli = false, headers = {} } = {})
   // A failed test may leave the server open, but its process must still end.
   server.unref().on("connection", (socket) => socket.unref());
   const { port } = server.address();
-  return { url: `http://127.0.0.1:${port}/`, pages, close: () => server.close() };
+  const site = { url: `http://127.0.0.1:${port}/`, pages, close: () => server.close() };
+  return site;
 }
 
 function compressed(bytes) {

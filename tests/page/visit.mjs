@@ -37,7 +37,7 @@ export async function start(how) {
  * anything in advance, which arrives when it likes.
  */
 export async function newPage(browser, { realFrames = false, firstVisit = false, prefetches = false, ...options } = {}) {
-  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, ...options });
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, serviceWorkers: "block", ...options });
   context.setDefaultTimeout(LIMIT_MS);
   const scripts = [installTimers, liftShield, !realFrames && installClock, !firstVisit && showAllTools, !prefetches && saveData].filter(Boolean);
   await context.addInitScript(scripts.map((script) => `(${script})();`).join("\n"));

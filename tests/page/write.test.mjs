@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { pathToFileURL } from "node:url";
 import { EXERCISES } from "../../www/write/exercises.js";
-import { DIST, serveDist } from "./serve.mjs";
+import { FILES, DIST, serveDist } from "./serve.mjs";
 import { test } from "./test.mjs";
 import { axeFindings, control, elapse, holds, saved, start, state, until } from "./visit.mjs";
 import { RAFT, editor, learner, pauseTyping, plain, result, textIn, write } from "./writing.mjs";
@@ -212,7 +212,7 @@ test("an exercise can be homework, and check.html runs the code again", async ()
   await write(page, solution(7));
   await page.locator("#next").click();
   const code = await page.locator("#code").inputValue();
-  const codeFor = (...what) => page.evaluate(async (what) => (await (await import("./files.js")).load()).written_code("7", ...what), what);
+  const codeFor = (...what) => page.evaluate(async ([files, what]) => (await (await import(files)).load()).written_code("7", ...what), [FILES, what]);
   const [unsolved, earlier] = [await codeFor("4712", "return true;"), await codeFor("4713", solution(7).replace("===", ">="))];
   await page.goto(`${site.url}check.html`);
   await page.locator("#codes").fill(`4711,${code}\n4712,${unsolved}\n4713,${earlier}`);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { joined } from "../../www/write/raft.js";
 import { fileOf, loadTask, taskOf } from "../../www/write/tasks.js";
+import { FILES } from "./serve.mjs";
 import { test } from "./test.mjs";
 import { axeFindings, start } from "./visit.mjs";
 import { editor, learner, ours, pauseTyping, RAFT, result, textIn, write } from "./writing.mjs";
@@ -108,7 +109,10 @@ test("homework can set the new tasks, and check.html runs their codes", async ()
   await write(page, solution("16"));
   await page.locator("#next").click();
   const code = await page.locator("#code").inputValue();
-  const wrong = await page.evaluate(async () => (await (await import("./files.js")).load()).written_code("16", "4712", "loadState(data);"));
+  const wrong = await page.evaluate(
+    async (files) => (await (await import(files)).load()).written_code("16", "4712", "loadState(data);"),
+    FILES,
+  );
   await page.goto(`${site.url}check.html`);
   await page.locator("#codes").fill(`4711,${code}\n4712,${wrong}`);
   await page.getByRole("button", { name: "Check", exact: true }).click();

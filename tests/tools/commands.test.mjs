@@ -99,4 +99,5 @@ test("cargo xtask serve prints the address of a page on which a cluster runs", a
   await page.goto(`${address}?seed=1&speed=1`);
   await aLeader(page);
   assert.deepEqual(errors, []);
+  assert.equal(await page.locator('link[rel="manifest"]').count(), 0, "it is no site that works offline");
 });

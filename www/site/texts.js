@@ -6,6 +6,8 @@ import { tr } from "../tr.js";
 const WITH_TEXT = /^((learn|chapter|recap)\/[^/]+|recap|paper)\/$/;
 
 const root = new URL("../", import.meta.url);
+/** It names the version (www/site.js). */
+const { search } = new URL(import.meta.url);
 /** @type {string | null | undefined} */
 let wanted = document.getElementById("text")?.dataset.path;
 
@@ -35,7 +37,7 @@ export async function show(path) {
   // The visitor has the lesson in the playground, so its text is a download in advance.
   if (path.startsWith("learn/") && /** @type {{ connection?: { saveData: boolean } }} */ (navigator).connection?.saveData) return;
   // The program is all that a visitor needs, so a failure needs no message.
-  const answer = await fetch(new URL(`${path}text.html`, root)).catch(() => null);
+  const answer = await fetch(new URL(`${path}text.html${search}`, root)).catch(() => null);
   const html = answer?.ok ? await answer.text().catch(() => "") : "";
   const text = new DOMParser().parseFromString(html, "text/html").getElementById("text");
   if (!text || path !== wanted) return;
@@ -54,7 +56,7 @@ function offer() {
 
 /** Resolves when the page has the style of texts. */
 function styled() {
-  const href = new URL("site/text.css", root).href;
+  const href = new URL(`site/text.css${search}`, root).href;
   if ([...document.styleSheets].some((sheet) => sheet.href === href)) return;
   const link = Object.assign(document.createElement("link"), { rel: "stylesheet", href });
   document.head.append(link);

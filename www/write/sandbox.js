@@ -1,6 +1,6 @@
 // Runs a learner's code without any rights: in a worker, in a frame without an origin whose policy allows no request. Whatever
 // comes back is text from a stranger.
-import { SANDBOX, fetchCatalog, fetchFile } from "../files.js";
+import { SANDBOX, fetchCatalog, fetchFile, isStored } from "../files.js";
 import { tr } from "../tr.js";
 import * as files from "./files.js";
 import { programOf, topicOf } from "./program.js";
@@ -39,8 +39,7 @@ function checked(answer) {
 
 /** @param {URL | string} address */
 export async function fetched(address) {
-  // These files belong together, so none may be older than the others.
-  const answer = checked(await fetch(address, { cache: "no-cache" }));
+  const answer = checked(await fetch(address));
   // The playground in a single file has them compressed.
   const isPacked = String(address).startsWith("data:application/gzip");
   return isPacked ? new Response(answer.body?.pipeThrough(new DecompressionStream("gzip"))) : answer;
@@ -61,6 +60,7 @@ function linesIn(stack, offset, file) {
 export class Sandbox {
   #parent;
   #language;
+  #missed;
   /** @type {Promise<[string, ArrayBuffer[], string]> | null} The glue code, the files of the program, and its catalog. */
   #ours = null;
   /** @type {Map<URL, Promise<string>>} */
@@ -71,8 +71,9 @@ export class Sandbox {
   #worker = null;
   #jobs = 0;
 
-  /** The frame becomes a child of `parent`. @param {Element} parent */
-  constructor(parent, language = "en") {
+  /** The frame becomes a child of `parent`. `missed` hears of a failed download. @param {Element} parent */
+  constructor(parent, language = "en", missed = () => {}) {
+    this.#missed = missed;
     this.#parent = parent;
     this.#language = language;
   }
@@ -194,6 +195,7 @@ export class Sandbox {
     const fail = (/** @type {Error} */ { message }) => {
       this.#ours = null;
       this.#judges.clear();
+      this.#missed();
       throw new Error(tr(`The simulation could not be loaded (${message}). Check your connection, and run the code again.`));
     };
     const judge =
@@ -228,8 +230,8 @@ export class Sandbox {
     // Never allow-same-origin.
     frame.setAttribute("sandbox", "allow-scripts");
     const address = String(files.frame);
-    // The playground in a single file has no other page.
-    if (address.startsWith("data:")) frame.srcdoc = await (await fetched(address)).text();
+    // The playground in a single file has no other page, and the request of a sandboxed frame bypasses the service worker.
+    if (address.startsWith("data:") || isStored()) frame.srcdoc = await (await fetched(address)).text();
     else frame.src = address;
     const listening = new AbortController();
     try {

@@ -32,6 +32,7 @@ export const sheet = async () => new CSSStyleSheet().replace(await (await fetche
  * @typedef {object} Place
  * @property {string | null} asked the value of the setting: a task, or nothing for the first one that isn't solved
  * @property {boolean} ownsAddress whether it is the whole page, with all tasks
+ * @property {() => void} missed hears of a failed download, whose file may be gone with its version
  */
 
 /**
@@ -41,9 +42,9 @@ export const sheet = async () => new CSSStyleSheet().replace(await (await fetche
  * @param {Place & Pick<Surroundings, "student" | "page" | "codeFor" | "tell"> & Pick<PictureOptions, "tag" | "theme" | "language" | "programOf">} how
  * @returns the playground with the learner's servers, and a function that cleans up
  */
-export async function mount(place, { asked, ownsAddress, student, theme, page, tag, language, programOf, codeFor, tell }) {
+export async function mount(place, { asked, ownsAddress, missed, student, theme, page, tag, language, programOf, codeFor, tell }) {
   const store = storeOf(student);
-  const sandbox = new Sandbox(place, language);
+  const sandbox = new Sandbox(place, language, missed);
   const isSolved = (/** @type {string} */ name) => store.solved(name) !== undefined;
   /** @type {Work | undefined} */
   let work;
@@ -105,6 +106,7 @@ export async function mount(place, { asked, ownsAddress, student, theme, page, t
       () => true,
       () => complain(tr(`“${titleOf(name)}” could not be loaded. Check your connection, and reload the page.`)),
     );
+    if (!isThere) missed();
     if (!isThere || name !== wanted || signal.aborted) return;
     work?.end();
     const following = NAMES[NAMES.indexOf(name) + 1];

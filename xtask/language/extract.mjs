@@ -19,7 +19,7 @@ const ENGLISH = /^src\/features\/parts\/(?!cards|library\/scenarios)/;
 const SHOWN = /^(?:title|say|ask|hint|label|name (?:C\d|\w+ -?\d+)|(?:choice|reply) .*?:|# Now you know:|#(?<!\n#[^]*#)) (.+)/gm;
 /** A key whose values have names. A reader sees it beside them. */
 const NAMED_KEY = /^name (?!answered )(\w+) -?\d/gm;
-/** A text with the filter `tr`, in the template of the pages. */
+/** A text with the filter `tr`, in a template of the pages. */
 const IN_TEMPLATE = /(?<=\{\{ ")[^"]+(?=" \| tr )/g;
 
 /** @param {string} folder */
@@ -52,6 +52,7 @@ export function extract() {
   const lessons = filesIn("scenarios").filter((file) => /^scenarios\/[^/]+\.raft$/.test(file));
   return [
     ...from(["index.html"], (source) => [...(source.match(IN_TEMPLATE) ?? []), DESCRIPTION]),
+    ...from(["www/offline.html"], (source) => source.match(IN_TEMPLATE) ?? []),
     ...textsInRust(rust),
     ...from(scripts, (source) => callsIn(source).map(({ text }) => text)),
     ...from(lessons, (source) => [...source.matchAll(SHOWN), ...source.matchAll(NAMED_KEY)].map(([, text]) => text), "lesson"),

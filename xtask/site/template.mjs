@@ -1,5 +1,6 @@
 // Makes a page from index.html, the template of all of them.
 import { Liquid } from "liquidjs";
+import { SETTINGS } from "../../www/element.js";
 import { MARK } from "../../www/mark.js";
 import { minifyScript, minifyStyle } from "../esbuild.mjs";
 import { TRANSLATED, translatorFor } from "../language/po.mjs";
@@ -18,7 +19,7 @@ import { previewOf } from "./previews.mjs";
  * What the pages of one copy of the site have in common.
  *
  * @typedef {object} Site
- * @property {string} [program] the folder of the program's version
+ * @property {string} [version] the folder of the program, if it has one; only such a site works offline
  * @property {string} [url] where the site is published
  * @property {boolean} [hasFolders] whether each place has a folder; otherwise links lead there with `?at=`
  * @property {boolean} [isSingleFile]
@@ -32,6 +33,7 @@ import { previewOf } from "./previews.mjs";
  * @property {Language} [language]
  * @property {boolean} [isTranslated] whether it exists in every language
  * @property {boolean} [isMissing] whether it stands for an address that doesn't exist
+ * @property {boolean} [isShell] whether it stands for any place at its depth
  * @property {string} [root] the way to the top folder, if the path doesn't tell it
  * @property {string} [title]
  * @property {string} [description]
@@ -59,7 +61,7 @@ export const styleOf = (name) => minifyStyle(sheetOf(name));
 
 /** Inline, so that the first picture appears without waiting. */
 const [POSTER_SCRIPT, PICTURE_STYLE, PAGE_STYLES] = [
-  minifyScript(read("www/poster.js")),
+  minifyScript(read("www/poster.js"), { SETTINGS: JSON.stringify([...SETTINGS, "lang"]) }),
   styleOf("playground"),
   ["page", "header"].map(styleOf),
 ];
@@ -87,7 +89,10 @@ export const inlineSources = (scripts, styles = []) => ({
 
 /** Everything that the site needs. docs/embedding.md has the same for a server's header. */
 export const policyOf = ({ scripts, styles } = inlineSources([])) =>
-  `default-src 'none'; script-src 'self' ${scripts}; style-src 'self' ${styles}; connect-src 'self'; frame-src 'self'; worker-src 'self' blob:; img-src 'self' data: blob:; base-uri 'none'; form-action 'none'`;
+  `default-src 'none'; script-src 'self' ${scripts} blob:; style-src 'self' ${styles}; connect-src 'self'; frame-src 'self'; worker-src 'self' blob:; img-src 'self' data: blob:; manifest-src 'self'; base-uri 'none'; form-action 'none'`;
+
+/** The scripts and styles of a page that aren't in the folder of the version. With it in the address, no cache has an older one. */
+const UNVERSIONED = /<(script|link)\b[^>]* (src|href)="(?![^"]*app-)[^"]+\.(js|css)(?=")/g;
 
 /** Its indentation is for its readers. */
 const TEMPLATE = read("index.html").replace(/\n\s+/g, "\n");
@@ -112,8 +117,8 @@ const PARSED = liquid.parse(TEMPLATE);
  */
 export function render(site, { language = LANGUAGES[0], ...page }, source) {
   const root = page.root ?? rootOf(page.path);
-  return liquid.renderSync(source ? liquid.parse(source) : PARSED, {
-    program: "",
+  const html = liquid.renderSync(source ? liquid.parse(source) : PARSED, {
+    program: site.version ? `${site.version}/` : "",
     hasFolders: true,
     policy: policyOf(),
     ...site,
@@ -125,9 +130,10 @@ export function render(site, { language = LANGUAGES[0], ...page }, source) {
     ...page,
     language,
     root,
-    top: page.root ?? rootOf(language.folder + page.path),
+    top: page.root ? (language.folder && "../") + page.root : rootOf(language.folder + page.path),
     other: LANGUAGES.find((other) => other !== language),
     alternates: page.isTranslated && site.hasFolders !== false ? LANGUAGES : [],
-    preview: site.url && site.hasFolders !== false && !source && !page.isMissing && previewOf(page.path),
+    preview: site.url && site.hasFolders !== false && !source && !page.isMissing && !page.isShell && previewOf(page.path),
   });
+  return site.version ? html.replace(UNVERSIONED, `$&?v=${site.version}`) : html;
 }

@@ -6,11 +6,12 @@
 //!    JavaScript for the first file.
 //! 3. `xtask/pack.mjs` bundles each script with esbuild, so that a host page requests the program one round trip earlier.
 //!    It also writes the single file.
-//! 4. `xtask/site.mjs` writes the pages of the site from their template, `index.html`, with what `src/prerender.rs` has drawn.
+//! 4. `xtask/site.mjs` writes the pages of the site from their template, `index.html`, with what `src/prerender.rs` has drawn,
+//!    and the service worker.
 //! 5. With `--url`, `xtask/publish.mjs` adds a sitemap and the pictures for previews.
 //!
-//! The address of each file of the program has the version in it: a part fits only its own first file, and a 404 tells
-//! the page that the site was updated.
+//! The address of each file of the program has the version in it: a part fits only its own first file. `www/version.js`
+//! notices that the site was updated.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -56,7 +56,8 @@ pub fn javascript(tools: &mut Toolbox) -> Result<Tally> {
     tally = tally + check(tools.command(BIOME).args(["lint", "--error-on-warnings"]).args(all_files))?;
     files.retain(|file| !sources::is_test(file));
     let (browser, node): (Vec<_>, Vec<_>) = files.iter().partition(|file| file.starts_with("www/"));
-    for (platform, files) in [("browser", browser), ("node", node)] {
+    let (worker, browser) = browser.into_iter().partition(|file| file.starts_with("www/service-worker/"));
+    for (platform, files) in [("browser", browser), ("worker", worker), ("node", node)] {
         tally = tally + check(tools.command("node").args(["xtask/typecheck.mjs", platform]).args(files))?;
     }
     Ok(tally)

@@ -34,7 +34,8 @@ const INPUTS: [(&str, &[&str]); 7] = [
         "site",
         &[
             PAGE,
-            "docs/ README.md CONTRIBUTING.md ARCHITECTURE.md src/ po/ www/ tests/page/pages. tests/page/policy. tests/page/walk",
+            "docs/ README.md CONTRIBUTING.md ARCHITECTURE.md src/ po/ www/ tests/page/pages. tests/page/policy. tests/page/walk \
+        tests/page/deployment. tests/page/offline. tests/page/host.",
         ],
     ),
     (

@@ -225,7 +225,13 @@ pub fn lessons(runner: &mut Runner) -> Result<Tally> {
 
 /// Runs the sweeps over the pages of the site.
 pub fn site(runner: &mut Runner) -> Result<Tally> {
-    runner.run_shipped(&["tests/page/pages.", "tests/page/policy.", "tests/page/walk."])
+    runner.run_shipped(&[
+        "tests/page/deployment.",
+        "tests/page/offline.",
+        "tests/page/pages.",
+        "tests/page/policy.",
+        "tests/page/walk.",
+    ])
 }
 
 /// Runs the sweeps over wrong programs.

@@ -1,0 +1,66 @@
+// A host like GitHub Pages: the site is in a folder, browsers may keep each file for ten minutes, and a deployment removes the
+// files of the version before. Each deployment is the built page with another name for its version.
+import { readFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import { extname, join } from "node:path";
+import { versionOf } from "../../xtask/version.mjs";
+import { DIST, TYPES } from "./serve.mjs";
+
+const BUILT = versionOf(DIST);
+
+/**
+ * Serves the site in each folder at the top, such as /raft/. A test can set `isDown`, `isCached`, `redirects` and `files`, where
+ * null removes one. `asked` has the paths of all requests.
+ */
+export async function startHost() {
+  let deployments = 0;
+  const host = {
+    version: BUILT,
+    isDown: false,
+    isCached: (_path) => true,
+    redirects: new Map(),
+    files: new Map(),
+    asked: [],
+    deploy() {
+      deployments += 1;
+      host.version = `app-${String(deployments).padStart(12, "0")}`;
+    },
+  };
+
+  async function contentOf(path) {
+    if (host.files.has(path)) return host.files.get(path);
+    if (path.startsWith("app-") && !path.startsWith(host.version)) return null;
+    const bytes = await readFile(join(DIST, path.replace(host.version, BUILT))).catch(() => null);
+    if (!bytes || !/\.(html|js|css)$|^version/.test(path)) return bytes;
+    return String(bytes).replaceAll(BUILT, host.version) + (path.endsWith(".css") ? `/* deployment ${deployments} */` : "");
+  }
+
+  const server = createServer(async (request, response) => {
+    if (host.isDown) return request.socket.destroy();
+    const [, folder, name] = new URL(request.url, "http://host").pathname.match(/^\/([^/]*)\/?(.*)/);
+    const path = name.replace(/(?<=^|\/)$/, "index.html");
+    host.asked.push(path);
+    if (host.redirects.has(path)) return response.writeHead(308, { location: `/${folder}/${host.redirects.get(path)}` }).end();
+    const content = await contentOf(path);
+    if (content === null) return response.writeHead(404).end();
+    const etag = `"${deployments}"`;
+    const headers = {
+      etag,
+      "content-type": TYPES[extname(path) || ".html"] ?? "text/plain",
+      "cache-control": host.isCached(path) ? "max-age=600" : "no-store",
+      "access-control-allow-origin": "*",
+    };
+    if (request.headers["if-none-match"] === etag) response.writeHead(304, headers).end();
+    else response.writeHead(200, headers).end(content);
+  });
+  await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
+  server.unref().on("connection", (socket) => socket.unref());
+  return Object.assign(host, { url: `http://127.0.0.1:${server.address().port}/raft/` });
+}
+
+/** In the page: the versions whose files it has run. A file that the page only names for a download in advance doesn't count. */
+export function versionsRun() {
+  const entries = performance.getEntriesByType("resource").filter(({ initiatorType }) => ["script", "fetch"].includes(initiatorType));
+  const arrived = entries.filter(({ responseStatus }) => responseStatus !== 404);
+  return [...new Set(arrived.flatMap(({ name }) => name.match(/(?<=\/)app-\w+/) ?? []))];
+}

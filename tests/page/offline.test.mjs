@@ -1,0 +1,278 @@
+// The service worker: what works without a network, and the traps that other projects have met.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after } from "node:test";
+import { LESSONS, sampleOf } from "../sweep.mjs";
+import { startHost, versionsRun } from "./host.mjs";
+import { DIST, launch } from "./serve.mjs";
+import { test } from "./test.mjs";
+import { axeFindings, elapse, holds, named, openPanel, ready, state, until } from "./visit.mjs";
+import { learner, result } from "./writing.mjs";
+
+const browser = await launch();
+after(() => browser.close());
+
+/** A new visitor at a new host. Its files can't be cached, so only the worker can answer for it. */
+async function visitor({ isCached = false } = {}) {
+  const host = await startHost();
+  host.isCached = () => isCached;
+  return { host, ...(await learner(browser, undefined, { firstVisit: true, prefetches: true, serviceWorkers: "allow" })) };
+}
+
+/** Waits until the worker controls the page, and has all that the page has downloaded. */
+async function settle(page) {
+  await page.waitForLoadState();
+  if (await page.locator("main > raft-playground").count()) await page.locator(".app, .writing").first().waitFor();
+  await until(page, async () => {
+    window.testTimers.pass(500);
+    const names = performance.getEntriesByType("resource").map(({ name }) => name);
+    if (!navigator.serviceWorker.controller || !names.some((name) => name.includes("keep.js"))) return false;
+    const files = [
+      ...names.filter((name) => !/service-worker|version\.txt|favicon/.test(name)),
+      new URL(
+        "shell-2.html",
+        names.find((name) => name.includes("keep.js")),
+      ),
+    ];
+    const program = names.find((name) => name.endsWith("_bg.wasm"));
+    if (program) files.push(new URL("playground.css", program));
+    return (await Promise.all(files.map((file) => caches.match(file, { ignoreSearch: true })))).every(Boolean);
+  });
+}
+
+async function open(page, address) {
+  await page.goto(address);
+  await settle(page);
+}
+
+/** Waits until the worker of the host's new version has taken over. */
+async function update(page, host) {
+  host.deploy();
+  await page.evaluate(async () => {
+    const changed = new Promise((resolve) => navigator.serviceWorker.addEventListener("controllerchange", resolve));
+    await (await navigator.serviceWorker.ready).update();
+    await changed;
+  });
+}
+
+const cacheNames = (page) => page.evaluate(() => caches.keys());
+const lessonWorks = (page, name) => holds(page, ({ scenario }, name) => scenario?.name === name, name);
+const says = (page, words) => page.getByRole("status").getByText(words).waitFor();
+
+async function storeAll(page, address) {
+  await page.goto(address);
+  await page.locator("#store").click();
+  await page.locator("#stored.whole").waitFor();
+}
+
+test("what was opened once opens again without a network, with any query, and a reload keeps the run", async () => {
+  const { host, page, context } = await visitor();
+  await page.goto(`${host.url}learn/election-first/`);
+  await ready(page);
+  assert.deepEqual(
+    host.asked.filter((path) => /service-worker|keep/.test(path)),
+    [],
+    "the worker doesn't delay the first visit",
+  );
+  await settle(page);
+  await page.evaluate(() => document.querySelector("raft-playground").open("log-figure-8"));
+  await page.locator('#text[data-path="learn/log-figure-8/"]').waitFor({ state: "attached" });
+  await settle(page);
+  await until(page, async () => (await (await caches.open((await caches.keys())[0])).keys()).some(({ url }) => url.includes("sessions")));
+  host.isDown = true;
+
+  await page.evaluate(() => document.querySelector("raft-playground").run("crash S1"));
+  const { digest } = await state(page);
+  await page.reload();
+  await holds(page, (state, digest) => state.digest === digest, digest);
+  const later = await context.newPage();
+  for (const [path, name] of [
+    ["learn/election-first/?fbclid=x&theme=dark", "election-first"],
+    ["learn/log-figure-8", "log-figure-8"],
+    ["index.html?scenario=log-figure-8", "log-figure-8"],
+  ]) {
+    await later.goto(host.url + path);
+    await lessonWorks(later, name);
+  }
+});
+
+test("Make available offline stores all lessons, the tools and Write Raft, whose sandboxed frame bypasses the worker", async () => {
+  const { host, page, errors } = await visitor();
+  await page.goto(`${host.url}offline/`);
+  await says(page, /The download has at most [23]\.\d MB, and takes \d+\.\d MB/);
+  assert.deepEqual(await axeFindings(page), []);
+  await named(page, "Make available offline").press("Enter");
+  await page.getByRole("progressbar").waitFor();
+  await says(page, "Everything is available offline");
+  await page.locator("#remove:focus").waitFor();
+  assert.deepEqual(
+    host.asked.filter((path) => /zh/.test(path)),
+    [],
+  );
+  assert.deepEqual(errors, []);
+  // The copy is whole in the next version, too.
+  await update(page, host);
+  host.isDown = true;
+
+  for (const name of sampleOf(LESSONS.toReversed(), 100)) {
+    await page.goto(`${host.url}learn/${name}/`);
+    await lessonWorks(page, name);
+    await page.locator("#text").waitFor();
+  }
+  for (const path of sampleOf(
+    readFileSync("www/routes.txt", "utf8")
+      .match(/^(?!learn\/\w)\S+\//gm)
+      .toReversed(),
+    100,
+  )) {
+    await page.goto(host.url + path);
+    await ready(page);
+    assert.equal(await page.locator(".failed").count(), 0, path);
+  }
+  await page.goto(`${host.url}?write=12`);
+  assert.equal((await result(page)).result, "wrong");
+  assert.deepEqual(await page.evaluate(versionsRun), [host.version]);
+
+  await page.goto(`${host.url}offline/`);
+  await named(page, "Remove the offline copy").click();
+  await named(page, "Make available offline").waitFor();
+  assert.equal(
+    await page.evaluate(async (file) => Boolean(await caches.match(file)), `${host.url}${host.version}/playground_bg.wasm`),
+    false,
+  );
+});
+
+test("the Chinese copy is Chinese, and goes on after a download that was interrupted", async () => {
+  const { host, page } = await visitor();
+  host.files.set("zh/learn/log-figure-8/text.html", null);
+  await page.goto(`${host.url}zh/offline/`);
+  await page.locator("#store").click();
+  await says(page, "下载中断了");
+  host.files.clear();
+  await storeAll(page, page.url());
+  host.isDown = true;
+  await page.goto(`${host.url}zh/learn/log-figure-8/`);
+  await page.locator("#text").getByText("任期").first().waitFor();
+  await page.goto(`${host.url}zh/?write=1`);
+  assert.match((await result(page)).message, /\p{sc=Han}/u);
+});
+
+test("a new version is used from the next visit on, has no stale file, and leaves an open tab its parts", async () => {
+  const { host, page, context } = await visitor({ isCached: true });
+  await open(page, `${host.url}tools/world/?paused`);
+  await page.evaluate(() => fetch("../../site/figure.css"));
+  await open(page, `${host.url}learn/election-first/?panels=all`);
+  const old = host.version;
+  await update(page, host);
+
+  const later = await context.newPage();
+  await open(later, `${host.url}learn/election-first/`);
+  assert.deepEqual(await later.evaluate(versionsRun), [host.version]);
+  assert.match(
+    await later.evaluate(async () => (await caches.match("../../site/figure.css", { cacheName: (await caches.keys()).at(-1) })).text()),
+    /deployment 1/,
+  );
+  await (await context.newCDPSession(page)).send("Network.clearBrowserCache");
+  await openPanel(page, "world");
+  await page.locator(".world").waitFor();
+  assert.deepEqual(await page.evaluate(versionsRun), [old]);
+
+  await page.close();
+  await open(later, `${host.url}learn/election-first/`);
+  await until(later, async () => (await caches.keys()).length === 1);
+});
+
+test("a lesson that isn't stored opens after a deployment, although the old worker still runs", async () => {
+  const { host, page } = await visitor();
+  await open(page, `${host.url}learn/election-first/`);
+  host.deploy();
+  host.files.set("service-worker.js", "throw new Error('not yet')");
+  await page.goto(`${host.url}learn/log-figure-8/`);
+  await lessonWorks(page, "log-figure-8");
+  assert.deepEqual(await page.evaluate(versionsRun), [host.version]);
+});
+
+test("a page that the host redirects opens offline, and a page for signing in isn't stored", async () => {
+  const { host, page } = await visitor();
+  host.files.set("check", readFileSync(`${DIST}check.html`)).set("sign-in", "Sign in");
+  host.redirects.set("check.html", "check").set("site/sections.txt", "sign-in");
+  await open(page, `${host.url}manual/`);
+  await page.evaluate(() => Promise.all(["../site/sections.txt", "../check.html"].map((file) => fetch(file))));
+  await until(page, () => caches.match("../check.html").then(Boolean));
+  assert.equal(await page.evaluate(() => caches.match("../site/sections.txt").then(Boolean)), false);
+  host.isDown = true;
+  await page.goto(`${host.url}check.html`);
+  assert.match(await page.title(), /^Check homework/);
+});
+
+test("a site touches only its own caches and files, also when its host removes the worker", async () => {
+  const { host, page } = await visitor();
+  host.files.set("mine.txt", "the host's");
+  await open(page, `${host.url.replace("raft", "fork")}manual/`);
+  await page.evaluate(() => caches.open("another project"));
+  const others = await cacheNames(page);
+  await open(page, `${host.url}manual/`);
+  assert.equal(await page.evaluate(async () => (await navigator.serviceWorker.ready).scope), host.url);
+  await page.evaluate(() => fetch("../mine.txt"));
+  await update(page, host);
+  await open(page, `${host.url}manual/`);
+  await until(page, async () => (await caches.keys()).length === 3);
+  assert.equal(await page.evaluate(() => caches.match("../mine.txt").then(Boolean)), false);
+
+  host.files.set("service-worker.js", null);
+  await page.goto(`${host.url}offline/`);
+  await until(page, async () => (await navigator.serviceWorker.getRegistrations()).length === 1 && (await caches.keys()).length === 2);
+  assert.deepEqual(await cacheNames(page), others);
+  await page.reload();
+  await says(page, "has turned off offline use");
+});
+
+test("a full cache is reported, and the site works as without one", async () => {
+  const { host, page, context } = await visitor();
+  const tools = await context.newCDPSession(page);
+  await tools.send("Storage.overrideQuotaForOrigin", { origin: new URL(host.url).origin, quotaSize: 500_000 });
+  await page.goto(`${host.url}learn/election-first/`);
+  await ready(page);
+  await elapse(page, 1_500);
+  await says(page, "no room to store");
+  await named(page, "Close").click();
+  await page.goto(`${host.url}learn/log-figure-8/`);
+  await lessonWorks(page, "log-figure-8");
+  await page.goto(`${host.url}offline/`);
+  await page.locator("#store").click();
+  await says(page, "no room to store");
+});
+
+test("no embed, frame or single file registers the worker", async () => {
+  const { host, page } = await visitor();
+  const element = "<script type=module src=raft-playground.js></script><raft-playground address></raft-playground>";
+  host.files.set("a.html", `${element}<iframe src="playground/"></iframe><iframe src="manual/"></iframe>`);
+  await page.goto(`${host.url}a.html`);
+  for (const frame of page.frames()) {
+    if (!frame.url().includes("manual")) await ready(frame);
+    await elapse(frame, 5_000);
+  }
+  assert.deepEqual(await page.evaluate(() => navigator.serviceWorker.getRegistrations()), []);
+  assert.deepEqual(
+    host.asked.filter((path) => /keep|service-worker/.test(path)),
+    [],
+  );
+  assert.doesNotMatch(
+    readFileSync(`${DIST}raft-playground.html`, "utf8"),
+    /<a data-control="offline"|rel="manifest"|serviceWorker\.register/,
+  );
+});
+
+test("each language has a manifest that Chromium accepts, with icons of the sizes that it names", async () => {
+  const { host, page, context } = await visitor();
+  for (const folder of ["", "zh/"]) {
+    await page.goto(`${host.url}${folder}glossary/`);
+    const { url, errors, data } = await (await context.newCDPSession(page)).send("Page.getAppManifest");
+    const { start_url, scope, icons } = JSON.parse(data);
+    assert.deepEqual([errors, new URL(start_url, url).href, new URL(scope, url).href], [[], host.url + folder, host.url]);
+    for (const { src, sizes } of icons) {
+      const png = Buffer.from(await (await fetch(new URL(src, url))).arrayBuffer());
+      assert.equal(`${png.readUInt32BE(16)}x${png.readUInt32BE(20)}`, sizes);
+    }
+  }
+});

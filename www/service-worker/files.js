@@ -1,0 +1,80 @@
+// Which files of the site the service worker stores, and under which addresses. A *path* is an address from the top folder,
+// without a query or `index.html`.
+
+/**
+ * What the build tells the worker (xtask/site/offline.mjs).
+ *
+ * @typedef {object} Listing
+ * @property {string} version the folder of the program, without its slash
+ * @property {string[]} others the files that are only stored when they are used
+ * @property {string[]} program what a playground can't start or be reloaded without
+ * @property {Record<string, Copy>} languages by their folders
+ *
+ * @typedef {object} Copy
+ * @property {string[]} places the pages with a playground, for which a shell can stand in
+ * @property {string[]} base what each visit stores
+ * @property {string[]} whole what *Make available offline* stores
+ * @property {number} download the bytes of that with gzip
+ * @property {number} size and without
+ */
+
+/** @type {Listing} */
+// @ts-expect-error: the build defines it.
+export const { version: VERSION, languages: LANGUAGES, others: OTHERS, program: PROGRAM } = LISTING;
+export const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
+export const TOP = worker.registration.scope;
+
+const KNOWN = new Set([...OTHERS, ...Object.values(LANGUAGES).flatMap(({ places, whole }) => [...places, ...whole])]);
+
+/** The version that an address, a page or a script names. @param {string} text */
+export const versionIn = (text) => text.match(/\bapp-[0-9a-f]{12}\b/)?.[0];
+
+/** Undefined outside the site. @param {string} address */
+export const pathOf = (address) =>
+  address.startsWith(TOP)
+    ? address
+        .slice(TOP.length)
+        .replace(/[?#].*/, "")
+        .replace(/(?<=^|\/)index\.html$/, "")
+    : undefined;
+
+/** Other files in the site's folder are the host's, or another project's. @param {string | undefined} path */
+export const isKnown = (path) => path !== undefined && KNOWN.has(path);
+
+/** The folder of the language that a path is in. @param {string} path */
+export const languageOf = (path) => Object.keys(LANGUAGES).findLast((folder) => path.startsWith(folder)) ?? "";
+
+/**
+ * The page without a picture that works in the place of this one. Its links are relative, so there is one for each depth.
+ *
+ * @param {string} path
+ */
+export function shellFor(path) {
+  const folder = languageOf(path);
+  return LANGUAGES[folder].places.includes(path)
+    ? `${folder}site/shell-${path.slice(folder.length).split("/").length - 1}.html`
+    : undefined;
+}
+
+/**
+ * These files, and those without which they are of no use.
+ *
+ * @param {string[]} paths
+ */
+export function withNeeds(paths) {
+  const pages = paths.filter((path) => !versionIn(path) && /(^|\/|\.html)$/.test(path));
+  const program = paths.includes(`${VERSION}/playground_bg.wasm`) ? PROGRAM : [];
+  return [...new Set([...pages.flatMap((page) => LANGUAGES[languageOf(page)].base), ...program, ...paths.filter(isKnown)])];
+}
+
+/**
+ * The files of this version that do the job of these of an earlier one. The chunks that parts share change their names, so one
+ * stands for all.
+ *
+ * @param {string[]} earlier
+ */
+export function successorsOf(earlier) {
+  const jobOf = (/** @type {string} */ path) => path.replace(/^app-\w+\//, "").replace(/(-\d+)?\.\w+\.wasm$/, "");
+  const jobs = new Set(earlier.map(jobOf));
+  return [...KNOWN].filter((path) => jobs.has(jobOf(path)));
+}

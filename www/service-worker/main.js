@@ -1,0 +1,101 @@
+/*! Workbox: copyright Google LLC, MIT license (https://github.com/GoogleChrome/workbox). */
+// The service worker of the site (docs/hosting.md). It serves one version from its cache, and stores what visitors use. The
+// worker of the next version downloads the same files in the background, and takes over at once: an open tab names its
+// version in the address of each file, so it still gets its own.
+import { clientsClaim } from "workbox-core";
+import { registerRoute } from "workbox-routing";
+import { isKnown, LANGUAGES, pathOf, shellFor, VERSION, versionIn, withNeeds, worker } from "./files.js";
+import { isOfStorage, isOurs, isWanted, missing, remove, report, serving, store, stored, takeOver, tidy, want } from "./storage.js";
+/** @import { Question, Status } from "../site/protocol.js" */
+
+/** A page with its first picture is worth this long a wait. After that, a shell stands in for it. */
+const PATIENCE_MS = 800;
+
+worker.addEventListener("install", (event) => {
+  // After a failed download the old version stays, whole. After a failure of the cache it would stay for ever.
+  const excuse = (/** @type {unknown} */ error) => (isOfStorage(error) ? report(error) : Promise.reject(error));
+  event.waitUntil(
+    takeOver(event)
+      .catch(excuse)
+      .then(() => worker.skipWaiting()),
+  );
+});
+clientsClaim();
+
+/** The version that a file belongs to. A page is asked for without one. @param {Request} request */
+const versionOf = ({ url, mode }) => (mode === "navigate" ? undefined : versionIn(url)) ?? VERSION;
+
+registerRoute(
+  ({ request }) => pathOf(request.url) !== undefined && versionOf(request) !== VERSION,
+  async ({ request }) => (await stored(pathOf(request.url), versionOf(request))) ?? fetch(request),
+);
+registerRoute(
+  ({ request }) => request.mode === "navigate" && isKnown(`${pathOf(request.url)}/`),
+  async ({ url }) => Response.redirect(`${url.origin}${url.pathname}/${url.search}`),
+);
+registerRoute(
+  ({ request }) => isKnown(pathOf(request.url)),
+  async ({ request, event }) => {
+    const answer = serving.handle({ request, event });
+    const shell = request.mode === "navigate" && (await stored(shellFor(pathOf(request.url) ?? "")));
+    if (!shell) return answer;
+    const page = answer.then(async (page) => ((await isOurs(request, page)) ? page : shell)).catch(() => shell);
+    return Promise.race([page, new Promise((resolve) => setTimeout(resolve, PATIENCE_MS, shell))]);
+  },
+);
+
+/** Counts the requests to store or remove a copy, so that a later one stops an earlier one. */
+let turn = 0;
+/** @type {Promise<unknown>} */
+let storing = Promise.resolve();
+
+/**
+ * Stores all of a language, and tells how far it is.
+ *
+ * @param {string} folder
+ * @param {ExtendableEvent} event
+ * @param {(status: Partial<Status>) => void} tell
+ */
+async function storeAll(folder, event, tell) {
+  const own = turn;
+  const paths = await missing(LANGUAGES[folder].whole);
+  let left = paths.length;
+  await want(folder);
+  await store(paths, event, () => {
+    left -= 1;
+    tell({ missing: left });
+    return own === turn;
+  });
+}
+
+/** @type {(question: Question, event: ExtendableEvent, tell: (status: Partial<Status>) => void) => Promise<void>} */
+async function answer({ action, folder, version, used = [] }, event, tell) {
+  if (action === "keep") {
+    if (version !== VERSION) return;
+    await store(await missing(withNeeds(used.flatMap((address) => pathOf(address) ?? []))), event);
+    return tidy();
+  }
+  const { whole, size, download } = LANGUAGES[folder];
+  tell({ files: whole.length, size, download });
+  if (action !== "look") {
+    turn += 1;
+    storing = storing.catch(() => {}).then(() => (action === "store" ? storeAll(folder, event, tell) : remove(folder)));
+    // A full disk gets its room back. After a failed download, the next try goes on from here.
+    await storing.catch(async (error) => {
+      if (isOfStorage(error)) await remove(folder);
+      throw error;
+    });
+  }
+  tell({ isWanted: await isWanted(folder), missing: (await missing(whole)).length });
+}
+
+worker.addEventListener("message", (event) => {
+  const [port] = event.ports;
+  const tell = (/** @type {Partial<Status>} */ status) => port?.postMessage(status);
+  const fail = (/** @type {Error} */ error) => (port ? tell({ failure: isOfStorage(error) ? error.name : "NetworkError" }) : report(error));
+  event.waitUntil(
+    answer(event.data, event, tell)
+      .catch(fail)
+      .then(() => tell({ isDone: true })),
+  );
+});

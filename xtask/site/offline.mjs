@@ -1,0 +1,108 @@
+// What lets the site work offline and be installed: the service worker with its list of files, the pages that it needs, and the
+// manifests. It is written last, because it lists all other files.
+import { createHash } from "node:crypto";
+import { copyFileSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { join, sep } from "node:path";
+import { gzipSync } from "node:zlib";
+import { bundle } from "../esbuild.mjs";
+import { DESCRIPTION, read, rootOf, write } from "./html.mjs";
+import { startPage } from "./places.mjs";
+import { LANGUAGES, render } from "./template.mjs";
+/** @import { Language, Site } from "./template.mjs" */
+
+const ICONS = [192, 512].map((size) => ({ src: `site/icon-${size}.png`, sizes: `${size}x${size}`, type: "image/png" }));
+/** They are for others, or say which version the server has. */
+const NEVER = /^(raft-playground\.html|404\.html|version\.txt|host\.js|service-worker\.js|npm\/|\.)/;
+/** In a language's folder. A chapter's text only repeats its lessons. */
+const WHOLE = /^(site\/|glossary\/$|(learn|recap|paper)\/.*text\.html$)/;
+const BASE = /^(offline\/|manifest\.json|site\/(shell-\d\.html|text\.css|keep\.js|offline\.js))$/;
+/** In the top folder. */
+const SHARED_BASE = ["raft-playground.js", "header.js", "header.css"];
+const SHARED_WHOLE = ["write/frame.html", "paxos/"];
+/** In the folder of the version. After a reload, the part `sessions` opens the run again. */
+const PROGRAM = /\/(playground\.(js|css)|panels\.css|playground-tools\.css|playground-sessions\.\w+\.wasm)$/;
+
+/**
+ * @param {string} dist
+ * @param {Site & { version: string }} site
+ */
+export async function addOffline(dist, site) {
+  const places = ["", ...(read("www/routes.txt").match(/^\S+\/(?= )/gm) ?? [])];
+  for (const { src } of ICONS) copyFileSync(join("www", src), join(dist, src));
+  for (const language of LANGUAGES) addPages(dist, site, language, places);
+
+  const files = readdirSync(dist, { recursive: true, encoding: "utf8" }).map((file) => file.replaceAll(sep, "/"));
+  const kept = files.filter((file) => !NEVER.test(file) && statSync(join(dist, file)).isFile()).sort();
+  const contents = new Map(kept.map((file) => [file.replace(/(?<=^|\/)index\.html$/, ""), readFileSync(join(dist, file))]));
+  const paths = [...contents.keys()];
+  const copies = LANGUAGES.map((language) => {
+    const { folder, tag } = language;
+    const own = (/** @type {RegExp} */ pattern) =>
+      paths.filter((path) => path.startsWith(folder) && pattern.test(path.slice(folder.length)));
+    const base = [...SHARED_BASE, ...own(BASE)];
+    const program = paths.filter((path) => path.startsWith(site.version) && isFor(tag, path));
+    const whole = [...new Set([...base, ...SHARED_WHOLE, ...program, ...own(WHOLE)])];
+    const bytes = whole.map((path) => contents.get(path) ?? Buffer.alloc(0));
+    const sum = (/** @type {Buffer[]} */ all) => all.reduce((sum, { length }) => sum + length, 0);
+    return {
+      places: places.map((path) => folder + path),
+      base,
+      whole,
+      size: sum(bytes),
+      download: sum(bytes.map((file) => gzipSync(file))),
+    };
+  });
+  const listed = new Set(copies.flatMap(({ places, whole }) => [...places, ...whole]));
+  /** @type {import("../../www/service-worker/files.js").Listing} */
+  const listing = {
+    version: site.version,
+    others: paths.filter((path) => !listed.has(path)),
+    program: paths.filter((path) => path.startsWith(site.version) && PROGRAM.test(path)),
+    languages: Object.fromEntries(LANGUAGES.map(({ folder }, index) => [folder, copies[index]])),
+  };
+  const define = { LISTING: JSON.stringify(listing), "process.env.NODE_ENV": '"production"' };
+  const { code } = await bundle("www/service-worker", "main.js", { options: { format: "iife", define } });
+  // Browsers install a worker whose bytes have changed.
+  const digest = [...contents.values()].reduce((hash, content) => hash.update(content), createHash("sha256")).digest("hex");
+  write(join(dist, "service-worker.js"), `${code}// ${digest}\n`);
+}
+
+/**
+ * Whether a learner with this language may need a file of the version's folder.
+ *
+ * @param {string} tag
+ * @param {string} path
+ */
+function isFor(tag, path) {
+  const language = path.match(/\/(?:write|playground)-([a-z]{2}-\w+)(\/|\.txt)/)?.[1] ?? (/\/write\/.*\.js$/.test(path) ? "en" : tag);
+  return language === tag && !/\/(grading\.js|past-lessons\.txt)$/.test(path);
+}
+
+/**
+ * @param {string} dist
+ * @param {Site} site
+ * @param {Language} language
+ * @param {string[]} places
+ */
+function addPages(dist, site, language, places) {
+  const [top, start] = [join(dist, language.folder), startPage(language, "")];
+  const page = { path: "offline/", language, isTranslated: true, description: start.description };
+  write(join(top, "offline/index.html"), render(site, page, read("www/offline.html")));
+  for (const depth of new Set(places.map((path) => path.split("/").length - 1))) {
+    write(join(top, `site/shell-${depth}.html`), render(site, { ...start, root: rootOf("/".repeat(depth)), isShell: true }));
+  }
+  const up = language.folder && "../";
+  const manifest = {
+    name: "Raft Playground",
+    short_name: "Raft",
+    description: language.translationOf(DESCRIPTION) ?? DESCRIPTION,
+    lang: language.tag,
+    start_url: "./",
+    scope: up || "./",
+    display: "standalone",
+    background_color: "#f6f4ef",
+    theme_color: "#f6f4ef",
+    icons: ICONS.flatMap((icon) => ["any", "maskable"].map((purpose) => ({ ...icon, src: up + icon.src, purpose }))),
+  };
+  write(join(top, "manifest.json"), JSON.stringify(manifest));
+}
