@@ -358,10 +358,10 @@ mod tests {
 
     #[test]
     fn the_first_update_has_every_event_and_later_ones_only_changes() {
-        let mut page = Watched::new("seed=3&servers=3&paused&color=red");
+        let mut page = Watched::new("seed=3&servers=3&paused&them=dark");
         let events = page.events();
         assert_eq!(kinds(&events), [HostEvent::Leader, HostEvent::Error, HostEvent::Change]);
-        assert!(detail(&events, HostEvent::Error)["message"].as_str().expect("text").contains("“color”"));
+        assert!(detail(&events, HostEvent::Error)["message"].as_str().expect("text").contains("“them”"));
         let change = detail(&events, HostEvent::Change);
         assert_eq!(
             (&change["seed"], &change["playing"], &change["panel"]),

@@ -178,7 +178,7 @@ mod tests {
 
     #[test]
     fn the_json_matches_the_page() {
-        let (options, notices) = Options::parse("seed=3&servers=3&load=250&speed=1&color=red");
+        let (options, notices) = Options::parse("seed=3&servers=3&load=250&speed=1&them=dark");
         let mut page = Page::new(&options, 3, notices);
         for _ in 0..100 {
             page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
@@ -190,7 +190,7 @@ mod tests {
             format!(r#""digest":"{:016x}""#, page.player.world().digest()),
             format!(r#""playing":true,"speed":"1","leader":{leader}"#),
             r#""log":[{"index":1,"term":1,"command":""#.to_owned(),
-            r#""violations":[],"notices":["“color” is not a setting"#.to_owned(),
+            r#""violations":[],"notices":["“them” is not a setting"#.to_owned(),
             r#""branch":1,"branches":[{"id":1,"name":"the first run","fork_us":0,"end_us":"#.to_owned(),
             r#""is_at_end":true,"scenario":null"#.to_owned(),
         ] {

@@ -315,7 +315,7 @@ impl Options {
     /// Parses a query such as `seed=42&servers=5&speed=1/50&load=250ms&paused`.
     ///
     /// It never fails: invalid settings keep their defaults, and the second part of the result has a message for the
-    /// visitor about each of them.
+    /// visitor about each of them. Parameters that aren't ours are ignored: platforms append `fbclid` and many others.
     pub fn parse(query: &str) -> (Options, Vec<String>) {
         let mut options = Options::default();
         let mut notices = Vec::new();
@@ -334,10 +334,12 @@ impl Options {
     }
 
     fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
-        let setting = ATTRIBUTES.iter().find(|setting| setting.name == name).ok_or_else(|| {
-            let choice = format!(". Use one of {}", Options::names().join(", "));
-            unknown(name, "not a setting", &Options::names(), &choice)
-        })?;
+        let Some(setting) = ATTRIBUTES.iter().find(|setting| setting.name == name) else {
+            // www/frame.js reads `origin`. If it is misspelled, any page can send messages.
+            let names = [&Options::names()[..], &["origin"]].concat();
+            let is_ours = names.iter().any(|known| is_typo(name, known));
+            return if is_ours { Err(unknown(name, "not a setting", &names, "")) } else { Ok(()) };
+        };
         (setting.set)(self, value).map_err(|error| {
             let Attribute { default, allowed, .. } = setting;
             let error = error.unwrap_or_else(|| format!("choose {allowed}; using {default}"));
@@ -362,6 +364,25 @@ impl Theme {
     fn named(name: &str) -> Option<Theme> {
         Theme::ALL.into_iter().find(|theme| theme.name().unwrap_or("auto") == name)
     }
+}
+
+/// Whether a parameter is a name with capitals, or with one slip after its first letter. Short names resemble many
+/// parameters (`pid`, `form`, `line`), so their only slip is two swapped letters.
+fn is_typo(parameter: &str, name: &str) -> bool {
+    let lowercase = parameter.to_ascii_lowercase();
+    let (mut found, mut wanted) = (lowercase.as_bytes(), name.as_bytes());
+    while !wanted.is_empty() && found.first() == wanted.first() {
+        (found, wanted) = (&found[1..], &wanted[1..]);
+    }
+    let begins_alike = wanted.len() < name.len();
+    let is_near = match (found, wanted) {
+        ([], []) => parameter != name,
+        ([a, b, rest @ ..], [c, d, end @ ..]) if (a, b, rest) == (d, c, end) => true,
+        _ if parameter.len().max(name.len()) < 5 => false,
+        // A wrong, an extra or a missing letter.
+        _ => [(1, 1), (1, 0), (0, 1)].iter().any(|&(i, j)| found.get(i..) == wanted.get(j..)),
+    };
+    begins_alike && is_near
 }
 
 fn set<T>(target: &mut T, value: Result<T, ValueError>) -> Result<(), ValueError> {
@@ -499,15 +520,6 @@ mod tests {
             assert_eq!(notices, expected, "{query}");
             assert_eq!(options, Options::default(), "{query}");
         };
-        check("speeed=1", &["“speeed” is not a setting. Did you mean “speed”?"]);
-        check("Seed=1", &["“Seed” is not a setting. Did you mean “seed”?"]);
-        check(
-            "utm_source=x",
-            &[
-                "“utm_source” is not a setting. Use one of scenario, at, for, answers, write, plan, link, start, pin, autoplay, \
-                paused, present, speed, seed, servers, load, panels, controls, theme, lang",
-            ],
-        );
         check("servers=12", &["servers=12: choose 1 to 9; using 5"]);
         check("servers=0", &["servers=0: choose 1 to 9; using 5"]);
         check("servers=five", &["servers=five: choose 1 to 9; using 5"]);
@@ -563,6 +575,35 @@ mod tests {
     }
 
     #[test]
+    fn the_parameters_that_platforms_append_are_ignored() {
+        let names = "fbclid gclid gbraid wbraid gad_source dclid msclkid twclid ttclid yclid srsltid li_fat_id mc_cid mc_eid \
+            igshid igsh mibextid utm_source utm_medium utm_campaign utm_content utm_term utm_id ref ref_src ref_url referrer \
+            source src s t si v id sid pid cid aid uid from form FORM spm scm scene srcid sharer isappinstalled vd_source _ga _gl \
+            _hsenc _hsmi __hstc mkt_tok trk trackingId usp share state code session_state scope lti_message_hint lti_storage_target \
+            authuser hl gl lng tlang ulang locale language lan long lat page amp amp;seed amp;controls amp;utm_source a ad as att \
+            ct mt pt st ts fr fo pn ping feed lead line list like loc login play plat preload reload upload parent preview print \
+            service sender session site scheme channel content context chart status step stream embed module_item_id forceview";
+        for name in names.split(' ') {
+            assert_eq!(options(&format!("{name}=1&seed=7")), Options { seed: Some(7), ..Options::default() });
+        }
+    }
+
+    #[test]
+    fn a_near_miss_of_a_setting_is_reported() {
+        let check = |typo: &str, name: &str| {
+            let notice = format!("“{typo}” is not a setting. Did you mean “{name}”?");
+            assert_eq!(Options::parse(&format!("{typo}=1")), (Options::default(), vec![notice]));
+        };
+        Options::names().into_iter().for_each(|name| check(&name.to_uppercase(), name));
+        let typos = "senario:scenario scenarios:scenario At:at fro:for answer:answers wirte:write paln:plan links:link \
+            strat:start pni:pin auto-play:autoplay autoPlay:autoplay pause:paused presnt:present speeed:speed Seed:seed \
+            sede:seed server:servers laod:load panel:panels controlls:controls thema:theme lnag:lang origins:origin";
+        for (typo, name) in typos.split(' ').filter_map(|pair| pair.split_once(':')) {
+            check(typo, name);
+        }
+    }
+
+    #[test]
     fn the_table_matches_the_parser() {
         let of = |name| ATTRIBUTES.iter().find(|setting| setting.name == name).expect(name);
         let speeds = Speed::ALL.map(|speed| speed.to_string()).join(", ");
@@ -583,19 +624,15 @@ mod tests {
     #[test]
     fn broken_encodings_and_endless_queries_are_survived() {
         let check = |query: &str, notices| assert_eq!(Options::parse(query).1.len(), notices, "{query}");
-        check("%", 1);
-        check("%zz=%", 1);
-        check("%ff%fe=%c3", 1);
+        check("%&%zz=%&%ff%fe=%c3&=&==&=1", 0);
         check("seed=%", 1);
-        check("=&==&=1", 3);
-        check(&"x&".repeat(100_000), MAX_NOTICES + 1);
-        let (_, notices) = Options::parse(&"ü".repeat(100_000));
-        assert!(notices[0].len() < 300, "a long name is quoted in part");
+        check(&"seed=x&".repeat(100_000), MAX_NOTICES + 1);
+        check(&"ü".repeat(100_000), 0);
     }
 
     #[test]
     fn an_invalid_setting_does_not_affect_the_others() {
-        let (options, notices) = Options::parse("servers=99&seed=5&color=red");
+        let (options, notices) = Options::parse("servers=99&seed=5&them=dark");
         assert_eq!((options.servers, options.seed, notices.len()), (5, Some(5), 2));
     }
 }
