@@ -144,6 +144,10 @@ impl Player {
             Ok(false) => (self.playback.motion, self.seek) = (Motion::Seeking, Some(seek)),
             Ok(true) => {
                 self.arrive(None);
+                // Several steps can be at the last moment.
+                if let (SeekTarget::End, Some(last)) = (seek.target, self.last_stop()) {
+                    self.select_stop(last);
+                }
                 let now = self.world().now();
                 let is_now = seek.discards_changes && seek.target == SeekTarget::Time(now);
                 match is_now.then(|| self.manual_actions().find(|moment| moment.at == now)).flatten() {
@@ -184,12 +188,14 @@ fn advance_to(run: &mut Experiment, target: SeekTarget) -> Result<bool, String> 
         return Ok(false);
     }
     let (until, line) = match target {
-        SeekTarget::Beginning | SeekTarget::End => return Ok(true),
+        SeekTarget::Beginning => return Ok(true),
+        SeekTarget::End => (run.world().now() + MAX_DURATION, None),
         SeekTarget::Time(time) => (time, None),
         SeekTarget::Line { own, .. } => (run.world().now() + MAX_DURATION, Some(own)),
     };
     let begins = |run: &Experiment| line.is_some_and(|line| begins_here(run, line));
-    let is_over = |run: &Experiment| begins(run) || line.is_some() && run.director().has_ended();
+    let is_time = matches!(target, SeekTarget::Time(_));
+    let is_over = |run: &Experiment| begins(run) || !is_time && run.director().has_ended();
     let ran = match is_over(run) {
         true => Ran::Stopped,
         false => run.run(until, MAX_EVENTS_PER_LOADING_FRAME, is_over),

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { axeFindings, drawn, holds, look, ready, shows, start, state, until } from "./visit.mjs";
+import { allThere, axeFindings, drawn, holds, look, newPage, ready, shows, start, state, until } from "./visit.mjs";
 
-const { open, openPage, stop } = await start();
+const { browser, site, open, openPage, stop } = await start();
 after(stop);
 
 const MOMENT = "seed=1&start=400ms";
@@ -77,6 +77,31 @@ test("the theme can be set, whatever the host page uses", async () => {
   await check("auto", "light", light);
 });
 
+test("`lang` sets the language whatever the host page uses, and `page` is where links lead", async () => {
+  const tags = ["lang=en page=https://raft.example/play/", "lang=zh", ""].map((more) => `<raft-playground loading=eager paused ${more}></raft-playground>`);
+  const { page, errors } = await openPage(tags.join(""), { html: "lang=zh" });
+  await allThere(page);
+  assert.deepEqual(await page.locator(".app").evaluateAll((apps) => apps.map(({ lang }) => lang)), ["en", "zh-Hans", "en"]);
+  assert.match(await page.evaluate(() => document.querySelector("raft-playground").link), /^https:\/\/raft\.example\/play\/#r1/);
+  assert.deepEqual(errors, []);
+});
+
+test("far down a page, `loading=eager` loads at once, and `loading=lazy` when it is near", async () => {
+  const far = (loading) => `<div style="height: 4000px"></div><raft-playground id=${loading} loading=${loading} paused></raft-playground>`;
+  const { page } = await openPage(far("eager") + far("lazy"));
+  await until(page, () => eager.state);
+  assert.ok(await page.locator("#lazy").getByRole("button", { name: "Start" }).isVisible());
+  await page.locator("#lazy").scrollIntoViewIfNeeded();
+  await until(page, () => lazy.state);
+});
+
+test("`write` without a value opens the first exercise that isn't solved", async () => {
+  const { page } = await newPage(browser);
+  await page.addInitScript(() => (localStorage["raft-playground write"] = JSON.stringify({ 1: { solved: "x" }, 3: { solved: "x" } })));
+  await page.goto(`${site.url}?write`);
+  assert.match(await page.locator(".tasks [aria-current=page]").getAttribute("href"), /write=2$/);
+});
+
 test("a run can start paused at a time or at a line", async () => {
   const check = async (query, expected) => {
     const { page, errors, close } = await open(`?seed=1&${query}`);
@@ -86,7 +111,7 @@ test("a run can start paused at a time or at a line", async () => {
     await close();
   };
   await check("start=2.4s", { now_us: 2_400_000, playing: false, sentence: undefined, notices: [] });
-  const { page, close } = await open("?seed=1&scenario=log-replication&start=end");
+  const { page, close } = await open("?seed=1&scenario=log-replication&start=start");
   const beginning = (await state(page)).now_us;
   await close();
   const is = (now_us, sentence, notices = []) => ({ now_us, playing: false, sentence, notices });

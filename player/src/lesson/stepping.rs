@@ -132,12 +132,6 @@ impl Player {
         SENTENCE_US + WORD_US * (words + self.words_of_answer()) as u64
     }
 
-    pub(crate) fn select_stop(&mut self, index: usize) {
-        self.playback.waited_us = 0;
-        self.reading.chosen = Some((self.run.moment(), index));
-        self.sync_answer();
-    }
-
     pub(crate) fn jump_to_next_step(&mut self, keeps_playing: bool) {
         let seconds = Experiment::LOOK_AHEAD.as_millis() / 1_000;
         let not_found = tr!("The scenario has no step within the next {seconds} s");

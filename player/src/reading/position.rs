@@ -65,6 +65,12 @@ impl Player {
         }
     }
 
+    pub(crate) fn select_stop(&mut self, index: usize) {
+        self.playback.waited_us = 0;
+        self.reading.chosen = Some((self.run.moment(), index));
+        self.sync_answer();
+    }
+
     pub(crate) fn last_stop(&self) -> Option<usize> {
         self.stops_passed().checked_sub(1)
     }

@@ -10,7 +10,7 @@ use crate::text::short;
 pub enum Place {
     /// The beginning.
     Start,
-    /// The end of the branch.
+    /// The end of the scenario, or of the branch if that is later.
     End,
     /// A time since the start of the run.
     At(Time),

@@ -281,7 +281,7 @@ mod tests {
     #[test]
     fn a_scenario_without_text_leaves_the_space_to_the_caption() {
         let check = |text: &str, expected| {
-            let mut options = Options { start: Some(Place::End), ..Options::default() };
+            let mut options = Options { start: Some(Place::Start), ..Options::default() };
             options.text = Some(text.to_owned());
             let mut page = Page::new(&options, 1, Vec::new());
             assert!(has_words(&page.player), "it is yet to come: {text}");

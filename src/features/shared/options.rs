@@ -175,7 +175,9 @@ pub const ATTRIBUTES: [Attribute; 20] = [
         .read(|options, value| set(&mut options.link, read_link(value).map(Some))),
     attribute("start", "moment", "start")
         .allowed("a moment such as 2.4s or 2400ms, a line of the scenario such as “line 12”, start or end")
-        .describe("The starting moment. The playground starts paused there.")
+        .describe("The starting moment. The playground starts paused there. `end` is the last step of the scenario, with a task \
+             still unsolved, or the latest moment of the run if that is later. Free play has no end, so without `link` it stays at \
+             its start.")
         .read(|options, value| set(&mut options.start, Place::parse(value).map(Some).map_err(|_| None))),
     attribute("pin", "text", "none")
         .allowed("a value from the Share dialog")
@@ -220,7 +222,7 @@ pub const ATTRIBUTES: [Attribute; 20] = [
         .read(|options, value| set(&mut options.load, read_load(value).ok_or(None))),
     attribute("panels", "names", "all, behind Tools")
         .allowed("all, none, or names of panels, each with a - before it to hide it")
-        .describe("The visible panels, which are then there from the start. The first one in the list is open.")
+        .describe("The visible panels, which are then there from the start. The first one in the list is open, unless it is `compare`.")
         .read(|options, value| {
             let result = set_list(&mut options.panels, Panels::read(value));
             options.names_panels = !value.is_empty() && result.is_ok() || options.panels != Panels::default();

@@ -108,7 +108,7 @@ const EQUIVALENTS: &[&[&str]] = &[
 ];
 
 /// Three servers, of which the first leads; playback is paused, and the second is selected.
-fn with_leader(controls: &str) -> Page {
+pub(super) fn with_leader(controls: &str) -> Page {
     let (options, notices) = Options::parse(&format!("servers=3&paused&controls={controls}"));
     assert_eq!(notices, [""; 0], "{controls}");
     let mut page = Page::new(&options, 8, Vec::new());
@@ -150,7 +150,7 @@ fn snapshot(page: &Page) -> String {
 }
 
 /// Performs an action of the visitor. Returns whether it was rejected because of a lock.
-fn is_refused(page: &mut Page, action: impl Into<Command>) -> bool {
+pub(super) fn is_refused(page: &mut Page, action: impl Into<Command>) -> bool {
     let (before, told) = (snapshot(page), page.player.notices.list().last().map_or(0, |notice| notice.id));
     let mut out = Vec::new();
     page.update(action, &mut out);
@@ -252,7 +252,7 @@ fn a_locked_action_is_rejected_in_links_files_reloads_and_scenarios() {
 }
 
 /// A command for each control that can be locked.
-fn one_of_each() -> Vec<(&'static str, Command)> {
+pub(super) fn one_of_each() -> Vec<(&'static str, Command)> {
     let (s1, moment) = (ServerId::new(1), Moment { events: 0, at: Time::ZERO });
     let (name, bytes) = ("a.raft".to_owned(), b"servers 3\n".to_vec());
     let (option, any) = (Setting::PreVote(true), MessagePattern { from: None, to: None, kind: None });
