@@ -53,6 +53,6 @@ export function watchSight(element, sentinel, told) {
 
 /**
  * Whether the element is displayed, wherever it is. Old browsers cannot tell, so it counts as visible there. An
- * element that is fading in counts as visible. Firefox 121 knows the option only by its older name.
+ * element that is fading in counts as visible. Chrome before 121 knows the option only by its older name.
  */
 const isDrawn = (element) => element.checkVisibility?.({ visibilityProperty: true, checkVisibilityCSS: true }) ?? true;

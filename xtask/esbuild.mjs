@@ -2,11 +2,11 @@
 import { relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import esbuild from "esbuild";
+import { RUNS_IN } from "./browsers.mjs";
 
 /** A built page, whose scripts import packages, may be anywhere. */
 const PACKAGES = fileURLToPath(new URL("../node_modules", import.meta.url));
-/** The oldest browsers in which the page runs: see docs/embedding.md. */
-const COMMON = { minify: true, target: ["chrome112", "firefox121", "safari16.5"] };
+const COMMON = { minify: true, target: [`chrome${RUNS_IN.chrome}`, `firefox${RUNS_IN.firefox}`, `safari${RUNS_IN.safari}`] };
 /** wasm-bindgen's glue code has the same key for each import of a module. */
 const QUIET = /** @type {const} */ ({ "duplicate-object-key": "silent" });
 /** What www/files.js tells the bundlers of host pages, and esbuild drops. */

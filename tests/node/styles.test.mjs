@@ -17,11 +17,11 @@ test("`:has()` looks only for classes, so that a new message does not make the b
 });
 
 test("the styles only use what all promised browsers know", async () => {
-  for (const file of ["playground.css", "panels.css", "page.css"]) {
+  for (const file of ["playground.css", "panels.css", "page.css", "tools.css"]) {
     const text = await readFile(new URL(`../../www/${file}`, import.meta.url), "utf8");
     // Safari knows only the line in this shorthand; the rest has properties of its own.
     assert.deepEqual(text.match(/text-decoration: [^;]+ [^;]+;/g), null, file);
-    // Firefox 121 and Safari 16.5 ignore a text for screen readers, and the rule with it.
+    // Firefox before 128 and Safari before 17.4 ignore a text for screen readers, and the rule with it.
     const spoken = [...text.matchAll(/content: ([^;/]+) \/ "";/g)];
     for (const [rule, shown] of spoken) assert.ok(text.includes(`content: ${shown}; ${rule}`), rule);
   }
