@@ -12,7 +12,7 @@ for (const name of NAMES.filter(Number)) {
   test(`“${titleOf(name)}” goes wrong at first, replies to its typical mistakes, and passes with its solution`, () => {
     const first = judge(name, start);
     assert.ok(first.wrong && !ERRORS.includes(first.wrong.sign), first.words);
-    for (const { change, reply } of sampleOf(mistakes, 4)) {
+    for (const { change, reply } of sampleOf(mistakes, 12)) {
       const { words } = judge(name, solution.replace(...change));
       assert.ok(words.includes(plain(reply)), `${change}: ${words}`);
       assert.doesNotMatch(words, topic ? /NaN|undefined's/ : /of the (trace|log)\.|undefined\b(?!.*term|\. That)|NaN/);

@@ -1,6 +1,7 @@
 // Accessibility checks with axe.
 import assert from "node:assert/strict";
 import { after } from "node:test";
+import { sampleOf } from "../sweep.mjs";
 import { test } from "./test.mjs";
 import { aLeader, axeFindings, drawn, holds, inShare, look, ONLY_COLOURS, openLesson, openPanel, shows, start, unfoldWorld } from "./visit.mjs";
 
@@ -14,7 +15,7 @@ const OTHER_COLOURS = [
 ];
 /** The colours don't depend on the width, so the others are checked only once. */
 const VIEWS = [
-  [{ width: 1280, height: 800 }, [LIGHT, ...OTHER_COLOURS]],
+  [{ width: 1280, height: 800 }, [LIGHT, ...sampleOf(OTHER_COLOURS, 2)]],
   [{ width: 390, height: 844 }, [LIGHT]],
 ];
 
@@ -147,7 +148,7 @@ const OPEN = {
   },
 };
 
-for (const [viewport, views] of VIEWS) {
+for (const [viewport, views] of sampleOf(VIEWS, 2)) {
   test(`axe finds no problems at ${viewport.width} px, whatever is open`, async () => {
     const { page, errors } = await open("?seed=1&speed=1&load=250", { viewport });
     await aLeader(page);

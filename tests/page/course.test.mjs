@@ -1,6 +1,7 @@
 // The course pages: what the text says is true in the playgrounds beside it.
 import assert from "node:assert/strict";
 import { after } from "node:test";
+import { sampleOf } from "../sweep.mjs";
 import { test } from "./test.mjs";
 import { axeFindings, drawn, newPage, ONLY_COLOURS, start, until } from "./visit.mjs";
 
@@ -158,7 +159,7 @@ for (const [path, moments] of Object.entries(MOMENTS)) {
   });
 }
 
-for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
+for (const viewport of sampleOf([{ width: 390, height: 844 }, { width: 1280, height: 800 }], 2)) {
   test(`axe finds no problems in the course at ${viewport.width} px, light or dark`, async () => {
     const told = [];
     for (const path of PAGES) {

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { after } from "node:test";
 import { gzipSync } from "node:zlib";
+import { sampleOf } from "../sweep.mjs";
 import { installRuler } from "./layout.mjs";
 import { test } from "./test.mjs";
 import { axeFindings, chooseFile, control, holds, named, notice, ONLY_COLOURS, saved, start } from "./visit.mjs";
@@ -139,7 +140,7 @@ test("TiKV has a menu of regions, and CockroachDB and a damaged zip archive get 
   await page.locator(".incident-proof", { hasText: "region_id=44" }).waitFor();
 });
 
-for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
+for (const viewport of sampleOf([{ width: 390, height: 844 }, { width: 1280, height: 800 }], 2)) {
   test(`the picture of each recording fits ${viewport.width} pixels, and axe finds nothing in light and dark`, async () => {
     const { page } = await open("?seed=1", { viewport });
     await page.evaluate(installRuler, { letters: 12, target: 24 });

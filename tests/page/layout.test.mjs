@@ -47,9 +47,9 @@ const SCREENS = [
 /** `SCREENS=phone` measures only the screens whose names match. */
 const CHOSEN = SCREENS.filter(({ name }) => name.match(process.env.SCREENS ?? ""));
 
-/** The sample has each lesson on one screen, which its name decides. */
+/** The sample has a quarter of the lessons, each on one screen. A lesson's name decides both. */
 function lessonsOn(screen) {
-  const screenOf = (lesson) => SCREENS[createHash("sha256").update(lesson).digest().readUInt16BE() % SCREENS.length].name;
+  const screenOf = (lesson) => SCREENS[createHash("sha256").update(lesson).digest().readUInt16BE() % (4 * SCREENS.length)]?.name;
   return LESSONS.filter((lesson) => IS_WHOLE || CROWDED.includes(lesson) || screenOf(lesson) === screen);
 }
 

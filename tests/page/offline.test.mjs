@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after } from "node:test";
-import { LESSONS, sampleOf } from "../sweep.mjs";
+import { IS_WHOLE, LESSONS, sampleOf } from "../sweep.mjs";
 import { startHost, versionsRun } from "./host.mjs";
 import { DIST, launch } from "./serve.mjs";
 import { test } from "./test.mjs";
@@ -142,20 +142,21 @@ test("Make available offline stores all lessons, the tools and Write Raft, whose
   );
 });
 
-test("the Chinese copy is Chinese, and goes on after a download that was interrupted", async () => {
-  const { host, page } = await visitor();
-  host.files.set("zh/learn/log-figure-8/text.html", null);
-  await page.goto(`${host.url}zh/offline/`);
-  await page.locator("#store").click();
-  await says(page, "下载中断了");
-  host.files.clear();
-  await storeAll(page, page.url());
-  host.isDown = true;
-  await page.goto(`${host.url}zh/learn/log-figure-8/`);
-  await page.locator("#text").getByText("任期").first().waitFor();
-  await page.goto(`${host.url}zh/?write=1`);
-  assert.match((await result(page)).message, /\p{sc=Han}/u);
-});
+if (IS_WHOLE)
+  test("the Chinese copy is Chinese, and goes on after a download that was interrupted", async () => {
+    const { host, page } = await visitor();
+    host.files.set("zh/learn/log-figure-8/text.html", null);
+    await page.goto(`${host.url}zh/offline/`);
+    await page.locator("#store").click();
+    await says(page, "下载中断了");
+    host.files.clear();
+    await storeAll(page, page.url());
+    host.isDown = true;
+    await page.goto(`${host.url}zh/learn/log-figure-8/`);
+    await page.locator("#text").getByText("任期").first().waitFor();
+    await page.goto(`${host.url}zh/?write=1`);
+    assert.match((await result(page)).message, /\p{sc=Han}/u);
+  });
 
 test("a new version is used from the next visit on, has no stale file, and leaves an open tab its parts", async () => {
   const { host, page, context } = await visitor({ isCached: true });

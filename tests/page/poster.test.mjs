@@ -121,7 +121,7 @@ async function assertNoJump(lessons, viewport) {
 }
 
 test("the program takes over from the page of each lesson without a jump, on a phone", () =>
-  assertNoJump(sampleOf(LESSONS, 12), { width: 390, height: 844 }));
+  assertNoJump(sampleOf(LESSONS, 24), { width: 390, height: 844 }));
 
 test("the program takes over from the pages of lessons without a jump in other windows", async () => {
   const some = sampleOf(LESSONS.filter((_, index) => index % 20 === 0), 4);

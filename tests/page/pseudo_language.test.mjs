@@ -88,7 +88,7 @@ test("no step of a lesson, and no list of lessons, shows an untranslated word", 
     await shows(page, (root, selector) => root.querySelector(selector), drawn);
     await read();
   }
-  for (const lesson of sampleOf(LESSONS, 8)) await page.evaluate((lesson) => window.reader.walk(lesson), lesson);
+  for (const lesson of sampleOf(LESSONS, 24)) await page.evaluate((lesson) => window.reader.walk(lesson), lesson);
   assert.deepEqual(await englishIn(page), []);
   assert.deepEqual(errors, []);
 });
@@ -117,7 +117,7 @@ test("with every text changed, a lesson does and draws the same", async () => {
   await english.page.goto(`${site.url}learn/basics-1-crash/`);
   await ready(english.page);
   await english.page.evaluate(installRuler, {});
-  for (const lesson of sampleOf(LESSONS, 16)) {
+  for (const lesson of sampleOf(LESSONS, 32)) {
     assert.deepEqual(await behavior(changed.page, lesson), await behavior(english.page, lesson), lesson);
   }
 });

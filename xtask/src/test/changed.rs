@@ -35,7 +35,7 @@ const INPUTS: [(&str, &[&str]); 7] = [
         &[
             PAGE,
             "docs/ README.md CONTRIBUTING.md ARCHITECTURE.md src/ po/ www/ tests/page/pages. tests/page/policy. tests/page/walk \
-        tests/page/deployment. tests/page/offline. tests/page/host.",
+        tests/page/axe. tests/page/course. tests/page/incident. tests/page/deployment. tests/page/offline. tests/page/host.",
         ],
     ),
     (

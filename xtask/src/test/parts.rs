@@ -204,7 +204,7 @@ pub static PARTS: [Part; 24] = [
     Part {
         group: Group::Full,
         name: "site",
-        about: "every kind of page under the security policy, offline and after a deployment, axe on the whole manual, and random walks",
+        about: "every kind of page under the security policy, offline and after a deployment, axe on all screens and the whole manual, and random walks",
         needs: FOR_CHINESE_PAGE,
         run: suites::site,
     },

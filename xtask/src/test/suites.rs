@@ -226,7 +226,10 @@ pub fn lessons(runner: &mut Runner) -> Result<Tally> {
 /// Runs the sweeps over the pages of the site.
 pub fn site(runner: &mut Runner) -> Result<Tally> {
     runner.run_shipped(&[
+        "tests/page/axe.",
+        "tests/page/course.",
         "tests/page/deployment.",
+        "tests/page/incident.",
         "tests/page/offline.",
         "tests/page/pages.",
         "tests/page/policy.",
