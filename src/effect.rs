@@ -1,12 +1,13 @@
 //! Side effects that features ask for.
 
-use player::{Selected, SessionSource};
+use player::{Player, Selected, SessionSource};
 use raft::Flaw;
 
 use crate::link::SessionLink;
 
 /// A side effect; the app carries it out.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[allow(unpredictable_function_pointer_comparisons, reason = "only tests compare side effects")]
 pub enum SideEffect {
     /// Move the focus after the next rendering.
     Focus(Focus),
@@ -24,12 +25,16 @@ pub enum SideEffect {
     Unpack(SessionSource, SessionLink),
     /// Let the visitor choose a file, and read it.
     PickFile,
+    /// The same for a file that must have progress in it.
+    PickProgress,
     /// Remember the visitor's preferences for all playgrounds on this site.
     SavePreferences(String),
     /// Fill the screen, or stop doing so.
     FullScreen(bool),
     /// Remember what the visitor has learned.
-    SaveProgress(String),
+    SaveProgress,
+    /// Call a function that uses the browser's storage, with this text. A part brings it, so the first file doesn't have its code.
+    UseStorage(fn(&mut Player, &str) -> Option<SideEffect>, String),
     /// Let the background worker do a piece of work ([`job`](crate::features::experiments::job)), and pass on its answer
     /// with this number.
     Request(u64, String),

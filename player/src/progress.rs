@@ -3,6 +3,8 @@
 //! The date comes from outside ([`Reviews::today`]), so that tests can skip days. Stored lines that are unknown are ignored,
 //! so that older versions can open newer progress.
 
+mod code;
+mod file;
 mod record;
 mod review;
 
@@ -19,7 +21,7 @@ const PATH: &str = "path ";
 const MISSED: &str = " missed";
 
 /// What the visitor has learned.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct LearningProgress {
     done: Vec<Done>,
     /// The tasks whose solution the visitor has watched. They aren't done, but the course goes on after them.
@@ -32,6 +34,8 @@ pub struct LearningProgress {
     pub tests: TestRecord,
     /// The questions that come back.
     pub reviews: Reviews,
+    /// The stored text as this tab has last read or written it.
+    pub stored: String,
 }
 
 /// A finished lesson.
@@ -43,6 +47,13 @@ struct Done {
 }
 
 impl LearningProgress {
+    /// The storage key of the progress.
+    pub const KEY: &str = "raft-playground progress";
+    /// The storage key of the preferences.
+    pub const PREFERENCES: &str = "raft-playground habits";
+    /// Before the lesson that was left, in the preferences and in a file.
+    pub const LEFT: &str = "lesson ";
+
     /// Whether any lesson was read to its end.
     pub fn has_any(&self) -> bool {
         !self.done.is_empty()
@@ -95,7 +106,7 @@ impl LearningProgress {
         done().find(|done| done.missed).or_else(|| done().next()).map(|done| done.lesson)
     }
 
-    /// The progress as text, as it is stored in the browser, or in a file.
+    /// The progress as text, as it is stored in the browser.
     pub fn text(&self) -> String {
         let missed = |done: &Done| if done.missed { MISSED } else { "" };
         let done = self.done.iter().map(|done| format!("{DONE}{}{}\n", done.lesson.name, missed(done)));
@@ -109,9 +120,34 @@ impl LearningProgress {
         )
     }
 
-    /// Whether a file contains progress.
-    pub fn is_progress_file(text: &str) -> bool {
-        text.lines().next().is_some_and(|line| line.trim() == FIRST_LINE)
+    /// Takes over the stored text, which other tabs write, too. The lines that this tab has added or removed since stay so.
+    pub fn follow(&mut self, stored: &str) {
+        if stored == self.stored {
+            return;
+        }
+        let (own, known) = (self.text(), std::mem::replace(&mut self.stored, stored.to_owned()));
+        let has = |text: &str, line: &str| text.lines().any(|other| other == line);
+        let mut text = String::new();
+        for (lines, is_own) in [(stored, false), (&own, true)] {
+            for line in lines.lines().filter(|line| !has(&known, line) || !is_own && has(&own, line)) {
+                text = text + line + "\n";
+            }
+        }
+        self.clear();
+        self.add(&text);
+    }
+
+    /// Forgets everything.
+    pub fn forget(&mut self) {
+        self.clear();
+        self.left = None;
+    }
+
+    /// Forgets what is in the text.
+    fn clear(&mut self) {
+        let (stored, today) = (std::mem::take(&mut self.stored), self.reviews.today);
+        *self = LearningProgress { left: self.left, stored, ..Default::default() };
+        self.reviews.today = today;
     }
 
     /// Adds what was stored. Lessons that no longer exist are ignored.
@@ -203,6 +239,17 @@ mod tests {
         assert_eq!((progress.left(), progress.next()), (Some(figure_8), Some(figure_8)));
         progress.finish(figure_8, false);
         assert_eq!((progress.left(), progress.next()), (None, figure_8.next()));
+    }
+
+    #[test]
+    fn a_tab_keeps_its_own_changes_and_takes_over_those_of_another_one() {
+        let mut tab = LearningProgress::default();
+        tab.follow("raft-progress 1\npath 30\nreview off\ncatch all 0 first\n");
+        tab.reviews.is_off = false;
+        tab.tests.keep("all", 0, "here");
+        tab.follow("raft-progress 1\nshown basics-8-your-turn\nreview off\ncatch all 0 there\n");
+        let both = "raft-progress 1\nshown basics-8-your-turn\ncatch all 0 there\ncatch all 0 here\n";
+        assert_eq!(tab.text(), both);
     }
 
     #[test]

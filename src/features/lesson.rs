@@ -14,7 +14,7 @@ pub use command::Command;
 pub(crate) use completion_code::code;
 
 /// Begins the line of the preferences that has the unfinished lesson.
-const LEFT: &str = "lesson ";
+const LEFT: &str = player::LearningProgress::LEFT;
 
 /// The state of a lesson that is presented to a class.
 #[derive(Default)]

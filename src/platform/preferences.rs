@@ -1,12 +1,9 @@
 //! Preferences and progress in the browser's storage, for all playgrounds of a site.
 
+use std::collections::BTreeMap;
+
 use js_sys::Reflect;
 use wasm_bindgen::JsValue;
-
-/// The storage key of the preferences.
-pub(crate) const PREFERENCES: &str = "raft-playground habits";
-/// The storage key of what the visitor has learned.
-pub(crate) const PROGRESS: &str = "raft-playground progress";
 
 /// The storage, if the browser allows it.
 fn storage() -> Option<JsValue> {
@@ -20,10 +17,14 @@ pub(crate) fn read(name: &str) -> String {
     text.unwrap_or_default()
 }
 
-/// Stores a text under a key.
-pub(crate) fn write(name: &str, text: &str) {
-    if let Some(storage) = storage() {
-        // If there is no space left, the next visit starts with defaults.
-        let _ = Reflect::set(&storage, &name.into(), &text.into());
-    }
+/// All that the playground has stored, by key.
+pub(crate) fn all() -> BTreeMap<String, String> {
+    let keys = storage().and_then(|storage| Reflect::own_keys(&storage).ok());
+    let keys = keys.into_iter().flatten().filter_map(|key| key.as_string());
+    keys.filter(|key| key.starts_with("raft-playground ")).map(|key| (key.clone(), read(&key))).collect()
+}
+
+/// Stores a text under a key. False if the storage is full or blocked.
+pub(crate) fn write(name: &str, text: &str) -> bool {
+    storage().is_some_and(|storage| Reflect::set(&storage, &name.into(), &text.into()).is_ok())
 }

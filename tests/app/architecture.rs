@@ -77,8 +77,17 @@ fn what_features_share_imports_no_feature() {
 /// `tests/page/sizes.test.mjs` checks the built program, where small functions are inlined and have lost their names.
 #[test]
 fn the_first_file_names_nothing_of_a_part_but_its_commands_and_entries() {
-    const ALLOWED: [&str; 8] =
-        ["Command", "functions", "work", "show_guests", "ShowGuests", "runs", "Judged", "SimulationCode"];
+    const ALLOWED: [&str; 9] = [
+        "Command",
+        "functions",
+        "work",
+        "show_guests",
+        "ShowGuests",
+        "runs",
+        "Judged",
+        "SimulationCode",
+        "transfer",
+    ];
     let is_in_part = |path: &Names| path.starts_with(&["features".into(), "parts".into()]);
     let lazy: BTreeSet<&str> =
         APP.keys().filter(|path| is_in_part(path)).filter_map(|path| feature_of(path)).collect();

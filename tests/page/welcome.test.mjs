@@ -94,7 +94,7 @@ test("with the keyboard alone, a lesson leads to the next one, and the progress 
   assert.match(await again.locator(".resume").innerText(), /How many servers can fail\?\s+Continue/);
   const { name, bytes } = await saved(again, () => control(again, "save-progress").click());
   assert.equal(name, "raft-progress.txt");
-  assert.match(String(bytes), /^raft-progress 1\ndone basics-1-crash missed\nreview basics-1-crash 0 \d+ 1 0 218\n$/);
+  assert.match(String(bytes), /^raft-progress 1\nlines 5\ndone basics-1-crash missed\nreview basics-1-crash 0 \d+ 1 0 218\nlesson \S+\n$/);
   await control(again, "forget-progress").click();
   await again.locator(".resume").waitFor({ state: "detached" });
   assert.deepEqual(errors, []);

@@ -3,12 +3,14 @@
 use std::rc::Rc;
 
 /// What a stored line begins with.
-const PREFIX: &str = "catch ";
+pub(super) const PREFIX: &str = "catch ";
 
-/// The tests, by the name of their level.
-#[derive(Default)]
+/// The tests, by the name of their level. A level has several if they come from several browsers or tabs: the last one is
+/// current, as it is for older versions, which keep only that one.
+#[derive(Clone, Default)]
 pub struct TestRecord(Vec<WrittenTest>);
 
+#[derive(Clone)]
 struct WrittenTest {
     name: String,
     /// The most stars that a test for it has got; none before it has caught the flaw.
@@ -31,13 +33,35 @@ impl TestRecord {
     }
 
     fn find(&self, name: &str) -> Option<&WrittenTest> {
-        self.0.iter().find(|test| test.name == name)
+        self.0.iter().rfind(|test| test.name == name)
     }
 
-    /// Stores the text for a level, and keeps its best number of stars.
+    /// Whether a level has other texts besides the current one.
+    pub fn has_others(&self, name: &str) -> bool {
+        1 < self.0.iter().filter(|test| test.name == name).count()
+    }
+
+    /// Makes another text of a level the current one. Each comes up in turn.
+    pub fn take_other(&mut self, name: &str) {
+        if let Some(first) = self.0.iter().find(|test| test.name == name).cloned() {
+            self.push(name, 0, &first.text);
+        }
+    }
+
+    /// Replaces the current text of a level, and keeps its best number of stars.
     pub fn keep(&mut self, name: &str, stars: u8, text: &str) {
         let stars = stars.max(self.stars(name));
-        self.0.retain(|test| test.name != name);
+        if let Some(current) = self.0.iter().rposition(|test| test.name == name) {
+            self.0.remove(current);
+        }
+        self.push(name, stars, text);
+    }
+
+    /// Makes a text the current one, and keeps the others.
+    fn push(&mut self, name: &str, stars: u8, text: &str) {
+        let stars = stars.max(self.stars(name));
+        self.0.retain(|test| test.name != name || *test.text != *text);
+        self.0.iter_mut().filter(|test| test.name == name).for_each(|test| test.stars = stars);
         self.0.push(WrittenTest { name: name.to_owned(), stars, text: text.into() });
     }
 
@@ -68,7 +92,7 @@ impl TestRecord {
             }
             is_escaped = false;
         }
-        self.keep(name, stars.parse().unwrap_or_default(), &unescaped);
+        self.push(name, stars.parse().unwrap_or_default(), &unescaped);
     }
 }
 
@@ -88,5 +112,16 @@ mod tests {
         assert_eq!(second.lines(), first.lines());
         assert_eq!((second.stars("vote-twice"), second.stars("all")), (3, 0));
         assert_eq!(second.text("vote-twice").as_deref(), Some("servers 3\nsay a \\n b\\\n\n"));
+    }
+
+    #[test]
+    fn typing_replaces_only_the_current_text_and_each_other_one_comes_up_in_turn() {
+        let mut tests = TestRecord::default();
+        ["catch all 0 a", "catch all 0 b", "catch all 0 c"].into_iter().for_each(|line| tests.add(line));
+        tests.keep("all", 0, "typed");
+        for text in ["a", "b", "typed"] {
+            tests.take_other("all");
+            assert_eq!(tests.text("all").as_deref(), Some(text));
+        }
     }
 }

@@ -4,7 +4,7 @@
 use lessons::{Lesson, Practice};
 
 /// What a stored line begins with.
-const PREFIX: &str = "review ";
+pub(super) const PREFIX: &str = "review ";
 const OFF: &str = "review off";
 const PRACTICE: &str = "practice";
 /// The maximum number of questions in a round. More would be a chore.
@@ -22,7 +22,7 @@ pub enum ReviewItem {
 }
 
 /// The questions that the visitor has answered, and when each one is due.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Reviews {
     cards: Vec<Card>,
     /// Whether the visitor wants none of them back. The schedule goes on.
@@ -47,6 +47,11 @@ struct Card {
 impl Card {
     fn due(&self) -> u32 {
         self.answered.saturating_add(self.interval)
+    }
+
+    /// Of two cards for a question, the higher one counts: the later answer, and on the same day the worse one.
+    fn rank(&self) -> [u32; 4] {
+        [self.answered, !self.repetitions, !self.interval, !self.ease]
     }
 
     fn grade(&mut self, is_right: bool, today: u32) {
@@ -112,7 +117,7 @@ impl Reviews {
         self.is_off |= line.trim() == OFF;
         let Some(card) = read(line) else { return };
         match self.cards.iter_mut().find(|known| known.question == card.question) {
-            Some(known) if known.answered <= card.answered => *known = card,
+            Some(known) if known.rank() < card.rank() => *known = card,
             Some(_) => {}
             None => self.cards.push(card),
         }

@@ -151,7 +151,7 @@ impl CommandHandler<State> for Command {
             Command::TryIt => player.try_question(),
             Command::RemindMe(is_on) => {
                 player.progress.reviews.is_off = !is_on;
-                screen.save_progress(player);
+                screen.save_progress();
                 if !is_on {
                     player.inform(translated(
                         "Questions won't come back. You can turn them on again under Learn",

@@ -4,6 +4,7 @@ mod cluster_logs;
 mod command;
 mod fields;
 pub(in crate::features) mod kinds;
+mod progress;
 
 use ::trace::Names;
 
@@ -13,6 +14,7 @@ use cluster_logs::PartlyRead;
 use fields::UnmappedLog;
 
 pub use command::Command;
+pub(crate) use progress::transfer;
 
 const DIALOG: &str = "fields";
 

@@ -161,13 +161,13 @@ impl Screen {
             PlayerEvent::GuestActionsRequested(statements) => {
                 self.effects.push(SideEffect::ActOnGuests(statements.clone()))
             }
-            PlayerEvent::LessonFinished => self.save_progress(player),
+            PlayerEvent::LessonFinished => self.save_progress(),
             _ => {}
         }
     }
 
-    pub(crate) fn save_progress(&mut self, player: &Player) {
-        self.effects.push(SideEffect::SaveProgress(player.progress.text()));
+    pub(crate) fn save_progress(&mut self) {
+        self.effects.push(SideEffect::SaveProgress);
     }
 
     // ── Panels ──

@@ -38,7 +38,7 @@ fn progress_counts_within_the_chosen_path_and_the_rest_is_folded() {
     let mut page = reader("done election-first\ndone basics-1-crash", "learn/");
     assert!(shown(&page).contains("90-minute path: 1 of 27 lessons done"));
     let saved = update(&mut page, scenarios::Command::ChoosePath(Path::Short));
-    assert!(matches!(&saved[..], [SideEffect::SaveProgress(text)] if text.contains("\npath 30\n")));
+    assert!(saved == [SideEffect::SaveProgress] && page.player.progress.text().contains("\npath 30\n"));
     assert!(shown(&page).contains("30-minute path: 1 of 8 lessons done"));
     assert!(shown(&page).contains("|Can a server vote again?|Go deeper (12)|Your turn: make S3 the leader|"));
     update(&mut page, Route::parse("learn/log-replication/").unwrap().command());

@@ -642,7 +642,7 @@ fn a_code_has_the_first_answers_and_the_solution_of_the_reader() {
     let mut out = Vec::new();
     page.update(Command::Lesson(lesson::Command::CopyCode), &mut out);
     assert!(
-        matches!(&out[..], [SideEffect::SaveProgress(_), SideEffect::Copy(code)] if code.starts_with("raft1.basics-8-your-turn.4711."))
+        matches!(&out[..], [SideEffect::SaveProgress, SideEffect::Copy(code)] if code.starts_with("raft1.basics-8-your-turn.4711."))
     );
 }
 

@@ -27,7 +27,7 @@ impl State {
     }
 
     /// The key of the open text in the `TestRecord`.
-    fn test_name(&self) -> &'static str {
+    pub(super) fn test_name(&self) -> &'static str {
         self.level().map_or(TestRecord::ALL, |level| level.flaw.name())
     }
 
@@ -42,15 +42,21 @@ impl State {
         (self.last_attempt, self.checked) = (None, None);
     }
 
-    pub(super) fn show(&mut self, open: Open, player: &Player, screen: &mut Screen) {
+    pub(super) fn take_other_test(&mut self, player: &mut Player, screen: &mut Screen) {
+        player.progress.tests.take_other(self.test_name());
+        (self.last_attempt, self.checked) = (None, None);
+        screen.save_progress();
+    }
+
+    pub(super) fn show(&mut self, open: Open, screen: &mut Screen) {
         *self = State { open, is_secret: self.is_secret, ..Default::default() };
-        screen.save_progress(player);
+        screen.save_progress();
         screen.focus(Focus::Panel);
     }
 
     /// Opens a level, with a broken cluster to try things.
     pub(super) fn open_level(&mut self, flaw: Flaw, player: &mut Player, screen: &mut Screen) {
-        self.show(Open::Level(flaw), player, screen);
+        self.show(Open::Level(flaw), screen);
         let level = Level::of(flaw);
         let text = format!(
             "title {}\n{}flaw {}\nsay These servers are broken. Try what could show it, and then write a test.\n",
@@ -77,7 +83,7 @@ impl State {
         let Attempt { verdict, runs } = attempt(&level, &text);
         let stars = if let Verdict::Caught(Catch { stars, .. }) = &verdict { *stars } else { 0 };
         player.progress.tests.keep(level.flaw.name(), stars, &text);
-        screen.save_progress(player);
+        screen.save_progress();
         let run = runs.and_then(|[_, broken]| show_both(broken, level, text, player)).map(|()| player.runs());
         self.last_attempt = Some(AttemptResult { verdict, run });
     }

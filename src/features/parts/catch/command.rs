@@ -20,6 +20,8 @@ commands! {
         Check = button("catch-check", "Check all", "Check which flaws your tests catch");
         /// Turn the visitor's actions in this run into a test.
         TakeActions = button("catch-actions", "Use my actions", "Write down what you have done in this run");
+        /// Show the test from another browser or tab.
+        TakeOther = button("catch-other", "Other version", "Show another version of this test");
         /// Show the next hint.
         Hint = button("catch-hint", "Hint", "Show the next hint");
         /// Say only that the servers are broken, or also how.
@@ -39,6 +41,9 @@ impl CommandHandler<State> for Command {
             Command::Hint => Availability::visible_if(
                 cx.state.level().is_some_and(|level| cx.state.hints < level.hints.len()),
             ),
+            Command::TakeOther => {
+                Availability::visible_if(cx.player.progress.tests.has_others(cx.state.test_name()))
+            }
             Command::CopyCode => Availability::visible_if(cx.state.completion_code(cx.player).is_some()),
             _ => Availability::Enabled,
         }
@@ -52,11 +57,12 @@ impl CommandHandler<State> for Command {
                     screen.then(scenarios::Command::Show(ScenarioTab::Catch));
                 }
             }
-            Command::Leave => state.show(Open::Levels, player, screen),
-            Command::OpenAll => state.show(Open::All, player, screen),
+            Command::Leave => state.show(Open::Levels, screen),
+            Command::OpenAll => state.show(Open::All, screen),
             Command::Play => state.play_on_both(player, screen),
             Command::Check => state.check_tests(player, screen),
             Command::TakeActions => state.take_actions(player),
+            Command::TakeOther => state.take_other_test(player, screen),
             Command::Hint => state.hints += 1,
             Command::KeepSecret(is_secret) => state.is_secret = is_secret,
             Command::CopyCode => screen.effects.extend(state.completion_code(player).map(SideEffect::Copy)),

@@ -95,7 +95,7 @@ fn level(cx: &FeatureContext<State>, level: Level, on: &Callback<Command>) -> Ht
                 on_input={on.reform(|text| CatchCommand::Type(text).into())} />
             <div class="text-acts" role="group" aria-label="Test">
                 { cx.view.buttons([CatchCommand::Play, CatchCommand::TakeActions], on) }
-                { cx.view.visible_buttons([CatchCommand::Hint], on) }
+                { cx.view.visible_buttons([CatchCommand::TakeOther, CatchCommand::Hint], on) }
             </div>
             <div role="status">
                 if let Some(last_attempt) = last_attempt {
@@ -169,7 +169,7 @@ fn all(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
             <p>{ "Write several tests, each with a title. How many bugs do they catch?" }</p>
             <Editor label="Your test" text={cx.state.test_text(cx.player)} errors={errors.flatten().collect::<Vec<_>>()}
                 on_input={on.reform(|text| CatchCommand::Type(text).into())} />
-            <div class="text-acts">{ cx.view.button(CatchCommand::Check, on) }</div>
+            <div class="text-acts">{ cx.view.visible_buttons([CatchCommand::Check, CatchCommand::TakeOther], on) }</div>
             if let Some(checked) = checked {
                 { suite_results(cx, checked, on) }
             }

@@ -37,7 +37,7 @@ impl State {
     }
 
     pub(super) fn check_tests(&mut self, player: &Player, screen: &mut Screen) {
-        screen.save_progress(player);
+        screen.save_progress();
         self.checked = Some(SuiteCheck { suite: Suite::read(&self.test_text(player)), found: Vec::new() });
     }
 

@@ -2,8 +2,8 @@
 
 use player::FileChunk;
 
-use super::State;
 use super::kinds::{has_decisions, open_file, read_head};
+use super::{State, progress};
 use crate::features::prelude::*;
 
 commands! {
@@ -14,6 +14,10 @@ commands! {
         OpenFile(Result<String, String>) = one_of(FILES);
         /// Open files that were dropped together.
         OpenFiles(Vec<FileChunk>) = one_of(FILES);
+        /// Do what opens a file, but accept only progress.
+        OnlyProgress(Box<Command>) = one_of(FILES);
+        /// Save all of the learner's work as a file.
+        SaveProgress;
         /// Stop reading the large log of a cluster.
         StopReading;
         /// Map the log's field at this index to a known name, or to none.
@@ -29,6 +33,9 @@ commands! {
 
 impl CommandHandler<State> for Command {
     fn needs(&self, _: &FeatureContext<State>) -> Vec<Need> {
+        if matches!(self, Command::OnlyProgress(_) | Command::SaveProgress) {
+            return Vec::new();
+        }
         // Any file may be a session, with a log or a lesson in it.
         vec![Need::Part(Part::Traces), Need::Part(Part::Texts)]
     }
@@ -39,6 +46,20 @@ impl CommandHandler<State> for Command {
             Command::OpenFile(text) => {
                 state.cluster = None;
                 open_file("this file", text, player, screen);
+            }
+            Command::OnlyProgress(open) => {
+                let texts = match *open {
+                    Command::OpenChunk(part) if 0 < part.from => Vec::new(),
+                    Command::OpenChunk(file) => vec![progress::text_of(&file)],
+                    Command::OpenFiles(files) => files.iter().map(progress::text_of).collect(),
+                    _ => vec![String::new()],
+                };
+                screen
+                    .effects
+                    .extend(texts.into_iter().map(|text| SideEffect::UseStorage(progress::load, text)));
+            }
+            Command::SaveProgress => {
+                screen.effects.push(SideEffect::UseStorage(progress::save, String::new()))
             }
             Command::StopReading => state.cluster = None,
             Command::OpenFiles(files) => {

@@ -5,7 +5,7 @@ use player::{FileChunk, IncomingLog, LearningProgress, SessionSource};
 use scenario::Scenario;
 use trace::Problem;
 
-use super::State;
+use super::{State, progress};
 use crate::features::prelude::*;
 use crate::features::scenarios;
 use crate::features::shared::allowed::locked_content;
@@ -19,6 +19,11 @@ impl State {
             return self.read_cluster(part, player, screen);
         }
         self.cluster = None;
+        // The code in it looks like a log in JSON.
+        if part.bytes.starts_with(b"raft-progress") {
+            screen.close_dialog(player);
+            return screen.effects.push(SideEffect::UseStorage(progress::load, progress::text_of(part)));
+        }
         let name = short(&part.name);
         let is_short = part.size <= 2 * Session::MAX_BYTES as u64;
         let text = || scenario::text_of(&part.bytes);
@@ -70,9 +75,7 @@ pub(super) fn open_file(name: &str, text: Result<String, String>, player: &mut P
     let readable = text.map_err(|why| format!("{why}. {OPENABLE}"));
     let opened = readable.and_then(|text| match &*text {
         text if LearningProgress::is_progress_file(text) => {
-            player.progress.add(text);
-            screen.save_progress(player);
-            player.inform("Your progress was added");
+            screen.effects.push(SideEffect::UseStorage(progress::load, text.to_owned()));
             Ok(())
         }
         text if Session::is_meant(text) => open_text(SessionSource::File, text, player, screen),

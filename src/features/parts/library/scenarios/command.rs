@@ -4,9 +4,8 @@ use lessons::Path;
 
 use super::State;
 use crate::control::{Control, button};
-use crate::effect::Download;
 use crate::features::prelude::*;
-use crate::features::{look, share};
+use crate::features::{files, look, share};
 
 commands! {
     "scenario", "Lessons" {
@@ -41,10 +40,12 @@ commands! {
         Write(String);
         /// Put a text with errors into the panel and show it, whatever scene is visible.
         Correct(String);
-        /// Save what the visitor has learned as a file.
-        SaveProgress = button("save-progress", "Save progress", "Save your progress as a file").always();
+        /// Save what the visitor has learned and written as a file.
+        SaveProgress = button("save-progress", "Save progress", "Save your progress and your code as a file").always();
+        /// Add such a file.
+        LoadProgress = button("load-progress", "Load progress", "Add the progress and code in a file to yours").always();
         /// Forget what the visitor has learned.
-        ForgetProgress = button("forget-progress", "Reset", "Forget your progress").always();
+        ForgetProgress = button("forget-progress", "Reset", "Forget your progress, but keep your code").always();
     }
 }
 
@@ -91,7 +92,7 @@ impl CommandHandler<State> for Command {
             Command::ShowMap => screen.then(look::Command::Browse(LibraryPage::Map)),
             Command::ChoosePath(path) => {
                 player.progress.path = path;
-                screen.save_progress(player);
+                screen.save_progress();
             }
             Command::Extend(path) => {
                 Command::ChoosePath(path).run(state, player, screen);
@@ -108,13 +109,13 @@ impl CommandHandler<State> for Command {
                 (player.scene, player.is_presenting) = (Scene::Frame, false);
                 state.write(text, player, screen);
             }
-            Command::SaveProgress => {
-                let (name, text) = ("raft-progress.txt".to_owned(), player.progress.text());
-                screen.effects.push(SideEffect::Save(Download { name, kind: "text/plain", text }));
-            }
+            Command::SaveProgress => screen.then(files::Command::SaveProgress),
+            Command::LoadProgress => screen.effects.push(SideEffect::PickProgress),
             Command::ForgetProgress => {
-                (player.progress, screen.preferences.has_changed) = (Default::default(), true);
-                screen.effects.push(SideEffect::SaveProgress(String::new()));
+                player.progress.forget();
+                screen.preferences.has_changed = true;
+                screen.save_progress();
+                player.inform(translated("Your progress was reset. Your code in Write Raft is still there."));
             }
         }
     }

@@ -1,7 +1,7 @@
 //! The map of the course: a river that passes each chapter.
 
 use lessons::{Chapter, LESSONS, Lesson, Path, Stop, chapters};
-use player::{Audience, LearningProgress};
+use player::Audience;
 
 use super::{art, way};
 use crate::features::prelude::*;
@@ -56,9 +56,7 @@ pub(super) fn map(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 }
             </ul>
             { for_experts(cx, on) }
-            if progress.has_any() || progress.reviews.is_off {
-                { progress_controls(progress, on) }
-            }
+            { progress_controls(cx, on) }
             { cx.translation() }
         </>
     }
@@ -121,9 +119,10 @@ fn for_experts(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The buttons to review, save, open and reset progress.
-fn progress_controls(progress: &LearningProgress, on: &Callback<Command>) -> Html {
-    let is_off = progress.reviews.is_off;
+/// The buttons to review, save, load and reset progress.
+fn progress_controls(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let is_off = cx.player.progress.reviews.is_off;
+    let has_progress = cx.player.progress.has_any() || is_off;
     let reminders = if is_off {
         translatable("Turn on questions from last time")
     } else {
@@ -131,12 +130,18 @@ fn progress_controls(progress: &LearningProgress, on: &Callback<Command>) -> Htm
     };
     html! {
         <div class="progress">
-            { button(practice::Command::AskAgain, None, on) }
-            { labeled_button(lesson::Command::RemindMe(is_off), reminders, on) }
+            if has_progress {
+                { button(practice::Command::AskAgain, None, on) }
+                { labeled_button(lesson::Command::RemindMe(is_off), reminders, on) }
+            }
             <p>{ translated("Your progress stays in this browser.") }</p>
             { button(scenarios::Command::SaveProgress, None, on) }
-            { button(opening::Command::PickFile, None, on) }
-            { button(scenarios::Command::ForgetProgress, None, on) }
+            if !cx.is_locked(opening::Command::PickFile) {
+                { button(scenarios::Command::LoadProgress, None, on) }
+            }
+            if has_progress {
+                { button(scenarios::Command::ForgetProgress, None, on) }
+            }
         </div>
     }
 }

@@ -1,0 +1,156 @@
+//! The file with all of a learner's work. `docs/guide.md` describes its lines, and how it is merged.
+
+use std::collections::BTreeMap;
+
+use language::tr;
+use lessons::{Lesson, Path};
+
+use super::{DONE, FIRST_LINE, LearningProgress, code, record, review};
+
+/// What the browser has stored, by key.
+type Stored = BTreeMap<String, String>;
+
+/// Before the number of lines, which shows whether a file was cut off.
+const LINES: &str = "lines ";
+/// Far more than a learner has. Merging takes quadratic time.
+const MAX_LINES: usize = 3_000;
+
+impl LearningProgress {
+    /// Whether a file contains progress.
+    pub fn is_progress_file(text: &str) -> bool {
+        text.lines().next().is_some_and(|line| line.trim() == FIRST_LINE)
+    }
+
+    /// The file with this progress and all that is stored.
+    pub fn file(&self, stored: &Stored) -> String {
+        let progress = self.with(stored);
+        let mut rest = progress.text().split_off(FIRST_LINE.len() + 1) + &progress.left_line();
+        rest.extend(stored.iter().map(|(key, text)| code::lines(key, text)));
+        format!("{FIRST_LINE}\n{LINES}{}\n{rest}", rest.lines().count() + 2)
+    }
+
+    /// Adds a file to this progress and to the storage, and says what was new. `write` returns false if it fails.
+    ///
+    /// # Errors
+    ///
+    /// What is wrong with the file or the storage, and what to do. Then nothing has changed.
+    pub fn load(
+        &mut self,
+        file: &str,
+        stored: &Stored,
+        write: &mut dyn FnMut(&str, &str) -> bool,
+    ) -> Result<String, String> {
+        check(file)?;
+        let (mut changes, versions) = merged_code(file, stored)?;
+        let mut merged = self.with(stored);
+        let before = merged.text();
+        merged.merge(file);
+        if merged.left().is_none() {
+            merged.take_left(file);
+            // The last of these lines counts.
+            let preferences = format!("{}\n{}", read(stored, Self::PREFERENCES), merged.left_line());
+            changes.extend(merged.left().map(|_| (Self::PREFERENCES.to_owned(), preferences)));
+        }
+        merged.stored = merged.text();
+        changes.insert(Self::KEY.to_owned(), merged.text());
+        if let Some(failed) = changes.iter().position(|(key, text)| !write(key, text)) {
+            for key in changes.keys().take(failed).rev() {
+                write(key, read(stored, key));
+            }
+            return Err(tr!(
+                "Nothing was loaded: this browser's storage is full or blocked. Allow this site to store data, or use another browser."
+            ));
+        }
+        *self = merged;
+        Ok(news(&before, &self.stored, versions))
+    }
+
+    /// This progress with what other tabs have stored.
+    fn with(&self, stored: &Stored) -> LearningProgress {
+        let mut progress = self.clone();
+        progress.follow(read(stored, Self::KEY));
+        progress.take_left(read(stored, Self::PREFERENCES));
+        progress
+    }
+
+    fn left_line(&self) -> String {
+        self.left().map(|lesson| format!("{}{}\n", Self::LEFT, lesson.name)).unwrap_or_default()
+    }
+
+    fn take_left(&mut self, text: &str) {
+        for lesson in text.lines().filter_map(|line| Lesson::named(line.strip_prefix(Self::LEFT)?)) {
+            self.record_opened(lesson);
+        }
+    }
+
+    fn merge(&mut self, file: &str) {
+        let mut other = LearningProgress::default();
+        other.add(file);
+        // The default path says nothing about a learner who hasn't begun.
+        let has_path = |side: &&LearningProgress| side.has_any() || side.path != Path::default();
+        let path = [&*self, &other].into_iter().filter(has_path).map(|side| side.path).max();
+        // What is added last is current: the tests of this browser, and the lesson that it has finished last.
+        let own = self.text();
+        self.add(file);
+        self.add(&own);
+        self.path = path.unwrap_or_default();
+        self.done.iter_mut().for_each(|done| done.missed &= !other.was_right(done.lesson));
+    }
+}
+
+fn read<'a>(stored: &'a Stored, key: &str) -> &'a str {
+    stored.get(key).map_or("", String::as_str)
+}
+
+fn check(file: &str) -> Result<(), String> {
+    let lines = file.matches('\n').count();
+    if !LearningProgress::is_progress_file(file) || MAX_LINES < lines {
+        return Err(tr!(
+            "Nothing was loaded: this isn't a progress file. Choose the file that you got from Save progress."
+        ));
+    }
+    let promised = file.lines().find_map(|line| line.strip_prefix(LINES)?.parse().ok());
+    if lines < promised.unwrap_or(0) { Err(damaged(lines + 1)) } else { Ok(()) }
+}
+
+fn damaged(line: usize) -> String {
+    tr!(
+        "Nothing was loaded: the file is damaged or cut off at line {line}. Save it again on the other device."
+    )
+}
+
+/// What to store for the code in a file, and the number of new texts.
+fn merged_code(file: &str, stored: &Stored) -> Result<(Stored, usize), String> {
+    let (mut stores, mut new) = (BTreeMap::new(), 0);
+    for (index, line) in file.lines().enumerate() {
+        let Some(line) = line.strip_prefix(code::PREFIX) else { continue };
+        let (key, name, task) = code::read(line).ok_or_else(|| damaged(index + 1))?;
+        let tasks = stores.entry(key).or_insert_with_key(|key| code::tasks(read(stored, key)));
+        new += code::merge(tasks.entry(name).or_insert(().into()), &task);
+    }
+    let text = |(key, tasks)| (key, serde_json::Value::Object(tasks).to_string());
+    Ok((stores.into_iter().map(text).collect(), new))
+}
+
+/// What a file has added to the progress, besides these versions of code.
+fn news(before: &str, after: &str, versions: usize) -> String {
+    let is_new = |line: &&str| !before.lines().any(|known| known == *line);
+    let count = |prefix| after.lines().filter(|line| line.starts_with(prefix)).filter(is_new).count();
+    let [lessons, questions, tests] = [DONE, review::PREFIX, record::PREFIX].map(count);
+    let kinds = [
+        (lessons, tr!("finished lessons ({lessons})")),
+        (questions, tr!("questions to review ({questions})")),
+        (tests, tr!("tests in Catch the bug ({tests})")),
+        (versions, tr!("versions of code in Write Raft ({versions})")),
+    ];
+    let added: Vec<String> =
+        kinds.into_iter().filter(|(count, _)| 0 < *count).map(|(_, words)| words).collect();
+    if added.is_empty() {
+        tr!("The file was loaded. This browser already had all of its lessons, tests and code.")
+    } else {
+        tr!("Added from the file: {}.", language::list(&added))
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,164 @@
+use std::collections::BTreeSet;
+
+use proptest::prelude::*;
+use proptest::{collection, option};
+use serde_json::{Value, json};
+
+use super::*;
+
+const CODE: &str = "raft-playground write";
+const OLD_FILE: &str = r"raft-progress 1
+done basics-1-crash missed
+shown basics-8-your-turn
+path 30
+review basics-1-crash 0 20816 1 0 218
+catch vote-twice 2 servers 3\ncrash S1
+";
+const NEW_FILE: &str = r#"raft-progress 1
+lines 10
+done basics-1-crash missed
+shown basics-8-your-turn
+path 30
+review basics-1-crash 0 20816 1 0 218
+catch vote-twice 2 servers 3\ncrash S1
+lesson log-figure-8
+write {"others":["// 日志\n"],"savedAt":1798530765217,"solved":"return true;","task":"1","text":"return true;"}
+write {"for":"4711","others":[],"task":"all","text":"// \\ud"}
+"#;
+
+/// Loads a file in a browser that has room for this many bytes.
+fn load_with(room: usize, file: &str, stored: &mut Stored) -> Result<String, String> {
+    LearningProgress::default().load(file, &stored.clone(), &mut |key, text| {
+        let mut after = stored.clone();
+        after.insert(key.to_owned(), text.to_owned());
+        after.retain(|_, text| !text.is_empty());
+        (after.values().map(String::len).sum::<usize>() <= room).then(|| *stored = after).is_some()
+    })
+}
+
+fn loaded(file: &str, mut stored: Stored) -> Stored {
+    load_with(usize::MAX, file, &mut stored).unwrap();
+    stored
+}
+
+fn file_of(stored: &Stored) -> String {
+    LearningProgress::default().file(stored)
+}
+
+#[test]
+fn old_and_new_files_open_whole_and_a_reader_of_old_ones_ignores_the_new_lines() {
+    assert_eq!(loaded(OLD_FILE, Stored::new())[LearningProgress::KEY], OLD_FILE);
+    assert_eq!(file_of(&loaded(&NEW_FILE.replace('\n', "\r\n"), Stored::new())), NEW_FILE);
+    let mut old = LearningProgress::default();
+    old.add(NEW_FILE);
+    assert_eq!(old.text(), OLD_FILE);
+}
+
+#[test]
+fn loading_says_what_was_new() {
+    let mut stored = loaded(OLD_FILE, Stored::new());
+    let mut load = || load_with(usize::MAX, NEW_FILE, &mut stored).unwrap();
+    assert_eq!(load(), "Added from the file: versions of code in Write Raft (3).");
+    assert!(load().contains("already had"));
+}
+
+#[test]
+fn a_wrong_file_or_a_full_storage_changes_nothing() {
+    let before = loaded("raft-progress 1\ndone election-first", Stored::new());
+    for (room, file, why) in [
+        (usize::MAX, "servers 3", "isn't a progress file"),
+        (usize::MAX, &NEW_FILE[..NEW_FILE.find("crash S1").unwrap()], "cut off at line 7"),
+        (usize::MAX, &NEW_FILE.replace("\"task\":\"1\"", "task"), "cut off at line 9"),
+        (400, NEW_FILE, "full or blocked"),
+    ] {
+        let mut stored = before.clone();
+        assert!(load_with(room, file, &mut stored).unwrap_err().contains(why), "{why}");
+        assert_eq!(stored, before);
+    }
+}
+
+#[test]
+fn half_a_character_does_not_cost_the_code_around_it() {
+    let stored = Stored::from([(CODE.to_owned(), r#"{"1":{"text":"a\ud83d"},"2":{"text":"b"}}"#.to_owned())]);
+    assert!(file_of(&stored).ends_with("write {\"task\":\"2\",\"text\":\"b\"}\n"));
+}
+
+/// A browser with few lessons, tasks and texts, so that two of them often collide.
+fn a_browser() -> impl Strategy<Value = Stored> {
+    let lines = "((done basics-(1-crash|2-majority)( missed)?|shown basics-8-your-turn|path [13]0|review off\
+        |review basics-1-crash 0 [12] [16] [012] 250|catch (all|vote-twice) [0-3] [abc])\n){0,8}";
+    let text = || option::of("[a-l\n\\\\]");
+    let task = (text(), text(), option::of(0..3), collection::vec("[a-l]", 0..6)).prop_map(
+        |(text, solved, saved_at, others)| {
+            let mut task = json!({ "text": text, "solved": solved, "savedAt": saved_at, "others": others });
+            task.as_object_mut().unwrap().retain(|_, value| !value.is_null());
+            task
+        },
+    );
+    let tasks =
+        collection::btree_map("[12]", task, 0..3).prop_map(|tasks| Value::from_iter(tasks).to_string());
+    let code = collection::btree_map("raft-playground write( 7)?", tasks, 0..3);
+    (lines, code).prop_map(|(lines, mut stored)| {
+        let mut progress = LearningProgress::default();
+        progress.add(&lines);
+        stored.insert(LearningProgress::KEY.to_owned(), progress.text());
+        stored
+    })
+}
+
+fn tasks(stored: &Stored) -> impl Iterator<Item = (String, Value)> {
+    let of = |(key, text): (&String, &String)| -> Vec<_> {
+        code::tasks(text).into_iter().map(|(name, task)| (format!("{key}/{name}"), task)).collect()
+    };
+    stored.iter().flat_map(of)
+}
+
+/// What a learner has achieved or written. A merge must keep each of these.
+fn work(stored: &Stored) -> BTreeSet<String> {
+    let mut work = BTreeSet::new();
+    for line in stored[LearningProgress::KEY].lines() {
+        match line.split(' ').collect::<Vec<_>>()[..] {
+            ["done", lesson] => work.extend([format!("done {lesson}"), format!("right {lesson}")]),
+            ["done", lesson, _] => work.extend([format!("done {lesson}")]),
+            ["review", lesson, question, day, ..] => {
+                work.extend(
+                    (0..=day.parse().unwrap()).map(|day: u8| format!("{lesson} {question} since {day}")),
+                );
+            }
+            ["catch", name, stars, text] => {
+                work.extend((0..=stars.parse().unwrap()).map(|star: u8| format!("{name} star {star}")));
+                work.insert(format!("{name} test {text}"));
+            }
+            ["path", _] => {}
+            _ => work.extend([line.to_owned()]),
+        }
+    }
+    for (name, task) in tasks(stored) {
+        work.extend(code::texts(&task).map(|text| format!("{name} code {text}")));
+        work.extend(task.get("solved").map(|_| format!("{name} solved")));
+    }
+    work
+}
+
+/// The path, the review dates and the current code.
+fn choices(stored: &Stored) -> BTreeSet<String> {
+    let lines = stored[LearningProgress::KEY].lines().filter(|line| !line.starts_with(record::PREFIX));
+    let code = tasks(stored).map(|(name, task)| format!("{name} {} {}", task["text"], task["solved"]));
+    lines.map(str::to_owned).chain(code).collect()
+}
+
+proptest! {
+    #[test]
+    fn a_merge_loses_nothing_in_either_direction_and_a_second_one_changes_nothing(a in a_browser(), b in a_browser()) {
+        let (in_a, in_b) = (loaded(&file_of(&b), a.clone()), loaded(&file_of(&a), b.clone()));
+        prop_assert_eq!(work(&in_a), &work(&a) | &work(&b));
+        prop_assert_eq!((work(&in_a), choices(&in_a)), (work(&in_b), choices(&in_b)));
+        prop_assert_eq!(&loaded(&file_of(&b), in_a.clone()), &in_a);
+        for (name, task) in tasks(&in_a) {
+            let is_marked = |text: &str| task["notRun"].as_array().is_some_and(|texts| texts.contains(&text.into()));
+            for text in code::texts(&task) {
+                prop_assert_ne!(is_marked(text), work(&a).contains(&format!("{name} code {text}")));
+            }
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! Saving and loading the file with all of a learner's work, in *Learn* and in *Write Raft*.
+
+use player::{FileChunk, LearningProgress};
+
+use crate::effect::Download;
+use crate::features::prelude::*;
+use crate::features::shared::part::entry;
+use crate::platform::{self, preferences};
+
+type Transfer = fn(Option<String>) -> Result<String, String>;
+
+entry! {
+    /// The function behind the export `transfer_progress` in `element`, which describes it.
+    pub(crate) fn transfer() -> Transfer, in files { without_page }
+}
+
+fn without_page(file: Option<String>) -> Result<String, String> {
+    let mut progress = LearningProgress::default();
+    progress.reviews.today = platform::today();
+    match file {
+        Some(file) => progress.load(&file, &preferences::all(), &mut preferences::write),
+        None => Ok(progress.file(&preferences::all())),
+    }
+}
+
+pub(super) fn save(player: &mut Player, _: &str) -> Option<SideEffect> {
+    let text = player.progress.file(&preferences::all());
+    Some(SideEffect::Save(Download { name: "raft-progress.txt".to_owned(), kind: "text/plain", text }))
+}
+
+pub(super) fn load(player: &mut Player, file: &str) -> Option<SideEffect> {
+    match player.progress.load(file, &preferences::all(), &mut preferences::write) {
+        Ok(news) => player.inform(&news),
+        Err(why) => player.notify(why),
+    }
+    None
+}
+
+/// With much code, it is longer than a scenario can be.
+pub(super) fn text_of(file: &FileChunk) -> String {
+    scenario::text_of(&file.bytes).unwrap_or_else(|_| String::from_utf8_lossy(&file.bytes).into_owned())
+}
