@@ -463,6 +463,7 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
           programOf: (servers) => servers[controllerOf].wake(),
           codeFor: async (...what) => (await this.#loader()).written_code(...what),
           missed: () => this.#renew(run, true).catch(() => {}),
+          transfer: async (file) => (await this.#loader()).transfer_progress(file),
           tell: (type, detail) => run === this.#run && this.#tell(type, detail),
         });
         if (run !== this.#run) {

@@ -7,6 +7,7 @@
  * @property {boolean} [isFromLink] whether it came with a link, and hasn't been run here
  * @property {string} [solved] the latest text that has passed
  * @property {string[]} [others] texts that were replaced as a whole, the latest first
+ * @property {string[]} [notRun] texts that came from a file (player/src/progress/code.rs), and haven't been run here
  */
 
 const MAX_OTHERS = 5;
@@ -29,7 +30,11 @@ export function storeOf(student) {
   };
   const read = (/** @type {string} */ name) => unsaved[name] ?? readAll()[name] ?? {};
   const asText = (/** @type {unknown} */ value) => (typeof value === "string" ? value : undefined);
-  const others = (/** @type {string} */ name) => [read(name).others].flat().flatMap((text) => asText(text) ?? []);
+  const asTexts = (/** @type {unknown} */ list) => [list].flat().flatMap((text) => asText(text) ?? []);
+  const others = (/** @type {string} */ name) => asTexts(read(name).others);
+  /** The tasks in which one of these texts waits for Run. @param {unknown[]} texts */
+  const waiting = (texts) =>
+    Object.entries({ ...readAll(), ...unsaved }).filter(([, task]) => asTexts(task?.notRun).some((text) => texts.includes(text)));
 
   /**
    * Returns whether it will still be there tomorrow. It reads first, because other tabs write, too.
@@ -47,8 +52,10 @@ export function storeOf(student) {
     }
   }
 
+  /** A file may have brought more versions. @param {string} name */
+  const room = (name) => Math.max(MAX_OTHERS, others(name).length);
   /** Keeps a text that is about to be replaced. @param {string} name @param {string | undefined} text */
-  const keep = (name, text) => text && save(name, { others: [...new Set([text, ...others(name)])].slice(0, MAX_OTHERS) });
+  const keep = (name, text) => text && save(name, { others: [...new Set([text, ...others(name)])].slice(0, room(name)) });
 
   return {
     text: (/** @type {string} */ name) => asText(read(name).text),
@@ -57,6 +64,20 @@ export function storeOf(student) {
     others,
     save,
     keep,
+    isFromFile: (/** @type {unknown[]} */ texts) => 0 < waiting(texts).length,
+
+    /** The learner runs a task with these texts. @param {string} name @param {unknown[]} texts */
+    agree(name, texts) {
+      save(name, { isFromLink: undefined });
+      for (const [name, task] of waiting(texts)) save(name, { notRun: asTexts(task.notRun).filter((text) => !texts.includes(text)) });
+    },
+
+    /** Repeats the writes that have failed. Returns the rest as lines of a file, because the program only sees the storage. */
+    flush: () =>
+      Object.entries(unsaved)
+        .filter(([task]) => !save(task, {}))
+        .map(([task, fields]) => `write ${JSON.stringify({ ...fields, task, for: student })}\n`)
+        .join(""),
 
     /** The texts of these tasks, for another computer. Empty if there are none. @param {string[]} names */
     export(names) {

@@ -21,6 +21,7 @@ import { Picture } from "./picture.js";
 import { fetched, Sandbox } from "./sandbox.js";
 import { storeOf } from "./store.js";
 import { loadTask, NAMES, titleOf } from "./tasks.js";
+import { transferButtons } from "./transfer.js";
 import { Work } from "./work.js";
 /** @import { PictureOptions } from "./picture.js" */
 /** @import { Surroundings } from "./work.js" */
@@ -33,6 +34,7 @@ export const sheet = async () => new CSSStyleSheet().replace(await (await fetche
  * @property {string | null} asked the value of the setting: a task, or nothing for the first one that isn't solved
  * @property {boolean} ownsAddress whether it is the whole page, with all tasks
  * @property {() => void} missed hears of a failed download, whose file may be gone with its version
+ * @property {import("./transfer.js").Transfer} transfer
  */
 
 /**
@@ -42,7 +44,10 @@ export const sheet = async () => new CSSStyleSheet().replace(await (await fetche
  * @param {Place & Pick<Surroundings, "student" | "page" | "codeFor" | "tell"> & Pick<PictureOptions, "tag" | "theme" | "language" | "programOf">} how
  * @returns the playground with the learner's servers, and a function that cleans up
  */
-export async function mount(place, { asked, ownsAddress, missed, student, theme, page, tag, language, programOf, codeFor, tell }) {
+export async function mount(
+  place,
+  { asked, ownsAddress, missed, student, theme, page, tag, language, programOf, codeFor, transfer, tell },
+) {
   const store = storeOf(student);
   const sandbox = new Sandbox(place, language, missed);
   const isSolved = (/** @type {string} */ name) => store.solved(name) !== undefined;
@@ -64,6 +69,8 @@ export async function mount(place, { asked, ownsAddress, missed, student, theme,
   const nav = make("nav", { "aria-label": tr("Exercises") });
   const notice = make("div", { className: "notice", role: "alert" });
   const elsewhere = make("a", { href: `${page}?at=test/`, className: "elsewhere" }, tr("Test your own Raft"));
+  const files = window === parent && transferButtons(store, transfer, notice, () => arrive(wanted));
+  const links = ownsAddress && make("div", { className: "links" }, files || [], elsewhere);
   const parts = make("div", { className: "work" });
   const left = make("div", { className: "left" }, ownsAddress && make("header", {}, make("b", {}, tr("Write Raft")), nav), parts);
   const stage = make(
@@ -73,7 +80,7 @@ export async function mount(place, { asked, ownsAddress, missed, student, theme,
     picture.element,
   );
   const divider = dividerOf(tr("Height of the result"), "--pane", { isVertical: false, percent: 33 });
-  const right = make("div", { className: "right" }, ownsAddress && elsewhere, pane.element, divider, picture.above, stage);
+  const right = make("div", { className: "right" }, links, pane.element, divider, picture.above, stage);
   const main = make(
     "div",
     { className: "halves" },

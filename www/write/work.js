@@ -43,10 +43,12 @@ export class Work {
   #next;
   #draft;
   #editor;
-  /** Code from a link doesn't run before the visitor has agreed. */
+  /** Code from a link or a file doesn't run before the visitor has agreed. */
   #isAgreed;
   /** The learner's parts of earlier exercises. Homework is checked with our solutions around it. */
   #solved;
+  /** @type {(string | undefined)[]} The learner's texts of other tasks that this one builds on. */
+  #builtOn;
   /** @type {{ text: string, file: Piece[] } | undefined} The latest run. */
   #ran;
   #isRunning = false;
@@ -73,7 +75,6 @@ export class Work {
     this.#name = name;
     this.#around = around;
     this.#next = next;
-    this.#isAgreed = linked === undefined && !store.isFromLink(name);
     // The editor shows them as they are now.
     const solved = new Map(Array.from({ length: Number(name) }, (_, at) => [String(at), store.solved(String(at))]));
     this.#solved = student || linked !== undefined ? undefined : (/** @type {string} */ name) => solved.get(name);
@@ -88,6 +89,8 @@ export class Work {
       warn: (words) => fill(this.#warning, words),
     });
     this.#draft = draft;
+    this.#builtOn = [...(this.#solved ? solved.values() : []), own && raft];
+    this.#isAgreed = linked === undefined && !store.isFromLink(name) && !store.isFromFile([draft.text, ...this.#builtOn]);
     this.#editor = new Editor(this.#file(), {
       label: exercise ? tr("Your part of the code") : tr("Your Raft"),
       root,
@@ -126,9 +129,10 @@ export class Work {
     pane.reset();
     if (this.#isAgreed) return void this.#run();
     this.#runButton.classList.add("main");
-    const { isLinked } = this.#draft;
+    const { isLinked, text } = this.#draft;
+    const isFromFile = !isLinked && this.#around.store.isFromFile([text, ...this.#builtOn]);
     pane.show("", [
-      make("h3", {}, tr("This code came with a link")),
+      make("h3", {}, isFromFile ? tr("Some of this code came from a file") : tr("This code came with a link")),
       paragraph(
         sentences([
           tr("It runs only if you choose Run, in a sandbox without any access to this page or the network."),
@@ -184,6 +188,12 @@ export class Work {
   #replace(text, isOwnWish) {
     this.#editor.set(text);
     fill(this.#warning);
+    if (this.#around.store.isFromFile([text])) {
+      this.#isAgreed = false;
+      clearTimeout(this.#pause);
+      if (this.#isRunning) this.#stop();
+      return this.begin();
+    }
     if (isOwnWish && this.#isAgreed) return void this.#run();
     // The other tab runs it.
     if (!isOwnWish && !this.#isRunning) this.#progress.textContent = tr("Changed in another tab.");
@@ -211,7 +221,7 @@ export class Work {
     const ran = { text: this.#draft.text, file: this.#file() };
     this.#ran = ran;
     clearTimeout(this.#pause);
-    if (!this.#isAgreed && !this.#draft.isLinked) store.save(this.#name, { isFromLink: undefined });
+    if (!this.#isAgreed && !this.#draft.isLinked) store.agree(this.#name, [ran.text, ...this.#builtOn]);
     this.#isAgreed = true;
     this.#setRunning(true, tr("Running …"));
     const hear = (/** @type {News} */ news) => {

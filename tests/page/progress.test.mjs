@@ -1,0 +1,46 @@
+// The file that takes a learner's work to another device. player/src/progress/file/tests.rs has the rules of the merge.
+import assert from "node:assert/strict";
+import { after } from "node:test";
+import { test } from "./test.mjs";
+import { chooseFile, saved, start } from "./visit.mjs";
+import { learner, result, textIn } from "./writing.mjs";
+
+const { browser, site, stop } = await start();
+after(stop);
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const load = (page, buffer) =>
+  chooseFile(page, { name: "a.txt", mimeType: "text/plain", buffer }, () => button(page, "Load progress").press("Enter"));
+
+/** A browser with a finished lesson and a text for exercise 1. */
+function device(path, lesson, task) {
+  const stored = { progress: `raft-progress 1\ndone ${lesson}\n`, write: JSON.stringify({ 1: task }) };
+  const localStorage = Object.entries(stored).map(([name, value]) => ({ name: `raft-playground ${name}`, value }));
+  const origins = [{ origin: new URL(site.url).origin, localStorage }];
+  return learner(browser, site.url + path, { storageState: { cookies: [], origins } });
+}
+
+test("Learn and Write Raft load each other's file, keep the work of both, and run its code only after Run", async () => {
+  const [learn, code] = await Promise.all([
+    device("?at=learn/", "basics-1-crash", { text: "return true;", savedAt: 2 }),
+    device("?write=1", "election-first", { text: "return false;", savedAt: 1 }),
+  ]);
+  const { page } = code;
+  await result(page);
+  await load(page, (await saved(learn.page, () => button(learn.page, "Save progress").press("Enter"))).bytes);
+  await page.getByText(/^Added from the file: finished lessons \(1\), .* versions of code in Write Raft \(1\)/).waitFor();
+  await page.getByText("Some of this code came from a file").waitFor();
+  assert.equal(await textIn(page), "return true;");
+  await button(page, "Earlier version").click();
+  await button(page, "Run").click();
+  assert.equal((await result(page)).code, "return false;");
+  await button(page, "Earlier version").click();
+  await page.getByText("Some of this code came from a file").waitFor();
+
+  await load(learn.page, Buffer.from("servers 3"));
+  await learn.page.getByText("this isn't a progress file").first().waitFor();
+  await load(learn.page, (await saved(page, () => button(page, "Save progress").press("Enter"))).bytes);
+  await learn.page.getByText("versions of code in Write Raft (1)").first().waitFor();
+  assert.equal(await learn.page.locator(".river .done").count(), 2);
+  assert.deepEqual([...learn.errors, ...code.errors], []);
+});
