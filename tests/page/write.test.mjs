@@ -183,6 +183,28 @@ test("a course page on another site shows one exercise, as an element and in an 
   assert.deepEqual(errors, []);
 });
 
+/** Opens a page with one exercise, 420 px high, and waits for its result. */
+async function embedded(exercise, width) {
+  site.pages.set("/low.html", `<script type=module src="raft-playground.js"></script><raft-playground write=${exercise} style="height: 420px"></raft-playground>`);
+  const { page } = await open("low.html", { viewport: { width, height: 600 } });
+  await result(page);
+  return page;
+}
+
+test("a low embed shows the learner's lines, Run and the headline, which leads to the result", async () => {
+  const page = await embedded(1, 640);
+  const isInside = (selector) => page.locator(selector).boundingBox().then(({ x, y, width, height }) => 0 <= y && y + height <= 428 && x + width <= page.viewportSize().width);
+  await page.locator(".to-result").getByText("S2 votes for S1").waitFor();
+  assert.ok(await isInside(".cm-content"));
+  for (const width of [1100, 360]) {
+    await page.setViewportSize({ width, height: 600 });
+    for (const selector of [".task", ".run", ".to-result"]) assert.ok(await isInside(selector), `${selector} at ${width} px`);
+  }
+  await page.locator(".to-result").click();
+  await page.locator(".to-result").waitFor({ state: "hidden" });
+  assert.ok(await isInside(".result h3"));
+});
+
 test("it works under our policy as a header and from a disk, and says why if a policy forbids its frame", async () => {
   const page = await (await fetch(site.url)).text();
   const [, policy] = page.match(/Content-Security-Policy"\s+content="([^"]+)"/);

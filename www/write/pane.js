@@ -9,6 +9,9 @@ const [RESULT, CONSOLE, VARIABLES] = [0, 1, 2];
 
 export class Pane {
   result = make("div", { className: "result", tabIndex: 0, role: "group", "aria-label": tr("Result") });
+  /** Repeats the headline of the result while that is out of sight, and leads to it. */
+  shortcut = button("", () => this.#visit(), { hidden: true });
+  #sight = new IntersectionObserver((all) => (this.shortcut.hidden = Boolean(all.at(-1)?.isIntersecting)), { threshold: 0.9 });
   #debugger;
   #notes = [make("small"), make("small"), undefined];
   #tabs = [tr("Result"), tr("Console"), tr("Variables")].map((name, at) =>
@@ -58,6 +61,10 @@ export class Pane {
     fill(this.result, content).classList.remove("old");
     this.result.scrollTop = 0;
     this.#note(RESULT, sign);
+    const headline = this.result.querySelector("h3");
+    Object.assign(this.shortcut, { hidden: true, className: `to-result ${headline?.className}`, textContent: headline?.textContent });
+    this.#sight.disconnect();
+    if (headline) this.#sight.observe(headline);
     if (this.#at !== CONSOLE) this.#open(RESULT);
     if (server) this.#debugger.choose(server);
   }
@@ -66,6 +73,12 @@ export class Pane {
   reset() {
     this.#open(RESULT);
     this.show("", []);
+  }
+
+  #visit() {
+    this.#open(RESULT);
+    this.element.scrollIntoView({ block: "nearest" });
+    this.result.focus({ preventScroll: true });
   }
 
   /** @param {number} at @param {string} note */

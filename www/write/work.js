@@ -111,12 +111,13 @@ export class Work {
       exercise && wordsOf(exercise, !student, page),
     );
     const keys = make("small", { id: "keys" }, tr("Ctrl+Enter runs. Esc, then Tab, leaves."));
+    const runner = make("div", { className: "runner" }, this.#runButton, keys, this.#progress, around.pane.shortcut);
     this.parts = [
       this.heading,
       this.#editor.element,
       exercise && choicesOf(exercise, () => draft.text, choose),
       this.#warning,
-      make("div", { className: "acts bar" }, this.#runButton, keys, this.#progress, this.#watch, draft.element),
+      make("div", { className: "acts bar" }, runner, this.#watch, draft.element),
       this.#spoken,
     ];
   }
