@@ -205,6 +205,12 @@ test("a low embed shows the learner's lines, Run and the headline, which leads t
   assert.ok(await isInside(".result h3"));
 });
 
+test("if the learner's candidates never lead, the picture has no leader either", async () => {
+  const page = await embedded(4, 640);
+  await page.locator(".servers [data-caption]").getByText(/^There is no leader, and/).waitFor();
+  await page.locator(".servers").getByText("5 of 5 votes").first().waitFor();
+});
+
 test("it works under our policy as a header and from a disk, and says why if a policy forbids its frame", async () => {
   const page = await (await fetch(site.url)).text();
   const [, policy] = page.match(/Content-Security-Policy"\s+content="([^"]+)"/);

@@ -11,7 +11,7 @@ use crate::{
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Candidate {
     pub(crate) timer: ElectionTimer,
-    granted: ServerSet,
+    pub(crate) granted: ServerSet,
     refused: ServerSet,
     /// Whether this is a Pre-Vote, which does not start a new term.
     pre_vote: bool,

@@ -67,6 +67,26 @@ mod tests {
     }
 
     #[test]
+    fn a_candidate_with_a_majority_leads_only_if_its_log_says_so() {
+        let vote =
+            r#""event":"RequestVote","args":{"term":1,"candidateId":1,"lastLogIndex":0,"lastLogTerm":0}"#;
+        let reply = r#""reply":{"term":1,"voteGranted":true},"currentTerm":1,"votedFor":1"#;
+        let stays = format!(
+            r#"{{"run":"a","servers":3}}
+            {{"time":1,"server":1,"state":"candidate","currentTerm":1,"votedFor":1}}
+            {{"time":2,"server":2,{vote},{reply},"state":"follower"}}
+            {{"time":3,"server":1,"from":2,{vote},{reply},"state":"candidate"}}"#
+        );
+        let leads = format!("{stays}\n{}", r#"{"time":9,"server":1,"state":"leader","currentTerm":1}"#);
+        let mut player = Player::new(Setup::default());
+        let leaders = [stays, leads].map(|log| {
+            player.show_guests(&log, Some(Time::from_micros(5_000)), false).unwrap();
+            player.world().leader()
+        });
+        assert_eq!(leaders, [None, Some(ServerId::new(1))]);
+    }
+
+    #[test]
     fn a_learners_run_opens_at_its_mistake_shows_what_they_committed_and_is_not_acted_on() {
         let (mut player, server) = (Player::new(Setup::default()), ServerId::new(1));
         player.show_guests(LOG, None, false).unwrap();

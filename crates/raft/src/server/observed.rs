@@ -37,6 +37,13 @@ pub enum ObservedRole {
 }
 
 impl Server {
+    /// Gives a candidate a vote that doesn't make it leader, even if it completes a majority.
+    pub fn imitate_vote(&mut self, voter: ServerId) {
+        if let Role::Candidate(candidate) = &mut self.role {
+            candidate.granted.insert(voter);
+        }
+    }
+
     /// Adopts an observed state, and appends the writes that lead there.
     pub fn imitate(&mut self, now: Time, observed: Observed, out: &mut Vec<Effect>) {
         let turn = &mut Turn::new(now, out);

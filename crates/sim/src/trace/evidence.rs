@@ -41,7 +41,7 @@ pub(crate) struct TraceEvidence {
     /// Each vote by term and voter: the candidate, and the first report that shows it.
     pub(super) votes: BTreeMap<(Term, ServerId), (ServerId, u32)>,
     /// The leader of each term, and its last report as that term's leader.
-    pub(super) leaders: BTreeMap<Term, (ServerId, u32)>,
+    pub(crate) leaders: BTreeMap<Term, (ServerId, u32)>,
     pub(super) elections: TraceElections,
     /// The reports with an entry that has the wrong command.
     other_commands: BTreeMap<usize, Mistake>,

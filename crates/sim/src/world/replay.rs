@@ -15,8 +15,8 @@ use std::sync::Arc;
 
 use raft::{
     AppendEntries, AppendEntriesReply, AppendOutcome, Body, Dice, Duration, Entries, Input, LogIndex,
-    Message, ObservedRole, Reason, RequestVote, RequestVoteReply, Round, Server, ServerId, ServerSet, Term,
-    Time, VotePurpose,
+    Message, ObservedRole, Reason, RequestVote, RequestVoteReply, Role, Round, Server, ServerId, ServerSet,
+    Term, Time, VotePurpose,
 };
 
 use super::{Scheduled, World};
@@ -246,6 +246,11 @@ impl World {
             self.record(EventKind::Arrived { id, packet: Packet::Raft(message.clone()) }, out);
             self.record(EventKind::Explained { server, reason }, out);
             Some(reason)
+        } else if self.misses_win(report, &message) {
+            self.network.take(id);
+            self.record(EventKind::Arrived { id, packet: Packet::Raft(message.clone()) }, out);
+            self.step_server(server, out, |server, _, _| server.imitate_vote(message.from));
+            None
         } else {
             let begun = out.len();
             self.deliver(id, out);
@@ -259,6 +264,19 @@ impl World {
             }
             replay.decided[slot(server)] = reason.map(|reason| OwnDecision { reason, request });
         }
+    }
+
+    /// Whether this vote would elect our own server, although the logged one stays a candidate and no line shows a leader
+    /// of its term.
+    fn misses_win(&self, report: &Report, Message { from, term, body, .. }: &Message) -> bool {
+        let (Some(raft), Some(replay)) = (self.server(report.server), &self.replay) else { return false };
+        let Role::Candidate(candidate) = raft.role() else { return false };
+        let votes = candidate.granted().union(ServerSet::from_iter([*from]));
+        matches!(body, Body::RequestVoteReply(RequestVoteReply { vote_granted: true, pre_vote: false, .. }))
+            && raft.state().current_term() == *term
+            && raft.state().membership().is_quorum(votes)
+            && (report.after.role, report.after.term) == (Some(SeenRole::Candidate), Some(*term))
+            && !replay.evidence.leaders.contains_key(term)
     }
 
     /// Notes a harmless mistake, if it is the first of its kind.
