@@ -56,6 +56,22 @@ test("a measurement can be stopped and started again, and its points open their 
   assert.deepEqual(errors, []);
 });
 
+test("no labels of a diagram overlap, however narrow it is", async () => {
+  const { page } = await asking(0);
+  for (const index of [0, 2, 3]) {
+    await page.locator('[data-menu="question"]').selectOption({ index });
+    await control(page, "measure").click();
+    await shows(page, (root) => root.querySelector(".values td"));
+    for (const width of [320, 440]) {
+      await page.locator(".curves").evaluate((curves, width) => (curves.style.width = `${width}px`), width);
+      await shows(page, (root) => root.querySelector(".curves svg").viewBox.baseVal.width === root.querySelector(".curves").clientWidth);
+      const boxes = await page.locator(".curves text").evaluateAll((all) => all.map((text) => ({ ...text.getBoundingClientRect().toJSON(), text: text.textContent })));
+      const overlaps = (a) => boxes.some((b) => a !== b && a.left < b.right && b.left < a.right && Math.abs(a.top - b.top) < 10);
+      assert.deepEqual(boxes.filter(overlaps).map(({ text }) => text), []);
+    }
+  }
+});
+
 test("where the host page forbids workers, the page does the work itself", async () => {
   const { page } = await newPage(browser);
   await page.route("**/worker.js", (route) => route.abort());

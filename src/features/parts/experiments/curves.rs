@@ -187,9 +187,11 @@ const HEIGHT: u64 = 210;
 const LEFT: u64 = 52;
 const RIGHT: u64 = 24;
 const TOP: u64 = 22;
-/// The space for the labels below the horizontal axis. A `ROW` follows for each pair of curves.
+/// The space for the labels below the horizontal axis. The rows of the legend follow.
 const BELOW: u64 = 40;
 const ROW: u64 = 18;
+/// The space for a curve's line, before its name.
+const KEY: u64 = 33;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct CurvesProps {
@@ -237,7 +239,17 @@ fn draw(diagram: &Diagram, width: u64, chosen: &ChosenPoint, on: &Callback<Comma
     let y = |at: u64| TOP + HEIGHT - at.min(SCALE) * HEIGHT / SCALE;
     let points =
         |line: &Polyline| line.path.iter().map(|at| format!("{},{} ", x(at.0), y(at.1))).collect::<String>();
-    let rows = diagram.lines.len().div_ceil(2) as u64;
+    let columns =
+        if diagram.lines.iter().all(|line| KEY + room_for(&line.name) <= width / 2) { 2 } else { 1 };
+    let rows = (diagram.lines.len() as u64).div_ceil(columns);
+    let mut taken = 0;
+    let mut has_room = |middle: u64, name: &str| {
+        let fits = taken + room_for(name) / 2 <= middle;
+        if fits {
+            taken = middle + room_for(name) / 2;
+        }
+        fits
+    };
     let (right, bottom) = (x(SCALE), y(0));
     let size = format!("0 0 {} {}", right + RIGHT, bottom + BELOW + rows * ROW);
     let mut indexes = 0..;
@@ -258,7 +270,9 @@ fn draw(diagram: &Diagram, width: u64, chosen: &ChosenPoint, on: &Callback<Comma
         <svg viewBox={size} role="img" aria-label={format!("{} and {}", diagram.axis_labels[0], diagram.axis_labels[1])}>
             for (at, name) in diagram.x_ticks.iter() {
                 <line class="grid" x1={x(*at).to_string()} x2={x(*at).to_string()} y1={TOP.to_string()} y2={bottom.to_string()} />
-                <text class="across" x={x(*at).to_string()} y={(bottom + 15).to_string()}>{ name }</text>
+                if has_room(x(*at), name) {
+                    <text class="across" x={x(*at).to_string()} y={(bottom + 15).to_string()}>{ name }</text>
+                }
             }
             for (at, name) in diagram.y_ticks.iter() {
                 <line class="grid" x1={LEFT.to_string()} x2={right.to_string()} y1={y(*at).to_string()} y2={y(*at).to_string()} />
@@ -266,24 +280,28 @@ fn draw(diagram: &Diagram, width: u64, chosen: &ChosenPoint, on: &Callback<Comma
             }
             <text x="0" y="11">{ text::capitalize(&diagram.axis_labels[1]) }</text>
             <text class="up" x={right.to_string()} y={(bottom + 31).to_string()}>{ &diagram.axis_labels[0] }</text>
-            for (number, line) in diagram.lines.iter().enumerate() {
+            for (number, line) in (0u64..).zip(&diagram.lines) {
                 <g class={format!("c{number}")}>
                     <polyline points={points(line)} />
                     { for line.dots.iter().map(&mut draw_dot) }
-                    { legend_entry(number as u64, &line.name, width, bottom + BELOW) }
+                    { legend_entry(&line.name, LEFT + number % columns * (width / 2), bottom + BELOW + number / columns * ROW + 6) }
                 </g>
             }
         </svg>
     }
 }
 
-/// The name of a curve, with a piece of its line. There are two in each row.
-fn legend_entry(number: u64, name: &str, width: u64, top: u64) -> Html {
-    let (x, y) = (LEFT + number % 2 * (width / 2), top + number / 2 * ROW + 6);
+/// The width of a label in a wide font, with a gap to the next one.
+fn room_for(label: &str) -> u64 {
+    7 * label.chars().count() as u64 + 8
+}
+
+/// The name of a curve, with a piece of its line.
+fn legend_entry(name: &str, x: u64, y: u64) -> Html {
     html! {
         <>
             <polyline points={format!("{x},{y} {},{y}", x + 26)} />
-            <text class="key" x={(x + 33).to_string()} y={(y + 4).to_string()}>{ name }</text>
+            <text class="key" x={(x + KEY).to_string()} y={(y + 4).to_string()}>{ name }</text>
         </>
     }
 }
