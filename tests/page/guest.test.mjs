@@ -317,6 +317,15 @@ test("a step works while it is out of sight", async () => {
   assert.deepEqual(errors, []);
 });
 
+test("in print, a dark playground is on white, and entries keep their fills", async () => {
+  const { page } = await openPage(playground("scenario=log-figure-8 theme=dark"));
+  await page.locator("td.cell").first().waitFor();
+  await page.emulateMedia({ media: "print" });
+  const styles = await look(page, (root) => [root.host, root.querySelector("td.cell")].map((one) => ({ ...getComputedStyle(one) })));
+  assert.equal(styles[0].backgroundColor, "rgb(255, 255, 255)");
+  assert.deepEqual([styles[1].colorScheme, styles[1].printColorAdjust], ["light", "exact"]);
+});
+
 test("in print there are the stage and its link, but no buttons", async () => {
   const { page, errors } = await openPage(
     `<p>As we see:</p>${playground("seed=3 servers=3 paused")}
