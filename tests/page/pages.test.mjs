@@ -131,6 +131,24 @@ test("a chapter prints as a handout with the answers at the end, however it was 
   }
 });
 
+test("a lesson prints whole, with its title and its pictures, however it was reached", async () => {
+  const sizes = [];
+  for (const from of ["learn/log-figure-8/", "chapter/safety/"]) {
+    const { page, close } = await open(from, FIRST);
+    if (from.startsWith("chapter")) await page.locator('raft-playground a[href$="learn/log-figure-8/"]').first().click();
+    await page.locator("#text.lesson").waitFor();
+    await page.waitForFunction(() => document.querySelector("#site .down"), null, { polling: 20 });
+    await page.emulateMedia({ media: "print" });
+    assert.equal(await page.locator("raft-playground").isVisible(), false);
+    await page.evaluate(() => addEventListener("beforeprint", () => (window.printed = document.body.innerText)));
+    sizes.push((await page.pdf()).length);
+    assert.match(await page.evaluate(() => window.printed), /Figure 8, with the rule[^]*The answer[^]*You now know/);
+    assert.equal(await page.locator("#text [open]").count(), 0, "the answers are folded again");
+    await close();
+  }
+  assert.ok(Math.abs(sizes[1] / sizes[0] - 1) < 0.02, `both have the same pictures, so about the same size: ${sizes}`);
+});
+
 test("the recaps of all chapters print on the two sides of one sheet", async () => {
   const { page } = await open("recap/", FIRST);
   await page.locator("#text .recaps").waitFor({ state: "attached" });

@@ -63,16 +63,37 @@ function styled() {
   return new Promise((resolve) => link.addEventListener("load", resolve));
 }
 
-/** Only the parser of a page attaches shadow roots by itself, and not in the oldest browsers that we support. */
-function attachFigures() {
+/**
+ * Only the parser of a page attaches shadow roots by itself, and not in the oldest browsers that we support.
+ *
+ * @param {CSSStyleSheet[]} sheets
+ */
+function attachFigures(...sheets) {
   for (const template of document.querySelectorAll("template")) {
     if (!template.hasAttribute("shadowrootmode")) continue;
-    template.parentElement?.attachShadow({ mode: "closed" }).append(template.content);
+    const shadow = template.parentElement?.attachShadow({ mode: "closed" });
+    shadow?.adoptedStyleSheets.push(...sheets);
+    shadow?.append(template.content);
     template.remove();
   }
 }
 attachFigures();
 const inSight = new IntersectionObserver((all) => all.some((one) => one.isIntersecting) && attachFigures(), { rootMargin: "-2px" });
+
+// On paper, a lesson is whole: unfolded, and with the pictures that were never in sight.
+addEventListener("beforeprint", () => {
+  for (const folded of document.querySelectorAll("#text.lesson details:not([open])")) {
+    folded.toggleAttribute("open");
+    addEventListener("afterprint", () => folded.removeAttribute("open"), { once: true });
+  }
+  if (!document.querySelector("#text template")) return;
+  // The browser prints as soon as this returns, so only a synchronous request is in time.
+  const [request, sheet] = [new XMLHttpRequest(), new CSSStyleSheet()];
+  request.open("GET", new URL("site/figure.css", root), false);
+  request.send();
+  sheet.replaceSync(request.responseText);
+  attachFigures(sheet);
+});
 
 // Keys scroll the text while it has most of the window. Otherwise they would be shortcuts of a playground that is out of sight.
 addEventListener(
