@@ -446,6 +446,8 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
         const view = await WRITE_IN[this.#language]();
         const styles = await Promise.all([this.#style ?? sheet(), view.sheet(), parsed()]);
         if (run !== this.#run) return this.#instead();
+        // Nothing has observed the attribute so far.
+        if (asked !== new URLSearchParams(this.#query(["write"])).get("write")) return this.#start();
         this.#root.adoptedStyleSheets = [baseSheet(), ...styles.slice(0, 2)];
         this.#show(place);
         this.#wear();

@@ -15,7 +15,7 @@ const ICONS = [192, 512].map((size) => ({ src: `site/icon-${size}.png`, sizes: `
 const NEVER = /^(raft-playground\.html|404\.html|version\.txt|host\.js|service-worker\.js|npm\/|\.)/;
 /** In a language's folder. A chapter's text only repeats its lessons. */
 const WHOLE = /^(site\/|glossary\/$|(learn|recap|paper)\/.*text\.html$)/;
-const BASE = /^(offline\/|manifest\.json|site\/(shell-\d\.html|text\.css|keep\.js|offline\.js))$/;
+const BASE = /^(offline\/|manifest\.json|site\/(shell-\d\.html|(text|figure)\.css|\w+\.js))$/;
 /** In the top folder. */
 const SHARED_BASE = ["raft-playground.js", "header.js", "header.css"];
 const SHARED_WHOLE = ["write/frame.html", "paxos/"];
