@@ -104,7 +104,7 @@ const JOURNEYS = {
     await clickOn(browser, '.card [data-control="crash"]');
     await browser.until((words) => document.querySelector("raft-playground").shadowRoot.textContent.includes(words), "S4 has crashed");
     await browser.goTo(`${site.url}learn/basics-1-crash/`);
-    await browser.until(find, ".lesson-top");
+    await browser.until(state);
     for (let steps = 0; !(await browser.run(find, ".quiz")); steps += 1) {
       assert.ok(steps < 9, "there is a question");
       await clickOn(browser, '[data-control="next-sentence"]');

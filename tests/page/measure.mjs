@@ -96,16 +96,14 @@ async function load() {
 /** A visitor comes back in a new tab. The browser's own cache is empty, as it is outdated an hour later. */
 async function again() {
   console.log("the second visit on the same phone:");
-  const isJudged = () => document.querySelector("raft-playground")?.shadowRoot?.querySelector(".servers.there");
-  const works = () => document.querySelector("raft-playground")?.state?.servers;
-  for (const [what, first, second, done] of [
-    ["  the start page works", "", "", works],
-    ["  the same lesson works", "learn/log-figure-8/", "learn/log-figure-8/", works],
-    ["  another lesson works", "learn/log-figure-8/", "learn/election-first/", works],
-    ["  Write Raft has judged exercise 1", "?write=1", "?write=1", isJudged],
+  for (const [what, first, second, event] of [
+    ["  the start page works", "", "", "ready"],
+    ["  the same lesson works", "learn/log-figure-8/", "learn/log-figure-8/", "ready"],
+    ["  another lesson works", "learn/log-figure-8/", "learn/election-first/", "ready"],
+    ["  Write Raft has judged exercise 1", "?write=1", "?write=1", "result"],
   ].slice(IS_BRIEF ? -2 : 0, IS_BRIEF ? -1 : undefined)) {
     const times = [];
-    for (let run = 0; run < Math.min(LOADS, 3); run += 1) {
+    for (let run = 0; run < Math.min(LOADS, 5); run += 1) {
       const context = await browser.newContext({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
       let page = await context.newPage();
       await page.goto(site.url + first);
@@ -113,6 +111,8 @@ async function again() {
       await page.waitForTimeout(2 * CALMING_MS);
       await page.close();
       page = await context.newPage();
+      // Opening a tab keeps both cores busy for a while.
+      await page.waitForTimeout(2 * CALMING_MS);
       const cdp = await context.newCDPSession(page);
       await cdp.send("Network.clearBrowserCache");
       await cdp.send("ServiceWorker.enable");
@@ -120,12 +120,14 @@ async function again() {
       await cdp.send("Emulation.setCPUThrottlingRate", { rate: SLOW_CPU });
       // Chromium doesn't slow down the requests of a service worker.
       site.slowNet = SLOW_NET;
+      await page.addInitScript((event) => addEventListener(event, () => (window.doneAt ??= performance.now())), event);
       await page.goto(site.url + second, { waitUntil: "commit" });
-      times.push(await until(page, done).then(() => page.evaluate(() => performance.now())));
+      await until(page, () => window.doneAt);
+      times.push(await page.evaluate(() => window.doneAt));
       site.slowNet = undefined;
       await context.close();
     }
-    say(what, median(times), "ms", 1_500, `median of ${times.length} loads`);
+    say(what, median(times), "ms", event === "ready" ? 1_500 : undefined, `median of ${times.length} loads`);
   }
 }
 

@@ -24,6 +24,8 @@ export const { version: VERSION, languages: LANGUAGES, others: OTHERS, program: 
 export const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
 export const TOP = worker.registration.scope;
 
+export const FIRST_FILE = `${VERSION}/playground_bg.wasm`;
+
 const KNOWN = new Set([...OTHERS, ...Object.values(LANGUAGES).flatMap(({ places, whole }) => [...places, ...whole])]);
 
 /** The version that an address, a page or a script names. @param {string} text */
@@ -63,8 +65,11 @@ export function shellFor(path) {
  */
 export function withNeeds(paths) {
   const pages = paths.filter((path) => !versionIn(path) && /(^|\/|\.html)$/.test(path));
-  const program = paths.includes(`${VERSION}/playground_bg.wasm`) ? PROGRAM : [];
-  return [...new Set([...pages.flatMap((page) => LANGUAGES[languageOf(page)].base), ...program, ...paths.filter(isKnown)])];
+  // A shell stands in for a place, and fetches its text.
+  const files = paths.map((path) => (shellFor(path) ? `${path}text.html` : path)).filter(isKnown);
+  return [
+    ...new Set([...pages.flatMap((page) => LANGUAGES[languageOf(page)].base), ...(paths.includes(FIRST_FILE) ? PROGRAM : []), ...files]),
+  ];
 }
 
 /**

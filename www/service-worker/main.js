@@ -4,12 +4,9 @@
 // version in the address of each file, so it still gets its own.
 import { clientsClaim } from "workbox-core";
 import { registerRoute } from "workbox-routing";
-import { isKnown, LANGUAGES, pathOf, shellFor, VERSION, versionIn, withNeeds, worker } from "./files.js";
-import { isOfStorage, isOurs, isWanted, missing, remove, report, serving, store, stored, takeOver, tidy, want } from "./storage.js";
+import { FIRST_FILE, isKnown, LANGUAGES, pathOf, shellFor, VERSION, versionIn, withNeeds, worker } from "./files.js";
+import { isOfStorage, isWanted, missing, remove, report, serving, store, stored, takeOver, tidy, want } from "./storage.js";
 /** @import { Question, Status } from "../site/protocol.js" */
-
-/** A page with its first picture is worth this long a wait. After that, a shell stands in for it. */
-const PATIENCE_MS = 800;
 
 worker.addEventListener("install", (event) => {
   // After a failed download the old version stays, whole. After a failure of the cache it would stay for ever.
@@ -36,11 +33,13 @@ registerRoute(
 registerRoute(
   ({ request }) => isKnown(pathOf(request.url)),
   async ({ request, event }) => {
-    const answer = serving.handle({ request, event });
-    const shell = request.mode === "navigate" && (await stored(shellFor(pathOf(request.url) ?? "")));
-    if (!shell) return answer;
-    const page = answer.then(async (page) => ((await isOurs(request, page)) ? page : shell)).catch(() => shell);
-    return Promise.race([page, new Promise((resolve) => setTimeout(resolve, PATIENCE_MS, shell))]);
+    const path = pathOf(request.url) ?? "";
+    // With the program at hand, a first picture and a text would only delay it.
+    const shell = request.mode === "navigate" && (await stored(FIRST_FILE)) && (await stored(shellFor(path)));
+    // The program asks for its lesson only when it has started.
+    const lesson = shell && path.match(/(?<=learn\/)[\w-]+/)?.[0];
+    if (lesson) event.waitUntil(serving.handle({ request: `${VERSION}/lessons/${lesson}.raft`, event }).catch(() => {}));
+    return shell || serving.handle({ request, event });
   },
 );
 

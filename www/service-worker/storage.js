@@ -31,7 +31,7 @@ export async function report(error) {
  * @param {Request} request
  * @param {Response} response
  */
-export async function isOurs(request, response) {
+async function isOurs(request, response) {
   if (response.status !== 200) return false;
   const isText = /html|javascript/.test(response.headers.get("content-type") ?? "");
   const named = isText && versionIn(await response.clone().text());
