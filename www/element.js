@@ -19,7 +19,7 @@ import { giveBack, handOnWheel, isSecondClick, keepKey, outliveTranslation } fro
 import { baseSheet, button, choices, element, linkLine, loading, paragraph, poster, preformatted, save, screen, without } from "./screens.js";
 import { followRoutes, pathIn } from "./site.js";
 import { watchSight, whenNear } from "./sight.js";
-import { newerVersion, reload, renewPage, successorIn } from "./version.js";
+import { isStored, newerVersion, reload, renewPage, successorIn } from "./version.js";
 
 const PANIC = "raft-playground-panic";
 /** The visitor asks to reload the page (src/features/loading.rs). */
@@ -43,6 +43,7 @@ const KEEPING_PART = 1 / 10;
 const THEMES = [null, "auto", "light", "dark"];
 /** After a failed download. */
 const WHAT_TO_DO = "Check your connection and try again. If that doesn't help, reload the page.";
+const NOT_STORED = "It isn't stored on this device, and there is no connection. When you have one, reload the page. Offline, in the menu, stores the whole course.";
 /** Changing these keeps the cluster. */
 const ADAPTABLE = ["speed", "panels", "controls"];
 /** A scenario inside the element. */
@@ -372,14 +373,18 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
     #start(seed, open) {
       this.#stop();
       this.#readAddress();
-      const settings = new URLSearchParams(this.#query(["write", "lang"]));
-      const task = settings.get("write");
-      this.#language = languageFor(settings.get("lang"));
+      const task = this.#task;
+      this.#language = languageFor(new URLSearchParams(this.#query(["lang"])).get("lang"));
       const coming = task === null ? this.#begin(seed, open) : this.#beginWriting(task);
       this.#coming = coming;
       // Callers get the error from the promise. Without a caller, it is shown on the page.
       coming.catch(() => {});
       return coming;
+    }
+
+    /** The task of Write Raft; null for a playground. */
+    get #task() {
+      return new URLSearchParams(this.#query(["write"])).get("write");
     }
 
     /** Loads the instance of the program that speaks the language of this run. */
@@ -447,7 +452,7 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
         const styles = await Promise.all([this.#style ?? sheet(), view.sheet(), parsed()]);
         if (run !== this.#run) return this.#instead();
         // Nothing has observed the attribute so far.
-        if (asked !== new URLSearchParams(this.#query(["write"])).get("write")) return this.#start();
+        if (asked !== this.#task) return this.#start();
         this.#root.adoptedStyleSheets = [baseSheet(), ...styles.slice(0, 2)];
         this.#show(place);
         this.#wear();
@@ -825,8 +830,9 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
         for (const style of [sheet, panels, tools]) style.forget(style.attempt);
         this.#start();
       });
-      const said = screen("The playground could not be loaded", [
-        paragraph(`The download failed, or this browser is too old. ${WHAT_TO_DO}`),
+      const isUnstored = isStored() && error instanceof TypeError;
+      const said = screen(`${this.#task === null ? "The playground" : "Write Raft"} could not be loaded`, [
+        paragraph(isUnstored ? NOT_STORED : `The download failed, or this browser is too old. ${WHAT_TO_DO}`),
         preformatted(message),
         again,
       ]);

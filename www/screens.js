@@ -24,7 +24,7 @@ export const baseSheet = lazily(() => {
     .waiting svg { flex: 0 1 88px; min-height: 0; max-width: 60%; }
     .waiting p { margin: 0; }
     .waiting strong { overflow-wrap: anywhere; }
-    .waiting button {
+    .waiting button, .screen button {
       min-height: 44px; padding: .4em 1.4em; border: 1px solid; border-radius: 99px; cursor: pointer;
       font: inherit; font-weight: 600; color: ButtonText; background: ButtonFace;
     }
@@ -40,7 +40,6 @@ export const baseSheet = lazily(() => {
     .screen pre { white-space: pre-wrap; overflow-wrap: anywhere; }
     .screen p { margin: .6em 0; }
     .screen .choices { display: flex; flex-wrap: wrap; gap: .6em; margin: 1em 0; }
-    .screen .choices button { min-height: 44px; }
   `);
   return sheet;
 });

@@ -94,16 +94,23 @@ test("what was opened once opens again without a network, with any query, and a 
     await later.goto(host.url + path);
     await lessonWorks(later, name);
   }
+
+  await later.goto(`${host.url}?write=1`);
+  await later.getByText("It isn't stored on this device").waitFor();
+  await later.goto(`${host.url}glossary/`);
+  host.isDown = false;
+  await named(later, "Try again").click();
+  await later.getByRole("heading", { name: "Glossary" }).waitFor();
 });
 
 test("Make available offline stores all lessons, the tools and Write Raft, whose sandboxed frame bypasses the worker", async () => {
   const { host, page, errors } = await visitor();
   await page.goto(`${host.url}offline/`);
-  await says(page, /The download has at most [23]\.\d MB, and takes \d+\.\d MB/);
+  await says(page, /This downloads about 3\.\d MB, and needs \d+\.\d MB/);
   assert.deepEqual(await axeFindings(page), []);
   await named(page, "Make available offline").press("Enter");
   await page.getByRole("progressbar").waitFor();
-  await says(page, "Everything is available offline");
+  await says(page, "The course is available offline");
   await page.locator("#remove:focus").waitFor();
   assert.deepEqual(
     host.asked.filter((path) => /zh/.test(path)),
@@ -135,7 +142,7 @@ test("Make available offline stores all lessons, the tools and Write Raft, whose
 
   await page.goto(`${host.url}offline/`);
   await named(page, "Remove the offline copy").click();
-  await named(page, "Make available offline").waitFor();
+  await says(page, "was removed");
   assert.equal(
     await page.evaluate(async (file) => Boolean(await caches.match(file)), `${host.url}${host.version}/playground_bg.wasm`),
     false,

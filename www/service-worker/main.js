@@ -4,7 +4,7 @@
 // version in the address of each file, so it still gets its own.
 import { clientsClaim } from "workbox-core";
 import { registerRoute } from "workbox-routing";
-import { FIRST_FILE, isKnown, LANGUAGES, pathOf, shellFor, VERSION, versionIn, withNeeds, worker } from "./files.js";
+import { FIRST_FILE, isKnown, LANGUAGES, languageOf, pathOf, shellFor, TOP, VERSION, versionIn, withNeeds, worker } from "./files.js";
 import { isOfStorage, isWanted, missing, remove, report, serving, store, stored, takeOver, tidy, want } from "./storage.js";
 /** @import { Question, Status } from "../site/protocol.js" */
 
@@ -39,9 +39,17 @@ registerRoute(
     // The program asks for its lesson only when it has started.
     const lesson = shell && path.match(/(?<=learn\/)[\w-]+/)?.[0];
     if (lesson) event.waitUntil(serving.handle({ request: `${VERSION}/lessons/${lesson}.raft`, event }).catch(() => {}));
-    return shell || serving.handle({ request, event });
+    return shell || serving.handle({ request, event }).catch(() => instead(request));
   },
 );
+
+/** A page that isn't stored and can't be downloaded leads to the page that explains this. @param {Request} request */
+async function instead({ url, mode }) {
+  for (const folder of mode === "navigate" ? [languageOf(pathOf(url) ?? ""), ...Object.keys(LANGUAGES)] : []) {
+    if (await stored(`${folder}offline/`)) return Response.redirect(`${TOP}${folder}offline/?${new URLSearchParams({ missed: url })}`);
+  }
+  return Response.error();
+}
 
 /** Counts the requests to store or remove a copy, so that a later one stops an earlier one. */
 let turn = 0;

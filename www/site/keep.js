@@ -6,7 +6,7 @@ import { cachePrefix } from "./protocol.js";
 const link = /** @type {HTMLAnchorElement} */ (document.querySelector('#site [data-control="offline"]'));
 /** The folder of the page's language; empty for English. */
 export const folder = link.dataset.language ?? "";
-const top = link.href.slice(0, -`${folder}offline/`.length);
+export const top = link.href.slice(0, -`${folder}offline/`.length);
 const script = `${top}service-worker.js`;
 const version = new URL(import.meta.url).searchParams.get("v") ?? "";
 

@@ -3,7 +3,7 @@ import { tr } from "../tr.js";
 /** @import { Question, Status } from "./protocol.js" */
 
 /** @type {typeof import("./keep.js")} The header loads it, too, so it isn't in this bundle. */
-const { failureText, folder, registered, worker } = await import(import.meta.url.replace(/offline(?=\.js(\?|$))/, "keep"));
+const { failureText, folder, registered, top, worker } = await import(import.meta.url.replace(/offline(?=\.js(\?|$))/, "keep"));
 
 const by = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const [said, count, storeButton, removeButton] = ["stored", "count", "store", "remove"].map(by);
@@ -38,8 +38,9 @@ function show({ files = 0, missing = files, size, download, isWanted, failure, i
   if (isStoring) say(tr("Storing …"));
   else if (isInterrupted) say(tr(`The download has stopped at ${done} of ${files} files. Check your connection, and try again.`));
   else if (failure) say(failureText(failure));
-  else if (isWhole) say(tr(`Everything is available offline. It takes ${megabytes(size)} MB on this device.`));
-  else say(tr(`The download has at most ${megabytes(download)} MB, and takes ${megabytes(size)} MB on this device.`));
+  else if (isWhole) say(tr(`The course is available offline. Its files have ${megabytes(size)} MB.`));
+  else if (action === "remove") say(tr("The offline copy was removed."));
+  else say(tr(`This downloads about ${megabytes(download)} MB, and needs ${megabytes(size)} MB of space.`));
   said.classList.toggle("whole", Boolean(isWhole));
   Object.assign(bar, { max: files, value: done });
   count.textContent = tr(`${done} of ${files} files`);
@@ -55,6 +56,13 @@ function show({ files = 0, missing = files, size, download, isWanted, failure, i
 /** A screen reader repeats each change. @param {string} text */
 function say(text) {
   if (said.textContent !== text) said.textContent = text;
+}
+
+// The worker leads here from a page that it can't get.
+const missed = new URLSearchParams(location.search).get("missed");
+if (missed?.startsWith(top)) {
+  by("missed").hidden = false;
+  by("missed").querySelector("a")?.setAttribute("href", missed);
 }
 
 storeButton.addEventListener("click", () => {

@@ -123,6 +123,12 @@ export class Picture {
     this.#move();
   }
 
+  /** Hides the run of other code. */
+  clear() {
+    this.#film = null;
+    this.element.classList.remove("there");
+  }
+
   /** @param {Chart | undefined} chart */
   setChart(chart) {
     this.#chart = chart;

@@ -130,6 +130,7 @@ export class Work {
     pane.reset();
     if (this.#isAgreed) return void this.#run();
     this.#runButton.classList.add("main");
+    picture.clear();
     const { isLinked, text } = this.#draft;
     const isFromFile = !isLinked && this.#around.store.isFromFile([text, ...this.#builtOn]);
     pane.show("", [

@@ -16,9 +16,9 @@ const NEVER = /^(raft-playground\.html|404\.html|version\.txt|host\.js|service-w
 /** In a language's folder. A chapter's text only repeats its lessons. */
 const WHOLE = /^(site\/|glossary\/$|(learn|recap|paper)\/.*text\.html$)/;
 const BASE = /^(offline\/|manifest\.json|site\/(shell-\d\.html|(text|figure)\.css|\w+\.js))$/;
-/** In the top folder. */
+/** In the top folder. The manual comes without its pictures. */
 const SHARED_BASE = ["raft-playground.js", "header.js", "header.css"];
-const SHARED_WHOLE = ["write/frame.html", "paxos/"];
+const SHARED_WHOLE = /^(write\/frame\.html|paxos\/|manual\/(.*\/)?)$/;
 /** In the folder of the version. After a reload, the part `sessions` opens the run again. */
 const PROGRAM = /\/(playground\.(js|css)|panels\.css|playground-tools\.css|playground-sessions\.\w+\.wasm)$/;
 
@@ -41,7 +41,7 @@ export async function addOffline(dist, site) {
       paths.filter((path) => path.startsWith(folder) && pattern.test(path.slice(folder.length)));
     const base = [...SHARED_BASE, ...own(BASE)];
     const program = paths.filter((path) => path.startsWith(site.version) && isFor(tag, path));
-    const whole = [...new Set([...base, ...SHARED_WHOLE, ...program, ...own(WHOLE)])];
+    const whole = [...new Set([...base, ...paths.filter((path) => SHARED_WHOLE.test(path)), ...program, ...own(WHOLE)])];
     const bytes = whole.map((path) => contents.get(path) ?? Buffer.alloc(0));
     const sum = (/** @type {Buffer[]} */ all) => all.reduce((sum, { length }) => sum + length, 0);
     return {

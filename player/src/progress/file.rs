@@ -147,6 +147,11 @@ fn news(before: &str, after: &str, versions: usize) -> String {
         kinds.into_iter().filter(|(count, _)| 0 < *count).map(|(_, words)| words).collect();
     if added.is_empty() {
         tr!("The file was loaded. This browser already had all of its lessons, tests and code.")
+    } else if 0 < versions {
+        tr!(
+            "Added from the file: {}. Where a task had code here, too, you see the newer one, and Earlier version shows the other.",
+            language::list(&added)
+        )
     } else {
         tr!("Added from the file: {}.", language::list(&added))
     }

@@ -58,7 +58,9 @@ fn old_and_new_files_open_whole_and_a_reader_of_old_ones_ignores_the_new_lines()
 fn loading_says_what_was_new() {
     let mut stored = loaded(OLD_FILE, Stored::new());
     let mut load = || load_with(usize::MAX, NEW_FILE, &mut stored).unwrap();
-    assert_eq!(load(), "Added from the file: versions of code in Write Raft (3).");
+    assert!(
+        load().starts_with("Added from the file: versions of code in Write Raft (3). Where a task had code")
+    );
     assert!(load().contains("already had"));
 }
 
