@@ -16,7 +16,7 @@ after(() => browser.close());
 async function visitor({ isCached = false } = {}) {
   const host = await startHost();
   host.isCached = () => isCached;
-  return { host, ...(await learner(browser, undefined, { firstVisit: true, prefetches: true, serviceWorkers: "allow" })) };
+  return { host, ...(await learner(browser, undefined, { firstVisit: true, prefetches: true, stores: true })) };
 }
 
 /** Waits until the worker controls the page, and has all that the page has downloaded. */

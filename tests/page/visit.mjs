@@ -34,12 +34,12 @@ export async function start(how) {
  * A new empty page. Time in its playgrounds passes only while a test waits in `until` or `pass`. With `realFrames`, and in
  * iframes, the browser runs the frames, and timers end only in `elapse`. `errors` collects the errors of the page.
  * The tools are open and the site's header is gone, unless it is a `firstVisit`. Only with `prefetches` does it download
- * anything in advance, which arrives when it likes.
+ * anything in advance, which arrives when it likes, and only with `stores` does it get its service worker.
  */
-export async function newPage(browser, { realFrames = false, firstVisit = false, prefetches = false, ...options } = {}) {
-  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, serviceWorkers: "block", ...options });
+export async function newPage(browser, { realFrames = false, firstVisit = false, prefetches = false, stores = false, ...options } = {}) {
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, ...options });
   context.setDefaultTimeout(LIMIT_MS);
-  const scripts = [installTimers, liftShield, !realFrames && installClock, !firstVisit && showAllTools, !prefetches && saveData].filter(Boolean);
+  const scripts = [installTimers, liftShield, !realFrames && installClock, !firstVisit && showAllTools, !prefetches && saveData, !stores && withoutWorker].filter(Boolean);
   await context.addInitScript(scripts.map((script) => `(${script})();`).join("\n"));
   const page = await context.newPage();
   if (SLOWDOWN > 1) {
@@ -74,6 +74,11 @@ function liftShield() {
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(":root { --shield-time: 0s }");
   document.adoptedStyleSheets = [sheet];
+}
+
+/** In the page: Playwright's own way to block service workers throws in a sandboxed frame. */
+function withoutWorker() {
+  if (window.ServiceWorkerContainer) ServiceWorkerContainer.prototype.register = () => new Promise(() => {});
 }
 
 /** In the page: asks it to download only what is needed. */
