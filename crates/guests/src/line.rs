@@ -37,8 +37,18 @@ pub(crate) enum GuestLine {
 }
 
 impl GuestLine {
+    /// Like [`GuestLine::read`], but it needs no JSON parser for the three most frequent kinds of lines.
     pub(crate) fn read_plain(line: String) -> GuestLine {
-        if line.starts_with("{\"server\":") { GuestLine::Event(line) } else { GuestLine::read(line) }
+        let between = |start, end| line.strip_prefix(start)?.split_once(end)?.0.parse::<u64>().ok();
+        if line.starts_with("{\"server\":") {
+            GuestLine::Event(line)
+        } else if let Some(wait) = between("{\"wait\":", '}') {
+            GuestLine::Wait(Time::from_micros(wait))
+        } else if let Some(to @ 1..=9) = between("{\"dest\":\"n", '"') {
+            GuestLine::Message { to: ServerId::new(to as u8), text: line, caller: None }
+        } else {
+            GuestLine::read(line)
+        }
     }
 
     pub(crate) fn read(line: String) -> GuestLine {
@@ -160,6 +170,19 @@ mod tests {
     #[track_caller]
     fn check(line: &str, expected: &str) {
         assert_eq!(format!("{:?}", GuestLine::read(line.to_owned())), expected);
+    }
+
+    #[test]
+    fn a_plain_line_means_the_same_without_a_parser() {
+        for line in [
+            r#"{"wait":1500}"#,
+            r#"{"wait":1.5}"#,
+            r#"{"dest":"n2","body":{"is":7}}"#,
+            r#"{"dest":"n0","body":{"is":7}}"#,
+            r#"{"disk":"3"}"#,
+        ] {
+            check(line, &format!("{:?}", GuestLine::read_plain(line.to_owned())));
+        }
     }
 
     #[test]

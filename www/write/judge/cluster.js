@@ -66,7 +66,7 @@ export class Cluster {
     /** @type {string[]} */
     const lines = [];
     // After a failure, the judge still gets the lines so far, because it may know the cause.
-    this.#guarded(() => this.servers[number]?.turn(JSON.parse(line), lines));
+    this.#guarded(() => this.servers[number]?.turn(eventIn(line), lines));
     return lines.join("\n");
   }
 
@@ -137,6 +137,12 @@ export class Cluster {
   remark(kind, remark) {
     if (!this.remarks.has(kind)) this.remarks.set(kind, remark);
   }
+}
+
+/** Nearly all lines have only the time, or a message of a server. For these, a pattern is faster than JSON.parse. @param {string} line */
+function eventIn(line) {
+  const [, now, is] = /^\{"now":(\d+)(?:,"message":\{"dest":"n\d","body":\{"is":(\d+)\}\})?\}$/.exec(line) ?? [];
+  return now ? { now: Number(now), message: is && { body: { is: Number(is) } } } : JSON.parse(line);
 }
 
 /** There are fewer than 100 clients. @param {Command} command */

@@ -133,7 +133,10 @@ export function argsOf({ name, args, isPreVote }) {
  */
 export function replyOf({ name, isPreVote }, reply) {
   const answer = RPCS.get(isPreVote ? "RequestVote" : name)?.answer;
-  if (answer && isIndex(reply?.term) && answer in reply) return { term: reply.term, [answer]: Boolean(reply[answer]) };
+  if (answer && isIndex(reply?.term) && answer in reply)
+    return answer === "success"
+      ? { term: reply.term, success: Boolean(reply.success) }
+      : { term: reply.term, voteGranted: Boolean(reply.voteGranted) };
   if (!RPCS.has(name)) return undefined;
   throw new Fault(tr(`\`${name}\` must return \`{ term, ${answer} }\`, but it returned ${quoted(reply)}.`), { sign: "NoResult" });
 }

@@ -34,6 +34,8 @@ export class Server {
   #values = new Map();
   /** @type {Record<string, Anything>} Copies of the variables in `onDisk`. */
   disk = {};
+  /** The terms in its log, as a text. */
+  #terms = "";
   #electionAt = 0;
   #heartbeatAt = 0;
   callNumber = 0;
@@ -179,8 +181,11 @@ export class Server {
     const returned = copy(this.run(name, { message, args }, copy(message.args)));
     this.call.returned = returned;
     this.call.result = replyIn(returned);
-    this.call.message = { ...message, isUnlogged: this.isUnlogged(this.call), receiver: this.seen };
-    this.finish(lines, returned === undefined ? undefined : { ...this.call.message, from: this.me, to: from, reply: returned });
+    // Without `...`, which took a tenth of a run.
+    const [{ to, args: sent, isPreVote, sentIn }, isUnlogged, receiver] = [message, this.isUnlogged(this.call), this.seen];
+    this.call.message = { from, to, name, args: sent, isPreVote, sentIn, isUnlogged, receiver };
+    const reply = { from: to, to: from, name, args: sent, isPreVote, sentIn, isUnlogged, receiver, reply: returned };
+    this.finish(lines, returned === undefined ? undefined : reply);
   }
 
   /** @param {Omit<Command, "id">} request @param {string[]} lines @param {unknown[]} more arguments for the function */
@@ -197,8 +202,8 @@ export class Server {
     }
   }
 
-  /** @param {string} name @param {Partial<RecordedCall>} about */
-  #begin(name, about) {
+  /** Calls have all their fields from the start, which is faster. @param {string} name @param {Partial<RecordedCall>} about */
+  #begin(name, { message, peer, args, reply, command }) {
     Server.current = this;
     /** @type {RecordedCall} */
     const call = {
@@ -211,7 +216,13 @@ export class Server {
       printed: [],
       changes: [],
       facts: [],
-      ...about,
+      message,
+      peer,
+      args,
+      reply,
+      command,
+      result: undefined,
+      after: undefined,
     };
     this.callNumber = this.cluster.record(call);
     return call;
@@ -237,7 +248,8 @@ export class Server {
     const { cluster, seen: before } = this;
     if (cluster.isFilming) this.call.changes = this.watcher.changes(this.code);
     const { seen, entries } = this.look();
-    const call = Object.assign(this.call, { after: seen });
+    this.call.after = seen;
+    const call = /** @type {FinishedCall} */ (this.call);
     const commands =
       entries === this.entries ? "" : `"commands":[${entries.slice(1).map(({ command }) => cluster.commandIn(command)?.id ?? 0)}],`;
     this.seen = seen;
@@ -248,7 +260,8 @@ export class Server {
     }
     if (this.#save() && before) lines.push(`{"disk":"${cluster.keep(this.disk)}"}`);
     const { state, currentTerm, votedFor, commitIndex, log } = seen;
-    const variables = `"state":"${state}","currentTerm":${currentTerm},"votedFor":${votedFor},"log":[${log}],"commitIndex":${commitIndex}`;
+    if (log !== before?.log) this.#terms = log.join();
+    const variables = `"state":"${state}","currentTerm":${currentTerm},"votedFor":${votedFor},"log":[${this.#terms}],"commitIndex":${commitIndex}`;
     lines.push(`{"server":${this.me},"call":${this.callNumber},${eventOf(call)}${commands}${variables}}`);
     this.check(call);
     for (const message of reply ? [...call.sent, reply] : call.sent)
@@ -295,8 +308,10 @@ function eventOf(call) {
   if (name === "start") return '"event":"start",';
   if (!message || message.isUnlogged || !args || !reply) return "";
   const { isPreVote } = message;
-  const event = args.entries ? "AppendEntries" : "RequestVote";
-  const fields = `"event":"${event}","args":${JSON.stringify(isPreVote ? { ...args, preVote: true } : args)},"reply":${JSON.stringify(reply)},`;
+  // Most events are of this kind, and JSON.stringify is slow.
+  const fields = args.entries
+    ? `"event":"AppendEntries","args":{"term":${args.term},"leaderId":${args.leaderId},"prevLogIndex":${args.prevLogIndex},"prevLogTerm":${args.prevLogTerm},"leaderCommit":${args.leaderCommit},"entries":[${args.entries}]},"reply":{"term":${reply.term},"success":${reply.success}},`
+    : `"event":"RequestVote","args":${JSON.stringify(isPreVote ? { ...args, preVote: true } : args)},"reply":${JSON.stringify(reply)},`;
   return peer ? `"from":${peer},${fields}` : fields;
 }
 

@@ -25,9 +25,11 @@ export function copy(value, depth = 0) {
   if (!isObject(value)) return value;
   if (DEEPEST < depth) throw new Fault(tr("Messages, entries and the disk can't carry an object that contains itself."));
   if (Array.isArray(value)) return value.map((item) => copy(item, depth + 1));
-  if (value instanceof Set) return new Set(copy([...value], depth));
-  if (value instanceof Map) return new Map(copy([...value], depth));
-  if (value instanceof Date || ArrayBuffer.isView(value)) return structuredClone(value);
+  if (value.constructor !== Object) {
+    if (value instanceof Set) return new Set(copy([...value], depth));
+    if (value instanceof Map) return new Map(copy([...value], depth));
+    if (value instanceof Date || ArrayBuffer.isView(value)) return structuredClone(value);
+  }
   const own = { ...value };
   for (const key in own) if (typeof own[key] === "object" || typeof own[key] === "function") own[key] = copy(own[key], depth + 1);
   return own;
@@ -43,8 +45,10 @@ export function copy(value, depth = 0) {
 export function isSame(copied, value) {
   if (!isObject(copied) || !isObject(value)) return Object.is(copied, value);
   if (Array.isArray(copied)) return copied.length === value.length && copied.every((item, at) => isSame(item, value[at]));
-  if (copied instanceof Set || copied instanceof Map) return Symbol.iterator in value && isSame([...copied], [...value]);
-  if (copied instanceof Date) return Number(copied) === Number(value);
+  if (copied.constructor !== Object) {
+    if (copied instanceof Set || copied instanceof Map) return Symbol.iterator in value && isSame([...copied], [...value]);
+    if (copied instanceof Date) return Number(copied) === Number(value);
+  }
   let keys = 0;
   for (const key in copied) {
     if (copied[key] !== value[key] && !isSame(copied[key], value[key])) return false;
