@@ -25,6 +25,33 @@ await loadTask("store");
 /** As in the worker. */
 const SimulatedDate = { now: () => Math.floor(Server.current.now / 1_000) };
 
+/** The judge of a task with this file. Throws if that has a syntax error. */
+function judgeOf(name, file) {
+  // The page stops a worker that is stuck.
+  let turns = 0;
+  const turn = () => assert.ok(++turns < 1e6, "The loop never ends");
+  const create = new Function("Date", "turn", `return ${asFunction(file).replaceAll("while (", "while (turn(), ")}`)(SimulatedDate, turn);
+  const { topic } = taskOf(name);
+  return topic ? new TopicJudge(simulation, create, topic) : new Judge(simulation, new Cluster(create));
+}
+
+/** Stands in for a `Sandbox`. Each twin takes its turns more often, so that later seeds overtake earlier ones. */
+export function sandboxWith(name, text, slowness = 4) {
+  const judge = judgeOf(name, fileOf(name, text));
+  return {
+    twin: () => sandboxWith(name, text, 1),
+    remove() {},
+    async do({ check }, hear = () => {}) {
+      for (const news of judge.check(check)) {
+        const sent = JSON.parse(JSON.stringify({ id: 1, ...news }));
+        if (news.isDone) return sent;
+        hear(sent);
+        for (let left = slowness; left; left -= 1) await null;
+      }
+    },
+  };
+}
+
 /**
  * Checks the learner's text for a task. The result has what is wrong, if anything, and the words that the learner reads.
  * `check` changes the task's check, and `film` is for a run of its own.
@@ -32,17 +59,12 @@ const SimulatedDate = { now: () => Math.floor(Server.current.now / 1_000) };
 export function judge(name, text, { film, ...check } = {}) {
   const file = fileOf(name, text, check);
   let [last, runs] = [{ wrong: unsupportedIn(file) }, 0];
-  let create;
+  let judge;
   try {
-    // The page stops a worker that is stuck.
-    let turns = 0;
-    const turn = () => assert.ok(++turns < 1e6, "The loop never ends");
-    create = new Function("Date", "turn", `return ${asFunction(file).replaceAll("while (", "while (turn(), ")}`)(SimulatedDate, turn);
+    judge = judgeOf(name, file);
   } catch (error) {
     last = { wrong: { sign: "Syntax", headline: String(error) } };
   }
-  const { topic } = taskOf(name);
-  const judge = topic ? new TopicJudge(simulation, create, topic) : new Judge(simulation, new Cluster(create));
   if (film) return judge.film(film, true);
   for (const news of last.wrong ? [] : judge.check({ ...checkOf(name), ...check })) [last, runs] = [news, news.runs ?? runs];
   if (!last.wrong) return { ...last, words: plain(["It passes.", ...last.remarks].join("\n")) };

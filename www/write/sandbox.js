@@ -67,6 +67,8 @@ export class Sandbox {
   #judges = new Map();
   /** @type {Promise<HTMLIFrameElement> | null} */
   #frame = null;
+  /** @type {HTMLIFrameElement | undefined} The frame, also before it is ready. */
+  #element;
   /** @type {Worker | null} That for the latest code. */
   #worker = null;
   #jobs = 0;
@@ -100,6 +102,14 @@ export class Sandbox {
       },
       ({ message }) => fail({ sign: "Broken", headline: message, isUnavailable: true }),
     );
+  }
+
+  /** Another sandbox with the same file, for another core. It downloads nothing again. */
+  twin() {
+    const twin = new Sandbox(this.#parent, this.#language, this.#missed);
+    [twin.#ours, twin.#judges] = [this.#ours, this.#judges];
+    if (this.#worker) twin.load(this.#worker.file);
+    return twin;
   }
 
   /** Ends the worker. Its jobs end with `null`. */
@@ -216,7 +226,7 @@ export class Sandbox {
         return frame;
       },
       (error) => {
-        this.#parent.querySelector("iframe")?.remove();
+        this.#element?.remove();
         this.#frame = null;
         throw error;
       },
@@ -227,6 +237,7 @@ export class Sandbox {
   /** @returns {Promise<HTMLIFrameElement>} */
   async #open() {
     const frame = Object.assign(document.createElement("iframe"), { hidden: true, title: "Sandbox" });
+    this.#element = frame;
     // Never allow-same-origin.
     frame.setAttribute("sandbox", "allow-scripts");
     const address = String(files.frame);

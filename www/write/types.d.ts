@@ -11,7 +11,11 @@ export interface Film {
 export interface Check {
   /** The names of the random faults. */
   faults: string;
+  /** The seeds of the random runs go from `firstSeed`, or 1, to this. */
   runs: number;
+  firstSeed?: number;
+  /** Only these fixed runs, by their names. */
+  scenes?: string[];
   seconds: number;
   /** Whether a late reply's term must be looked at, too. Many correct programs drop such a reply first. */
   isStrict: boolean;
@@ -136,7 +140,7 @@ export interface Counts {
 export interface News {
   id?: number;
   isDone?: boolean;
-  /** How many runs are over. */
+  /** The seed of the latest run that has passed. */
   runs?: number;
   /** The function that is being called, if the job `isLoud`. */
   calling?: string;
@@ -144,6 +148,8 @@ export interface News {
   counts?: Counts;
   /** About what is allowed, but wasteful or risky. */
   remarks?: string[];
+  /** That of each remark. Only the first of a kind is shown. */
+  kinds?: string[];
   film?: Film;
   /** The film as a trace. */
   log?: string;
@@ -182,6 +188,8 @@ export interface Task {
   topic?: string;
   /** What a summit shows when it has passed. */
   proudResult?: typeof import("./proud.js").proudResult;
+  /** How a summit is checked. */
+  onAllCores?: typeof import("./pool.js").onAllCores;
   chart?: (seek: (at: number) => void) => Chart;
 }
 

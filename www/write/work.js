@@ -248,7 +248,9 @@ export class Work {
     const unsupported = unsupportedIn(ran.file);
     if (unsupported) sandbox.stop();
     else sandbox.load(ran.file);
-    const last = unsupported ? { wrong: unsupported } : await sandbox.do({ check }, hear);
+    const last = unsupported
+      ? { wrong: unsupported }
+      : await (this.#task.onAllCores?.(sandbox, check, hear) ?? sandbox.do({ check }, hear));
     if (ran !== this.#ran || !last) return;
     if (last.film || !last.wrong) this.#watch.hidden = false;
     if (!last.wrong) return this.#pass(ran.text, last);

@@ -97,10 +97,11 @@ export class Judge {
    * Tries the fixed runs.
    *
    * @param {boolean} isStrict
+   * @param {string[]} [only] see `Check`
    * @returns {Generator<Failure | undefined>}
    */
-  *scenes(isStrict) {
-    for (const scene of SCENES) {
+  *scenes(isStrict, only) {
+    for (const scene of SCENES.filter((_, at) => !only || only.includes(`FIXED ${at}`))) {
       const wrong = this.#inScene(scene, isStrict);
       yield wrong && { wrong, film: () => ({ seed: 1, acts: scene.acts, end: scene.end + AFTERWARDS }) };
     }
@@ -135,15 +136,17 @@ export class Judge {
    */
   *check(check) {
     const { cluster } = this;
-    const { faults, runs, seconds, isStrict, isBrief, isEarlier = false } = check;
+    const { faults, runs, seconds, isStrict, isBrief, isEarlier = false, firstSeed = 1 } = check;
     cluster.isEarlier = isEarlier;
-    for (const failure of this.scenes(isStrict)) {
+    cluster.remarks.clear();
+    for (const failure of this.scenes(isStrict, check.scenes)) {
       if (failure) return yield* this.#fail(failure, check);
       yield { runs: 0 };
     }
-    if (!isBrief) yield { ...this.film({ seed: 1, acts: this.demo, end: 2 * AFTERWARDS }, isStrict), wrong: undefined };
+    if (!isBrief && firstSeed === 1 && runs)
+      yield { ...this.film({ seed: 1, acts: this.demo, end: 2 * AFTERWARDS }, isStrict), wrong: undefined };
     const counts = { elections: 0, starts: 0, commits: 0 };
-    for (let seed = 1; seed <= runs; seed += 1) {
+    for (let seed = firstSeed; seed <= runs; seed += 1) {
       const isAttack = seed % RUNS_PER_ATTACK === 0 && !isEarlier;
       const attempt = () => this.simulation.attempt(cluster, seed, isAttack ? "adversary" : faults, seconds);
       const wrong = using(attempt(), (verdict, run) => {
@@ -156,7 +159,7 @@ export class Judge {
       counts.commits += Math.max(...cluster.servers.flatMap((server) => server?.applied ?? []));
       yield { runs: seed };
     }
-    yield { runs, counts, remarks: [...cluster.remarks.values()], isDone: true };
+    yield { runs, counts, kinds: [...cluster.remarks.keys()], remarks: [...cluster.remarks.values()], isDone: true };
   }
 
   /**

@@ -33,10 +33,11 @@ export class TopicJudge extends Judge {
     if (cluster.hasSessions) this.demo = STORE_DEMO;
   }
 
-  /** @param {boolean} isStrict */
-  *scenes(isStrict) {
-    for (const seed of SEEDS) for (const scene of this.cluster.topic.scenes) yield this.#direct(scene, seed, isStrict);
-    yield* super.scenes(isStrict);
+  /** @param {boolean} isStrict @param {string[]} [only] */
+  *scenes(isStrict, only) {
+    const scenes = only ? [] : this.cluster.topic.scenes;
+    for (const seed of SEEDS) for (const scene of scenes) yield this.#direct(scene, seed, isStrict);
+    yield* super.scenes(isStrict, only);
   }
 
   /** @param {Scene} scene @param {number} seed @param {boolean} isStrict @returns {Failure | undefined} */

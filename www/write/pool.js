@@ -1,0 +1,64 @@
+// Shares the random runs of a check among the computer's cores. Each further worker has a frame of its own.
+/** @import { Sandbox } from "./sandbox.js" */
+/** @import { Check, News } from "./types.js" */
+
+/** Each one has its own copy of the simulation. */
+const MAX_WORKERS = 8;
+/** A worker takes this many seeds at a time, so that none waits long for the others. */
+const BATCH = 10;
+
+/** The last news of several checks that have passed, as if they were one. @param {News[]} all @returns {News} */
+export function merged(all) {
+  const counts = { elections: 0, starts: 0, commits: 0 };
+  const remarks = new Map();
+  for (const news of all) {
+    for (const name of /** @type {const} */ (["elections", "starts", "commits"])) counts[name] += Number(news.counts?.[name]);
+    for (const [at, kind] of [news.kinds ?? []].flat().entries()) if (!remarks.has(kind)) remarks.set(kind, news.remarks?.[at]);
+  }
+  return { counts, kinds: [...remarks.keys()], remarks: [...remarks.values()] };
+}
+
+/**
+ * Does the random runs of a check. The batches begin in order, and each is finished, so the result is that of a single worker.
+ *
+ * @param {Sandbox} sandbox has the file. Stopping it stops the others
+ * @param {Check} check its `runs` may be infinite
+ * @param {(news: News) => void} hear gets the number of runs that have passed, and the picture for the meantime
+ * @returns {Promise<(News & { seed?: number }) | null>} with the seed that has failed; null if it was stopped
+ */
+export async function inParallel(sandbox, check, hear, cores = navigator.hardwareConcurrency || 1) {
+  const { firstSeed = 1, runs } = check;
+  const workers = Math.min(cores, MAX_WORKERS, Math.ceil((runs - firstSeed + 1) / BATCH));
+  const twins = Array.from({ length: workers - 1 }, () => sandbox.twin());
+  /** @type {{ seed: number, last?: News | null }[]} Each with the seed that it is at. */
+  const batches = [];
+  let [next, passed, isOver] = [firstSeed, 0, false];
+  const work = async (/** @type {Sandbox} */ worker) => {
+    while (!isOver && next <= runs) {
+      const part = { ...check, scenes: [], firstSeed: next, runs: Math.min(next + BATCH - 1, runs) };
+      const batch = batches[batches.push({ seed: next }) - 1];
+      next += BATCH;
+      batch.last = await worker.do({ check: part }, (news) => {
+        if (news.film) hear(news);
+        if (news.runs !== batch.seed) return;
+        batch.seed += 1;
+        hear({ runs: ++passed });
+      });
+      if (!batch.last || batch.last.wrong) isOver = true;
+      if (!batch.last) for (const twin of twins) twin.remove();
+    }
+  };
+  await Promise.all([sandbox, ...twins].map(work));
+  for (const twin of twins) twin.remove();
+  const ended = batches.find(({ last }) => !last || last.wrong);
+  if (!ended) return merged(batches.flatMap(({ last }) => last ?? []));
+  return ended.last ? { ...ended.last, seed: ended.seed } : null;
+}
+
+/** A whole check. @param {Sandbox} sandbox @param {Check} check @param {(news: News) => void} hear */
+export async function onAllCores(sandbox, check, hear) {
+  const fixed = await sandbox.do({ check: { ...check, runs: 0 } }, hear);
+  if (!fixed || fixed.wrong) return fixed;
+  const random = await inParallel(sandbox, check, hear);
+  return !random || random.wrong ? random : merged([fixed, random]);
+}
