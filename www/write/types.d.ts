@@ -5,6 +5,8 @@ export interface Film {
   seed: number;
   acts: string[];
   end: number;
+  /** See `Check`. */
+  isRoomy?: boolean;
 }
 
 /** How a task is checked. */
@@ -14,13 +16,17 @@ export interface Check {
   /** The seeds of the random runs go from `firstSeed`, or 1, to this. */
   runs: number;
   firstSeed?: number;
-  /** Only these fixed runs, by their names. */
+  /** Only these fixed runs, by their names in stages.js. */
   scenes?: string[];
   seconds: number;
   /** Whether a late reply's term must be looked at, too. Many correct programs drop such a reply first. */
   isStrict: boolean;
   /** Only the verdict is wanted, without a picture. */
   isBrief?: boolean;
+  /** A check that passes ends with the picture of its first run. */
+  isWatched?: boolean;
+  /** A log is never full, as in the store's stages before snapshots. */
+  isRoomy?: boolean;
   /** The check from before the adversary and judge/rules.js. Students have completion codes from it. */
   isEarlier?: boolean;
 }

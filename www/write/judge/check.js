@@ -2,7 +2,7 @@
 import { tr } from "../../tr.js";
 import { momentsOf, wrongIn } from "./report.js";
 import { remarkOnWaste, symptom } from "./symptoms.js";
-/** @import { Failure, Run, Simulation, Verdict } from "./types.js" */
+/** @import { Failure, Outcome, Run, Simulation, Verdict } from "./types.js" */
 /** @import { Check, Film, News, Wrong } from "../types.js" */
 /** @import { Cluster } from "./cluster.js" */
 
@@ -24,7 +24,7 @@ const requests = (from, until) =>
   Array.from({ length: (until - from) / 400 + 1 }, (_, at) => `${(from + 400 * at) * 1_000} request C${1 + (at % 3)} set x ${at + 1}`);
 
 /** Runs in which a cluster must get something done by their `end`. */
-const SCENES = [
+export const SCENES = [
   { about: tr("There are no faults in this run."), isCalm: true, acts: requests(1_000, 2_200), end: 3 * SECOND },
   { about: tr("In this run, there is only one request."), isCalm: true, acts: requests(1_400, 1_400), end: 2.2 * SECOND },
   // Two candidates in one term are rare otherwise.
@@ -67,6 +67,8 @@ export function using(run, use) {
   }
 }
 
+const actsOf = (/** @type {Run} */ run) => run.acts().split("\n").filter(Boolean);
+
 export class Judge {
   /** What the picture shows while the check goes on, and after it. */
   demo = SCENES[0].acts;
@@ -98,12 +100,12 @@ export class Judge {
    *
    * @param {boolean} isStrict
    * @param {string[]} [only] see `Check`
-   * @returns {Generator<Failure | undefined>}
+   * @returns {Generator<Outcome>}
    */
   *scenes(isStrict, only) {
     for (const scene of SCENES.filter((_, at) => !only || only.includes(`FIXED ${at}`))) {
       const wrong = this.#inScene(scene, isStrict);
-      yield wrong && { wrong, film: () => ({ seed: 1, acts: scene.acts, end: scene.end + AFTERWARDS }) };
+      yield { wrong, film: () => ({ seed: 1, acts: scene.acts, end: scene.end + AFTERWARDS }) };
     }
   }
 
@@ -114,17 +116,19 @@ export class Judge {
    * @param {boolean} isStrict
    * @returns {News}
    */
-  film({ seed, acts, end }, isStrict) {
+  film({ seed, acts, end, isRoomy }, isStrict) {
     const { cluster } = this;
-    cluster.isFilming = true;
+    // A check may be under way.
+    const before = { isFilming: false, isRoomy: cluster.isRoomy };
+    Object.assign(cluster, { isFilming: true, isRoomy });
     const run = this.play({ seed, acts, end });
-    cluster.isFilming = false;
+    Object.assign(cluster, before);
     return using(run, (verdict) => {
       const log = run.log();
       const moments = momentsOf(cluster, log);
       const wrong = this.wrongIn(verdict, run, isStrict);
       if (wrong?.stack !== undefined) wrong.at = moments.at(-1)?.at;
-      return { film: { seed, acts, end }, log, moments, wrong, isOver: Boolean(cluster.failure) };
+      return { film: { seed, acts, end, isRoomy }, log, moments, wrong, isOver: Boolean(cluster.failure) };
     });
   }
 
@@ -136,14 +140,17 @@ export class Judge {
    */
   *check(check) {
     const { cluster } = this;
-    const { faults, runs, seconds, isStrict, isBrief, isEarlier = false, firstSeed = 1 } = check;
-    cluster.isEarlier = isEarlier;
+    const { faults, runs, seconds, isStrict, isBrief, isEarlier = false, isRoomy, isWatched, firstSeed = 1 } = check;
+    Object.assign(cluster, { isEarlier, isRoomy });
     cluster.remarks.clear();
-    for (const failure of this.scenes(isStrict, check.scenes)) {
-      if (failure) return yield* this.#fail(failure, check);
+    /** @type {Outcome["film"] | undefined} That of the first run. */
+    let first;
+    for (const { wrong, film } of this.scenes(isStrict, check.scenes)) {
+      if (wrong) return yield* this.#fail({ wrong, film }, check);
+      first ??= film;
       yield { runs: 0 };
     }
-    if (!isBrief && firstSeed === 1 && runs)
+    if (!isBrief && !isWatched && firstSeed === 1 && runs)
       yield { ...this.film({ seed: 1, acts: this.demo, end: 2 * AFTERWARDS }, isStrict), wrong: undefined };
     const counts = { elections: 0, starts: 0, commits: 0 };
     for (let seed = firstSeed; seed <= runs; seed += 1) {
@@ -154,12 +161,22 @@ export class Judge {
         return wrong && { about: isAttack ? tr("In this run, an adversary has chosen the faults.") : undefined, ...wrong };
       });
       if (wrong) return yield* this.#fail({ wrong, film: () => this.#shortFilm(seed, attempt(), wrong) }, check);
+      first ??= () => using(attempt(), ({ end }, run) => ({ seed, acts: actsOf(run), end }));
       counts.elections += cluster.calls.filter(({ name }) => name === "onElectionTimeout").length;
       counts.starts += cluster.calls.filter(({ name }) => name === "start").length - 5;
       counts.commits += Math.max(...cluster.servers.flatMap((server) => server?.applied ?? []));
       yield { runs: seed };
     }
-    yield { runs, counts, kinds: [...cluster.remarks.keys()], remarks: [...cluster.remarks.values()], isDone: true };
+    const shown = isWatched && first && this.film({ ...first(), isRoomy }, isStrict);
+    yield {
+      ...shown,
+      wrong: undefined,
+      runs,
+      counts,
+      kinds: [...cluster.remarks.keys()],
+      remarks: [...cluster.remarks.values()],
+      isDone: true,
+    };
   }
 
   /**
@@ -169,11 +186,11 @@ export class Judge {
    * @param {Check} check
    * @returns {Generator<News>}
    */
-  *#fail({ wrong, film }, { isBrief, isStrict }) {
+  *#fail({ wrong, film }, { isBrief, isStrict, isRoomy }) {
     // A picture couldn't show that many messages.
     if (isBrief || wrong.sign === "Storm") return yield { wrong, isDone: true };
     yield { wrong };
-    const shown = film();
+    const shown = { ...film(), isRoomy };
     const played = this.film(shown, isStrict);
     // A symptom is seen only at the end of its run.
     const isDecision = wrong.at !== undefined && played.wrong;
@@ -205,7 +222,7 @@ export class Judge {
   /** @param {number} seed @param {Run} run @param {Wrong} wrong @returns {Film} */
   #shortFilm(seed, run, wrong) {
     return using(run.shortened(this.cluster, SHORTEN_CALLS), ({ healed, end }, short) => {
-      const acts = short.acts().split("\n").filter(Boolean);
+      const acts = actsOf(short);
       if (wrong.at === undefined) {
         // After the repair, clients ask as in the check.
         const from = Math.ceil((healed ?? end) / 1_000) + 1_000;

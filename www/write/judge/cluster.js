@@ -19,6 +19,7 @@ export class Cluster {
   isFilming = false;
   /** See `Check`. */
   isEarlier = false;
+  isRoomy = false;
   /** Whether the servers execute a repeated request only once. Then clients ask until they have an answer. */
   hasSessions = false;
   /** @type {Iterator<string>} What happens in this run, unless the faults are random. */

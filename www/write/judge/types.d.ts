@@ -38,11 +38,13 @@ export interface Sight {
   entries: Anything[];
 }
 
-/** What went wrong, and a run that shows it. */
-export interface Failure {
-  wrong: Wrong;
+/** What went wrong, if anything, and a run that shows it. */
+export interface Outcome {
+  wrong?: Wrong;
   film: () => Film;
 }
+
+export type Failure = Required<Outcome>;
 
 /** A call with all that the judge knows about it. */
 export interface RecordedCall extends Call {

@@ -5,8 +5,9 @@ import { described, fromError, momentsOf } from "../report.js";
 import { symptom } from "../symptoms.js";
 import { TopicCluster } from "./cluster.js";
 import { Director } from "./director.js";
+import { sceneNamed } from "./named.js";
 import { TOPICS } from "./topics.js";
-/** @import { Create, Failure, Run, Simulation, Verdict } from "../types.js" */
+/** @import { Create, Outcome, Run, Simulation, Verdict } from "../types.js" */
 /** @import { Film, Wrong } from "../../types.js" */
 /** @import { Scene } from "./types.js" */
 
@@ -35,18 +36,18 @@ export class TopicJudge extends Judge {
 
   /** @param {boolean} isStrict @param {string[]} [only] */
   *scenes(isStrict, only) {
-    const scenes = only ? [] : this.cluster.topic.scenes;
+    const scenes = only?.flatMap((name) => sceneNamed(name) ?? []) ?? this.cluster.topic.scenes;
     for (const seed of SEEDS) for (const scene of scenes) yield this.#direct(scene, seed, isStrict);
     yield* super.scenes(isStrict, only);
   }
 
-  /** @param {Scene} scene @param {number} seed @param {boolean} isStrict @returns {Failure | undefined} */
+  /** @param {Scene} scene @param {number} seed @param {boolean} isStrict @returns {Outcome} */
   #direct(scene, seed, isStrict) {
     const director = new Director(this.cluster);
     return using(this.direct(seed, director.run(scene)), (verdict, run) => {
       const wrong = this.wrongIn(verdict, run, isStrict) ?? (director.hasRecovered ? undefined : this.#leftToDo(director));
       const film = () => ({ seed, acts: director.acts, end: (wrong?.at ?? director.now) + AFTERWARDS });
-      return wrong && { wrong: { ...wrong, about: scene.about }, film };
+      return { wrong: wrong && { ...wrong, about: scene.about }, film };
     });
   }
 

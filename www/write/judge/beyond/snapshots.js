@@ -120,7 +120,7 @@ export class SnapshotServer extends Server {
     super.finish(lines, reply);
     if (!SAVED.has(this.disk)) SAVED.set(this.disk, this.offset);
     this.afterCall(lines);
-    if (this.code.lastApplied - this.offset < MAX_APPLIED) return;
+    if (this.cluster.isRoomy || this.code.lastApplied - this.offset < MAX_APPLIED) return;
     this.run("onLogFull", {});
     this.finish(lines);
   }
