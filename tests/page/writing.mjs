@@ -13,11 +13,15 @@ function keepResults() {
   addEventListener("result", ({ detail }) => window.results.push({ ...detail, at: performance.now() }));
 }
 
-/** In every page: a check makes only its first twelve runs, which have each attack. */
+/** In every page: a check makes only its first twelve runs, which have each attack. New seeds stay as they are. */
 function sampleRuns() {
   const { postMessage } = MessagePort.prototype;
   MessagePort.prototype.postMessage = function (job, ...rest) {
-    postMessage.call(this, job?.check ? { ...job, check: { ...job.check, runs: Math.min(job.check.runs, 12) } } : job, ...rest);
+    postMessage.call(
+      this,
+      job?.check?.runs <= 1_000 ? { ...job, check: { ...job.check, runs: Math.min(job.check.runs, 12) } } : job,
+      ...rest,
+    );
   };
 }
 

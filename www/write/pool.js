@@ -54,11 +54,3 @@ export async function inParallel(sandbox, check, hear, cores = navigator.hardwar
   if (!ended) return merged(batches.flatMap(({ last }) => last ?? []));
   return ended.last ? { ...ended.last, seed: ended.seed } : null;
 }
-
-/** A whole check. @param {Sandbox} sandbox @param {Check} check @param {(news: News) => void} hear */
-export async function onAllCores(sandbox, check, hear) {
-  const fixed = await sandbox.do({ check: { ...check, runs: 0 } }, hear);
-  if (!fixed || fixed.wrong) return fixed;
-  const random = await inParallel(sandbox, check, hear);
-  return !random || random.wrong ? random : merged([fixed, random]);
-}

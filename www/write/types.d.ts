@@ -1,4 +1,6 @@
 // What the view and the judge in the sandbox tell each other, and what a task is made of.
+import type { Checklist } from "./checklist.js";
+import type { Sandbox } from "./sandbox.js";
 
 /** A run that can be repeated: its seed, its actions as in `2300000 crash S1`, and its end. Times are in microseconds. */
 export interface Film {
@@ -194,8 +196,8 @@ export interface Task {
   topic?: string;
   /** What a summit shows when it has passed. */
   proudResult?: typeof import("./proud.js").proudResult;
-  /** How a summit is checked. */
-  onAllCores?: typeof import("./pool.js").onAllCores;
+  /** The stages and the tests of a summit. */
+  checklist?: (check: Check, sandbox: Sandbox, actions: ConstructorParameters<typeof Checklist>[3]) => Checklist;
   chart?: (seek: (at: number) => void) => Chart;
 }
 

@@ -1,6 +1,6 @@
 // The work on one task: its words, its code, and the runs of that code.
 import { choicesOf } from "./choices.js";
-import { button, fill, make, paragraph, plain, sentences, worded } from "./dom.js";
+import { button, fill, make, paragraph, plain, sentences, title, worded } from "./dom.js";
 import { Draft } from "./draft.js";
 import { Editor } from "./editor.js";
 import { ERRORS, explain, unsupportedIn } from "./explain.js";
@@ -14,8 +14,9 @@ import { checkOf, exerciseOf, fileOf, taskOf, titleOf } from "./tasks.js";
 /** @import { Pane } from "./pane.js" */
 /** @import { Picture } from "./picture.js" */
 /** @import { Sandbox } from "./sandbox.js" */
+/** @import { Test } from "./stages.js" */
 /** @import { Store } from "./store.js" */
-/** @import { Film, News, Piece, Wrong } from "./types.js" */
+/** @import { Film, News, Piece, Task, Wrong } from "./types.js" */
 
 /** A change runs after this pause in typing. */
 const PAUSE_MS = 900;
@@ -38,18 +39,20 @@ const PAUSE_MS = 900;
 
 export class Work {
   #name;
+  /** @type {Task} */
   #task;
   #around;
   #next;
   #draft;
   #editor;
+  #checklist;
   /** Code from a link or a file doesn't run before the visitor has agreed. */
   #isAgreed;
   /** The learner's parts of earlier exercises. Homework is checked with our solutions around it. */
   #solved;
   /** @type {(string | undefined)[]} The learner's texts of other tasks that this one builds on. */
   #builtOn;
-  /** @type {{ text: string, file: Piece[] } | undefined} The latest run. */
+  /** @type {{ text: string, file: Piece[], only?: Test } | undefined} The latest run. */
   #ran;
   #isRunning = false;
   #pause = 0;
@@ -103,17 +106,22 @@ export class Work {
       this.#editor.showOpen();
       this.#type(text);
     };
-    const title = make("h2", {}, exercise && make("small", {}, `${name} `), titleOf(name));
+    const heading = make("h2", {}, exercise && make("small", {}, `${name} `), titleOf(name));
     this.heading = make(
       "div",
       { className: exercise ? "task" : "task whole", tabIndex: -1 },
-      title,
+      heading,
       exercise && wordsOf(exercise, !student, page),
     );
+    this.#checklist = this.#task.checklist?.(checkOf(name), around.sandbox, {
+      run: (test) => (this.#isAgreed ? this.#run(test) : this.#runButton.focus()),
+      stop: () => this.#stop(),
+    });
     const keys = make("small", { id: "keys" }, tr("Ctrl+Enter runs. Esc, then Tab, leaves."));
     const runner = make("div", { className: "runner" }, this.#runButton, keys, this.#progress, around.pane.shortcut);
     this.parts = [
       this.heading,
+      this.#checklist?.element,
       this.#editor.element,
       exercise && choicesOf(exercise, () => draft.text, choose),
       this.#warning,
@@ -217,10 +225,11 @@ export class Work {
     this.#report("stopped", tr("Stopped"));
   }
 
-  async #run() {
+  /** @param {Test} [only] a test of a summit */
+  async #run(only) {
     const { sandbox, picture, pane, store } = this.#around;
     const check = checkOf(this.#name);
-    const ran = { text: this.#draft.text, file: this.#file() };
+    const ran = { text: this.#draft.text, file: this.#file(), only };
     this.#ran = ran;
     clearTimeout(this.#pause);
     if (!this.#isAgreed && !this.#draft.isLinked) store.agree(this.#name, [ran.text, ...this.#builtOn]);
@@ -245,15 +254,15 @@ export class Work {
           ? tr("Looking for a shorter run …")
           : tr(`${Number(news.runs)} of ${check.runs.toLocaleString("en")} runs`);
     };
+    const suite = this.#checklist?.suite;
+    suite?.take(ran.text);
     const unsupported = unsupportedIn(ran.file);
     if (unsupported) sandbox.stop();
     else sandbox.load(ran.file);
-    const last = unsupported
-      ? { wrong: unsupported }
-      : await (this.#task.onAllCores?.(sandbox, check, hear) ?? sandbox.do({ check }, hear));
+    const last = unsupported ? { wrong: unsupported } : await (suite?.run(hear, only) ?? sandbox.do({ check }, hear));
     if (ran !== this.#ran || !last) return;
     if (last.film || !last.wrong) this.#watch.hidden = false;
-    if (!last.wrong) return this.#pass(ran.text, last);
+    if (!last.wrong) return only ? this.#passTest(only, last) : this.#pass(ran.text, last);
     const { wrong } = last;
     const told = this.#showWrong(wrong);
     picture.show(last, wrong.isInLog ? undefined : wrong.at);
@@ -294,9 +303,10 @@ export class Work {
     const { text, file } = this.#ran ?? { text: this.#draft.text, file: this.#file() };
     const told = explain(wrong, task, file);
     const isStart = text === task.start;
-    const hasPassed = text === store.solved(this.#name) && !wrong.isUnavailable;
+    const hasPassed = text === store.solved(this.#name) && !wrong.isUnavailable && !this.#ran?.only;
     const first = exerciseOf(this.#name) ? tr("Without your part:") : task.task;
-    const before = about ?? (isStart ? first : hasPassed ? tr("This code has passed before, but today's check is stricter:") : "");
+    const where = this.#checklist?.suite.where ?? "";
+    const before = about ?? (isStart ? first : hasPassed ? tr("This code has passed before, but today's check is stricter:") : where);
     pane.show(
       "✕",
       wrongResult(told, before, (line) => this.#editor.goTo(line)),
@@ -337,6 +347,17 @@ export class Work {
     pane.show("✓", exercise ? passedResult(exercise, runs, remarks, next) : this.#task.proudResult?.(proud));
     this.#report("passed", exercise ? followed(runs) : survived, sentences(remarks));
     if (student) tell("complete", { code: await codeFor(name, student, text), right: 0, questions: 0, task: "solved" });
+  }
+
+  /** One test doesn't solve the task, so the host page hears nothing. @param {Test} test @param {News} news */
+  #passTest({ name }, news) {
+    const { pane, picture } = this.#around;
+    const headline = tr(`“${name}” passes`);
+    this.#setRunning(false, "");
+    this.#editor.mark([]);
+    pane.show("", [title("✓", headline, "safe"), paragraph(tr("The picture shows one of its runs. Choose Run to try all tests."))]);
+    picture.show(news, 0, true);
+    fill(this.#spoken, make("span", {}, headline));
   }
 
   /** @param {string} result @param {string} message @param {string} [more] */

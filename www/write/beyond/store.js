@@ -6,20 +6,7 @@ import { chartOf } from "./chart.js";
 import { OPERATE, OUR_RAFT } from "./raft.js";
 /** @import { Mistake, Task } from "../types.js" */
 
-const HEAD = `\
-// Turn the Raft below into a key–value store. Three things are new:
-//
-// 1. You apply the committed entries, and answer the clients.
-//    onCommand gets { client, serial, type, key, value }, and now a second
-//    parameter, answer. Call answer(result) once the result is certain.
-// 2. A client repeats a command, with the same serial, until it has an answer.
-// 3. A log has room for 6 applied entries. A snapshot replaces the entries up
-//    to lastIncludedIndex. Then log[0] stands for the last of them, and log[1]
-//    is the entry after it. In messages, indexes stay as they are. A snapshot
-//    may be any plain data. It and lastIncludedIndex belong in onDisk.
-//
-// Reads come to onCommand, unless you write onRead(command, answer).
-`;
+const HEAD = "// ── The store ──\n";
 
 /** What the store adds, by the names that it declares. */
 const ADDITIONS = {
@@ -88,7 +75,7 @@ const MISTAKES = [
 
 /** @type {Task} */
 export const STORE = {
-  task: tr("Turn a Raft into a store whose answers are linearizable, whatever the faults. The result says what is missing next. So far:"),
+  task: tr("Turn a Raft into a key–value store, one stage at a time. So far:"),
   start: startWith(OUR_RAFT, () => false),
   startWith,
   mistakes: [...MISTAKES, ...ALL_OF_RAFT.mistakes],

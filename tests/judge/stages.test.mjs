@@ -1,0 +1,51 @@
+// The stages of the two summits.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { sceneNamed } from "../../www/write/judge/beyond/named.js";
+import { TOPICS } from "../../www/write/judge/beyond/topics.js";
+import { SCENES } from "../../www/write/judge/check.js";
+import { RAFT_STAGES, STORE_STAGES } from "../../www/write/stages.js";
+import { Suite } from "../../www/write/suite.js";
+import { checkOf } from "../../www/write/tasks.js";
+import { sampleOf } from "../sweep.mjs";
+import { judge, sandboxWith } from "./judging.mjs";
+import { PATIENT, storeAfter } from "./staged_store.mjs";
+
+const namesIn = (stages) => stages.flatMap(({ tests }) => tests.flatMap(({ scenes = [] }) => scenes));
+
+test("the stages have each scene of the whole check, with logs that get full, and name no other", () => {
+  const fixed = SCENES.map((_, at) => `FIXED ${at}`);
+  assert.deepEqual(namesIn(RAFT_STAGES), fixed);
+  assert.deepEqual(
+    namesIn(STORE_STAGES).filter((name) => !sceneNamed(name)),
+    fixed,
+  );
+  const staged = namesIn(STORE_STAGES.filter(({ isRoomy }) => !isRoomy)).map(sceneNamed);
+  const missing = TOPICS.store.scenes.filter((scene) => !staged.includes(scene)).map(({ about }) => about);
+  assert.deepEqual(missing, [], "Add these scenes to www/write/stages.js");
+});
+
+test("a store that has done the first stages passes those, fails the next one, and leaves the rest untried", async () => {
+  for (const done of sampleOf([0, 1, 2, 3, 4], 3)) {
+    const suite = new Suite(STORE_STAGES, checkOf("store"), sandboxWith("store", storeAfter(done)));
+    const { wrong } = await suite.run(() => {});
+    const tried = STORE_STAGES.map(({ tests }) => tests.every((test) => suite.marks.has(test)));
+    assert.deepEqual([suite.at, tried.indexOf(false)], [done, done + 1], wrong.headline);
+  }
+});
+
+test("a stage needs no later one, also with another Raft and other timeouts", () => {
+  const cases = [PATIENT, []].flatMap((raft) => [1, 2, 3, 4, 5, 6].map((rolls) => [raft, "restartElectionTimer();".repeat(rolls)]));
+  for (const [raft, rolls] of sampleOf(cases, cases.length)) {
+    for (const [at, stage] of STORE_STAGES.slice(0, 4).entries()) {
+      const check = { scenes: namesIn([stage]), isRoomy: stage.isRoomy, runs: 0, isBrief: true };
+      assert.match(judge("store", `${storeAfter(at + 1, raft)}\n${rolls}`, check).words, /^It passes/, stage.name);
+    }
+  }
+});
+
+test("the picture of an early stage has room in its logs, too, also after a click", () => {
+  const { film } = judge("store", storeAfter(3), { scenes: ["TAKE 0"], isRoomy: true, runs: 0, isWatched: true });
+  assert.equal(judge("store", storeAfter(3), { film }).wrong, undefined);
+  assert.equal(judge("store", storeAfter(3), { film: { ...film, isRoomy: false } }).wrong.sign, "LogFull");
+});

@@ -1,0 +1,56 @@
+// The list of tests of the two summits, in the page. tests/judge/stages.test.mjs has their verdicts.
+import assert from "node:assert/strict";
+import { after } from "node:test";
+import { storeAfter } from "../judge/staged_store.mjs";
+import { test } from "./test.mjs";
+import { axeFindings, start, until } from "./visit.mjs";
+import { editor, learner, RAFT, result } from "./writing.mjs";
+
+const { browser, site, stop } = await start();
+after(stop);
+
+const button = (page, name) => page.getByRole("region", { name: "Stages and tests" }).getByRole("button", { name });
+
+test("the store goes on to the next stage, and by keyboard a test runs alone without solving the task", async () => {
+  const { page } = await learner(browser, undefined, { viewport: { width: 390, height: 664 } });
+  const stored = JSON.stringify({ store: { text: storeAfter(1) } });
+  await page.addInitScript((stored) => window === top && localStorage.setItem("raft-playground write", stored), stored);
+  await page.goto(`${site.url}?write=store`);
+  await result(page);
+  assert.equal(await page.locator(".result .before").textContent(), "In the test “Add, set and get”:");
+  assert.equal(await page.locator(".stages [aria-current=step]").getAttribute("aria-label"), "Answer, failed");
+  assert.match(await page.locator(".checklist [role=status]").textContent(), /^Stage 2 of 7: Answer\. onCommand gets/);
+  assert.ok(await page.locator(".halves").evaluate(({ scrollWidth }) => scrollWidth <= innerWidth));
+  assert.deepEqual(await axeFindings(page, {}, ".checklist"), []);
+  await button(page, "Apply, passed").press("Enter");
+  await button(page, "Any faults").focus();
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  await page.getByRole("heading", { name: "“Every server applies the log” passes" }).waitFor();
+  await until(page, () => document.querySelector("raft-playground").state.playing);
+  assert.deepEqual(await page.evaluate(() => window.results), []);
+});
+
+test("new seeds use each core until they are stopped, and one that fails can be run again after an edit", async () => {
+  const { page, context } = await learner(browser);
+  await context.addInitScript(() => {
+    Object.defineProperty(navigator, "hardwareConcurrency", { value: 2 });
+    Math.random = () => 0;
+  });
+  await page.goto(`${site.url}?write=all`);
+  await result(page);
+  await editor(page).fill(RAFT.replace(/onDisk = .*/, "onDisk = [];"));
+  await button(page, "Try new seeds").click();
+  assert.equal((await result(page)).result, "wrong");
+  const seed = button(page, /^Seed 10000\d/);
+  assert.match(await seed.getAttribute("aria-label"), /, failed$/);
+  await editor(page).fill(RAFT);
+  await seed.click();
+  await page.getByRole("heading", { name: /^“Seed 10000\d” passes/ }).waitFor();
+  await button(page, "Try new seeds").click();
+  await button(page, /^Stop trying \d+ passed/).waitFor();
+  assert.equal(await page.locator("iframe").count(), 2);
+  await button(page, /^Stop trying/).click();
+  assert.equal((await result(page)).result, "stopped");
+  await page.locator("iframe").nth(1).waitFor({ state: "detached" });
+});
