@@ -68,7 +68,7 @@ export function judge(name, text, { film, ...check } = {}) {
   if (film) return judge.film(film, true);
   for (const news of last.wrong ? [] : judge.check({ ...checkOf(name), ...check })) [last, runs] = [news, news.runs ?? runs];
   if (!last.wrong) return { ...last, words: plain(["It passes.", ...last.remarks].join("\n")) };
-  const { headline, reply, detail, aside, where, facts } = explain(last.wrong, taskOf(name), file);
-  const words = [headline, reply, detail, aside, where, ...facts.map((fact) => fact.join(" "))].filter(Boolean).join("\n");
+  const { headline, reply, detail, aside, where, inCall, facts } = explain(last.wrong, taskOf(name), file);
+  const words = [headline, reply, detail, aside, where, inCall, ...facts.map((fact) => fact.join(" "))].filter(Boolean).join("\n");
   return { ...last, runs, reply, words: plain(words) };
 }

@@ -26,6 +26,7 @@ test("it is one click from the start page, loads nothing before, and opens at wh
   assert.equal(exercise, "1");
   await page.locator(".frame[data-wrong]").waitFor();
   assert.equal(await page.locator(".headline").textContent(), message);
+  assert.ok(await page.locator(".headline").isHidden(), "the result has said it");
   assert.deepEqual(await axeFindings(page), []);
   assert.deepEqual(errors, []);
 });
@@ -42,7 +43,7 @@ test("by keyboard, a pause runs the code and Esc, then Tab, leaves it, and the c
   await result(page, ({ result }) => result === "passed");
   assert.match(await page.locator(".work > [role=status]").textContent(), /^Your servers followed Raft/);
   await page.keyboard.press("Escape");
-  for (const _ of ["the fold", "Run", "Replay", "Copy link", "Start again", "the divider", "the tabs", "Test your own Raft", "the result", "Next"]) await page.keyboard.press("Tab");
+  for (const _ of ["the fold", "Run", "Replay", "Copy link", "Start again", "the divider", "Save progress", "Load progress", "Test your own Raft", "the tabs", "the result", "Next"]) await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await page.waitForURL(/write=8/);
   assert.equal(await page.locator(".own").textContent(), mine);
@@ -110,7 +111,7 @@ test("in another language, a result leads to the same lines and notes the same e
     return [lines.map((line) => line.match(/\d+/)[0]).sort(), await page.locator(".wrong").getAttribute("data-note")];
   };
   const english = await marks("");
-  assert.deepEqual([english[0].length, english[1]], [2, "votedfor is not defined"]);
+  assert.deepEqual([english[0].length, english[1]], [1, "votedfor is not defined"]);
   assert.deepEqual(await marks("zh/"), english);
 });
 

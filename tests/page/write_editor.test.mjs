@@ -42,12 +42,31 @@ test("it indents, closes brackets, comments, completes the fields of args, searc
   assert.deepEqual(ours(errors), []);
 });
 
-test("the given code folds, the dividers move, and all of Raft has the full height", async () => {
+test("an exercise opens with one sentence and no empty log, and its details and its hint unfold whole", async () => {
+  const { page } = await open("?write=1");
+  await page.locator(".frame[data-wrong]").waitFor();
+  assert.match(
+    await page.locator(".result").innerText(),
+    /^Without your part:\s+✕ S2 votes for S1 in term 1, which Raft forbids\s+Details$/,
+  );
+  assert.ok(await page.locator(".logs").isHidden());
+  assert.ok(340 < (await page.locator(".stage").boundingBox()).height);
+  for (const fold of ["Details", "Hint", "Show our solution"]) await page.getByText(fold, { exact: true }).click();
+  for (const part of [".result", ".task"])
+    assert.ok(await page.locator(part).evaluate(({ scrollHeight, clientHeight }) => scrollHeight <= clientHeight), part);
+  const { words } = await write(page, "votedFor = candidateId;\nreturn true;");
+  assert.match(words, /You set votedFor in line 43\.[^]*args/, "the details stay open");
+  assert.deepEqual(await page.locator(".result .line").allTextContents(), ["line 43"]);
+  assert.match((await write(page, "seeTerm = null;\nvotedFor = candidateId;\nreturn true;")).words, /which begins in line 43/);
+});
+
+test("the given code unfolds, the dividers move, and all of Raft has the full height", async () => {
   const { page } = await open("?write=7");
   const above = page.getByText("function onCommand(command) {");
-  await page.getByText(/given lines above/).click();
-  await above.waitFor({ state: "hidden" });
   await page.getByText("function fits(").waitFor();
+  assert.ok(await above.isHidden());
+  await page.getByText(/given lines above/).click();
+  await above.waitFor();
   const box = () => page.locator(".file").boundingBox();
   const before = await box();
   await page.getByRole("separator", { name: "Width of the code" }).hover();

@@ -20,9 +20,8 @@ export function dividerOf(label, property, { isVertical, percent }) {
     "aria-orientation": orientation,
     ...limits,
   });
-  let size = percent;
   const resize = (/** @type {number} */ wanted) => {
-    size = Math.max(LEAST, Math.min(wanted, MOST));
+    const size = Math.max(LEAST, Math.min(wanted, MOST));
     element.ariaValueNow = String(Math.round(size));
     element.parentElement?.style.setProperty(property, `${size}%`);
   };
@@ -40,7 +39,11 @@ export function dividerOf(label, property, { isVertical, percent }) {
     const at = (isVertical ? ["ArrowLeft", "ArrowRight"] : ["ArrowUp", "ArrowDown"]).indexOf(event.key);
     if (at < 0) return;
     event.preventDefault();
-    resize(size + (at ? STEP : -STEP));
+    // Until it is moved, the style sheet chooses the size.
+    const [area, room] = [element.previousElementSibling, element.parentElement].map(
+      (box) => box?.[isVertical ? "clientWidth" : "clientHeight"],
+    );
+    resize((100 * Number(area)) / Number(room) + (at ? STEP : -STEP));
   };
   return element;
 }

@@ -127,11 +127,12 @@ export class Editor {
     this.#view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
   }
 
-  /** Scrolls to the open piece: only within the file, and never the page around it. */
+  /** Scrolls to the open piece, unless it is in sight: only within the file, and never the page around it. */
   showOpen() {
     const [scroller, open] = [this.element.children[0], this.#view.dom];
     const room = Math.max(scroller.clientHeight * 0.25, (scroller.clientHeight - open.clientHeight) / 2);
-    if (this.#above.length) scroller.scrollTop += open.getBoundingClientRect().top - scroller.getBoundingClientRect().top - room;
+    const [own, sight] = [open.getBoundingClientRect(), scroller.getBoundingClientRect()];
+    if (this.#above.length && (own.top < sight.top || sight.bottom < own.bottom)) scroller.scrollTop += own.top - sight.top - room;
   }
 
   destroy() {
@@ -175,7 +176,7 @@ const givenLines = ({ text, isOwn, exercise }) =>
   );
 
 /**
- * Given lines that can be folded, except for those next to the open piece, up to an empty line.
+ * Given lines in a fold, except for those next to the open piece, up to an empty line.
  *
  * @param {HTMLElement[]} lines
  * @param {boolean} isAbove
@@ -189,6 +190,6 @@ function folded(lines, isAbove) {
       ? [lines, []]
       : [lines.slice(0, edge), lines.slice(edge)];
   const summary = isAbove ? tr(`${far.length} given lines above`) : tr(`${far.length} given lines below`);
-  const fold = 0 < far.length && make("details", { open: true }, make("summary", {}, summary), far);
+  const fold = 0 < far.length && make("details", {}, make("summary", {}, summary), far);
   return isAbove ? [fold, near] : [near, fold];
 }

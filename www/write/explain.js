@@ -13,9 +13,11 @@ import { Outline } from "./syntax.js";
  * @property {string} [detail]
  * @property {string} [reply] to a typical mistake
  * @property {string} [aside] about a slip that JavaScript doesn't notice
- * @property {string} [where]
+ * @property {string} [where] the learner's lines that have a part in it
+ * @property {string} [inCall] names the call that the facts are about
  * @property {Fact[]} facts
  * @property {number[]} lines to mark
+ * @property {"call" | "all"} [folds] what an exercise shows only on request: the call, or before any change all but the headline
  */
 
 /** With these signs, the code didn't get as far as a decision. */
@@ -120,7 +122,9 @@ export function explain(wrong, task, pieces) {
     const variable = text(wrong.variable) || VARIABLES.find(([sign]) => sign.test(wrong.sign))?.[1];
     const section = text(wrong.section);
     const detail = sentences([told.detail, section && tr(`(${section})`), text(wrong.about)]);
+    /** @type {Explanation} */
     const found = { ...told, detail, reply, aside: hidden(wrong, file, variable) ?? sortsAsText(file, variable) };
+    if (!file.isWhole) found.folds = isUnchanged ? "all" : "call";
     return wrong.call
       ? located(found, wrong, wrong.call, file, isUnchanged ? undefined : variable)
       : { ...found, ...beginning(wrong, file) };
@@ -217,7 +221,7 @@ function beginning({ cause, suspects = [] }, { outline, isWhole }) {
 }
 
 /**
- * Adds the call that went wrong, and the learner's lines that have a part in it.
+ * Adds the call that went wrong, and the learner's lines that have a part in it. A given line is never named: it can't be changed.
  *
  * @param {Explanation} told
  * @param {Wrong} wrong
@@ -228,15 +232,16 @@ function beginning({ cause, suspects = [] }, { outline, isWhole }) {
  */
 function located(told, { lines: stack = [] }, call, { outline, open, own, isWhole }, variable) {
   const [name, server] = [text(call.name), `S${Number(call.server)}`];
-  const begins = outline.find(name)?.line;
-  const inFunction = begins ? tr(`On ${server}, in \`${name}\` (⟦line ${begins}⟧):`) : tr(`On ${server}, in \`${name}\`:`);
+  const begins = outline.find(name)?.line ?? 0;
+  const inFunction = own.includes(begins) ? tr(`On ${server}, in \`${name}\` (⟦line ${begins}⟧):`) : tr(`On ${server}, in \`${name}\`:`);
   const facts = factsOf(call, variable);
   const inCall = facts.length ? (name === "start" ? tr(`When ${server} starts:`) : inFunction) : "";
   // The innermost line of the learner's own code says the most.
-  const line = stack.find((line) => own.includes(line)) ?? stack[0];
-  if (line) {
-    const detail = own.includes(line) ? told.detail : tr("This line is given. It fails because of a value that comes from your part.");
-    return { ...told, ...atLine(Number(line), told.headline), detail, where: inCall, facts };
+  const line = stack.find((line) => own.includes(line));
+  if (line) return { ...told, ...atLine(line, told.headline), inCall, facts };
+  if (stack.length && !isWhole) {
+    const where = tr(`The given code fails because of a value that comes from your part, which begins in ⟦line ${open[0]}⟧.`);
+    return { ...told, where, inCall, facts };
   }
   const isBlank = !isWhole && call.facts.some(([label, value]) => label === "returned" && /(voteGranted|success): undefined/.test(value));
   const aside = told.aside ?? (isBlank ? tr("Your function has returned nothing here, which counts as no.") : undefined);
@@ -249,8 +254,8 @@ function located(told, { lines: stack = [] }, call, { outline, open, own, isWhol
   const isDeclared = name === "start" || variable === "onDisk";
   const setting = isDeclared ? [declared?.line ?? 0] : [...new Set(declared?.changedIn)].filter((line) => !isElsewhere(line));
   const lines = setting.filter((line) => open.includes(line));
-  const where = lines.length ? tr(`You set \`${variable}\` in ${numbers(lines)}. ${inCall}`) : inCall;
-  return { ...told, aside, where, facts, lines: lines.length ? lines : isWhole ? [begins ?? []].flat() : open };
+  const where = lines.length ? tr(`You set \`${variable}\` in ${numbers(lines)}.`) : "";
+  return { ...told, aside, where, inCall, facts, lines: lines.length ? lines : isWhole ? [begins || []].flat() : open };
 }
 
 /**

@@ -19,6 +19,8 @@ export class Pane {
   );
   #panels;
   #at = RESULT;
+  /** Whether the details of a result are open. They stay so from run to run. */
+  #isUnfolded = false;
 
   /** @param {Picture} picture */
   constructor(picture) {
@@ -58,7 +60,10 @@ export class Pane {
    * @param {number} [server] the one that it is about
    */
   show(sign, content, server) {
+    const fold = () => /** @type {HTMLDetailsElement | null} */ (this.result.querySelector(".unfold"));
+    this.#isUnfolded = fold()?.open ?? this.#isUnfolded;
     fill(this.result, content).classList.remove("old");
+    fold()?.toggleAttribute("open", this.#isUnfolded);
     this.result.scrollTop = 0;
     this.#note(RESULT, sign);
     const headline = this.result.querySelector("h3");
@@ -73,6 +78,7 @@ export class Pane {
   reset() {
     this.#open(RESULT);
     this.show("", []);
+    this.#isUnfolded = false;
   }
 
   #visit() {

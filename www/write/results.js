@@ -13,15 +13,18 @@ import { tr } from "../tr.js";
  * @param {string} before says which code it is about
  * @param {GoTo} goTo
  */
-export const wrongResult = ({ headline, detail, reply, aside, where, facts }, before, goTo) => [
-  paragraph(before, "before"),
-  title("✕", headline, "broken", goTo),
-  paragraph(reply, "reply"),
-  paragraph(detail, "", goTo),
-  paragraph(aside, "remark", goTo),
-  paragraph(where, "where", goTo),
-  factList(facts),
-];
+export function wrongResult({ headline, detail, reply, aside, where, inCall, facts, folds }, before, goTo) {
+  const cause = [paragraph(reply, "reply"), paragraph(detail, "", goTo), paragraph(aside, "remark", goTo), paragraph(where, "where", goTo)];
+  const call = [paragraph(inCall, "where", goTo), factList(facts)];
+  const [shown, folded] = folds === "all" ? [[], [...cause, ...call]] : folds ? [cause, call] : [[...cause, ...call], []];
+  return [
+    paragraph(before, "before"),
+    // The learner has made no mistake yet.
+    title("✕", headline, folds === "all" ? "opening" : "broken", goTo),
+    ...shown,
+    folded.some(Boolean) && make("details", { className: "unfold" }, make("summary", {}, tr("Details")), folded),
+  ];
+}
 
 /** @param {Exercise} exercise @param {string} words */
 export const solutionOf = ({ solution }, words) =>

@@ -137,7 +137,6 @@ export class Work {
     picture.setChart(this.#task.chart?.((at) => picture.seek(at)));
     pane.reset();
     if (this.#isAgreed) return void this.#run();
-    this.#runButton.classList.add("main");
     picture.clear();
     const { isLinked, text } = this.#draft;
     const isFromFile = !isLinked && this.#around.store.isFromFile([text, ...this.#builtOn]);
@@ -213,7 +212,6 @@ export class Work {
   #setRunning(isRunning, words) {
     this.#isRunning = isRunning;
     this.#runButton.textContent = isRunning ? tr("Stop") : tr("Run");
-    this.#runButton.classList.remove("main");
     this.#progress.textContent = words;
     this.#around.pane.result.classList.toggle("old", isRunning);
   }
