@@ -60,13 +60,18 @@ test("an exercise opens with one sentence and no empty log, and its details and 
   assert.match((await write(page, "seeTerm = null;\nvotedFor = candidateId;\nreturn true;")).words, /which begins in line 43/);
 });
 
-test("the given code unfolds, the dividers move, and all of Raft has the full height", async () => {
+test("the given code unfolds without the solutions of later exercises, the dividers move, and all of Raft has the full height", async () => {
   const { page } = await open("?write=7");
   const above = page.getByText("function onCommand(command) {");
   await page.getByText("function fits(").waitFor();
   assert.ok(await above.isHidden());
   await page.getByText(/given lines above/).click();
   await above.waitFor();
+  const lines = RAFT.split("\n");
+  const shown = await page.locator(".given").evaluateAll((all) => all.map((line) => [line.dataset.line, line.textContent]));
+  const differing = shown.filter(([line, text]) => text !== lines[line - 1]).map(([, text]) => text.match(/exercise (\d+)/)[1]);
+  assert.deepEqual(differing, ["12", "11", "8", "9", "10"]);
+  assert.doesNotMatch(await page.locator(".file").textContent(), /log\.length = index|lastLogIndex >= /);
   const box = () => page.locator(".file").boundingBox();
   const before = await box();
   await page.getByRole("separator", { name: "Width of the code" }).hover();

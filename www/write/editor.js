@@ -53,7 +53,9 @@ export class Editor {
   constructor(file, { label, root, changed, refused, run }) {
     const at = file.findIndex(({ isOpen }) => isOpen);
     const [before, after] = [file.slice(0, at), file.slice(at + 1)];
-    [this.#above, this.#below] = [before.flatMap(givenLines), after.flatMap(givenLines)];
+    const linesOf = (/** @type {Piece} */ piece) =>
+      Number(file[at].exercise) < Number(piece.exercise) ? laterLines(piece) : givenLines(piece);
+    [this.#above, this.#below] = [before.flatMap(linesOf), after.flatMap(linesOf)];
     const open = make("div", { className: "open" });
     const scroller = make("div", { className: "file" }, ...folded(this.#above, true), open, ...folded(this.#below, false));
     /** Popups stand outside of what scrolls. */
@@ -174,6 +176,16 @@ const givenLines = ({ text, isOwn, exercise }) =>
   colored(text).map((line) =>
     Object.assign(line, isOwn ? { className: "given own", title: tr(`Your part from exercise ${exercise}`) } : { className: "given" }),
   );
+
+/** One line stands for the solution of a later exercise. The others only keep their numbers. @param {Piece} piece */
+const laterLines = ({ text, exercise }) =>
+  text
+    .split("\n")
+    .map((_, at) =>
+      at
+        ? make("div", { hidden: true })
+        : make("div", { className: "given later" }, tr(`You write this in exercise ${exercise}. Until then, ours runs here.`)),
+    );
 
 /**
  * Given lines in a fold, except for those next to the open piece, up to an empty line.
