@@ -231,10 +231,10 @@ function onInstalled(peer, args, reply) {
     lesson: "snapshot-late",
     topic: "install",
     why: tr(
-      "A snapshot usually has news for its follower. But like any message, it can arrive late or twice, and then the follower may know more than the snapshot does.",
+      "A snapshot usually brings a follower up to date. But like any message, it can arrive late or twice, and then the follower may know more than the snapshot does.",
     ),
     task: tr(
-      "Write `install`. If the snapshot has news, it becomes this server's `snapshot`, and `loadState(data)` resets the state machine. Bring `log`, `lastIncludedIndex`, `commitIndex` and `lastApplied` in line with it.",
+      "Write `install`. A snapshot has news if it ends after the last entry that this server knows to be committed. If so, it becomes this server's `snapshot`, and `loadState(data)` resets the state machine. Bring `log`, `lastIncludedIndex`, `commitIndex` and `lastApplied` in line with it.",
     ),
     figure:
       "6. If existing log entry has same index and term as snapshot's last included entry, retain log entries following it and reply. 7. Discard the entire log. 8. Reset state machine using snapshot contents.",
@@ -300,7 +300,7 @@ function onInstalled(peer, args, reply) {
       "A client without an answer can't know whether its command was executed, so it asks again. Then the log has the command twice, and Raft commits both.",
     ),
     task: tr(
-      "Let `execute` carry out each command only once, and return the same result for a repeat. Keep what you need in `sessions`, an empty object so far.",
+      "Let `execute` carry out each command only once, and return the same result for a repeat. Keep what you need in `sessions`, an empty object so far. Change `saveState` and `loadState`, too, so that a snapshot has it.",
     ),
     figure:
       "The state machine tracks the latest serial number processed for each client, along with the associated response. If it receives a command whose serial number has already been executed, it responds immediately without re-executing the request.",
