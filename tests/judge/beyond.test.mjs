@@ -68,7 +68,7 @@ test("the client alone doesn't tell whose entry has taken an index", () => {
 test("a stale read is shown with the one write that it contradicts, and a retry with its servers", () => {
   const stale = judge("19", taskOf("19").start);
   const words = (film, ids) => operationsIn(film.log).flatMap(({ id, words }) => (ids.includes(id) ? words : []));
-  assert.deepEqual(words(stale, stale.wrong.operations), ["C1 set x 2", "C2 get x"]);
+  assert.deepEqual(words(stale, stale.wrong.operations), ["C1's request 2 (set x 2)", "C2's request 1 (get x)"]);
   const [repeated] = operationsIn(judge("17", taskOf("17").start).log);
   assert.ok(1 < repeated.attempts.length && repeated.called < repeated.ended, JSON.stringify(repeated));
 });

@@ -113,6 +113,8 @@ export interface Wrong {
   variable?: string;
   /** If an answer isn't linearizable: the operations that contradict each other, each as its client and its serial number. */
   operations?: string[];
+  /** The operations that its sentences may name, in the same form. */
+  named?: string[];
   /** Whether the picture stops there by itself. */
   isInLog?: boolean;
   /** If a cluster gets nothing done: the functions that have a part in that, and the one that the run shows to be the cause. */
@@ -162,6 +164,8 @@ export interface News {
   /** The film as a trace. */
   log?: string;
   moments?: Moment[];
+  /** The film's entries with a client's operation, and when each was committed. */
+  entries?: { operation: string; index: number; at: number }[];
   /** Whether the learner's code has ended the film. */
   isOver?: boolean;
 }

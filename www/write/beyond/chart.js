@@ -1,15 +1,16 @@
 // The clients above the picture: their latest operations, each as a bar from its request to its answer, with the servers that it
-// has asked. After an answer that isn't linearizable, only the operations that contradict each other.
+// has asked and its committed entries. After an answer that isn't linearizable, only the operations that contradict each other. Those
+// that the result names are always there.
 import { button, fill, make } from "../dom.js";
 import { tr } from "../../tr.js";
-/** @import { Chart } from "../types.js" */
+/** @import { Chart, News } from "../types.js" */
 
 /**
  * Times are in microseconds.
  *
  * @typedef {object} Operation
  * @property {string} id its client and its serial number
- * @property {string} words
+ * @property {string} words as in a result
  * @property {number} called
  * @property {{ at: number, server: number }[]} attempts
  * @property {number} ended infinite if it never does
@@ -28,10 +29,18 @@ export function operationsIn(log) {
   /** @type {Map<string, Operation>} */
   const operations = new Map();
   for (const [line] of log.matchAll(/^\{("answer":[^,]*,|"asks":\d,)?"client":\d+,("done":"[\w -]*",)?"number":\d+,"time":"[\d.]+"\}$/gm)) {
-    const { client, number, done, asks, time } = JSON.parse(line.replace(/"answer":[^,]*,/, ""));
-    const [id, at, answer] = [`${client} ${number}`, Math.round(1_000 * time), line.match(/"answer":([^,]*)/)?.[1]];
+    const { client, number: serial, done, asks, time } = JSON.parse(line.replace(/"answer":[^,]*,/, ""));
+    const [id, at, answer] = [`${client} ${serial}`, Math.round(1_000 * time), line.match(/"answer":([^,]*)/)?.[1]];
     const known = operations.get(id);
-    if (!known) operations.set(id, { id, words: `C${client} ${done}`, called: at, attempts: [], ended: Infinity, answer: "" });
+    if (!known)
+      operations.set(id, {
+        id,
+        words: tr(`C${client}'s request ${serial} (${String(done)})`),
+        called: at,
+        attempts: [],
+        ended: Infinity,
+        answer: "",
+      });
     else if (asks) known.attempts.push({ at, server: asks });
     else Object.assign(known, { ended: at, answer: answer === '"none"' ? tr("gives up") : resultOf(String(done), String(answer)) });
   }
@@ -50,15 +59,29 @@ function routeOf(attempts) {
   return servers.length <= 3 ? servers.join(" ↻ ") : tr(`${servers[0]} ↻ … ↻ ${servers.at(-1)} (${servers.length} tries)`);
 }
 
-/** @param {(at: number) => void} seek @returns {Chart} */
-export function chartOf(seek) {
+/** @param {number[]} indexes */
+function entriesOf(indexes) {
+  const [index, list] = [indexes[0], (indexes.length <= 3 ? indexes : [indexes[0], "…", indexes.at(-1)]).join(tr(", "))];
+  return 1 < indexes.length ? tr(`entries ${list}`) : index ? tr(`entry ${index}`) : "";
+}
+
+/**
+ * @param {(at: number) => void} seek
+ * @param {boolean} [isAside] whether the task isn't about clients. Then it is there only if the result is
+ * @returns {Chart}
+ */
+export function chartOf(seek, isAside = false) {
   /** @type {Operation[]} */
   let all = [];
   /** @type {Operation[]} */
   let contradiction = [];
+  /** @type {Operation[]} */
+  let named = [];
+  /** @type {NonNullable<News["entries"]>} */
+  let entries = [];
   let drawn = "";
   const [caption, rows] = [make("small"), make("div", { className: "rows" })];
-  const element = make("div", { className: "operations", role: "group", "aria-label": tr("Clients") }, caption, rows);
+  const element = make("div", { className: "operations", role: "group", "aria-label": tr("Clients"), hidden: isAside }, caption, rows);
 
   /** @param {number} now */
   function draw(now) {
@@ -66,10 +89,18 @@ export function chartOf(seek) {
     const begun = all.filter(({ called }) => called <= now);
     // Those that wait stay in sight.
     const latest = begun.toSorted((one, other) => Math.min(one.ended, now) - Math.min(other.ended, now)).slice(-ROWS);
-    const shown = contradicts ? contradiction : begun.filter((operation) => latest.includes(operation));
-    const bars = shown.map(({ called, attempts, ended, answer, words }) => {
+    const shown = begun.filter((operation) => [...(contradicts ? contradiction : latest), ...named].includes(operation));
+    const bars = shown.map(({ id, called, attempts, ended, answer, words }) => {
+      const stored = entriesOf(entries.flatMap((entry) => (entry?.operation === id && entry.at <= now ? Number(entry.index) : [])));
       const end = ended <= now ? ended : Infinity;
-      return { words, called, end, route: routeOf(attempts.filter(({ at }) => at <= now)), answer: end < Infinity ? answer : tr("waits") };
+      return {
+        name: words,
+        stored,
+        called,
+        end,
+        route: routeOf(attempts.filter(({ at }) => at <= now)),
+        answer: end < Infinity ? answer : tr("waits"),
+      };
     });
     if (drawn === JSON.stringify([contradicts, bars])) return;
     drawn = JSON.stringify([contradicts, bars]);
@@ -84,13 +115,14 @@ export function chartOf(seek) {
         : tr("No client has asked yet");
     fill(
       rows,
-      bars.flatMap(({ words, called, end, route, answer }, row) => {
+      bars.flatMap(({ name, stored, called, end, route, answer }, row) => {
+        const words = `${name} ${stored}`.trim();
         const properties = {
           title: tr("Go to this moment"),
           "aria-label": tr(`${words}: ${route.replaceAll("↻", tr("then"))}, ${answer.replace("→", tr("answer"))}`),
         };
         const bar = button([make("span", {}, route), make("b", {}, answer)], () => seek(end < Infinity ? end : called), properties);
-        const label = make("span", { "aria-hidden": true }, words);
+        const label = make("span", { "aria-hidden": true }, name, " ", make("small", {}, stored));
         label.style.gridArea = `${row + 1} / 1`;
         bar.style.gridArea = `${row + 1} / ${times.indexOf(called) + 2} / auto / ${times.indexOf(end - 0.5) + 3}`;
         return [label, bar];
@@ -103,9 +135,11 @@ export function chartOf(seek) {
   return {
     element,
     draw,
-    open({ log, wrong }) {
+    open({ log, wrong, entries: sent }) {
+      const among = (/** @type {unknown} */ ids) => all.filter(({ id }) => Array.isArray(ids) && ids.includes(id));
       all = operationsIn(String(log));
-      contradiction = all.filter(({ id }) => Array.isArray(wrong?.operations) && wrong.operations.includes(id));
+      [contradiction, named, entries] = [among(wrong?.operations), among(wrong?.named), Array.isArray(sent) ? sent : []];
+      element.hidden = isAside && !contradiction.length && !named.length;
     },
   };
 }

@@ -8,7 +8,8 @@ import { WITH_HINTS, WITH_PRE_VOTE, WITH_READS, WITH_STORE } from "./raft.js";
 const NETWORK = "partitions messages crashes";
 /** Their scenes do most of the work. */
 const check = { runs: 30 };
-const STORE = { faults: ALL_FAULTS, given: WITH_STORE, check };
+/** @type {Pick<Exercise, "faults" | "given" | "check" | "chart">} */
+const STORE = { faults: ALL_FAULTS, given: WITH_STORE, check, chart: (seek) => chartOf(seek, true) };
 
 /** @type {(pattern: RegExp) => Mistake["when"]} */
 const ifCode = (pattern) => (_call, _wrong, code) => pattern.test(code);
