@@ -255,7 +255,7 @@ function located(told, { lines: stack = [] }, call, { outline, open, own, isWhol
   const setting = isDeclared ? [declared?.line ?? 0] : [...new Set(declared?.changedIn)].filter((line) => !isElsewhere(line));
   const lines = setting.filter((line) => open.includes(line));
   const where = lines.length ? tr(`You set \`${variable}\` in ${numbers(lines)}.`) : "";
-  return { ...told, aside, where, inCall, facts, lines: lines.length ? lines : isWhole ? [begins || []].flat() : open };
+  return { ...told, aside, where, inCall, facts, lines: lines.length || !isWhole ? lines : [begins || []].flat() };
 }
 
 /**
