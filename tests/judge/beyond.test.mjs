@@ -65,6 +65,14 @@ test("the client alone doesn't tell whose entry has taken an index", () => {
   assert.match(judge("18", text, { isBrief: true }).words, /a late copy of its previous request/);
 });
 
+test("the picture's log has a snapshot as an InstallSnapshot, also if its call fails", () => {
+  for (const text of [taskOf("16").start, changed(solution("16"), "snapshot = data;", "")])
+    assert.match(
+      judge("16", text).log,
+      /"event":"InstallSnapshot","args":\{"term":1,"leaderId":1,"lastIncludedIndex":6,"lastIncludedTerm":1\}/,
+    );
+});
+
 test("a stale read is shown with the one write that it contradicts, and a retry with its servers", () => {
   const stale = judge("19", taskOf("19").start);
   const words = (film, ids) => operationsIn(film.log).flatMap(({ id, words }) => (ids.includes(id) ? words : []));

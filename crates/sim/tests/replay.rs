@@ -1,6 +1,9 @@
 //! Replaying a trace: our own runs are correct, and in runs with a flaw the first wrong decision is found.
 
-use raft::{AppendOutcome, Body, Dice, Flaw, Message, Reason, Role, ServerId, ServerSet, Time};
+use raft::{
+    AppendOutcome, Body, Dice, Flaw, InstallOutcome, LogIndex, Message, Reason, Role, ServerId, ServerSet,
+    Term, Time,
+};
 use sim::{
     Action, ClusterAction, Event, EventKind, Letter, LinkAction, Links, MessageId, Mistake, Operation,
     Packet, Report, Says, Seen, SeenLog, SeenRole, Sent, ServerAction, Setting, Setup, Told, Trace, World,
@@ -96,7 +99,7 @@ fn letter(message: &Message) -> Letter {
             AppendOutcome::Mismatch { prev_log_index, .. } => {
                 Says::Appended { success: false, last_new: prev_log_index }
             }
-            AppendOutcome::StaleTerm => Says::Appended { success: false, last_new: raft::LogIndex::ZERO },
+            AppendOutcome::StaleTerm => Says::Appended { success: false, last_new: LogIndex::ZERO },
         },
         body => panic!("{body:?} doesn't occur here"),
     };
@@ -203,6 +206,47 @@ fn check_correct(seeds: std::ops::RangeInclusive<u64>) {
             let before = &trace.reports()[(*line as usize).saturating_sub(12)..*line as usize];
             panic!("seed {seed}, line {line}, {server}: {mistake:?} after {before:#?}");
         }
+    }
+}
+
+#[test]
+fn a_logged_snapshot_and_its_reply_are_in_flight_as_what_they_are() {
+    let [leader, follower] = [1, 2].map(ServerId::new);
+    let (last_included_index, last_included_term) = (LogIndex(6), Term(1));
+    let covers = InstallOutcome::Covers { match_index: last_included_index };
+    for (own, outcome) in [(Term(1), covers), (Term(2), InstallOutcome::StaleTerm)] {
+        let send = |to, term, says| {
+            Told::Send(Letter { to, term, says, arrives: Some(Time::from_micros(4)), partial: false })
+        };
+        let told = [
+            (follower, Told::Change),
+            (
+                leader,
+                send(follower, Term(1), Says::InstallSnapshot { last_included_index, last_included_term }),
+            ),
+            (follower, Told::Handle { message: MessageId(1), grants: None }),
+            (follower, send(leader, own, Says::Installed { last_included_index })),
+        ];
+        let reports = told.into_iter().zip(1..).map(|((server, told), line)| {
+            let after = Seen { term: (server == follower).then_some(own), ..Seen::default() };
+            Report::new(Time::from_micros(line.into()), line, server, told, after)
+        });
+        let trace = Some(Trace::new(reports.collect()));
+        let mut world =
+            World::new(Setup { servers: 3, trace, ..Setup::default() }).expect("the defaults work");
+        let mut bodies = Vec::new();
+        while world.step(&mut Vec::new()) {
+            for (id, _) in world.flights() {
+                let Some(Packet::Raft(message)) = world.logged_flight(id).map(|flight| &flight.packet) else {
+                    panic!("{id:?}")
+                };
+                bodies.push(message.body.clone());
+            }
+        }
+        let [Body::InstallSnapshot(request), Body::InstallSnapshotReply(reply)] = &bodies[..] else {
+            panic!("{bodies:?}")
+        };
+        assert_eq!((request.meta.last_included_index, reply.outcome), (last_included_index, outcome));
     }
 }
 

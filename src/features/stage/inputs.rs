@@ -152,7 +152,9 @@ pub(super) fn visible(inputs: StageInputs<'_>) -> Vec<(MessageId, &Flight)> {
     }
     let row = |flight: &Flight| (flight.waits, flight.packet.from(), flight.packet.to());
     let mut visible: Vec<(MessageId, &Flight)> = Vec::new();
-    for (id, flight) in inputs.run.world().flights() {
+    let world = inputs.run.world();
+    for (id, flight) in world.flights() {
+        let flight = world.logged_flight(id).unwrap_or(flight);
         let is_shown = match () {
             () if inputs.selection == Some(Selected::Message(id)) => true,
             () if flight.waits => {

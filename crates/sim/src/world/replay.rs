@@ -14,9 +14,9 @@ use std::mem::discriminant;
 use std::sync::Arc;
 
 use raft::{
-    AppendEntries, AppendEntriesReply, AppendOutcome, Body, Dice, Duration, Entries, Input, LogIndex,
-    Message, ObservedRole, Reason, RequestVote, RequestVoteReply, Role, Round, Server, ServerId, ServerSet,
-    Term, Time, VotePurpose,
+    AppendEntries, AppendEntriesReply, AppendOutcome, Body, Dice, Duration, Entries, Input, InstallOutcome,
+    InstallSnapshot, InstallSnapshotReply, LogIndex, Message, ObservedRole, Reason, RequestVote,
+    RequestVoteReply, Role, Round, Server, ServerId, ServerSet, SnapshotMeta, Term, Time, VotePurpose,
 };
 
 use super::{Scheduled, World};
@@ -56,6 +56,8 @@ pub(super) struct TraceReplay {
     suspicions: Vec<Suspicion>,
     /// The servers whose log follows from the lines. For the others, our own server has guessed.
     known_logs: ServerSet,
+    /// See [`World::logged_flight()`].
+    logged_flights: Vec<(MessageId, Flight)>,
 }
 
 /// How our own server decided on a request.
@@ -115,6 +117,14 @@ impl World {
         }
     }
 
+    /// An `InstallSnapshot` or its reply as the trace has it. In [`World::flights()`], it is an `AppendEntries` or its reply,
+    /// because our servers in a replay keep all entries.
+    #[must_use]
+    pub fn logged_flight(&self, id: MessageId) -> Option<&Flight> {
+        let flights = &self.replay.as_ref()?.logged_flights;
+        flights.iter().find(|(other, _)| *other == id).map(|(_, flight)| flight)
+    }
+
     /// What a server has logged so far, from the latest line back.
     fn latest_seen(&self, server: ServerId) -> impl Iterator<Item = &Seen> {
         /// A server that has been silent for longer isn't worth the search.
@@ -137,6 +147,7 @@ impl World {
             harmless: Vec::new(),
             suspicions: Vec::new(),
             known_logs: ServerSet::EMPTY,
+            logged_flights: Vec::new(),
         });
         self.schedule_report();
     }
@@ -436,11 +447,47 @@ impl World {
             doomed,
             cluster: Some(0),
         };
+        let logged = self.snapshot_body(from, &letter.says).map(|body| Flight {
+            packet: Packet::Raft(Message { from, to: letter.to, term: letter.term, body }),
+            ..flight.clone()
+        });
         let id = self.network.send(flight);
+        if let (Some(replay), Some(logged)) = (&mut self.replay, logged) {
+            replay.logged_flights.retain(|(_, earlier)| sent <= earlier.arrives);
+            replay.logged_flights.push((id, logged));
+        }
         if doomed {
             self.schedule_arrival(arrives, id);
         }
         self.record(EventKind::Sent { id, packet, copy_of: None }, out);
+    }
+
+    /// A message about a snapshot, without the data, which no trace has.
+    fn snapshot_body(&self, from: ServerId, says: &Says) -> Option<Body> {
+        let round = Round::default();
+        match *says {
+            Says::InstallSnapshot { last_included_index, last_included_term } => {
+                let (membership, sessions) = Default::default();
+                let meta =
+                    Arc::new(SnapshotMeta { last_included_index, last_included_term, membership, sessions });
+                Some(Body::InstallSnapshot(InstallSnapshot {
+                    meta,
+                    offset: 0,
+                    data: [].into(),
+                    done: true,
+                    round,
+                }))
+            }
+            Says::Installed { last_included_index: match_index } => {
+                // The reply has only a term.
+                let outcome = match self.decided(from).map(|own| own.reason) {
+                    Some(Reason::RefusedStaleLeader { .. }) => InstallOutcome::StaleTerm,
+                    _ => InstallOutcome::Covers { match_index },
+                };
+                Some(Body::InstallSnapshotReply(InstallSnapshotReply { round, outcome }))
+            }
+            _ => None,
+        }
     }
 
     fn body(&self, from: ServerId, letter: &Letter) -> Body {

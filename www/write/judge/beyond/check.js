@@ -6,6 +6,7 @@ import { symptom } from "../symptoms.js";
 import { TopicCluster } from "./cluster.js";
 import { Director } from "./director.js";
 import { sceneNamed } from "./named.js";
+import { withOperations, withSnapshots } from "./film.js";
 import { TOPICS } from "./topics.js";
 /** @import { Create, Outcome, Run, Simulation, Verdict } from "../types.js" */
 /** @import { Film, Wrong } from "../../types.js" */
@@ -105,26 +106,6 @@ export class TopicJudge extends Judge {
   /** @param {Film} film @param {boolean} isStrict */
   film(film, isStrict) {
     const news = super.film(film, isStrict);
-    const { cluster } = this;
-    if (!cluster.hasSessions) return news;
-    /** @type {(line: string, number: string) => string} */
-    const withSnapshot = (line, number) => {
-      const { lastIncludedIndex = 0, log = [] } = cluster.calls[Number(number)].after ?? {};
-      const rest = `"logStart":${lastIncludedIndex},"log":[${log.slice(lastIncludedIndex)}]`;
-      return line.replace(/"commands":\[.*?\],/, "").replace(/"log":\[.*?\]/, rest);
-    };
-    const entries = cluster.ledger.entries.flatMap(({ command }, index) => {
-      const { client, serial } = cluster.commandIn(command) ?? {};
-      const at = news.moments?.[cluster.calls.findIndex(({ after }) => after && index <= after.commitIndex)]?.at;
-      return client && at ? { operation: `${client} ${serial}`, index, at } : [];
-    });
-    // A sentence about a call names the requests that it has answered wrongly, or executed again.
-    const { before, after } = news.wrong?.call ?? {};
-    const answered = cluster.notes.flatMap(({ call, operation }) => (call.after === after && operation) || []);
-    const repeated = entries.filter(
-      ({ index }) => cluster.ledger.repeats.has(index) && Number(before?.lastApplied) < index && index <= Number(after?.lastApplied),
-    );
-    const wrong = news.wrong && { ...news.wrong, named: [...answered, ...repeated.map(({ operation }) => operation)] };
-    return { ...news, wrong, entries, log: news.log?.replace(/^.*?"call":(\d+).*$/gm, withSnapshot) };
+    return this.cluster.hasSessions ? { ...news, ...withOperations(news, this.cluster), log: withSnapshots(news, this.cluster) } : news;
   }
 }
