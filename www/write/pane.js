@@ -11,7 +11,7 @@ export class Pane {
   result = make("div", { className: "result", tabIndex: 0, role: "group", "aria-label": tr("Result") });
   /** Repeats the headline of the result while that is out of sight, and leads to it. */
   shortcut = button("", () => this.#visit(), { hidden: true });
-  #sight = new IntersectionObserver((all) => (this.shortcut.hidden = Boolean(all.at(-1)?.isIntersecting)), { threshold: 0.9 });
+  #sight = new IntersectionObserver((all) => this.#repeat(all.at(-1)?.isIntersecting ? undefined : all[0].target), { threshold: 0.9 });
   #debugger;
   #notes = [make("small"), make("small"), undefined];
   #tabs = [tr("Result"), tr("Console"), tr("Variables")].map((name, at) =>
@@ -67,7 +67,7 @@ export class Pane {
     this.result.scrollTop = 0;
     this.#note(RESULT, sign);
     const headline = this.result.querySelector("h3");
-    Object.assign(this.shortcut, { hidden: true, className: `to-result ${headline?.className}`, textContent: headline?.textContent });
+    this.#repeat();
     this.#sight.disconnect();
     if (headline) this.#sight.observe(headline);
     if (this.#at !== CONSOLE) this.#open(RESULT);
@@ -79,6 +79,15 @@ export class Pane {
     this.#open(RESULT);
     this.show("", []);
     this.#isUnfolded = false;
+  }
+
+  /** @param {Element} [headline] that is out of sight */
+  #repeat(headline) {
+    Object.assign(this.shortcut, {
+      hidden: !headline,
+      className: `to-result ${headline?.className}`,
+      textContent: headline?.textContent ?? "",
+    });
   }
 
   #visit() {
