@@ -7,13 +7,7 @@ import { fileOf, taskOf } from "../../www/write/tasks.js";
 import { sampleOf } from "../sweep.mjs";
 import { judge } from "./judging.mjs";
 import { OTHER_SOLUTIONS } from "./other_solutions.mjs";
-
-const solution = (number) => taskOf(number).solution;
-const STORE = joined(fileOf("19", solution("19")));
-const changed = (text, old, replacement) => {
-  assert.ok(text.includes(old), old);
-  return text.replace(old, replacement);
-};
+import { changed, STORE, solution } from "./stores.mjs";
 
 for (const [name, text] of Object.entries(OTHER_SOLUTIONS)) {
   test(`exercise ${name} passes with a solution in another style`, () => {
@@ -34,7 +28,7 @@ test("the store leads from a whole Raft to the next missing part, step by step",
   for (const [text, words] of [
     [taskOf("store").start, /^S\d never applies entry 1/],
     [without("18"), /^C1 asks again and again, and gets no answer[^]*Keep the answer/],
-    [without("17"), /^Client 1 added 5 to x[^]*executes C1's request 1 \(add x 5\) twice/],
+    [without("17"), /^S\d executes C1's request 1 \(add x 5\) twice/],
     [without("14"), /^S\d's log is full/],
     [without("15"), /^S\d tries to send entry \d to S\d, but has deleted it/],
     [without("16"), /^S\d doesn't install a snapshot/],
@@ -77,6 +71,6 @@ test("a stale read is shown with the one write that it contradicts, and a retry 
   const stale = judge("19", taskOf("19").start);
   const words = (film, ids) => operationsIn(film.log).flatMap(({ id, words }) => (ids.includes(id) ? words : []));
   assert.deepEqual(words(stale, stale.wrong.operations), ["C1's request 2 (set x 2)", "C2's request 1 (get x)"]);
-  const [repeated] = operationsIn(judge("17", taskOf("17").start).log);
+  const [repeated] = operationsIn(judge("17", changed(solution("17"), "return session.result;", "return;")).log);
   assert.ok(1 < repeated.attempts.length && repeated.called < repeated.ended, JSON.stringify(repeated));
 });

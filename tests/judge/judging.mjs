@@ -11,6 +11,7 @@ import { asFunction, asScript } from "../../www/write/program.js";
 import { checkOf, fileOf, loadTask, taskOf } from "../../www/write/tasks.js";
 import { DIST, FILES } from "../page/serve.mjs";
 import { plain } from "../page/writing.mjs";
+import { assertProven } from "./proofs.mjs";
 
 const { SANDBOX, fetchFile } = await import(DIST + FILES);
 // Node.js doesn't fetch files.
@@ -69,6 +70,7 @@ export function judge(name, text, { film, ...check } = {}) {
   for (const news of last.wrong ? [] : judge.check({ ...checkOf(name), ...check })) [last, runs] = [news, news.runs ?? runs];
   if (!last.wrong) return { ...last, words: plain(["It passes.", ...last.remarks].join("\n")) };
   const { headline, reply, detail, aside, where, inCall, facts } = explain(last.wrong, taskOf(name), file);
+  if (reply) assertProven(reply, last.wrong, judge.cluster.calls);
   const words = [headline, reply, detail, aside, where, inCall, ...facts.map((fact) => fact.join(" "))].filter(Boolean).join("\n");
   return { ...last, runs, reply, words: plain(words) };
 }

@@ -334,6 +334,7 @@ export const EXERCISES = [
       {
         change: ["    if (log[index]?.term === entry.term) continue;\n", ""],
         sign: /DeletedEntries/,
+        when: ({ args, before }) => args.prevLogIndex + args.entries.length < before.log.length,
         reply: tr("This message was overtaken by a newer one, so the log is already longer. Cut the log only where a term differs."),
       },
       {
@@ -384,6 +385,7 @@ export const EXERCISES = [
       {
         change: ["args.prevLogIndex + args.entries.length", "lastIndex()"],
         sign: /CommittedWithoutMajority/,
+        when: ({ heard, after }) => heard.some(({ args }) => args.prevLogIndex + args.entries?.length < after.log.length),
         reply: tr("The leader's log may have grown since it sent this request. The reply confirms only what was in `args`."),
       },
       {
@@ -403,6 +405,7 @@ export const EXERCISES = [
       {
         change: ["    nextIndex[peer] = Math.max(matchIndex[peer] + 1, args.prevLogIndex);\n", ""],
         sign: /Behind/,
+        when: (_, { cause }) => cause === "onAppended",
         reply: tr("The follower keeps saying no, and the leader keeps sending the same. After a no, `nextIndex[peer]` must go back."),
       },
     ],

@@ -20,7 +20,7 @@ const [FAILS, PASSES, PASSED_EARLIER] = [0, 1, 2];
  */
 export async function passes(sandbox, name, text, isEarlier = false) {
   const [check, file] = [checkOf(name), fileOf(name, text, { isEarlier })];
-  if (!isEarlier && unsupportedIn(file)) return false;
+  if ((!isEarlier || taskOf(name).topic) && unsupportedIn(file)) return false;
   sandbox.load(file);
   const deadline = setTimeout(() => sandbox.stop(), MAX_CHECK_MS);
   const last = await sandbox.do({ check: { ...check, runs: Math.min(check.runs, 100), isBrief: true, isEarlier } });
@@ -35,6 +35,5 @@ export async function verdictOn(sandbox, name, text) {
   if (!NAMES.includes(name)) return FAILS;
   await loadTask(name);
   if (await passes(sandbox, name, text)) return PASSES;
-  // The tasks beyond Figure 2 are newer than the earlier check.
-  return !taskOf(name).topic && (await passes(sandbox, name, text, true)) ? PASSED_EARLIER : FAILS;
+  return (await passes(sandbox, name, text, true)) ? PASSED_EARLIER : FAILS;
 }

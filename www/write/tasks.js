@@ -75,6 +75,8 @@ export const exerciseOf = (name) => (Number(name) ? /** @type {Exercise} */ (TAS
 export function fileOf(name, text, { solved, isEarlier } = {}) {
   const [open, exercise] = [{ text, isOpen: true, isOwn: true, topic: taskOf(name).topic }, exerciseOf(name)];
   if (!exercise) return [open];
+  // An earlier text may declare a `peek` of its own.
+  const given = isEarlier ? exercise.given?.replace("function peek(", "function peek$(") : exercise.given;
   return pieces((number) => {
     if (String(number) === name) return open;
     const own = number < Number(name) ? solved?.(String(number)) : undefined;
@@ -82,7 +84,7 @@ export function fileOf(name, text, { solved, isEarlier } = {}) {
     const { solution } = /** @type {Exercise} */ (TASKS[number]);
     const change = isEarlier ? undefined : exercise.around?.[number];
     return { text: change ? solution.replace(...change) : solution };
-  }, exercise.given);
+  }, given);
 }
 
 /** @type {(name: string) => Check} */

@@ -29,7 +29,10 @@ export interface Check {
   isWatched?: boolean;
   /** A log is never full, as in the store's stages before snapshots. */
   isRoomy?: boolean;
-  /** The check from before the adversary and judge/rules.js. Students have completion codes from it. */
+  /**
+   * The task's first check, which students have completion codes from. For Figure 2, it has no adversary and no judge/rules.js.
+   * Beyond it, it has no `peek`, and no scene that `isNew`.
+   */
   isEarlier?: boolean;
 }
 
@@ -108,6 +111,8 @@ export interface Wrong {
   /** What is special about the run. */
   about?: string;
   at?: number;
+  /** If only a later moment shows that a state is wrong. */
+  provenAt?: number;
   call?: DescribedCall;
   /** The variable whose value is wrong. */
   variable?: string;

@@ -121,7 +121,7 @@ function onLogFull() {
       },
       {
         change: ["log.slice(index - lastIncludedIndex)", "log.slice(index - lastIncludedIndex - 1)"],
-        sign: /Access/,
+        sign: /OffByOne/,
         reply: tr("This is off by one. `log[0]` is still there, so entry `index` is at `log[index - lastIncludedIndex]`."),
       },
       {
@@ -206,6 +206,7 @@ function onInstalled(peer, args, reply) {
       {
         change: ["args.lastIncludedIndex", "lastIncludedIndex"],
         sign: /MatchTooHigh/,
+        when: ({ args, before }) => args.leaderCommit < Number(before.lastIncludedIndex),
         reply: tr("The leader may have taken a newer snapshot since. The reply confirms only the one in `args`."),
       },
       {
@@ -220,7 +221,7 @@ function onInstalled(peer, args, reply) {
       },
       {
         change: ["data: snapshot", "data: saveState()"],
-        sign: /Wrong data/,
+        sign: /Wrong data Ahead/,
         reply: tr(
           "`data` and `lastIncludedIndex` must belong together. The state machine has gone on since the snapshot, so send `snapshot`.",
         ),
@@ -257,6 +258,7 @@ function onInstalled(peer, args, reply) {
       {
         change: ["index <= commitIndex", "index <= lastIncludedIndex"],
         sign: /RolledBack/,
+        when: ({ args, before }) => args.leaderCommit < Number(before.lastApplied),
         reply: tr("This snapshot is late: the server has applied later entries already. Ignore one that ends at or before `commitIndex`."),
       },
       {
@@ -267,6 +269,7 @@ function onInstalled(peer, args, reply) {
       {
         change: ["entryAt(index)?.term === term ? entriesFrom(index + 1) : []", "entriesFrom(index + 1)"],
         sign: /SuffixKept/,
+        when: ({ args, before }) => args.leaderCommit < before.log.length,
         reply: tr("These entries are from a deposed leader. Keep what follows only if entry `index` has the snapshot's term."),
       },
       {
@@ -277,6 +280,7 @@ function onInstalled(peer, args, reply) {
       {
         change: ["  loadState(data);\n", ""],
         sign: /WrongState/,
+        when: ({ name }) => name === "InstallSnapshot",
         reply: tr("The entries in the snapshot are skipped, but their effect is missing. `loadState(data)` gives it to the state machine."),
       },
       {
@@ -337,7 +341,7 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
           "  propose(command, answer);\n}\nfunction execute(command) {\n  const session = sessions[command.client];\n  if (session && command.serial <= session.serial) return session.result;",
           "  const session = sessions[command.client];\n  if (session && command.serial <= session.serial) return answer(session.result);\n  propose(command, answer);\n}\nfunction execute(command) {",
         ],
-        sign: /^AppliedTwice$/,
+        sign: /AppliedTwice Pending/,
         when: ifCode(/function onCommand(?:(?!\n\})[^])*(sessions|serial)/),
         reply: tr(
           "A check in `onCommand` comes too early: the first attempt was in the log, but not applied yet. Check in `execute`, on every server.",
@@ -352,7 +356,7 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
       },
       {
         change: ["structuredClone({ values, sessions })", "({ values: { ...values }, sessions })"],
-        sign: /WrongState Loaded/,
+        sign: /Skipped Loaded/,
         reply: tr("This server has got its state from a snapshot. Is that a copy? If it shares `sessions`, later commands change it."),
       },
       {
@@ -369,7 +373,7 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
       },
       {
         change: ["  sessions[command.client] = { serial: command.serial, result };\n", ""],
-        sign: /^AppliedTwice$/,
+        sign: /^AppliedTwice(?! AfterSnapshot)/,
         reply: tr(
           "This command was executed before, in an earlier entry. Remember each client's latest serial number, and look at it first.",
         ),
@@ -413,14 +417,13 @@ function onApplied(index, entry, result) {
     mistakes: [
       {
         change: ["client?.term === entry.term", 'client && state === "leader"'],
-        sign: /Uncommitted|WrongAnswer/,
+        sign: /Replaced/,
         when: ({ name }) => name === "onAppended",
         reply: tr("This server leads again, but another leader's entry has taken this index in between. Compare the entry's term."),
       },
       {
         change: ["client?.term === entry.term", "client"],
-        sign: /Uncommitted|WrongAnswer/,
-        when: ({ name }) => name !== "onCommand",
+        sign: /Replaced/,
         reply: tr(
           "Another leader has put its own entry at this index, so the result belongs to another request. Compare the entry's term, too.",
         ),
@@ -432,7 +435,7 @@ function onApplied(index, entry, result) {
       },
       {
         change: ["waiting.set(lastIndex()", "waiting.set(log.length - 1"],
-        sign: /NoAnswer/,
+        sign: /NoAnswer Compacted/,
         when: ifCode(/log\.length|=\s*log\.push/),
         reply: tr("After a snapshot, an entry's place in `log` is no longer its index. `lastIndex()` is the index of the new entry."),
       },
@@ -484,6 +487,13 @@ function isReady(read) {
 }`,
     mistakes: [
       {
+        change: ["isMajority(others + 1)", "others > 0"],
+        sign: /Minority/,
+        reply: tr(
+          "The leader and one follower are only two of five. Two followers must answer a round that begins after the read has arrived.",
+        ),
+      },
+      {
         change: ["round: round + 1", "round"],
         sign: /Unconfirmed/,
         when: ifCode(/confirmed/),
@@ -516,6 +526,7 @@ function isReady(read) {
       {
         change: ["others + 1", "others"],
         sign: /NoAnswer/,
+        when: (_, { running }) => running === 3,
         reply: tr("Can `isReady` say yes in this run? The leader is part of its own majority."),
       },
     ],

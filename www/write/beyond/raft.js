@@ -84,6 +84,12 @@ function operate({ type, key, value }) {
   return old;
 }`;
 
+export const PEEK = `\
+// The check calls this to compare the state machine with the committed entries.
+function peek(key) {
+  return values[key];
+}`;
+
 export const WITH_STORE = `\
 // Each of the five servers runs this file. \`me\` is its number, and \`peers\`
 // has the numbers of the other four.
@@ -201,7 +207,9 @@ function apply() {
   }
 }
 
-${OPERATE}`;
+${OPERATE}
+
+${PEEK}`;
 
 export const WITH_READS = changed(
   WITH_STORE,

@@ -3,7 +3,7 @@ import { ALL_OF_RAFT } from "../all.js";
 import { ALL_FAULTS } from "../exercises.js";
 import { tr } from "../../tr.js";
 import { chartOf } from "./chart.js";
-import { OPERATE, OUR_RAFT } from "./raft.js";
+import { OPERATE, OUR_RAFT, PEEK } from "./raft.js";
 /** @import { Mistake, Task } from "../types.js" */
 
 const HEAD = "// ── The store ──\n";
@@ -14,6 +14,7 @@ const ADDITIONS = {
   lastIncludedIndex: "let lastIncludedIndex = 0;",
   values: "let values = {};",
   operate: `\n${OPERATE}`,
+  peek: `\n${PEEK}`,
   onStart: "\n// The server starts, and has read the variables in onDisk.\nfunction onStart() {\n}",
   onLogFull: "\n// The log has 6 entries that are applied.\nfunction onLogFull() {\n}",
   InstallSnapshot:
@@ -37,18 +38,27 @@ const MISTAKES = [
   },
   { sign: /AfterSnapshot/, reply: tr("This server has got its state from a snapshot. That needs the table of clients, too.") },
   {
-    sign: /WrongState Loaded/,
+    sign: /Ahead|Skipped Loaded/,
     reply: tr(
-      "This server has got its state from a snapshot. Is the snapshot in `onDisk`, and do `onStart` and `InstallSnapshot` load it?",
+      "The values, the table of clients and `lastApplied` must be from the same moment. Is the snapshot a copy of both? If it shares one with the state machine, later commands change it.",
     ),
+  },
+  {
+    sign: /WrongState/,
+    when: ({ name, after }) => name === "start" && 0 < Number(after.lastIncludedIndex),
+    reply: tr("Is the snapshot in `onDisk`? Both `onLogFull` and `InstallSnapshot` must save it there, and `onStart` must load it."),
+  },
+  {
+    sign: /WrongState/,
+    when: ({ name }) => name === "InstallSnapshot",
+    reply: tr("Does `InstallSnapshot` load `data`, and does the leader send the state after entry `lastIncludedIndex`?"),
   },
   {
     sign: /AppliedTwice/,
     reply: tr("Keep each client's latest serial number and its result, and look at them when you apply an entry (exercise 17)."),
   },
   {
-    sign: /^Uncommitted|^WrongAnswer$/,
-    when: ({ name }) => !/onCommand|onRead/.test(name),
+    sign: /Replaced/,
     reply: tr("Another leader may have put its own entry at the index that this client waits for (exercise 18)."),
   },
   {
@@ -58,15 +68,22 @@ const MISTAKES = [
     reply: tr("A follower needs entries that the leader's snapshot has replaced. Send it the snapshot instead (exercise 15)."),
   },
   {
-    sign: /Behind/,
-    when: (_, { cause }) => cause === "onAppended",
+    sign: /Behind InSnapshot/,
     reply: tr(
       "Has this follower's snapshot replaced that entry? It is committed then, so it is the same as the leader's: accept the message, and skip the entries that the snapshot has.",
     ),
   },
   {
-    sign: /Thrown|Misuse|Entries$/,
-    when: ({ before }) => 0 < Number(before.lastIncludedIndex),
+    sign: /Overlap/,
+    reply: tr(
+      "This message begins inside the follower's snapshot. Skip the entries that the snapshot has, so that the others keep their indexes.",
+    ),
+  },
+  {
+    sign: /Thrown|Misuse|Misplaced|(Early|Late)Entries/,
+    when: ({ before }, { sign, headline }) =>
+      0 < Number(before.lastIncludedIndex) &&
+      (!/Thrown|Misuse/.test(sign) || /[.'"](term|command)\b|array length|(prev|last)Log/.test(headline)),
     reply: tr(
       "This server has a snapshot, so entry `index` is at `log[index - lastIncludedIndex]`, and earlier ones are gone. Does every use of `log` allow for that?",
     ),

@@ -229,7 +229,7 @@ export class Judge {
         return { seed, acts: [...acts, ...requests(from, from + 2_000)], end: (from + 3_000) * 1_000 + AFTERWARDS };
       }
       // A run goes on after a mistake that does no harm.
-      const until = wrong.isInLog || wrong.stack !== undefined ? end : wrong.at;
+      const until = wrong.isInLog || wrong.stack !== undefined ? end : (wrong.provenAt ?? wrong.at);
       return { seed, acts: acts.filter((act) => parseInt(act, 10) <= until), end: until + AFTERWARDS };
     });
   }

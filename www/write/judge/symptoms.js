@@ -137,6 +137,7 @@ function unfinished(calls, leader, running) {
     if (RECENT <= replies.length && lately(replies, ({ reply, args }) => !reply?.success && args?.prevLogIndex === index)) {
       return {
         ...found,
+        sign: Number(index) < Number(behind.lastIncludedIndex) ? "Behind InSnapshot" : "Behind",
         detail: tr(`S${behind.me} refuses \`prevLogIndex: ${index}\` again and again, and S${me} keeps sending it.`),
         cause: "onAppended",
       };

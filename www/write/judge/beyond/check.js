@@ -9,8 +9,8 @@ import { sceneNamed } from "./named.js";
 import { withOperations, withSnapshots } from "./film.js";
 import { TOPICS } from "./topics.js";
 /** @import { Create, Outcome, Run, Simulation, Verdict } from "../types.js" */
-/** @import { Film, Wrong } from "../../types.js" */
-/** @import { Scene } from "./types.js" */
+/** @import { Check, Film, Wrong } from "../../types.js" */
+/** @import { Note, Scene } from "./types.js" */
 
 /** Each gives a scene other latencies and timeouts. */
 const SEEDS = [1, 2];
@@ -35,6 +35,12 @@ export class TopicJudge extends Judge {
     if (cluster.hasSessions) this.demo = STORE_DEMO;
   }
 
+  /** These tasks have had the adversary and judge/rules.js from the start. @param {Check} check */
+  *check(check) {
+    this.cluster.isBeforePeek = Boolean(check.isEarlier);
+    yield* super.check({ ...check, isEarlier: false });
+  }
+
   /** @param {boolean} isStrict @param {string[]} [only] */
   *scenes(isStrict, only) {
     const scenes = only?.flatMap((name) => sceneNamed(name) ?? []) ?? this.cluster.topic.scenes;
@@ -47,7 +53,7 @@ export class TopicJudge extends Judge {
     const director = new Director(this.cluster);
     return using(this.direct(seed, director.run(scene)), (verdict, run) => {
       const wrong = this.wrongIn(verdict, run, isStrict) ?? (director.hasRecovered ? undefined : this.#leftToDo(director));
-      const film = () => ({ seed, acts: director.acts, end: (wrong?.at ?? director.now) + AFTERWARDS });
+      const film = () => ({ seed, acts: director.acts, end: (wrong?.provenAt ?? wrong?.at ?? director.now) + AFTERWARDS });
       return { wrong: wrong && { ...wrong, about: scene.about }, film };
     });
   }
@@ -71,19 +77,31 @@ export class TopicJudge extends Judge {
     const headline = command
       ? tr(`C${client} asks again and again, and gets no answer to its request ${serial} (${command.type} ${command.key})`)
       : tr(`C${client} asks again and again, and gets no answer to its request ${serial}`);
-    return { sign: `NoAnswer${isRepeated ? "" : " Ever"}`, headline, detail };
+    const running = this.cluster.servers.flatMap((server) => server?.seen ?? []);
+    const kind = !isRepeated ? " Ever" : running.some((seen) => seen.lastIncludedIndex) ? " Compacted" : "";
+    return { sign: `NoAnswer${kind}`, headline, detail, running: running.length };
   }
 
   /** @param {Verdict} verdict @param {Run} run @param {boolean} isStrict @returns {Wrong | undefined} */
   wrongIn(verdict, run, isStrict) {
     const { cluster } = this;
     const wrong = super.wrongIn(verdict, run, isStrict);
+    const { wrongState, failure } = cluster;
+    if (wrongState && (wrong?.sign === "linearizability" || (wrong?.stack !== undefined && failure?.error === wrongState.fault))) {
+      const first = this.#noted(wrongState, run);
+      if (wrong.stack !== undefined || first.at <= Number(wrong.at)) return { ...first, provenAt: wrong.at };
+    }
     if (wrong?.sign === "linearizability") return this.#contradiction(wrong, run);
     // The picture's log lacks what the snapshots have replaced, so the picture may not find the mistake itself.
     if (wrong && (wrong.at !== undefined || cluster.topic.isSummit)) return { ...wrong, isInLog: wrong.isInLog && !cluster.hasSessions };
     const [note] = cluster.topic.isSummit ? [] : cluster.notes;
-    if (!note) return wrong;
-    return { ...fromError(note.fault, note.call, cluster), at: momentsOf(cluster, run.log())[cluster.calls.indexOf(note.call)].at };
+    return note ? this.#noted(note, run) : wrong;
+  }
+
+  /** @param {Note} note @param {Run} run */
+  #noted({ fault, call }, run) {
+    const { cluster } = this;
+    return { ...fromError(fault, call, cluster), at: momentsOf(cluster, run.log())[cluster.calls.indexOf(call)].at };
   }
 
   /** @param {Wrong} wrong @param {Run} run @returns {Wrong} */
@@ -92,7 +110,7 @@ export class TopicJudge extends Judge {
     /** @type {{ operations: string[], headline: string | null }} */
     const { operations, headline } = JSON.parse(run.contradiction());
     const found = { ...wrong, headline: headline ?? wrong.headline, operations, isInLog: false };
-    const own = notes.find(({ operation }) => !operation || operations.includes(operation));
+    const own = notes.find(({ operation }) => operations.includes(String(operation)));
     const note = own ?? notes[0];
     if (!note) {
       const latest = operations.flatMap((operation) => answers.get(operation) ?? []).at(-1);

@@ -4,6 +4,7 @@ import { Fault } from "../fault.js";
 import { Ledger } from "./ledger.js";
 import { StoreServer } from "./store.js";
 /** @import { Create, RecordedCall } from "../types.js" */
+/** @import { Place } from "./state.js" */
 /** @import { Note, Topic } from "./types.js" */
 
 export class TopicCluster extends Cluster {
@@ -12,6 +13,12 @@ export class TopicCluster extends Cluster {
   notes = [];
   /** @type {Map<string, RecordedCall>} The latest call that has answered each operation. */
   answers = new Map();
+  /** @type {Place[]} Where the servers have had the right values so far. */
+  places = [];
+  /** @type {Note | undefined} The first one. */
+  wrongState;
+  /** See `isEarlier` in `Check`. */
+  isBeforePeek = false;
 
   /** @param {Create} create @param {Topic} topic */
   constructor(create, topic) {
@@ -22,7 +29,7 @@ export class TopicCluster extends Cluster {
 
   begin() {
     super.begin();
-    Object.assign(this, { ledger: new Ledger(), notes: [], answers: new Map() });
+    Object.assign(this, { ledger: new Ledger(), notes: [], answers: new Map(), places: [], wrongState: undefined });
   }
 
   /**

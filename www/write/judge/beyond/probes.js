@@ -34,7 +34,8 @@ export function probeSnapshot({ me, code, offset, cluster: { ledger } }, { sent 
       ? tr(`S${me}'s \`${name}\` has the values ${quoted(data.values)}`)
       : tr(`S${me}'s \`${name}\` is ${quoted(data)}, and not what \`saveState()\` returns`);
     const detail = tr(`The snapshot ends with entry ${index}, after which the values are ${quoted(ledger.states[index])}.`);
-    throw broken(`Wrong ${name}`, headline, detail, "snapshot");
+    const isAhead = ledger.states.slice(index + 1).some((values) => isSame(values, data?.values));
+    throw broken(`Wrong ${name}${isAhead ? " Ahead" : ""}`, headline, detail, "snapshot");
   };
   if (offset) compare("snapshot", code.snapshot, offset);
   for (const { name, args } of sent)
@@ -51,34 +52,35 @@ export function probeAccess({ me, code, offset }, { before, after }) {
   if (before?.log === after.log) return;
   const { log } = code;
   const last = offset + log.length - 1;
-  /** @type {(name: string, finding: string) => Fault} */
-  const wrong = (name, finding) => {
+  /** @type {(name: string, finding: string, offBy: number) => Fault} */
+  const wrong = (name, finding, offBy) => {
     const range = offset < last ? tr(`The log ends with entry ${last}`) : tr("The log has no entry");
     const detail = tr(
       `The check itself calls this function whenever the log has changed. ${range}, and \`log[0]\` stands for entry ${offset}.`,
     );
-    return broken(`Access ${name}`, tr(`On S${me}, ${finding}`), detail);
+    return broken(`Access ${name}${Math.abs(offBy) === 1 ? " OffByOne" : ""}`, tr(`On S${me}, ${finding}`), detail);
   };
   const missing = ["lastIndex", "entryAt", "entriesFrom", "deleteFrom"].find((name) => typeof code[name] !== "function");
   if (missing) throw new Fault(tr(`There is no function \`${missing}\`.`));
   const nameOf = (/** @type {Anything} */ entry) => (log.includes(entry) ? tr(`entry ${offset + log.indexOf(entry)}`) : quoted(entry));
-  if (code.lastIndex() !== last) throw wrong("lastIndex", tr(`\`lastIndex()\` returns ${quoted(code.lastIndex())}, and not ${last}`));
+  if (code.lastIndex() !== last)
+    throw wrong("lastIndex", tr(`\`lastIndex()\` returns ${quoted(code.lastIndex())}, and not ${last}`), code.lastIndex() - last);
   for (let index = offset; index <= last + 1; index += 1) {
     const [entry, own] = [code.entryAt(index), log[index - offset]];
     const isRight = own ? entry?.term === own.term && isSame(own.command, entry.command) : !entry;
-    if (!isRight) throw wrong("entryAt", tr(`\`entryAt(${index})\` returns ${nameOf(entry)}`));
+    if (!isRight) throw wrong("entryAt", tr(`\`entryAt(${index})\` returns ${nameOf(entry)}`), log.indexOf(entry) + offset - index);
     if (index === offset) continue;
     const entries = code.entriesFrom(index);
     if (!isSame(log.slice(index - offset), entries ?? 0)) {
       const count = entries?.length === 1 ? tr("1 entry") : tr(`${entries?.length} entries`);
       const result = entries?.length ? tr(`${count}, from ${nameOf(entries[0])} on`) : quoted(entries);
-      throw wrong("entriesFrom", tr(`\`entriesFrom(${index})\` returns ${result}`));
+      throw wrong("entriesFrom", tr(`\`entriesFrom(${index})\` returns ${result}`), entries?.length - (last + 1 - index));
     }
     code.log = [...log];
     code.deleteFrom(index);
     const end = offset + code.log.length - 1;
     code.log = log;
     if (end !== index - 1)
-      throw wrong("deleteFrom", tr(`\`deleteFrom(${index})\` leaves a log that ends at ${end}, and not at ${index - 1}`));
+      throw wrong("deleteFrom", tr(`\`deleteFrom(${index})\` leaves a log that ends at ${end}, and not at ${index - 1}`), end + 1 - index);
   }
 }

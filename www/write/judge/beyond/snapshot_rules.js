@@ -100,7 +100,7 @@ export function checkCompaction(server, { me, lastIncludedIndex, lastApplied }, 
     const detail = tr(
       `\`log[0]\` stands for entry ${lastIncludedIndex}, the snapshot's last one, so \`log[1]\` must be entry ${lastIncludedIndex + 1}.`,
     );
-    throw broken(has < had ? "EntriesLost" : "EntriesMoved", headline, detail, "log");
+    throw broken(has < had ? "EntriesLost" : had < has ? "EntriesMoved" : "OtherEntries", headline, detail, "log");
   }
   if (MAX_APPLIED <= lastApplied - lastIncludedIndex) {
     const detail = tr(
@@ -108,6 +108,25 @@ export function checkCompaction(server, { me, lastIncludedIndex, lastApplied }, 
     );
     throw broken("LogFull", tr(`S${me}'s log is full`), detail, "lastIncludedIndex");
   }
+}
+
+/**
+ * Each entry of an AppendEntries goes to its own index. crates/sim would see only a log that conflicts with the leader's.
+ *
+ * @param {SnapshotServer} server
+ * @param {RecordedCall} call
+ * @param {Anything[]} entries
+ */
+export function checkPlaces(server, { message, before }, entries) {
+  const { me, cluster, offset } = server;
+  const { prevLogIndex, entries: sent } = /** @type {Message} */ (message).args;
+  const index = firstChange(server, server.entries, entries);
+  const command = cluster.commandIn(entries[index]?.command);
+  const isIt = (/** @type {Anything} */ entry) => command && cluster.commandIn(entry?.command) === command;
+  if (!sent.some(isIt) || isIt(sent[index - prevLogIndex - 1])) return;
+  const headline = tr(`S${me} puts the leader's entry ${prevLogIndex + 1 + sent.findIndex(isIt)} at index ${index}`);
+  const detail = tr(`The entries in this message follow entry ${prevLogIndex}, and \`log[0]\` stands for entry ${offset}.`);
+  throw broken(prevLogIndex < Number(before?.lastIncludedIndex) ? "Misplaced Overlap" : "Misplaced", headline, detail, "log");
 }
 
 /**

@@ -4,7 +4,16 @@ import { tr } from "../../../tr.js";
 import { Fault } from "../fault.js";
 import { Server } from "../server.js";
 import { isIndex, quoted } from "../values.js";
-import { checkCompaction, checkIndexes, checkInstall, checkInstalled, checkRestart, checkSent, MAX_APPLIED } from "./snapshot_rules.js";
+import {
+  checkCompaction,
+  checkIndexes,
+  checkInstall,
+  checkInstalled,
+  checkPlaces,
+  checkRestart,
+  checkSent,
+  MAX_APPLIED,
+} from "./snapshot_rules.js";
 /** @import { Anything, FinishedCall, Message, RecordedCall } from "../types.js" */
 /** @import { Args } from "../../types.js" */
 /** @import { TopicCluster } from "./cluster.js" */
@@ -15,6 +24,8 @@ const SAVED = new WeakMap();
 export class SnapshotServer extends Server {
   /** The end of the latest snapshot that it has got its state from: at its start, or from a leader. */
   loaded;
+  /** Whether that one is from a leader. */
+  isInstalled = false;
   /** @type {Anything[]} */
   #ownEntries = [];
 
@@ -103,6 +114,7 @@ export class SnapshotServer extends Server {
     const log = isSame && before ? before.log : entries.slice(1).map(({ term }) => term);
     const seen = { ...own.seen, log, commitIndex: Math.max(own.seen.commitIndex, lastIncludedIndex), lastIncludedIndex, lastApplied };
     if (call.name === "onLogFull") checkCompaction(this, seen, entries);
+    if (call.name === "AppendEntries" && lastIncludedIndex && !isSame) checkPlaces(this, call, entries);
     if (call.name === "InstallSnapshot") checkInstall(this, call, seen, entries);
     return { seen, entries };
   }
@@ -112,7 +124,8 @@ export class SnapshotServer extends Server {
     super.check(call);
     for (const message of call.sent) if (message.name === "InstallSnapshot") checkSent(this, message, call.after);
     if (call.peer && call.message?.name === "InstallSnapshot") checkInstalled(call);
-    if (call.name === "InstallSnapshot" && call.before?.lastIncludedIndex !== this.offset) this.loaded = this.offset;
+    if (call.name === "InstallSnapshot" && call.before?.lastIncludedIndex !== this.offset)
+      [this.loaded, this.isInstalled] = [this.offset, true];
   }
 
   /** @param {string[]} lines @param {Message} [reply] */

@@ -3,12 +3,12 @@
 import { tr } from "../../../tr.js";
 import { Fault } from "../fault.js";
 import { answer } from "../server.js";
-import { isSame, quoted } from "../values.js";
+import { quoted } from "../values.js";
+import { KEYS, nameOf } from "./ledger.js";
 import { SnapshotServer } from "./snapshots.js";
+import { StateCheck } from "./state.js";
 /** @import { Anything, Command, FinishedCall } from "../types.js" */
 
-/** As in crates/guests/src/line.rs. */
-const KEYS = ["x", "y", "z", "healed"];
 /** @type {Record<string, string>} */
 const TYPES = { read: "get", write: "set", add: "add" };
 
@@ -21,19 +21,17 @@ const TYPES = { read: "get", write: "set", add: "add" };
  * @property {boolean} mayRead whether it needs no entry
  * @property {number} arrivedIn the number of the call that got the request
  * @property {number} committed the last entry that was committed then
+ * @property {number} index of the entry that the request has got, or 0
  * @property {number} lastApplied when the code answered
  * @property {Anything} result
  */
-
-/** @param {Command} command */
-const nameOf = ({ client, serial, type, key, value }) => tr(`C${client}'s request ${serial} (${[type, key, value].join(" ").trim()})`);
 
 export class StoreServer extends SnapshotServer {
   /** @type {Given[]} Those of the current call. */
   #given = [];
   /** @type {Map<number, number>} For each peer, the latest call whose message it has answered in that message's term. */
   #confirmed = new Map();
-  #hasWrongState = false;
+  #state = new StateCheck(this);
 
   /** @param {Omit<Command, "id">} request @param {string[]} lines */
   serve(request, lines) {
@@ -44,7 +42,7 @@ export class StoreServer extends SnapshotServer {
     const command = Object.defineProperty(cluster.addCommand(/** @type {Command} */ (fields)), "id", { enumerable: false });
     const isRead = type === "read" && typeof code.onRead === "function";
     const mayRead = isRead || (type === "read" && Boolean(cluster.topic.isSummit));
-    const asked = { request, command, mayRead, arrivedIn: cluster.calls.length, committed: cluster.ledger.lastIndex };
+    const asked = { request, command, mayRead, arrivedIn: cluster.calls.length, committed: cluster.ledger.lastIndex, index: 0 };
     const answer = (/** @type {Anything} */ result) => {
       if (result !== undefined && result !== null && !Number.isSafeInteger(result))
         throw new Fault(tr("`answer` needs the result: a whole number, or `undefined` for no value"), {
@@ -53,7 +51,9 @@ export class StoreServer extends SnapshotServer {
       this.#given.push({ ...asked, result: result ?? undefined, lastApplied: code.lastApplied });
       this.call.facts.push(["answer", `C${client}.${serial}: ${result}`]);
     };
+    const index = this.entries.length;
     super.serve(command, lines, isRead ? "onRead" : "onCommand", answer);
+    if (cluster.commandIn(this.entries[index]?.command) === command) asked.index = index;
   }
 
   /** Its own code applies entries. */
@@ -66,7 +66,7 @@ export class StoreServer extends SnapshotServer {
     const { peer, message, args, reply, after } = call;
     if (peer && args?.entries && args.term === after.currentTerm && reply?.term === args.term)
       this.#confirmed.set(peer, Math.max(this.#confirmed.get(peer) ?? 0, message?.sentIn ?? 0));
-    if (!this.cluster.ledger.isAmbiguous) this.#checkState(call);
+    this.#state.check(call);
   }
 
   /** @param {string[]} lines */
@@ -80,35 +80,6 @@ export class StoreServer extends SnapshotServer {
     }
   }
 
-  /** @param {FinishedCall} call */
-  #checkState(call) {
-    const { values, lastApplied } = this.code;
-    const { ledger, topic } = this.cluster;
-    const expected = ledger.states[lastApplied];
-    // A store of the learner's own design may not use `values`.
-    const isUsed = !topic.isSummit || (values?.constructor === Object && 0 < Object.keys(values).length);
-    if (this.#hasWrongState || !expected || !isUsed || isSame(expected, values)) return;
-    this.#hasWrongState = true;
-    const detail = tr(`After entry ${lastApplied}, its values are ${quoted(values)}, where the log gives ${quoted(expected)}.`);
-    const from = Math.max(call.before?.lastApplied ?? lastApplied, this.loaded);
-    const [, repeat] = [...ledger.repeats].find(([index]) => from < index && index <= lastApplied) ?? [];
-    const isTooLow = repeat?.command.type === "add" && values[String(repeat.command.key)] < expected[String(repeat.command.key)];
-    if (!repeat || isTooLow)
-      return this.cluster.note(call, tr(`S${this.me}'s state machine has the wrong values`), {
-        sign: this.loaded ? "WrongState Loaded" : "WrongState",
-        detail,
-        variable: "values",
-      });
-    const isInSnapshot = Number(ledger.executed.get(repeat.command)?.index) <= this.loaded;
-    const sign = `AppliedTwice${isInSnapshot ? " AfterSnapshot" : repeat.isOlder ? " Older" : ""}`;
-    this.cluster.note(call, tr(`S${this.me} executes ${nameOf(repeat.command)} twice`), {
-      sign,
-      detail,
-      variable: "values",
-      section: "§8",
-    });
-  }
-
   /**
    * The sign, the headline and the detail, if an answer breaks a rule.
    *
@@ -116,18 +87,22 @@ export class StoreServer extends SnapshotServer {
    * @returns {[string, string, string] | undefined}
    */
   #faultIn(given) {
-    const { command, result, mayRead } = given;
+    const { command, result, mayRead, index, lastApplied } = given;
     const { ledger } = this.cluster;
     // Its client has gone on, and takes no answer to it any more.
     if (this.cluster.commandIn({ client: command.client, serial: Number(command.serial) + 1 })) return undefined;
     const [answers, executed] = [tr(`S${this.me} answers ${nameOf(command)}`), ledger.executed.get(command)];
     if (!executed && mayRead) return this.#faultInRead(given, answers);
-    if (!executed)
-      return ["Uncommitted", tr(`${answers}, which no committed entry has`), tr("So it hasn't taken effect, and perhaps it never will.")];
+    const isReplaced = Number(this.call.before?.lastApplied) < index && index <= lastApplied && ledger.commands[index] !== command;
+    if (!executed) {
+      const detail = tr("So it hasn't taken effect, and perhaps it never will.");
+      return [isReplaced ? "Uncommitted Replaced" : "Uncommitted", tr(`${answers}, which no committed entry has`), detail];
+    }
     if (command.type === "get" || ledger.isAmbiguous || result === executed.result) return undefined;
     const isRepeat = [...ledger.repeats.values()].some((repeat) => repeat.command === command);
     const detail = tr(`It was executed in entry ${executed.index}, with the result ${executed.result}.`);
-    return [isRepeat ? "WrongAnswer Repeat" : "WrongAnswer", tr(`S${this.me} answers ${nameOf(command)} with ${result}`), detail];
+    const sign = isReplaced ? "WrongAnswer Replaced" : isRepeat ? "WrongAnswer Repeat" : "WrongAnswer";
+    return [sign, tr(`S${this.me} answers ${nameOf(command)} with ${result}`), detail];
   }
 
   /**
@@ -144,7 +119,7 @@ export class StoreServer extends SnapshotServer {
       const detail = others
         ? tr("Only one other server has answered a message that was sent after the read arrived.")
         : tr("No other server has answered a message that was sent after the read arrived.");
-      return ["Unconfirmed", tr(`${answers} without knowing that it still leads`), detail];
+      return [others ? "Unconfirmed Minority" : "Unconfirmed", tr(`${answers} without knowing that it still leads`), detail];
     }
     if (committed <= lastApplied) return undefined;
     const detail = tr(`Entry ${committed} was committed when the read arrived, and this server has applied only ${lastApplied}.`);

@@ -1,0 +1,49 @@
+// The judge finds a store's first wrong state.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { verdictOn } from "../../www/write/grading.js";
+import { judge } from "./judging.mjs";
+import { changed, STORE, solution } from "./stores.mjs";
+
+const withoutPeek = (text) => changed(text, "function peek(", "function unused(");
+/** With its values in a map, in a field of another variable. */
+const renamed = (text) =>
+  changed(withoutPeek(text), "let values = {}, ", "const machine = { table: new Map() };\nlet ")
+    .replace(/values\[key\] = ([^;]*?)(\)?;)/g, "machine.table.set(key, $1).get(key)$2")
+    .replaceAll("values[key]", "machine.table.get(key)")
+    .replaceAll("{ values,", "{ values: machine.table,");
+const NOT_SAVED = changed(STORE, "  snapshot = data;\n", "");
+
+test("the result and the picture stop at the first wrong state, with or without peek", () => {
+  for (const text of [NOT_SAVED, renamed(NOT_SAVED)]) {
+    const { words, wrong, moments } = judge("store", text, { runs: 0 });
+    assert.match(words, /^S\d restarts with the wrong values\n.*must save it.*\n.*values are \{\}, where the log gives \{ x: \d+ \}/);
+    assert.equal(wrong.at, moments.findLast(({ name, server }) => name === "start" && server === wrong.call.server).at);
+  }
+});
+
+test("values that are ahead of their index are blamed once an entry is executed again", () => {
+  const shared = changed(
+    STORE,
+    "({ values, sessions } = structuredClone(saved))",
+    "({ values } = saved, sessions = { ...saved.sessions })",
+  );
+  assert.match(
+    judge("store", shared, { runs: 0, isBrief: true }).words,
+    /^S\d has the wrong values after InstallSnapshot\n.*a copy of both/,
+  );
+});
+
+test("a peek that shows no values refuses no store", () => {
+  const { words } = judge("store", `${renamed(STORE)}\nconst peek = (index) => entryAt(index).term;`, { runs: 0, isBrief: true });
+  assert.match(words, /^It passes\.\npeek doesn't return/);
+});
+
+test("a text keeps its point if only the earlier check passes it", async () => {
+  const verdict = (name, text) => verdictOn({ load() {}, do: ({ check }) => judge(name, text, { ...check, runs: 0 }) }, name, text);
+  assert.equal(await verdict("store", changed(STORE, "  return values[key];", "  return 1;")), 2);
+  assert.equal(await verdict("17", `${solution("17")}\nconst peek = 0;`), 2);
+  assert.equal(await verdict("store", NOT_SAVED), 0);
+  assert.equal(await verdict("16", changed(solution("16"), "loadState(data);", "")), 0);
+  assert.equal(await verdict("15", changed(solution("15"), "seeTerm(reply.term);", "")), 0);
+});
