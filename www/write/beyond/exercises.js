@@ -367,6 +367,20 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
         ),
       },
       {
+        change: ["if (session && ", 'if (command.type === "add" && session && '],
+        sign: /AppliedTwice Set/,
+        reply: tr(
+          'A repeated "set" does harm, too: it undoes what another client has written in between. Look for a repeat whenever a write is executed.',
+        ),
+      },
+      {
+        change: ["if (session && ", "if (session?.result !== undefined && "],
+        sign: /AppliedTwice NoResult/,
+        reply: tr(
+          "The first attempt had the result `undefined`, because its key had no value. Tell a repeat by its serial number, and not by its result.",
+        ),
+      },
+      {
         change: ["return session.result;", "return;"],
         sign: /WrongAnswer Repeat/,
         reply: tr("The client has never got the first answer. Keep the result in the table, and return that one again."),

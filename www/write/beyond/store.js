@@ -3,6 +3,7 @@ import { ALL_OF_RAFT } from "../all.js";
 import { ALL_FAULTS } from "../exercises.js";
 import { tr } from "../../tr.js";
 import { chartOf } from "./chart.js";
+import { EXERCISES } from "./exercises.js";
 import { OPERATE, OUR_RAFT, PEEK } from "./raft.js";
 /** @import { Mistake, Task } from "../types.js" */
 
@@ -25,6 +26,9 @@ const ADDITIONS = {
 /** @type {NonNullable<Task["startWith"]>} */
 const startWith = (raft, has) =>
   [HEAD, ...Object.entries(ADDITIONS).flatMap(([name, text]) => (has(name) ? [] : text)), "\n// ── Your Raft ──\n", raft].join("\n");
+
+/** The mistakes of an exercise whose replies name nothing of its file. @param {number} exercise @param {RegExp} signs */
+const mistakesOf = (exercise, signs) => EXERCISES[exercise].mistakes.filter(({ sign }) => signs.test(sign.source));
 
 /** @type {Mistake[]} */
 const MISTAKES = [
@@ -52,6 +56,28 @@ const MISTAKES = [
     sign: /WrongState/,
     when: ({ name }) => name === "InstallSnapshot",
     reply: tr("Does `InstallSnapshot` load `data`, and does the leader send the state after entry `lastIncludedIndex`?"),
+  },
+  {
+    sign: /RolledBack/,
+    when: ({ name, args, before }) => name === "InstallSnapshot" && args.leaderCommit < Number(before.lastApplied),
+    reply: tr(
+      "This snapshot is late: the server has applied later entries already. Ignore one that ends at or before `lastApplied`. If you compare it with `commitIndex`, `onStart` must restore that.",
+    ),
+  },
+  ...mistakesOf(17, /Older|Set|NoResult|Repeat/),
+  ...mistakesOf(19, /Minority|ReadBefore/),
+  {
+    sign: /Unconfirmed/,
+    when: ({ name }, _, code) => /onRead|onCommand/.test(name) && /\.now\(/.test(code),
+    reply: tr(
+      "Does it rely on a lease? That must count from when a heartbeat was sent, and no follower may vote until it ends (thesis 6.4.1). Figure 2 lets them vote at any time, so ask a majority after the read has arrived.",
+    ),
+  },
+  {
+    sign: /Unconfirmed/,
+    reply: tr(
+      "A heartbeat from before the read proves nothing about now. A majority must answer a round that begins after the read has arrived.",
+    ),
   },
   {
     sign: /AppliedTwice/,

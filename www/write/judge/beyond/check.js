@@ -50,6 +50,7 @@ export class TopicJudge extends Judge {
 
   /** @param {Scene} scene @param {number} seed @param {boolean} isStrict @returns {Outcome} */
   #direct(scene, seed, isStrict) {
+    if (scene.isNew && this.cluster.isBeforePeek) return undefined;
     const director = new Director(this.cluster);
     return using(this.direct(seed, director.run(scene)), (verdict, run) => {
       const wrong = this.wrongIn(verdict, run, isStrict) ?? (director.hasRecovered ? undefined : this.#leftToDo(director));

@@ -27,6 +27,10 @@ function read(code, place, key) {
 /** `peek` may return 0 for a key without a value. @type {(code: Anything, place: Place, values: Values) => boolean} */
 const has = (code, place, values) => KEYS.every((key) => (read(code, place, key) ?? 0) === (values[key] ?? 0));
 
+/** @type {(code: Anything, place: Place) => string} */
+const shown = (code, place) =>
+  quoted(Object.fromEntries(KEYS.map((key) => [key, read(code, place, key)]).filter(([, value]) => value !== undefined)));
+
 /** The objects in the variables, and in their fields. @param {Anything} outer @returns {Place[]} */
 const placesIn = (outer, depth = 2) =>
   Object.entries(outer).flatMap(([name, inner]) =>
@@ -89,9 +93,8 @@ export class StateCheck {
     const { me, code, cluster, loaded, isInstalled } = this.#server;
     const { ledger } = cluster;
     const lastApplied = Number(after.lastApplied);
-    const actual = Object.fromEntries(KEYS.map((key) => [key, read(code, place, key)]).filter(([, value]) => value !== undefined));
     const values = tr(
-      `After entry ${lastApplied}, its values are ${quoted(actual)}, where the log gives ${quoted(ledger.states[lastApplied])}.`,
+      `After entry ${lastApplied}, its values are ${shown(code, place)}, where the log gives ${shown(ledger.states[lastApplied], [])}.`,
     );
     /** @type {(sign: string, headline: string, more?: string, section?: string) => Fault} */
     const fault = (sign, headline, more, section) =>

@@ -17,7 +17,7 @@ export const TOPICS = {
   take: { Kind: StoreServer, scenes: SNAPSHOTS, probes: [probeSnapshot, probeAccess] },
   send: { Kind: StoreServer, scenes: [...snapshots.SEND, ...snapshots.INSTALL], probes: [probeSnapshot] },
   install: { Kind: StoreServer, scenes: [...snapshots.SEND, ...snapshots.INSTALL], probes: [probeSnapshot] },
-  once: { Kind: StoreServer, scenes: [clients.CALM, ...clients.RETRIES] },
+  once: { Kind: StoreServer, scenes: [clients.CALM, ...clients.RETRIES, ...clients.REPEATED_SETS] },
   answer: { Kind: StoreServer, scenes: [clients.CALM, ...clients.ANSWERS, ...clients.RETRIES] },
   read: { Kind: StoreServer, scenes: [...clients.READS, clients.CALM] },
   preVote: { Kind: PreVoteServer, scenes: elections.PRE_VOTE },
@@ -27,6 +27,7 @@ export const TOPICS = {
     scenes: [
       clients.CALM,
       ...clients.RETRIES.slice(0, -1),
+      ...clients.REPEATED_SETS,
       ...clients.ANSWERS,
       ...SNAPSHOTS,
       ...clients.RETRIES.slice(-1),

@@ -23,6 +23,8 @@ export interface Scene {
   about: string;
   /** Whether every correct cluster gets to its end. Then nothing is repaired. */
   mustFinish?: boolean;
+  /** Whether the earlier check lacks it: see `Check`. */
+  isNew?: boolean;
   /** `servers` begins with the first leader. */
   play: (director: Director, servers: string[]) => Steps;
 }

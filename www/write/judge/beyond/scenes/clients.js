@@ -82,6 +82,42 @@ export const RETRIES = [
 ];
 
 /**
+ * The log gets C1's write, C2's write to the same key, and C1's again. Then C1's answer is lost.
+ *
+ * @param {Director} director
+ * @param {string[]} servers
+ * @returns {Steps}
+ */
+function* repeatSet(director, [leader, ...others]) {
+  yield* director.do(...others.map((server) => `intercept hold ${server}->${leader}`));
+  const operation = yield* director.ask(1, leader, "set x 1");
+  yield* director.pass(30);
+  yield* director.ask(2, leader, "set x 2");
+  yield* director.pass(30);
+  yield* director.do("intercept drop from C2");
+  yield* director.until(() => 1 < director.cluster.calls.filter(({ command }) => command?.client === 1).length);
+  yield* director.do("intercept off", "intercept drop to C1", "release all");
+  yield* director.answered(operation);
+  director.cluster.answers.delete(operation);
+  yield* director.do("intercept off");
+  yield* director.call(3, leader, "get x");
+  yield* director.answered(operation);
+}
+
+/** @type {Scene[]} */
+export const REPEATED_SETS = [
+  {
+    about: tr("In this run, a client repeats a write after another client has written to the same key."),
+    isNew: true,
+    *play(director, servers) {
+      yield* director.call(3, servers[0], "set x 3");
+      yield* repeatSet(director, servers);
+    },
+  },
+  { about: tr("In this run, a client repeats the first write to a key."), isNew: true, play: repeatSet },
+];
+
+/**
  * C1 asks a leader that is cut off, and nobody else.
  *
  * @param {Director} director
@@ -165,6 +201,48 @@ function* commitInSecret(director, [leader, next, second]) {
   yield* director.do(`crash ${leader}`);
 }
 
+/**
+ * A leader is frozen, with replies on their way to it. The others elect another one, which overwrites x.
+ *
+ * @param {Director} director
+ * @param {string[]} servers
+ * @param {boolean} [hasRead] whether a read waits for those replies
+ * @returns {Steps}
+ */
+function* freeze(director, [leader, next, ...others], hasRead) {
+  yield* director.call(1, leader, "set x 1");
+  yield* director.do(...[next, ...others].map((server) => `intercept hold ${server}->${leader}`));
+  if (hasRead) yield* director.ask(3, leader, "get x");
+  yield* director.pass(hasRead ? 140 : 110);
+  yield* director.do(`pause ${leader}`);
+  yield* director.pass(60);
+  yield* director.do("intercept off");
+  yield* director.elect(next, others);
+  yield* director.call(1, next, "set x 2");
+}
+
+/** A frozen leader gets a read, and then its replies. @param {Director} director @param {string} leader @returns {Steps} */
+function* wakeToRead(director, leader) {
+  yield* director.ask(2, leader, "get x");
+  yield* director.pass(30);
+  yield* director.do(`resume ${leader}`);
+  yield* director.pass(1);
+  yield* director.do(`deliver all to ${leader}`);
+  yield* director.pass(200);
+}
+
+/** @type {Scene["play"]} */
+function* readWithOneFollower(director, [leader, friend, next, ...others]) {
+  yield* director.call(1, leader, "set x 1");
+  yield* director.pass(60);
+  yield* director.connect(next, others);
+  yield* director.do(`heal ${leader} <-> ${friend}`);
+  yield* director.until(() => director.seen(next)?.state === "leader");
+  yield* director.call(1, next, "set x 2");
+  yield* director.ask(2, leader, "get x");
+  yield* director.pass(300);
+}
+
 /** @type {Scene[]} */
 export const READS = [
   {
@@ -179,35 +257,14 @@ export const READS = [
   },
   {
     about: tr("In this run, a leader is frozen while the others elect another one. It wakes up to a read, and to replies from before."),
-    *play(director, [leader, next, ...others]) {
-      yield* director.call(1, leader, "set x 1");
-      yield* director.do(...[next, ...others].map((server) => `intercept hold ${server}->${leader}`));
-      yield* director.pass(110);
-      yield* director.do(`pause ${leader}`);
-      yield* director.pass(60);
-      yield* director.do("intercept off");
-      yield* director.elect(next, others);
-      yield* director.call(1, next, "set x 2");
-      yield* director.ask(2, leader, "get x");
-      yield* director.pass(30);
-      yield* director.do(`resume ${leader}`);
-      yield* director.pass(1);
-      yield* director.do(`deliver all to ${leader}`);
-      yield* director.pass(200);
+    *play(director, servers) {
+      yield* freeze(director, servers);
+      yield* wakeToRead(director, servers[0]);
     },
   },
   {
     about: tr("In this run, a leader is cut off with one follower, and a client asks it after the others have elected another one."),
-    *play(director, [leader, friend, next, ...others]) {
-      yield* director.call(1, leader, "set x 1");
-      yield* director.pass(60);
-      yield* director.connect(next, others);
-      yield* director.do(`heal ${leader} <-> ${friend}`);
-      yield* director.until(() => director.seen(next)?.state === "leader");
-      yield* director.call(1, next, "set x 2");
-      yield* director.ask(2, leader, "get x");
-      yield* director.pass(300);
-    },
+    play: readWithOneFollower,
   },
   {
     about: tr("In this run, a client reads from a new leader, whose followers have fallen behind."),
@@ -258,6 +315,69 @@ export const READS = [
     *play(director, [leader, first, second]) {
       yield* director.do(`crash ${first}`, `crash ${second}`);
       for (const words of ["set x 1", "get x"]) yield* director.call(1, leader, words);
+    },
+  },
+  {
+    about: tr("In this run, a deposed leader gets a read while it waits for the replies that confirm an earlier one."),
+    isNew: true,
+    *play(director, servers) {
+      yield* freeze(director, servers, true);
+      yield* wakeToRead(director, servers[0]);
+    },
+  },
+  {
+    about: tr("In this run, a deposed leader gets replies to old heartbeats, and then a read."),
+    isNew: true,
+    *play(director, servers) {
+      const [leader] = servers;
+      yield* freeze(director, servers);
+      yield* director.do(`resume ${leader}`);
+      yield* director.pass(1);
+      yield* director.do(`deliver all to ${leader}`);
+      yield* director.ask(2, leader, "get x");
+      yield* director.pass(200);
+    },
+  },
+  {
+    about: tr(
+      "In this run, followers answer a heartbeat, restart, and vote for another server right away. Then their old leader gets a read.",
+    ),
+    isNew: true,
+    *play(director, [leader, next, ...others]) {
+      const { calls } = director.cluster;
+      const isCandidate = () => director.seen(next)?.state === "candidate";
+      yield* director.do("latency 3ms");
+      yield* director.call(1, leader, "set x 1");
+      // The candidate's requests wait for the next heartbeat.
+      yield* director.do(`cut ${leader} <-> ${next}`, `intercept hold from ${next}`);
+      yield* director.pass(600);
+      if (!isCandidate()) {
+        // It gets pre-votes only from servers that don't hear the leader (thesis 9.6).
+        yield* director.do("intercept off");
+        yield* director.connect(next, others);
+        yield* director.until(isCandidate);
+        yield* director.do(`intercept hold from ${next}`, `hold all from ${next}`, `heal ${leader} <-> ${others.join(" ")}`);
+      }
+      const count = calls.length;
+      yield* director.until(() => calls.slice(count).some(({ name }) => name === "onHeartbeat"));
+      yield* director.pass(10);
+      yield* director.do(`partition ${leader}`, ...others.flatMap((server) => [`crash ${server}`, `restart ${server}`]));
+      yield* director.do("intercept off", "release all");
+      yield* director.until(() => director.leader === next);
+      const operation = yield* director.ask(1, next, "set x 2");
+      // Sooner than `answered`, so that even a short lease still holds.
+      yield* director.until(() => director.cluster.answers.has(operation));
+      yield* director.pass(10);
+      yield* director.ask(2, leader, "get x");
+      yield* director.pass(200);
+    },
+  },
+  {
+    about: tr("In this run, a deposed leader reaches one follower, whose replies arrive twice."),
+    isNew: true,
+    *play(director, servers) {
+      yield* director.do(`duplication ${servers[1]} -> ${servers[0]} 100%`);
+      yield* readWithOneFollower(director, servers);
     },
   },
 ];

@@ -258,4 +258,37 @@ export const INSTALL = [
       yield* readFrom(director, follower, others);
     },
   },
+  {
+    about: tr("In this run, an old snapshot is the first message that a follower gets after a restart."),
+    isNew: true,
+    *play(director, [leader, follower, ...others]) {
+      yield* holdSnapshots(director, leader, follower);
+      yield* director.fill(leader, 2 * MAX_APPLIED + 1);
+      yield* caughtUp(director, leader, follower);
+      yield* director.do(`intercept drop ${leader}->${follower}`);
+      yield* director.pass(30);
+      yield* director.do(`crash ${follower}`, `restart ${follower}`, `deliver ${leader}->${follower}`, `crash ${leader}`);
+      yield* readFrom(director, follower, others);
+    },
+  },
+  {
+    about: tr("In this run, answers are lost, and their clients ask a new leader that has got their requests only in a snapshot."),
+    isNew: true,
+    *play(director, [leader, follower, ...others]) {
+      yield* director.do(`crash ${follower}`, "intercept drop to C1", "intercept drop to C2");
+      const operations = [yield* director.ask(1, leader, "set y 1"), yield* director.ask(2, leader)];
+      for (const operation of operations) yield* director.answered(operation);
+      yield* director.do("intercept drop from C1", "intercept drop from C2");
+      for (const operation of operations) director.cluster.answers.delete(operation);
+      yield* director.call(3, leader, "set y 2");
+      yield* nextSnapshot(director, leader);
+      yield* director.do(`restart ${follower}`);
+      yield* director.until(() => snapshotOf(director, follower));
+      yield* director.do(`crash ${leader}`);
+      yield* director.elect(follower, others);
+      yield* director.do("intercept off");
+      for (const operation of operations) yield* director.answered(operation);
+      yield* director.call(4, follower, "get y");
+    },
+  },
 ];
