@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { EXERCISES } from "../../www/write/exercises.js";
 import { Outline } from "../../www/write/syntax.js";
+import { sampleOf } from "../sweep.mjs";
 import { judge } from "./judging.mjs";
 import { RAFT } from "../page/writing.mjs";
 
@@ -141,6 +142,23 @@ test("what is only wasteful or slow passes with a remark", () => {
   ];
   assert.match(judge("all", changed(RAFT, ...dropsFirst), { runs: 40 }).words, /^It passes\.\n.*drop a late reply/);
 });
+
+for (const [number, remark, ...changes] of [
+  [9, "A refusal changes matchIndex", "  } else {", "  } else {\n    matchIndex[peer] = 0;"],
+  [4, "A candidate gives up", "!reply.voteGranted) return;", '!reply.voteGranted) return void (state = "follower");'],
+  [10, "A majority has confirmed", "matchIndex[peer] >= n", "matchIndex[peer] === n"],
+]) {
+  test(`exercise ${number} and all of Raft pass with the remark “${remark} …”`, () => {
+    for (const [name, text] of sampleOf(
+      [
+        [String(number), solution(number)],
+        ["all", RAFT],
+      ],
+      2,
+    ))
+      assert.match(judge(name, changed(text, ...changes), { runs: 3, isBrief: true }).words, new RegExp(`^It passes\\.\\n${remark}`));
+  });
+}
 
 test("the adversary finds what random faults don't, and the earlier check still passes it", () => {
   const firstOnly = `if (entries.length && log[prevLogIndex + 1]?.term !== entries[0].term) log.length = prevLogIndex + 1;

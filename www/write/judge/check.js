@@ -1,6 +1,7 @@
 // Chooses the runs in which the learner's servers are tried, and plays single runs for the picture.
 import { tr } from "../../tr.js";
 import { momentsOf, wrongIn } from "./report.js";
+import { FOR_REMARKS } from "./rules.js";
 import { remarkOnWaste, symptom } from "./symptoms.js";
 /** @import { Failure, Outcome, Run, Simulation, Verdict } from "./types.js" */
 /** @import { Check, Film, News, Wrong } from "../types.js" */
@@ -150,6 +151,7 @@ export class Judge {
       first ??= film;
       yield { runs: 0 };
     }
+    if (firstSeed === 1 && !check.scenes?.length) this.play(FOR_REMARKS).free();
     if (!isBrief && !isWatched && firstSeed === 1 && runs)
       yield { ...this.film({ seed: 1, acts: this.demo, end: 2 * AFTERWARDS }, isStrict), wrong: undefined };
     const counts = { elections: 0, starts: 0, commits: 0 };

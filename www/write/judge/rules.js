@@ -18,6 +18,7 @@ export function checkRules(server, call) {
   checkStepDown(call);
   checkTimer(server, call);
   checkCommit(call);
+  remarkOnReply(server, call);
   const { before, after, sent } = call;
   if (after.state === "leader" && before?.state !== "leader" && !sent.length) {
     server.cluster.remark(
@@ -34,6 +35,60 @@ export function checkRules(server, call) {
         : tr(`S${after.me} sends AppendEntries, but is a follower`);
     throw new Fault(headline, { sign: "NotLeader", detail, section: "§5.2" });
   }
+}
+
+/** A run with what the remarks need, and random faults seldom bring about: refusals that are late, and replies that overtake others. */
+export const FOR_REMARKS = {
+  seed: 1,
+  acts: [
+    [0, "crash S5"],
+    [1_200, "request C1 set x 1"],
+    [1_400, "partition S1 | S2 | S3 | S4"],
+    [2_100, "heal"],
+    [3_200, "intercept hold from S5"],
+    [3_200, "restart S5"],
+    [3_400, "intercept off"],
+    [3_900, "release all"],
+    [4_000, "latency 1ms..60ms"],
+    ...Array.from({ length: 9 }, (_, at) => [4_000 + 15 * at, `request C${at + 1} set x ${at + 2}`]),
+  ].map(([ms, statement]) => `${ms}000 ${statement}`),
+  end: 4_600_000,
+};
+
+/**
+ * What a server makes of a reply may be safe, and still cost time.
+ *
+ * @param {Server} server
+ * @param {FinishedCall} call
+ */
+function remarkOnReply({ cluster, me, peers }, { peer, message, args, reply, before, after }) {
+  if (!peer || !reply || message?.isPreVote || args?.term !== after.currentTerm) return;
+  if (before?.state === "candidate" && after.state === "follower" && reply.voteGranted === false) {
+    const refusals = cluster.calls.filter(
+      (call) => call.server === me && call.args?.term === args.term && call.reply?.voteGranted === false,
+    );
+    if (new Set(refusals.map(({ peer }) => peer)).size < 3)
+      cluster.remark(
+        "givesUp",
+        tr("A candidate gives up after a no, although the others could still elect it. That can cost another election (§5.2)."),
+      );
+  }
+  const { state, matchIndex, commitIndex, log } = after;
+  if (state !== "leader" || !matchIndex || !args.entries) return;
+  if (!reply.success && (before?.matchIndex?.[peer] ?? 0) !== (matchIndex[peer] ?? 0))
+    cluster.remark(
+      "match",
+      tr("A refusal changes `matchIndex`. A no confirms nothing and takes nothing back, so only `nextIndex` should move (§5.3)."),
+    );
+  if (!reply.success || commitIndex === log.length) return;
+  const [, shared] = peers.map((peer) => matchIndex[peer] ?? 0).sort((one, other) => other - one);
+  if (commitIndex < shared && log[shared - 1] === after.currentTerm)
+    cluster.remark(
+      "commit",
+      tr(
+        "A majority has confirmed an entry of the leader's term, but the leader doesn't commit it yet, so its client waits. After each reply, count every follower with `matchIndex[peer] >= n` (Figure 2).",
+      ),
+    );
 }
 
 /**
