@@ -6,6 +6,7 @@ import { checkOf, fileOf, taskOf } from "../../www/write/tasks.js";
 import { sampleOf } from "../sweep.mjs";
 import { judge } from "./judging.mjs";
 import { mutantsOf } from "./mutants.mjs";
+import { BASE, DESIGNS } from "./stores.mjs";
 
 /** As many as check.html gives a summit. */
 const RUNS = 100;
@@ -13,6 +14,8 @@ const RUNS = 100;
 const RUNS_IF_CORRECT = 24;
 /** Beyond Figure 2, the scenes come first. */
 const RUNS_AFTER_SCENES = 3;
+
+const lineAt = (text, at) => text.slice(text.lastIndexOf("\n", at) + 1).split("\n", 1)[0];
 
 /**
  * The mutants of the file that an exercise is part of. Each has its `texts`: that for the summit, if there is one, and that for its
@@ -24,15 +27,25 @@ function mutantsIn(exercise, summit, known = "") {
   const knownLines = new Set(known.split("\n"));
   return mutantsOf(whole).flatMap(({ name, from, to, insert }) => {
     const changed = (text, start) => text.slice(0, from - start) + insert + text.slice(to - start);
-    const line = whole.slice(whole.lastIndexOf("\n", from) + 1).split("\n", 1)[0];
     const texts = summit ? [[summit, changed(whole, 0)]] : [];
     let start = 0;
     for (const { text, exercise } of file) {
       if (exercise && start <= from && to <= start + text.length) texts.push([String(exercise), changed(text, start)]);
       start += text.length + 1;
     }
-    return texts.some(([task]) => task !== summit || !knownLines.has(line)) ? { name, texts } : [];
+    return texts.some(([task]) => task !== summit || !knownLines.has(lineAt(whole, from))) ? { name, texts } : [];
   });
+}
+
+/** The mutants of a store of another design, in the lines that ours doesn't have. */
+function mutantsOfDesign([design, text]) {
+  const knownLines = new Set(BASE.split("\n"));
+  return mutantsOf(text)
+    .filter(({ from }) => !knownLines.has(lineAt(text, from)))
+    .map(({ name, from, to, insert }) => ({
+      name: `${design}/${name}`,
+      texts: [["store", text.slice(0, from) + insert + text.slice(to)]],
+    }));
 }
 
 /** The reasons why mutants are correct, by their names. A name that begins with a task is correct only there. */
@@ -53,6 +66,8 @@ export const BEYOND = {
   mutants: [...mutantsIn("13"), ...mutantsIn("19", "store", RAFT), ...mutantsIn("20")],
   correct: listIn("correct_mutants_beyond.txt"),
 };
+
+export const OTHER_DESIGNS = { mutants: Object.entries(DESIGNS).flatMap(mutantsOfDesign), correct: listIn("correct_mutants_designs.txt") };
 
 /** What the words must not claim about a call that has returned this. */
 const UNTRUE = [

@@ -17,6 +17,7 @@ const PROOFS = [
   [/got its state from a snapshot/, (call) => /^(start|InstallSnapshot)$/.test(call.name) && hasSnapshot(call)],
   [/This server has a snapshot|After a snapshot|a copy of both/, hasSnapshot],
   [/Is the snapshot in `onDisk`/, ({ name }, at) => name === "start" && 0 < at],
+  [/has survived the crash/, ({ name, after }) => name === "start" && 0 < after?.lastApplied],
   [/snapshot is late/, ({ name, args, before }) => name === "InstallSnapshot" && args.leaderCommit < before.lastApplied],
   [
     /begins inside the follower's snapshot/,

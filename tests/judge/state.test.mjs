@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { verdictOn } from "../../www/write/grading.js";
+import { sampleOf } from "../sweep.mjs";
 import { judge } from "./judging.mjs";
-import { changed, STORE, solution } from "./stores.mjs";
+import { changed, DESIGNS, STORE, solution } from "./stores.mjs";
 
 const withoutPeek = (text) => changed(text, "function peek(", "function unused(");
 /** With its values in a map, in a field of another variable. */
@@ -15,7 +16,7 @@ const renamed = (text) =>
 const NOT_SAVED = changed(STORE, "  snapshot = data;\n", "");
 
 test("the result and the picture stop at the first wrong state, with or without peek", () => {
-  for (const text of [NOT_SAVED, renamed(NOT_SAVED)]) {
+  for (const text of sampleOf([renamed(NOT_SAVED), NOT_SAVED], 2)) {
     const { words, wrong, moments } = judge("store", text, { runs: 0 });
     assert.match(words, /^S\d restarts with the wrong values\n.*must save it.*\n.*values are \{\}, where the log gives \{ x: \d+ \}/);
     assert.equal(wrong.at, moments.findLast(({ name, server }) => name === "start" && server === wrong.call.server).at);
@@ -34,6 +35,11 @@ test("values that are ahead of their index are blamed once an entry is executed 
   );
 });
 
+test("a store without peek is told that it executes a request twice, even if that is its first one", () => {
+  const { words } = judge("store", changed(DESIGNS.log, "serial > (", "serial >= ("), { runs: 0, isBrief: true });
+  assert.match(words, /^S\d executes C1's request 1 \(add x 5\) twice/);
+});
+
 test("a peek that shows no values refuses no store", () => {
   const { words } = judge("store", `${renamed(STORE)}\nconst peek = (index) => entryAt(index).term;`, { runs: 0, isBrief: true });
   assert.match(words, /^It passes\.\npeek doesn't return/);
@@ -41,9 +47,13 @@ test("a peek that shows no values refuses no store", () => {
 
 test("a text keeps its point if only the earlier check passes it", async () => {
   const verdict = (name, text) => verdictOn({ load() {}, do: ({ check }) => judge(name, text, { ...check, runs: 0 }) }, name, text);
-  assert.equal(await verdict("store", changed(STORE, "  return values[key];", "  return 1;")), 2);
-  assert.equal(await verdict("17", `${solution("17")}\nconst peek = 0;`), 2);
-  assert.equal(await verdict("store", NOT_SAVED), 0);
-  assert.equal(await verdict("16", changed(solution("16"), "loadState(data);", "")), 0);
-  assert.equal(await verdict("15", changed(solution("15"), "seeTerm(reply.term);", "")), 0);
+  const cases = [
+    ["17", `${solution("17")}\nconst peek = 0;`, 2],
+    ["store", changed(STORE, "  return values[key];", "  return 1;"), 2],
+    ["17", changed(solution("17"), "if (session && ", "if (session?.result && "), 2],
+    ["16", changed(solution("16"), "loadState(data);", ""), 0],
+    ["15", changed(solution("15"), "seeTerm(reply.term);", ""), 0],
+    ["store", NOT_SAVED, 0],
+  ];
+  for (const [name, text, expected] of sampleOf(cases, 3)) assert.equal(await verdict(name, text), expected, text);
 });

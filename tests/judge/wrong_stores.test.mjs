@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sampleOf } from "../sweep.mjs";
 import { judge } from "./judging.mjs";
-import { changed, STORE, solution } from "./stores.mjs";
+import { changed, STORE } from "./stores.mjs";
 
 const CONFIRM = "confirmed[peer] = Math.max(confirmed[peer] ?? 0, args.round);";
 const lease = (from, ms) => [
@@ -78,13 +78,8 @@ const WRONG = [
   ["has a lease, and refuses only pre-votes", /rely on a lease[^]*right away/, ...lease("args.sentAt", 150), ...PRE_VOTE],
 ];
 
-for (const [mistake, words, ...changes] of sampleOf(WRONG, 6)) {
+for (const [mistake, words, ...changes] of sampleOf(WRONG, 12)) {
   test(`a store that ${mistake} is refused`, () => {
     assert.match(judge("store", changed(STORE, ...changes), { runs: 0, isBrief: true }).words, words);
   });
 }
-
-test("a text keeps its point if only a new scene refuses it", () => {
-  const [[, , ...changes]] = WRONG;
-  assert.equal(judge("17", changed(solution("17"), ...changes), { runs: 0, isBrief: true, isEarlier: true }).wrong, undefined);
-});

@@ -49,6 +49,11 @@ const MISTAKES = [
   },
   {
     sign: /WrongState/,
+    when: ({ name, after }) => name === "start" && Number(after.lastIncludedIndex) < Number(after.lastApplied),
+    reply: tr("`lastApplied` has survived the crash, so the values and the table of clients must survive it, too."),
+  },
+  {
+    sign: /WrongState/,
     when: ({ name, after }) => name === "start" && 0 < Number(after.lastIncludedIndex),
     reply: tr("Is the snapshot in `onDisk`? Both `onLogFull` and `InstallSnapshot` must save it there, and `onStart` must load it."),
   },

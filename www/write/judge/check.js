@@ -151,7 +151,7 @@ export class Judge {
       first ??= film;
       yield { runs: 0 };
     }
-    if (firstSeed === 1 && !check.scenes?.length) this.play(FOR_REMARKS).free();
+    if (!isEarlier && firstSeed === 1 && !check.scenes?.length) this.play(FOR_REMARKS).free();
     if (!isBrief && !isWatched && firstSeed === 1 && runs)
       yield { ...this.film({ seed: 1, acts: this.demo, end: 2 * AFTERWARDS }, isStrict), wrong: undefined };
     const counts = { elections: 0, starts: 0, commits: 0 };

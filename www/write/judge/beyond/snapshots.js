@@ -28,6 +28,8 @@ export class SnapshotServer extends Server {
   isInstalled = false;
   /** @type {Anything[]} */
   #ownEntries = [];
+  /** A state machine on the disk knows that its entries are committed, even if `commitIndex` starts at 0 (thesis 3.8). */
+  #restored = 0;
 
   /** @param {ConstructorParameters<typeof Server>} parameters */
   constructor(...parameters) {
@@ -107,12 +109,14 @@ export class SnapshotServer extends Server {
       if (!entry) break;
       ledger.add(entry, this.cluster.commandIn(entry.command));
     }
-    checkIndexes(this, call, { ...own.seen, lastIncludedIndex, lastApplied });
+    if (!before && this.onDisk.includes("lastApplied")) this.#restored = Math.min(lastApplied, ledger.lastIndex);
+    const commitIndex = Math.max(own.seen.commitIndex, this.#restored);
+    checkIndexes(this, call, { ...own.seen, commitIndex, lastIncludedIndex, lastApplied });
     const isSame = own.entries === this.#ownEntries && lastIncludedIndex === before?.lastIncludedIndex;
     this.#ownEntries = own.entries;
     const entries = isSame ? old : [...ledger.entries.slice(0, lastIncludedIndex + 1), ...own.entries.slice(1)];
     const log = isSame && before ? before.log : entries.slice(1).map(({ term }) => term);
-    const seen = { ...own.seen, log, commitIndex: Math.max(own.seen.commitIndex, lastIncludedIndex), lastIncludedIndex, lastApplied };
+    const seen = { ...own.seen, log, commitIndex: Math.max(commitIndex, lastIncludedIndex), lastIncludedIndex, lastApplied };
     if (call.name === "onLogFull") checkCompaction(this, seen, entries);
     if (call.name === "AppendEntries" && lastIncludedIndex && !isSame) checkPlaces(this, call, entries);
     if (call.name === "InstallSnapshot") checkInstall(this, call, seen, entries);

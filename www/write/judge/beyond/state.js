@@ -41,15 +41,21 @@ const placesIn = (outer, depth = 2) =>
  * Where a store has its values. A `peek` without any may be left over from the given code, or have another meaning.
  *
  * @param {StoreServer} server
- * @param {Values} expected
+ * @param {number} from its values were right after this entry
+ * @param {number} lastApplied
  */
-function findPlaces({ code, cluster }, expected) {
-  if (!Object.values(expected).some(Boolean)) return [];
+function findPlaces({ code, cluster }, from, lastApplied) {
+  const { ledger } = cluster;
+  const hasValue = (/** @type {Place} */ place) => KEYS.some((key) => Number.isInteger(read(code, place, key)) && read(code, place, key));
+  if (!Object.values(ledger.states[lastApplied]).some(Boolean)) return [];
   if (typeof code.peek === "function" && !cluster.isBeforePeek) {
-    if (KEYS.some((key) => Number.isInteger(read(code, PEEK, key)) && read(code, PEEK, key))) return [PEEK];
+    if (hasValue(PEEK)) return [PEEK];
     cluster.remark("peek", tr("`peek` doesn't return the value of a key, so only the answers were checked, and not each server's values."));
   }
-  return placesIn(code).filter((place) => has(code, place, expected));
+  return placesIn(code).filter((place) => {
+    const fits = (/** @type {Values} */ values) => has(code, place, values);
+    return hasValue(place) && (fits(ledger.states[lastApplied]) || ledger.firstSlip(from, lastApplied, fits));
+  });
 }
 
 export class StateCheck {
@@ -70,7 +76,8 @@ export class StateCheck {
     const expected = ledger.states[lastApplied];
     if (!expected || ledger.isAmbiguous || cluster.wrongState) return;
     if (!cluster.places.length && !topic.isSummit) cluster.places = [cluster.isBeforePeek ? ["values"] : PEEK];
-    if (!cluster.places.length && call.before?.lastApplied !== lastApplied) cluster.places = findPlaces(this.#server, expected);
+    const from = call.before?.lastApplied ?? 0;
+    if (!cluster.places.length && from < lastApplied) cluster.places = findPlaces(this.#server, from, lastApplied);
     const [place] = cluster.places;
     const right = cluster.places.filter((place) => has(code, place, expected));
     if (!place || right.length) {
