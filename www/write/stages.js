@@ -82,6 +82,7 @@ const BEFORE_SNAPSHOTS = [
     tests: [
       test(tr("An answer is lost"), "RETRIES 0"),
       test(tr("A client asks the next leader"), "RETRIES 1"),
+      test(tr("A set is repeated"), "REPEATED_SETS 0", "REPEATED_SETS 1"),
       test(tr("An old request arrives late"), "RETRIES 2", "ANSWERS 2"),
       test(tr("A deposed leader leads again"), "ANSWERS 1"),
     ],
@@ -110,6 +111,8 @@ export const STORE_STAGES = [
     tests: [
       test(tr("A follower needs a snapshot"), "SEND 0", "SEND 1", "TAKE 2"),
       test(tr("A snapshot or a reply is late"), "SEND 2", "SEND 3", "SEND 4", "INSTALL 0", "INSTALL 4"),
+      test(tr("A late snapshot after a restart"), "INSTALL 5"),
+      test(tr("A repeat is in the snapshot"), "INSTALL 6"),
       test(tr("A log goes past the snapshot"), "INSTALL 1", "INSTALL 2"),
       test(tr("Old entries arrive again"), "TAKE 3", "INSTALL 3"),
       test(tr("Stages 2 and 3 with full logs"), ...scenesIn(BEFORE_SNAPSHOTS.slice(1))),
@@ -121,8 +124,10 @@ export const STORE_STAGES = [
       "Reads come to `onCommand`, and it is correct to put them in the log. To answer them without an entry, write `onRead(command, answer)`. The leader must then make sure that it still leads, and that it has applied everything that is committed (exercise 19).",
     ),
     tests: [
-      test(tr("A leader is cut off"), "READS 0", "READS 2"),
-      test(tr("A leader is frozen"), "READS 1"),
+      test(tr("A leader is cut off"), "READS 0", "READS 2", "READS 10"),
+      test(tr("A leader is frozen"), "READS 1", "READS 8"),
+      test(tr("A read follows another one"), "READS 7"),
+      test(tr("Followers vote right away"), "READS 9"),
       test(tr("A new leader gets a read"), "READS 3", "READS 5"),
       test(tr("A read waits for a later term"), "READS 4"),
       test(tr("Two servers are down"), "READS 6"),

@@ -44,13 +44,13 @@ export class TopicJudge extends Judge {
   /** @param {boolean} isStrict @param {string[]} [only] */
   *scenes(isStrict, only) {
     const scenes = only?.flatMap((name) => sceneNamed(name) ?? []) ?? this.cluster.topic.scenes;
-    for (const seed of SEEDS) for (const scene of scenes) yield this.#direct(scene, seed, isStrict);
+    for (const seed of SEEDS)
+      for (const scene of scenes) if (!scene.isNew || !this.cluster.isBeforePeek) yield this.#direct(scene, seed, isStrict);
     yield* super.scenes(isStrict, only);
   }
 
   /** @param {Scene} scene @param {number} seed @param {boolean} isStrict @returns {Outcome} */
   #direct(scene, seed, isStrict) {
-    if (scene.isNew && this.cluster.isBeforePeek) return undefined;
     const director = new Director(this.cluster);
     return using(this.direct(seed, director.run(scene)), (verdict, run) => {
       const wrong = this.wrongIn(verdict, run, isStrict) ?? (director.hasRecovered ? undefined : this.#leftToDo(director));
