@@ -385,7 +385,7 @@ export const EXERCISES = [
       {
         change: ["args.prevLogIndex + args.entries.length", "lastIndex()"],
         sign: /CommittedWithoutMajority/,
-        when: ({ heard, after }) => heard.some(({ args }) => args.prevLogIndex + args.entries?.length < after.log.length),
+        when: ({ heard }) => heard.some(({ args, lastIndex }) => args.prevLogIndex + args.entries?.length < lastIndex),
         reply: tr("The leader's log may have grown since it sent this request. The reply confirms only what was in `args`."),
       },
       {

@@ -96,8 +96,8 @@ export interface DescribedCall extends Call {
   printed: string[];
   /** Only from a film: each variable with its value before the call, and after it. */
   variables: [string, string, string][];
-  /** The replies that its server has got since its last election began, other than pre-votes. */
-  heard: Required<Pick<Call, "name" | "peer" | "args" | "reply">>[];
+  /** The replies that its server has got since its last election began, other than pre-votes, and where its log ended then. */
+  heard: (Required<Pick<Call, "name" | "peer" | "args" | "reply">> & { lastIndex: number })[];
 }
 
 /** What went wrong in a run, or kept it from beginning. */

@@ -49,7 +49,8 @@ const MISTAKES = [
   },
   {
     sign: /WrongState/,
-    when: ({ name, after }) => name === "start" && Number(after.lastIncludedIndex) < Number(after.lastApplied),
+    when: ({ name, after }, _, code) =>
+      name === "start" && Number(after.lastIncludedIndex) < Number(after.lastApplied) && /onDisk[^;\]]*lastApplied/.test(code),
     reply: tr("`lastApplied` has survived the crash, so the values and the table of clients must survive it, too."),
   },
   {

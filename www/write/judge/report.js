@@ -67,7 +67,9 @@ export function described(call, cluster) {
   const own = cluster.calls.slice(0, cluster.calls.indexOf(call) + 1).filter((other) => other.server === server);
   const heard = own
     .slice(own.findLastIndex(({ name }) => name === "onElectionTimeout") + 1)
-    .flatMap(({ name, peer, args, reply, message }) => (peer && args && reply && !message?.isPreVote ? [{ name, peer, args, reply }] : []));
+    .flatMap(({ name, peer, args, reply, message, before }) =>
+      peer && args && reply && !message?.isPreVote ? [{ name, peer, args, reply, lastIndex: before?.log.length ?? 0 }] : [],
+    );
   const before = call.before ?? own.at(-2)?.after;
   const [old, now] = [own.slice(0, -1), own].map((calls) => new Map(calls.flatMap(({ changes }) => changes)));
   /** @type {DescribedCall["variables"]} */
