@@ -43,7 +43,7 @@ const KEEPING_PART = 1 / 10;
 const THEMES = [null, "auto", "light", "dark"];
 /** After a failed download. */
 const WHAT_TO_DO = "Check your connection and try again. If that doesn't help, reload the page.";
-const NOT_STORED = "It isn't stored on this device, and there is no connection. When you have one, reload the page. Offline, in the menu, stores the whole course.";
+const NOT_STORED = "It isn't stored on this device, and there is no connection. When you have one, reload the page. The page “Offline” in the menu can store the whole course.";
 /** Changing these keeps the cluster. */
 const ADAPTABLE = ["speed", "panels", "controls"];
 /** A scenario inside the element. */
@@ -832,8 +832,7 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
       });
       const isUnstored = isStored() && error instanceof TypeError;
       const said = screen(`${this.#task === null ? "The playground" : "Write Raft"} could not be loaded`, [
-        paragraph(isUnstored ? NOT_STORED : `The download failed, or this browser is too old. ${WHAT_TO_DO}`),
-        preformatted(message),
+        ...(isUnstored ? [paragraph(NOT_STORED)] : [paragraph(`The download failed, or this browser is too old. ${WHAT_TO_DO}`), preformatted(message)]),
         again,
       ]);
       this.#show(...(this.#ownsAddress ? [] : [element("slot")]), said);

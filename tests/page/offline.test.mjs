@@ -106,7 +106,7 @@ test("what was opened once opens again without a network, with any query, and a 
 test("Make available offline stores all lessons, the tools and Write Raft, whose sandboxed frame bypasses the worker", async () => {
   const { host, page, errors } = await visitor();
   await page.goto(`${host.url}offline/`);
-  await says(page, /This downloads about 3\.\d MB, and needs \d+\.\d MB/);
+  await says(page, /This downloads about 3\.\d MB, and needs at least \d+\.\d MB/);
   assert.deepEqual(await axeFindings(page), []);
   await named(page, "Make available offline").press("Enter");
   await page.getByRole("progressbar").waitFor();
@@ -155,7 +155,7 @@ if (IS_WHOLE)
     host.files.set("zh/learn/log-figure-8/text.html", null);
     await page.goto(`${host.url}zh/offline/`);
     await page.locator("#store").click();
-    await says(page, "下载中断了");
+    await says(page, "下载失败");
     host.files.clear();
     await storeAll(page, page.url());
     host.isDown = true;

@@ -36,11 +36,11 @@ function show({ files = 0, missing = files, size, download, isWanted, failure, i
   const isInterrupted = failure ? failure === "NetworkError" : isWanted && missing > 0;
   const isWhole = !isStoring && !failure && isWanted && missing === 0;
   if (isStoring) say(tr("Storing …"));
-  else if (isInterrupted) say(tr(`The download has stopped at ${done} of ${files} files. Check your connection, and try again.`));
+  else if (isInterrupted) say(tr(`The download has failed, and ${done} of ${files} files are stored. Check your connection, and try again.`));
   else if (failure) say(failureText(failure));
-  else if (isWhole) say(tr(`The course is available offline. Its files have ${megabytes(size)} MB.`));
+  else if (isWhole) say(tr(`The course is available offline. Its files take up ${megabytes(size)} MB.`));
   else if (action === "remove") say(tr("The offline copy was removed."));
-  else say(tr(`This downloads about ${megabytes(download)} MB, and needs ${megabytes(size)} MB of space.`));
+  else say(tr(`This downloads about ${megabytes(download)} MB, and needs at least ${megabytes(size)} MB of space.`));
   said.classList.toggle("whole", Boolean(isWhole));
   Object.assign(bar, { max: files, value: done });
   count.textContent = tr(`${done} of ${files} files`);

@@ -196,6 +196,8 @@ export class Work {
   /** @param {string} text @param {boolean} isOwnWish */
   #replace(text, isOwnWish) {
     this.#editor.set(text);
+    // On a phone, the buttons are far below.
+    if (isOwnWish) this.#editor.element.scrollIntoView({ block: "nearest" });
     fill(this.#warning);
     if (this.#around.store.isFromFile([text])) {
       this.#isAgreed = false;

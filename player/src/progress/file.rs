@@ -149,7 +149,7 @@ fn news(before: &str, after: &str, versions: usize) -> String {
         tr!("The file was loaded. This browser already had all of its lessons, tests and code.")
     } else if 0 < versions {
         tr!(
-            "Added from the file: {}. Where a task had code here, too, you see the newer one, and Earlier version shows the other.",
+            "Added from the file: {}. If both devices had code for an exercise, the editor shows the newer one, and the button “Earlier version” the other.",
             language::list(&added)
         )
     } else {
