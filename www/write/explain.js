@@ -246,13 +246,18 @@ function located(told, { lines: stack = [] }, call, { outline, open, own, isWhol
   const isBlank = !isWhole && call.facts.some(([label, value]) => label === "returned" && /(voteGranted|success): undefined/.test(value));
   const aside = told.aside ?? (isBlank ? tr("Your function has returned nothing here, which counts as no.") : undefined);
   const declared = outline.find(variable ?? "");
-  const isElsewhere = (/** @type {number} */ line) =>
-    HANDLERS.some((other) => {
-      const body = other !== name && outline.find(other)?.body;
-      return body && outline.lineAt(body.from) <= line && line <= outline.lineAt(body.to);
-    });
-  const isDeclared = name === "start" || variable === "onDisk";
-  const setting = isDeclared ? [declared?.line ?? 0] : [...new Set(declared?.changedIn)].filter((line) => !isElsewhere(line));
+  const isIn = (/** @type {string} */ name, /** @type {number} */ line) => {
+    const body = outline.find(name)?.body;
+    return body && outline.lineAt(body.from) <= line && line <= outline.lineAt(body.to);
+  };
+  const called = name === "start" ? "onStart" : name;
+  const isElsewhere = (/** @type {number} */ line) => HANDLERS.some((other) => other !== called && isIn(other, line));
+  // A store sets its variables in `onStart`, so their declarations aren't to blame.
+  const isDeclared = (name === "start" && !outline.find("onStart")) || variable === "onDisk";
+  const isGiven = (/** @type {number} */ line) => isWhole && isIn("operate", line);
+  const setting = isDeclared
+    ? [declared?.line ?? 0]
+    : [...new Set(declared?.changedIn)].filter((line) => !isElsewhere(line) && !isGiven(line));
   const lines = setting.filter((line) => open.includes(line));
   const where = lines.length ? tr(`You set \`${variable}\` in ${numbers(lines)}.`) : "";
   return { ...told, aside, where, inCall, facts, lines: lines.length || !isWhole ? lines : [begins || []].flat() };

@@ -70,14 +70,14 @@ const BEFORE_SNAPSHOTS = [
   {
     name: tr("Answer"),
     instruction: tr(
-      "`onCommand` gets `{ client, serial, type, key, value }`, and now a second parameter, `answer`. Keep it, and call `answer(result)` when that command's entry is applied. By then, another leader may have put its own entry at that index.",
+      "`onCommand` gets `{ client, serial, type, key, value }`, and now a second parameter, `answer`. Keep it, and call `answer(result)` when that command's entry is applied. If another leader has put its own entry at that index, say nothing: the client asks again.",
     ),
     tests: [test(tr("Add, set and get"), "CALM 0"), test(tr("Another entry takes the index"), "ANSWERS 0")],
   },
   {
     name: tr("Repeats"),
     instruction: tr(
-      "A client repeats a command, with the same `serial`, until it has an answer. So the log can have it twice, even after that client's next command. Execute it only once, on every server, and answer a repeat with the first result.",
+      "A client repeats a command, with the same `serial`, until it has an answer. So the log can have it twice, even after that client's next command. Execute it only once, on every server. A client's serials rise, and it waits only for its latest command, so keep that one's result for a repeat.",
     ),
     tests: [
       test(tr("An answer is lost"), "RETRIES 0"),
@@ -95,7 +95,7 @@ export const STORE_STAGES = [
   {
     name: tr("Snapshot"),
     instruction: tr(
-      "Now a log has room for 6 applied entries. In `onLogFull`, replace them with a snapshot: any plain data. `log[0]` then stands for entry `lastIncludedIndex`, but indexes in messages stay as they are. Put that variable and the snapshot in `onDisk`, and load the snapshot in `onStart`. For now, send nothing to a follower that needs a deleted entry.",
+      "Now a log has room for 6 applied entries. In `onLogFull`, replace them with a snapshot: a copy of the values and of the table of clients. `log[0]` then has the term of entry `lastIncludedIndex`, so each use of `log` needs that offset; indexes in messages stay. Put that variable and the snapshot in `onDisk`, and restore the state, `lastApplied` and `commitIndex` in `onStart`. For now, send nothing to a follower that needs a deleted entry.",
     ),
     tests: [
       test(tr("The log is full"), "TAKE 0"),
@@ -121,7 +121,7 @@ export const STORE_STAGES = [
   {
     name: tr("Reads"),
     instruction: tr(
-      "Reads come to `onCommand`, and it is correct to put them in the log. To answer them without an entry, write `onRead(command, answer)`. The leader must then make sure that it still leads, and that it has applied everything that is committed (exercise 19).",
+      "Reads come to `onCommand`, and it is correct to put them in the log. To answer them without an entry, write `onRead(command, answer)`. The leader must then make sure that it still leads, and that it has applied everything that is committed (exercise 19). It may add fields to messages, and entries without a command.",
     ),
     tests: [
       test(tr("A leader is cut off"), "READS 0", "READS 2", "READS 10"),
@@ -133,5 +133,5 @@ export const STORE_STAGES = [
       test(tr("Two servers are down"), "READS 6"),
     ],
   },
-  lastStage(test(tr("The fixed runs of All of Raft"), ...scenesIn(RAFT_STAGES))),
+  lastStage(test(tr("Elections and replication"), ...scenesIn(RAFT_STAGES))),
 ];

@@ -57,7 +57,11 @@ export function checkIndexes({ me, loaded, cluster }, call, after) {
     throw broken(
       "AppliedAgain",
       headline,
-      before ? detail : tr(`${detail} After a restart, \`onStart\` must load the snapshot.`),
+      before
+        ? detail
+        : tr(
+            `${detail} After a restart, \`onStart\` must load the snapshot. Do both \`onLogFull\` and \`InstallSnapshot\` save it in a variable of \`onDisk\`?`,
+          ),
       "lastApplied",
     );
   }
