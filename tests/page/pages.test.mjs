@@ -14,7 +14,8 @@ after(stop);
 const FIRST = { firstVisit: true, prefetches: true };
 const PHONE = { viewport: { width: 360, height: 640 } };
 const read = (path) => readFileSync(DIST + path, "utf8");
-const PAGES = readdirSync(DIST, { recursive: true }).filter((path) => /^(?!npm\/|raft-playground\.html$).*\.html$/.test(path));
+/** A shell is served at other addresses than its own (offline.test.mjs). */
+const PAGES = readdirSync(DIST, { recursive: true }).filter((path) => /^(?!npm\/|raft-playground\.html$|.*shell-).*\.html$/.test(path));
 
 /** The links of these pages that lead to no file, no anchor, or out of the site's folder. */
 function brokenLinks(pages, htmlOf) {

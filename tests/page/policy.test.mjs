@@ -14,7 +14,7 @@ const DIST = fileURLToPath(new URL("../../dist/", import.meta.url));
 /** The policy in the page's own <meta> element. Here the server also sends it as a header. */
 const POLICY = (await readFile(`${DIST}index.html`, "utf8")).match(/Content-Security-Policy"\s+content="([^"]+)"/)?.[1];
 /** The single-file page and the 404 page have their own policies and tests. Packages and the texts of lessons are not pages. */
-const ELSEWHERE = /^(npm\/|raft-playground\.html$|404\.html$|.*\/text\.html$)/;
+const ELSEWHERE = /shell-|^(npm\/|raft-playground\.html$|404\.html$|.*\/text\.html$)/;
 
 let site;
 let browser;

@@ -51,7 +51,7 @@ test("every page has the same header, which marks where you are and leads home",
     await page.locator("#site [aria-current]").waitFor();
     const toText = path === "learn/log-figure-8/" ? ["Read as text ↓"] : [];
     if (toText.length) await page.locator("#site .down").waitFor();
-    const links = [...SECTIONS, ...toText, "Search", "Share", "Help", "中文"];
+    const links = [...SECTIONS, ...toText, "Search", "Share", "Offline", "Help", "中文"];
     assert.deepEqual(await page.locator("#site nav > *").allTextContents(), links, path);
     assert.deepEqual(await marked(page), [section], path);
     assert.equal(await control(page, "welcome").evaluate(({ href }) => href), site.url, path);

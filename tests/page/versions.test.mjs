@@ -16,11 +16,12 @@ const read = (file) => readFileSync(ROOT + file, "utf8");
 const OPTIONAL = {
   "the code asks first": "requestIdleCallback saveData Symbol.dispose",
   "esbuild adds a prefix": "user-select print-color-adjust",
+  "each browser has one of them": "-webkit-progress-bar -webkit-progress-value -moz-progress-bar",
   "a fallback comes before it": "content.alt_text ui-monospace",
   "Safari has no forced colors, and an iPhone has no mouse": "forced-color-adjust cursor resize auxclick_event wheel_event",
-  "it only refines the layout, print, speed or typing": `autocapitalize break-after content-visibility field-sizing justify-content.safe
+  "it only refines the layout, print, speed or typing": `autocapitalize break-after break-before content-visibility field-sizing justify-content.safe
     overflow-anchor overflow-clip-margin at-rules.page reading-flow scrollbar-gutter scrollbar-width text-wrap.pretty`,
-  "it is a name of our own": "Error.isError Navigator.share global_attributes.is",
+  "it is a name of our own": "Error.isError Iterator.take MediaSource.handle Navigator.share global_attributes.is",
 };
 /** What the older browsers lack besides: dark mode and pausing, as the manual says, and refinements. */
 const LATER = "light-dark checkVisibility properties.rx text-wrap shadowrootmode";

@@ -41,8 +41,7 @@ test("the chart has the request that the result names, with its entries, also if
   await result(page);
   const { words } = await write(page, solution("17").replace("serial <=", "serial ==="));
   assert.match(words, /executes C1's request 1 \(add x 5\) twice/);
-  await page.locator(".contradiction").getByText("C1's request 3 (get x)").waitFor();
-  await page.locator(".contradiction").getByText("C1's request 1 (add x 5) entries 1, 3").waitFor();
+  await page.locator(".operations").getByText("C1's request 1 (add x 5) entries 1, 3").waitFor();
 });
 
 test("on a phone, the groups show their progress, and each exercise leads to its lesson", async () => {

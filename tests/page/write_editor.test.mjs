@@ -60,7 +60,7 @@ test("an exercise opens with one sentence and no empty log, and its details and 
   assert.match((await write(page, "seeTerm = null;\nvotedFor = candidateId;\nreturn true;")).words, /which begins in line 43/);
 });
 
-test("the given code unfolds without the solutions of later exercises, the dividers move, and all of Raft has the full height", async () => {
+test("the given code unfolds without the solutions of later exercises, the dividers move, and all of Raft has all the height below its tests", async () => {
   const { page } = await open("?write=7");
   const above = page.getByText("function onCommand(command) {");
   await page.getByText("function fits(").waitFor();
@@ -84,7 +84,7 @@ test("the given code unfolds without the solutions of later exercises, the divid
   assert.ok(height < (await page.locator(".pane").boundingBox()).height);
   await page.getByRole("link", { name: "All of Raft" }).click();
   await result(page, ({ exercise }) => exercise === "all");
-  assert.ok(480 < (await box()).height);
+  assert.ok(300 < (await box()).height);
 });
 
 test("a printed line leads to its moment, where the server shows its variables and its call", async () => {

@@ -36,7 +36,8 @@ function show({ files = 0, missing = files, size, download, isWanted, failure, i
   const isInterrupted = failure ? failure === "NetworkError" : isWanted && missing > 0;
   const isWhole = !isStoring && !failure && isWanted && missing === 0;
   if (isStoring) say(tr("Storing …"));
-  else if (isInterrupted) say(tr(`The download has failed, and ${done} of ${files} files are stored. Check your connection, and try again.`));
+  else if (isInterrupted)
+    say(tr(`The download has failed, and ${done} of ${files} files are stored. Check your connection, and try again.`));
   else if (failure) say(failureText(failure));
   else if (isWhole) say(tr(`The course is available offline. Its files take up ${megabytes(size)} MB.`));
   else if (action === "remove") say(tr("The offline copy was removed."));

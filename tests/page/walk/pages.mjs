@@ -21,6 +21,8 @@ export async function pages(site, path, how) {
   walks += 1;
   const script = `walk-${walks}.js`;
   site.pages.set(`/${script}`, `(${installTimers})();(${installClock})();(${installWatch})(${JSON.stringify({ ...how, walk: walks })});`);
+  // The service worker would answer with a page that lacks our script.
+  for (const folder of ["/", "/zh/"]) site.pages.set(`${folder}site/keep.js`, "");
   for (const served of [name, ...PLACES]) {
     const html = served === GUEST ? guest(new URLSearchParams(query)) : await readFile(DIST + served, "utf8");
     const page = how.isBeginner ? html : html.replace(" welcome ", ' welcome panels="all" ');

@@ -59,7 +59,8 @@ fn loading_says_what_was_new() {
     let mut stored = loaded(OLD_FILE, Stored::new());
     let mut load = || load_with(usize::MAX, NEW_FILE, &mut stored).unwrap();
     assert!(
-        load().starts_with("Added from the file: versions of code in Write Raft (3). If both devices had code")
+        load()
+            .starts_with("Added from the file: versions of code in Write Raft (3). If both devices had code")
     );
     assert!(load().contains("already had"));
 }
