@@ -37,7 +37,7 @@ async function takePictures() {
   const browser = await chromium.launch({ executablePath: CHROMIUM, args: ["--disable-gpu", "--disable-background-networking"] });
   try {
     const page = await browser.newPage({ viewport: { width: WIDTH / ZOOM, height: HEIGHT / ZOOM }, deviceScaleFactor: ZOOM });
-    await page.route(/\.(js|wasm)$/, (route) => route.abort());
+    await page.route(/\.(js|wasm)(\?|$)/, (route) => route.abort());
     for (const path of lessons) {
       await page.goto(pathToFileURL(resolve(dist, path, "index.html")).href);
       await page.screenshot({ path: join(dist, path, PREVIEW) });

@@ -78,7 +78,7 @@ for (const [name, options] of [
 ]) {
   test(`the program renders the same picture as the first one, at ${name}`, async () => {
     const { page } = await newPage(browser, { firstVisit: true, reducedMotion: "reduce", ...options });
-    const [releaseScripts, releaseProgram] = [await hold(page, "**/*.js"), await hold(page, "**/*.wasm")];
+    const [releaseScripts, releaseProgram] = [await hold(page, /\.js\b/), await hold(page, "**/*.wasm")];
     await page.goto(site.url, { waitUntil: "commit" });
     await page.locator("[data-server='5']").waitFor();
     const first = await drawing(page);
@@ -202,7 +202,7 @@ test("the page loads each byte once", async () => {
 test("a page that was slow to arrive asks for the program before its scripts are there", async () => {
   const { page } = await newPage(browser, { realFrames: true, firstVisit: true });
   await page.addInitScript(() => (performance.now = () => 1_000));
-  await hold(page, "**/*.js");
+  await hold(page, /\.js\b/);
   const asked = page.waitForRequest("**/playground_bg.wasm");
   await page.goto(site.url, { waitUntil: "commit" });
   await asked;
@@ -227,7 +227,7 @@ test("if the program cannot be loaded, a message replaces the picture", async ()
 
 test("if modules are not supported, the page says so after a while", async () => {
   const { page } = await newPage(browser, { realFrames: true, firstVisit: true });
-  await page.route("**/*.js", (route) => route.abort());
+  await page.route(/\.js\b/, (route) => route.abort());
   await page.goto(site.url);
   const message = page.getByText("The playground did not start");
   const delay = await message.evaluate((message) => {

@@ -105,7 +105,7 @@ test("a chapter ends with a recap, the questions that the reader missed, and wha
   await page.locator(".river").waitFor();
   assert.deepEqual([await page.evaluate(() => window.ruler.faults()), await axeFindings(page)], [[], []]);
   await named(page, "Clients").click();
-  await page.locator(".problem").first().waitFor();
+  await page.locator(".course .problem").first().waitFor();
   assert.deepEqual([await page.evaluate(() => window.ruler.faults()), await axeFindings(page)], [[], []]);
   await page.locator(".onward a").click();
   await readOn(page, named(page, "Finish the chapter"));

@@ -5,7 +5,8 @@
 //    then the learner's file. The worker runs the page's own first file with the part `sandbox`, so the simulation and the
 //    reader for logs are downloaded once for both.
 // 2. judge/server.js makes five guests of that file, and crates/guests runs and judges them. judge/check.js chooses the runs.
-//    The folders beyond and judge/beyond have what goes beyond Figure 2, and only those tasks download them.
+//    The folders beyond and judge/beyond have what goes beyond Figure 2, and only those tasks download them. In the two summits,
+//    suite.js runs the tests of stages.js, and pool.js shares the random runs among the cores.
 // 3. explain.js words the result. It recognizes a typical mistake (exercises.js) by the call that went wrong.
 // 4. picture.js gives the run's log to an inner playground, which replays it (player/src/opening/guests.rs). A click there adds
 //    an action, and the whole run is simulated again. Runs are deterministic, so the past stays the same.
