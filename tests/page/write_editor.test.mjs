@@ -4,7 +4,7 @@ import { after } from "node:test";
 import { EXERCISES } from "../../www/write/exercises.js";
 import { test } from "./test.mjs";
 import { axeFindings, holds, start, state } from "./visit.mjs";
-import { editor, learner, ours, RAFT, result, textIn, write } from "./writing.mjs";
+import { editor, learner, ours, RAFT, replace, result, textIn, write } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -138,7 +138,7 @@ test("a paste over the limit is refused, Start again can be undone after a reloa
   await button(page, "Undo Start again").click();
   assert.equal(await textIn(page), "// mine");
   await result(page, ({ code }) => code === "// mine");
-  await editor(page).fill(RAFT);
+  await replace(page, RAFT);
   await editor(page).press("Control+Enter");
   // In one task, so that no pause can start another run.
   await button(page, "Stop").evaluate(async (stop) => {

@@ -4,7 +4,7 @@ import { after } from "node:test";
 import { storeAfter } from "../judge/staged_store.mjs";
 import { test } from "./test.mjs";
 import { axeFindings, start, until } from "./visit.mjs";
-import { editor, learner, RAFT, result } from "./writing.mjs";
+import { editor, learner, RAFT, replace, result } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -39,12 +39,12 @@ test("new seeds use each core until they are stopped, and one that fails can be 
   });
   await page.goto(`${site.url}?write=all`);
   await result(page);
-  await editor(page).fill(RAFT.replace(/onDisk = .*/, "onDisk = [];"));
+  await replace(page, RAFT.replace(/onDisk = .*/, "onDisk = [];"));
   await button(page, "Try new seeds").click();
   assert.equal((await result(page)).result, "wrong");
   const seed = button(page, /^Seed 10000\d/);
   assert.match(await seed.getAttribute("aria-label"), /, failed$/);
-  await editor(page).fill(RAFT);
+  await replace(page, RAFT);
   await seed.click();
   await page.getByRole("heading", { name: /^“Seed 10000\d” passes/ }).waitFor();
   await button(page, "Try new seeds").click();

@@ -61,9 +61,15 @@ export const textIn = (place) =>
     return clipboardData.getData("text/plain");
   });
 
+/** Types this instead of the learner's part. Playwright's `fill` would replace only the lines in sight. */
+export async function replace(place, code) {
+  await editor(place).press("Control+a");
+  await editor(place).page().keyboard.insertText(code);
+}
+
 /** Types this instead of the learner's part, and runs it. The result has the words below the code, too. */
 export async function write(place, code) {
-  await editor(place).fill(code);
+  await (code ? replace(place, code) : editor(place).fill(code));
   await place.evaluate(() => (window.results.length = 0));
   await editor(place).press("Control+Enter");
   return { ...(await result(place, (one) => one.code === code)), words: await place.locator(".result").innerText() };
