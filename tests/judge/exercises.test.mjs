@@ -7,7 +7,7 @@ import { plain } from "../page/writing.mjs";
 import { IS_WHOLE, sampleOf } from "../sweep.mjs";
 import { judge } from "./judging.mjs";
 
-for (const name of NAMES.filter(Number)) {
+for (const name of sampleOf(NAMES.filter(Number), 3)) {
   const { start, solution, mistakes, topic } = exerciseOf(name);
   test(`“${titleOf(name)}” goes wrong at first, replies to its typical mistakes, and passes with its solution`, () => {
     const first = judge(name, start);

@@ -155,11 +155,11 @@ for (const [viewport, views] of sampleOf(VIEWS, 2)) {
     // Wait for entries in the logs and an answer to a client.
     await holds(page, (state) => state.servers.every(({ log }) => log.length));
     await page.keyboard.press("Space");
-    const told = [];
+    const [told, checked] = [[], sampleOf(Object.keys(OPEN), 3)];
     for (const [what, come] of Object.entries(OPEN)) {
       await come(page);
       await drawn(page);
-      for (const [colours, media, rules] of views) {
+      for (const [colours, media, rules] of checked.includes(what) ? views : []) {
         await page.emulateMedia(media);
         for (const finding of await axeFindings(page, rules, PART[what])) told.push(`${what}, ${colours}: ${finding}`);
       }

@@ -162,7 +162,7 @@ for (const [path, moments] of Object.entries(MOMENTS)) {
 for (const viewport of sampleOf([{ width: 390, height: 844 }, { width: 1280, height: 800 }], 2)) {
   test(`axe finds no problems in the course at ${viewport.width} px, light or dark`, async () => {
     const told = [];
-    for (const path of PAGES) {
+    for (const path of sampleOf(PAGES, 4)) {
       const { page, errors, close } = await open(path, { viewport });
       for (const id of Object.keys(MOMENTS[path] ?? {})) await come(page, id);
       // Check a visible answer, too.

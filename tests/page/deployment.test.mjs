@@ -36,7 +36,7 @@ const KINDS = { "the page": /\.html$/, "the script": /^[\w-]+\.js$/, "the progra
 const MIXES = [3, 2, 7, 1, 6, 5, 4].map((bits) => Object.keys(KINDS).filter((_, bit) => bits & (1 << bit)));
 
 const all = VISITS.flatMap((one) => MIXES.map((mix) => [mix, ...one]));
-for (const [mix, what, path, works, body] of sampleOf(all, MIXES.length + 1)) {
+for (const [mix, what, path, works, body] of sampleOf(all, 2 * MIXES.length + 1)) {
   test(`${what} starts in the new version alone, if the browser has kept ${mix.join(" and ")} of the old one`, async () => {
     const { host, page, context } = await visit(body);
     host.isCached = (path) => mix.some((kind) => KINDS[kind].test(path));

@@ -144,7 +144,7 @@ for (const viewport of sampleOf([{ width: 390, height: 844 }, { width: 1280, hei
   test(`the picture of each recording fits ${viewport.width} pixels, and axe finds nothing in light and dark`, async () => {
     const { page } = await open("?seed=1", { viewport });
     await page.evaluate(installRuler, { letters: 12, target: 24 });
-    for (const folder of readdirSync(LOGS).filter((name) => !name.endsWith(".txt"))) {
+    for (const folder of sampleOf(readdirSync(LOGS).filter((name) => !name.endsWith(".txt")), 6)) {
       await bring(page, filesOf(folder));
       await control(page, "incident-close").waitFor();
       await page.waitForFunction(() => {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { after } from "node:test";
-import { IS_WHOLE, LESSONS } from "../sweep.mjs";
+import { IS_WHOLE, LESSONS, sampleOf } from "../sweep.mjs";
 import { installRuler } from "./layout.mjs";
 import { test } from "./test.mjs";
 import { control, drawn, inHeader, ready, shows, start } from "./visit.mjs";
@@ -10,7 +10,7 @@ import { control, drawn, inHeader, ready, shows, start } from "./visit.mjs";
 const { open, openPage, site, stop } = await start();
 after(stop);
 
-/** The sample has these on every screen: the longest logs, a task with seven servers, and long sentences. */
+/** The sample has these on a phone and on laptops: the longest logs, a task with seven servers, and long sentences. */
 const CROWDED = ["log-figure-7", "basics-8-your-turn", "membership-dead-majority"];
 
 /** At 200 % zoom, a pixel is two. */
@@ -50,7 +50,9 @@ const CHOSEN = SCREENS.filter(({ name }) => name.match(process.env.SCREENS ?? ""
 /** The sample has a quarter of the lessons, each on one screen. A lesson's name decides both. */
 function lessonsOn(screen) {
   const screenOf = (lesson) => SCREENS[createHash("sha256").update(lesson).digest().readUInt16BE() % (4 * SCREENS.length)]?.name;
-  return LESSONS.filter((lesson) => IS_WHOLE || CROWDED.includes(lesson) || screenOf(lesson) === screen);
+  return LESSONS.filter(
+    (lesson) => IS_WHOLE || (CROWDED.includes(lesson) && /browser|laptop$/.test(screen)) || screenOf(lesson) === screen,
+  );
 }
 
 const EMBEDDED = `<style>body { margin: 0 }</style><raft-playground scenario="basics-1-crash" style="height: 100vh"></raft-playground>`;
@@ -74,7 +76,10 @@ for (const { name, viewport, presents = false, isEmbedded, hasTools, folder = ""
   });
 }
 
-for (const { name, viewport, folder = "", ...least } of CHOSEN.filter(({ name }) => /^a (phone|laptop)/.test(name))) {
+for (const { name, viewport, folder = "", ...least } of sampleOf(
+  CHOSEN.filter(({ name }) => /^a (phone|laptop)/.test(name)),
+  4,
+)) {
   test(`the start page, the pages for audiences and the pages of the course fit ${name}`, async () => {
     const { page } = await open(folder, { viewport, firstVisit: true });
     const done = LESSONS.slice(0, 5)

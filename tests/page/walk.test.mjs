@@ -15,7 +15,7 @@ const FOUND = new URL("./walk/found/", import.meta.url);
 const visitor = await start("chromium");
 after(() => visitor.stop());
 
-for (const seed of sampleOf(SEEDS, 2)) {
+for (const seed of sampleOf(SEEDS, 4)) {
   test(`a visitor who tries everything finds no fault (seed ${seed})`, async () => {
     // `cargo xtask walk` looks for slow tasks, too. Here only one that takes many seconds is a fault.
     const { problem } = await wander(visitor, seed, { ...HOW, longestMs: 10 * HOW.longestMs });
@@ -32,7 +32,7 @@ test("a walk never follows a link to another site", async () => {
   assert.equal(await visitor.run(() => window.isKept), true);
 });
 
-for (const name of readdirSync(FOUND)) {
+for (const name of sampleOf(readdirSync(FOUND), 2)) {
   const text = readFileSync(new URL(name, FOUND), "utf8");
   test(text.split("\n")[0].replace("# ", ""), async () => {
     const { problem } = await repeat(visitor, read(text), HOW);

@@ -4,7 +4,7 @@ import { after } from "node:test";
 import { storeAfter } from "../judge/staged_store.mjs";
 import { test } from "./test.mjs";
 import { axeFindings, start, until } from "./visit.mjs";
-import { editor, learner, RAFT, replace, result } from "./writing.mjs";
+import { learner, RAFT, replace, result } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
