@@ -30,7 +30,7 @@ const VISITS = [
   ["an embed", "a.html", lessonWorks, LESSON],
   ["Write Raft", "?write=1", codeIsJudged],
   ["an embedded Write Raft", "a.html", codeIsJudged, '<raft-playground write="1"></raft-playground>'],
-  ["the page for homework", "homework.html", (page) => page.getByText("Write Raft").first().waitFor()],
+  ["the page for homework", "homework.html", (page) => page.locator('[data-topic="Write Raft"]').waitFor()],
 ];
 const KINDS = { "the page": /\.html$/, "the script": /^[\w-]+\.js$/, "the program": /^app-.*\.(js|css|raft)$|_bg\.wasm$/ };
 const MIXES = [3, 2, 7, 1, 6, 5, 4].map((bits) => Object.keys(KINDS).filter((_, bit) => bits & (1 << bit)));
