@@ -25,7 +25,7 @@ pub enum SideEffect {
     Unpack(SessionSource, SessionLink),
     /// Let the visitor choose a file, and read it.
     PickFile,
-    /// The same for a file that must have progress in it.
+    /// Let the visitor choose a progress file, and load it.
     PickProgress,
     /// Remember the visitor's preferences for all playgrounds on this site.
     SavePreferences(String),

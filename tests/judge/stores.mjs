@@ -16,7 +16,7 @@ export function changed(text, ...changes) {
 
 export const solution = (number) => taskOf(number).solution;
 export const STORE = joined(fileOf("19", solution("19")));
-/** The same without `onRead`. */
+/** Our store without `onRead`. */
 export const BASE = joined(fileOf("18", solution("18")));
 
 /** That store from one text up to another. */

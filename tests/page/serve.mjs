@@ -12,7 +12,7 @@ import { versionOf } from "../../xtask/version.mjs";
 export const DIST = `${resolve(fileURLToPath(new URL("../../", import.meta.url)), process.env.BUILT_PAGE ?? "dist")}/`;
 /** The address of the program, relative to the page. */
 export const PROGRAM = `./${versionOf(DIST)}/playground.js`;
-/** The same for the script that loads it. */
+/** The address of the script that loads the program, relative to the page. */
 export const FILES = `./${versionOf(DIST)}/files.js`;
 export const TYPES = {
   ".html": "text/html; charset=utf-8",

@@ -16,8 +16,9 @@ const NEVER = /^(raft-playground\.html|404\.html|version\.txt|host\.js|service-w
 /** In a language's folder. A chapter's text only repeats its lessons. */
 const WHOLE = /^(site\/|glossary\/$|(learn|recap|paper)\/.*text\.html$)/;
 const BASE = /^(offline\/|manifest\.json|site\/(shell-\d\.html|(text|figure)\.css|\w+\.js))$/;
-/** In the top folder. The manual comes without its pictures. */
+/** In the top folder. */
 const SHARED_BASE = ["raft-playground.js", "header.js", "header.css"];
+/** The manual comes without its pictures. */
 const SHARED_WHOLE = /^(write\/frame\.html|paxos\/|manual\/(.*\/)?)$/;
 /** In the folder of the version. After a reload, the part `sessions` opens the run again. */
 const PROGRAM = /\/(playground\.(js|css)|panels\.css|playground-tools\.css|playground-sessions\.\w+\.wasm)$/;
