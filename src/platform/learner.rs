@@ -13,6 +13,14 @@ extern "C" {
     /// Returns the lines that the server writes.
     #[wasm_bindgen(method, catch)]
     pub(crate) fn tell(this: &LearnersServers, server: u8, line: &str) -> Result<String, JsValue>;
+    /// Like `tell`, for the time and the number of a kept message, or 0 for none.
+    #[wasm_bindgen(method, catch)]
+    pub(crate) fn deliver(
+        this: &LearnersServers,
+        server: u8,
+        now: f64,
+        message: u32,
+    ) -> Result<String, JsValue>;
     #[wasm_bindgen(method)]
     pub(crate) fn stop(this: &LearnersServers, server: u8);
     /// Whether they execute each command only once.

@@ -37,7 +37,7 @@ pub(crate) enum GuestLine {
 }
 
 impl GuestLine {
-    /// Like [`GuestLine::read`], but it needs no JSON parser for the three most frequent kinds of lines.
+    /// Like [`GuestLine::read`], but it needs no JSON parser for the four most frequent kinds of lines.
     pub(crate) fn read_plain(line: String) -> GuestLine {
         let between = |start, end| line.strip_prefix(start)?.split_once(end)?.0.parse::<u64>().ok();
         if line.starts_with("{\"server\":") {
@@ -46,6 +46,8 @@ impl GuestLine {
             GuestLine::Wait(Time::from_micros(wait))
         } else if let Some(to @ 1..=9) = between("{\"dest\":\"n", '"') {
             GuestLine::Message { to: ServerId::new(to as u8), text: line, caller: None }
+        } else if let Some(disk) = between("{\"disk\":\"", '"') {
+            GuestLine::Disk(disk.to_string())
         } else {
             GuestLine::read(line)
         }

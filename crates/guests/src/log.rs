@@ -1,5 +1,7 @@
 //! Collects what the servers log, and what happens around them, as a trace (`docs/trace.md`).
 
+use std::fmt::Write;
+
 use raft::{ClientId, ServerId, Time};
 use scenario::Instruction;
 use serde_json::{Map, Value, json};
@@ -52,7 +54,14 @@ impl GuestLog {
         }
         self.events += 1;
         self.plain.extend(self.lines.drain(..).map(|(at, _, line)| timed(at, line)));
-        self.plain += &format!("{{\"time\":\"{}\",\"number\":{},{}\n", millis(now), self.events, &event[1..]);
+        let (micros, number) = (now.as_micros(), self.events);
+        let _ = write!(
+            self.plain,
+            "{{\"time\":\"{}.{:03}\",\"number\":{number},",
+            micros / 1_000,
+            micros % 1_000
+        );
+        self.plain.extend([&event[1..], "\n"]);
     }
 
     /// Notes a line without an event, if it seems to be meant as one.

@@ -51,6 +51,15 @@ fn failed(_: JsValue) -> String {
     "the code has failed".to_owned()
 }
 
+/// The time in a line, and the number of its message from a server, or 0. Nearly all lines have no more, and JavaScript gets
+/// numbers much faster than a text. `None` for a client's request.
+fn numbers_in(line: &str) -> Option<(u64, u32)> {
+    let rest = line.strip_prefix("{\"now\":")?.trim_end_matches('}');
+    let Some((now, message)) = rest.split_once(',') else { return Some((rest.parse().ok()?, 0)) };
+    let (before, number) = message.rsplit_once(':')?;
+    before.ends_with("{\"is\"").then_some((now.parse().ok()?, number.parse().ok()?))
+}
+
 impl Programs for JsServers<'_> {
     fn begin_run(&mut self) {
         self.0.begin();
@@ -69,7 +78,11 @@ impl Programs for JsServers<'_> {
     }
 
     fn tell(&mut self, server: ServerId, line: &str) -> Result<Vec<String>, String> {
-        Ok(self.0.tell(server.number(), line).map_err(failed)?.lines().map(str::to_owned).collect())
+        let lines = match numbers_in(line) {
+            Some((now, message)) => self.0.deliver(server.number(), now as f64, message),
+            None => self.0.tell(server.number(), line),
+        };
+        Ok(lines.map_err(failed)?.lines().map(str::to_owned).collect())
     }
 
     fn stop(&mut self, server: ServerId) {

@@ -1,5 +1,5 @@
 // The five servers of one run after another. src/features/parts/sandbox.rs calls `begin`, `start`, `tell` and `stop`, with the
-// lines of docs/own-raft.md, and `nextStep`.
+// lines of docs/own-raft.md, and `deliver` and `nextStep`.
 import { tr } from "../../tr.js";
 import { Fault } from "./fault.js";
 import { Server } from "./server.js";
@@ -61,13 +61,24 @@ export class Cluster {
     if (this.failure) throw this.failure.error;
   }
 
-  /** @param {number} number @param {string} line */
+  /** @param {number} number @param {string} line with the request of a client */
   tell(number, line) {
+    const { now, message } = JSON.parse(line);
+    return this.deliver(number, now, 0, { client: Number(message.src.slice(1)), ...message.body });
+  }
+
+  /**
+   * @param {number} number
+   * @param {number} now
+   * @param {number} message its position in `kept`, or 0
+   * @param {Omit<Command, "id">} [request] of a client
+   */
+  deliver(number, now, message, request) {
     if (this.failure) throw this.failure.error;
     /** @type {string[]} */
     const lines = [];
     // After a failure, the judge still gets the lines so far, because it may know the cause.
-    this.#guarded(() => this.servers[number]?.turn(eventIn(line), lines));
+    this.#guarded(() => this.servers[number]?.turn(now, this.kept[message], request, lines));
     return lines.join("\n");
   }
 
@@ -138,12 +149,6 @@ export class Cluster {
   remark(kind, remark) {
     if (!this.remarks.has(kind)) this.remarks.set(kind, remark);
   }
-}
-
-/** Nearly all lines have only the time, or a message of a server. For these, a pattern is faster than JSON.parse. @param {string} line */
-function eventIn(line) {
-  const [, now, is] = /^\{"now":(\d+)(?:,"message":\{"dest":"n\d","body":\{"is":(\d+)\}\})?\}$/.exec(line) ?? [];
-  return now ? { now: Number(now), message: is && { body: { is: Number(is) } } } : JSON.parse(line);
 }
 
 /** There are fewer than 100 clients. @param {Command} command */

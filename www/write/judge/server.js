@@ -5,7 +5,7 @@ import { consoleOf } from "./console.js";
 import { Fault } from "./fault.js";
 import { argsOf, checkTruth, replyHandlerOf, replyOf, requestOf } from "./messages.js";
 import { checkRules, MAX_TIMEOUT_US, MIN_TIMEOUT_US } from "./rules.js";
-import { copy, isSame, quoted, refill } from "./values.js";
+import { copy, Imprint, isSame, quoted, refill } from "./values.js";
 import { look, Watcher } from "./variables.js";
 /** @import { Anything, Command, FinishedCall, Message, RecordedCall, Sight } from "./types.js" */
 /** @import { Args, Call, Seen } from "../types.js" */
@@ -27,6 +27,8 @@ export class Server {
   entries = [];
   /** @type {Partial<Sight>} The same two, without the entries that a snapshot has replaced. */
   own = {};
+  /** Of its log at that time. */
+  imprint = new Imprint();
   /** @type {RecordedCall | undefined} The latest call that must have restarted the election timer. */
   postponing;
   applied = 0;
@@ -147,16 +149,17 @@ export class Server {
   /**
    * One event, and everything that the server does in response.
    *
-   * @param {{ now: number, message?: { src?: string, body: Anything } }} event
+   * @param {number} now
+   * @param {Message | null} message from a server
+   * @param {Omit<Command, "id"> | undefined} request from a client
    * @param {string[]} lines
    */
-  turn({ now, message }, lines) {
+  turn(now, message, request, lines) {
     this.now = now;
     if (!this.seen) this.finish(lines);
-    const request = message?.src && { client: Number(message.src.slice(1)), ...message.body };
     if (request && !this.isLeader) lines.push(answer(request, { type: "error", code: NOT_LEADER }));
     else if (request) this.serve(request, lines);
-    else if (message) this.receive(this.cluster.kept[message.body.is], lines);
+    else if (message) this.receive(message, lines);
     if (this.isLeader && this.#heartbeatAt <= now) {
       this.#heartbeatAt = now + HEARTBEAT_US;
       this.run("onHeartbeat", {});

@@ -46,7 +46,7 @@ export function look(server) {
       offset ? tr("a list that begins with a stand-in for the snapshot's last entry") : tr("a list that begins with { term: 0 }"),
     );
   if (MAX_ENTRIES < log.length) throw needs("log.length", tr("about the number of commands"), log.length);
-  const isNew = !seen || !isSame(old, log);
+  const isNew = server.imprint.renew(log) || !seen;
   for (let at = 1; isNew && at < log.length; at += 1)
     if (!isIndex(log[at]?.term)) throw needs(`log[${at}]`, tr("an entry with a `term`"), log[at]);
   const terms = isNew ? log.slice(1).map(({ term }) => term) : seen.log;

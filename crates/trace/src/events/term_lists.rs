@@ -16,6 +16,15 @@ pub(crate) struct TermListCache {
 impl TermListCache {
     /// Reads a list of terms, or of entries with a term. Go writes an empty list as `null`.
     pub(crate) fn terms(&mut self, value: &str) -> Option<Arc<[Term]>> {
+        // Most lists have only numbers, and need no parser.
+        let plain = value.strip_prefix('[').and_then(|items| items.strip_suffix(']'));
+        self.new.clear();
+        let mut push = |item| json::number(item).map(|term| self.new.push(Term(term)));
+        if plain.is_some_and(|items| {
+            items.is_empty() || !items.contains('"') && items.split(',').all(|item| push(item).is_some())
+        }) {
+            return Some(self.intern());
+        }
         self.new.clear();
         let mut are_terms = true;
         let is_list = value == "null"

@@ -36,14 +36,17 @@ impl FoundFields {
 
     fn add(&mut self, object: &str, outer: &str, depth: u8) {
         json::written_fields(object, |word, name, value| {
-            let path = format!("{outer}{name}");
             if value.starts_with('{') && 1 < depth {
-                return self.add(value, &format!("{path}."), depth - 1);
+                return self.add(value, &[outer, name, "."].concat(), depth - 1);
             }
-            let is_known = self.all.iter().any(|field| field.name == path);
+            let is_known = self.all.iter().any(|field| field.name.strip_prefix(outer) == Some(name));
             if !is_known && self.all.len() < FoundFields::MAX && !name.is_empty() && value != "null" {
                 let likely = likely(word).filter(|_| outer.is_empty() || word != "term");
-                self.all.push(FoundField { name: path, example: value.chars().take(60).collect(), likely });
+                self.all.push(FoundField {
+                    name: [outer, name].concat(),
+                    example: value.chars().take(60).collect(),
+                    likely,
+                });
             }
         });
     }

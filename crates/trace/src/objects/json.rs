@@ -50,7 +50,9 @@ pub(crate) fn fields<'a>(object: &'a str, mut take: impl FnMut(&str, &'a str)) -
 
 /// Like [`fields`], but `take` also gets each name as it is written.
 pub(crate) fn written_fields<'a>(object: &'a str, take: impl FnMut(&str, &'a str, &'a str)) -> bool {
-    serde_json::Deserializer::from_str(object).deserialize_map(FieldVisitor(take)).is_ok()
+    // An error's message takes longer than a whole object.
+    object.trim_ascii_start().starts_with('{')
+        && serde_json::Deserializer::from_str(object).deserialize_map(FieldVisitor(take)).is_ok()
 }
 
 /// What follows an object, whose last value this is.
@@ -79,7 +81,8 @@ pub(crate) fn syntax_error(object: &str) -> Option<JsonError> {
 
 /// Calls `take` with each item of a list. Returns false if it is not a list.
 pub(crate) fn items<'a>(list: &'a str, take: impl FnMut(&'a str)) -> bool {
-    serde_json::Deserializer::from_str(list).deserialize_seq(Items(take)).is_ok()
+    list.trim_ascii_start().starts_with('[')
+        && serde_json::Deserializer::from_str(list).deserialize_seq(Items(take)).is_ok()
 }
 
 /// A text or a number, as it is written. Some languages write 1 as 1.0.
@@ -94,14 +97,18 @@ pub(crate) fn text(value: &str) -> Option<Cow<'_, str>> {
 
 /// A number that counts something. Some programs write it as a text. Terms and indexes leave room for higher ones.
 pub(crate) fn number(value: &str) -> Option<u64> {
-    let digits = value.trim_matches('"');
-    digits.strip_suffix(".0").unwrap_or(digits).parse().ok().filter(|number| *number < 1 << 60)
+    let dressed = |_| {
+        let digits = value.trim_matches('"');
+        digits.strip_suffix(".0").unwrap_or(digits).parse()
+    };
+    value.parse().or_else(dressed).ok().filter(|number| *number < 1 << 60)
 }
 
 /// An index. Where the first entry has index 0, the one before it is -1, which is [`BEFORE_0`].
 pub(crate) fn index(value: &str) -> Option<LogIndex> {
-    let is_before = matches!(value.trim_matches('"'), "-1" | "-1.0");
-    if is_before { Some(BEFORE_0) } else { number(value).map(LogIndex) }
+    number(value)
+        .map(LogIndex)
+        .or_else(|| matches!(value.trim_matches('"'), "-1" | "-1.0").then_some(BEFORE_0))
 }
 
 /// The index before 0. Adding one with [`u64::wrapping_add`] gives 0.

@@ -40,7 +40,8 @@ impl KeptLines {
         }
         self.bytes_left -= text.len() + KeptLines::VERB;
         // Between the values of an object, a line end is only a space.
-        let text = text.replace(|c| c < ' ', " ");
+        let has_controls = text.bytes().any(|byte| byte < b' ');
+        let text = if has_controls { &text.replace(|c| c < ' ', " ") } else { text };
         self.lines.push(LogLine { number, text: text.trim_end().into() });
     }
 

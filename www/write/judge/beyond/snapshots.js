@@ -43,9 +43,9 @@ export class SnapshotServer extends Server {
   }
 
   /** @type {Server["turn"]} */
-  turn(event, lines) {
+  turn(now, message, request, lines) {
     if (!this.seen) this.code.onStart?.();
-    super.turn(event, lines);
+    super.turn(now, message, request, lines);
   }
 
   /** @type {Server["request"]} */
