@@ -45,6 +45,8 @@ pub struct Reading {
     pub(crate) is_finished: bool,
     /// Whether there is the run of a learner's servers instead of a scenario.
     pub(crate) has_guests: bool,
+    /// The entries that the result of that run names.
+    pub(crate) guests_entries: Vec<(ServerSet, u64)>,
 }
 
 /// Where a lesson is.

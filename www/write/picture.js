@@ -1,5 +1,6 @@
 // The learner's servers in a playground. It replays a run from the sandbox. A click there adds an action to that run, which is
 // simulated again: everything before the action stays the same, so the picture goes on from the same moment.
+import { tr } from "../tr.js";
 /** @import { RaftPlaygroundElement } from "../raft-playground.js" */
 /** @import { Chart, Film, News } from "./types.js" */
 
@@ -95,8 +96,9 @@ export class Picture {
   /**
    * @param {News | null} news
    * @param {number} [at] without it, the picture stops at the first wrong decision
+   * @param {string} [sentence] the logs show the entries that it names
    */
-  async show(news, at, plays = false) {
+  async show(news, at, plays = false, sentence = "") {
     if (!isFilm(news?.film) || typeof news?.log !== "string") return;
     const shown = { ...news.film, isOver: news.isOver };
     this.#film = shown;
@@ -104,11 +106,13 @@ export class Picture {
     if (shown !== this.#film) return;
     if (!playground) {
       // The element says that its download has failed, and offers to try again.
-      this.element.addEventListener("ready", () => shown === this.#film && this.show(news, at, plays), { once: true });
+      this.element.addEventListener("ready", () => shown === this.#film && this.show(news, at, plays, sentence), { once: true });
       return this.element.classList.add("there");
     }
     const showing = playground.show_guests(
       news.log,
+      // The playground looks for the English word.
+      sentence.replaceAll(tr("entry"), " entry "),
       Number.isFinite(at) ? Math.max(Number(at), 0) : undefined,
       plays,
       this.#act.bind(this),

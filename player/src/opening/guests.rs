@@ -6,8 +6,8 @@ use raft::{ServerId, Time};
 use sim::Mistake;
 
 use super::log::{first_failure, mistakes, replay};
-use crate::Player;
 use crate::playback::Jump;
+use crate::{Named, Player};
 
 impl Player {
     /// Shows the run in this log at a time, or else at its first wrong decision.
@@ -25,6 +25,13 @@ impl Player {
         let destination = at.map(Destination::Time).or(wrong).unwrap_or(Destination::End);
         self.start_jump(destination, Jump { keeps_playing: plays, ..Jump::default() });
         Ok(())
+    }
+
+    /// Marks the entries that the sentence about this run names.
+    pub fn name_guests_entries(&mut self, sentence: &str) {
+        let mut named = Named::default();
+        named.read(sentence, self.world().hosts().iter().map(sim::Host::id).collect());
+        self.reading.guests_entries = named.entries;
     }
 
     /// The learner's server that has just made a mistake, and the mistake.
@@ -64,6 +71,16 @@ mod tests {
             player.world().snapshot_index(&player.world().hosts()[0])
         });
         assert_eq!(ends, [LogIndex::ZERO, LogIndex(2)]);
+    }
+
+    #[test]
+    fn the_entries_of_the_sentence_are_named_until_another_run_opens() {
+        let mut player = Player::new(Setup::default());
+        player.show_guests(LOG, None, false).unwrap();
+        player.name_guests_entries("S1 deletes entry 1, in term 2");
+        assert_eq!(player.named().entries, [([ServerId::new(1)].into_iter().collect(), 1)]);
+        player.show_guests(LOG, None, false).unwrap();
+        assert_eq!(player.named(), Named::default());
     }
 
     #[test]

@@ -56,6 +56,9 @@ impl Player {
 
     /// What the current step and its question name. A step names nothing while the cluster moves on from it.
     pub fn named(&self) -> Named {
+        if self.has_guests() && !self.is_moving() {
+            return Named { entries: self.reading.guests_entries.clone(), ..Named::default() };
+        }
         let asked = self.quiz().map(|quiz| quiz.question.text);
         let index = self.sentence().and_then(|index| match self.prompt() {
             Prompt::Step => Some(index),

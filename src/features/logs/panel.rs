@@ -47,13 +47,14 @@ pub(crate) fn Logs(LogsProps { table, entry, on }: &LogsProps) -> Html {
     let scrolled = Callback::from(move |()| report_view(&scroller, &seen, placed.get(), &look));
     let (drawn, seen, report) = (node.clone(), Rc::clone(table), scrolled.clone());
     // Only if there are other columns or a different width: reading the position makes the browser lay out the page.
-    use_effect_with((table.columns, table.view, width), move |_| {
+    use_effect_with((table.columns, table.view, table.sought, width), move |_| {
         let Some(scroller) = drawn.cast::<Element>() else { return };
         let has_moved = started.replace(seen.columns.start) != seen.columns.start;
         match seen.view.from {
             None => {
                 scroller.set_scroll_left(scroller.scroll_width());
                 end.set(scroller.scroll_left());
+                seen.sought.inspect(|index| scroll_into_view(&scroller, &seen, *index));
             }
             // When old columns are removed, the visible ones must not move.
             Some(from) if has_moved => scroller.set_scroll_left(left_of(&seen, from) as i32),

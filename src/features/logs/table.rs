@@ -22,6 +22,8 @@ pub(crate) struct Table {
     pub(crate) is_whole: bool,
     /// The selected cell.
     pub(crate) chosen: Option<LogCell>,
+    /// The index that is scrolled into view, instead of the end.
+    pub(crate) sought: Option<LogIndex>,
     /// The entry in focus.
     pub(crate) copies: Option<Copies>,
     /// Whether the entries show if they are committed.
@@ -176,6 +178,7 @@ impl Table {
             view,
             is_whole,
             chosen: cx.player.cell,
+            sought: framed.first().filter(|_| cx.player.has_guests()).map(|index| LogIndex(*index)),
             copies,
             has_commits,
             is_paused: !cx.player.is_moving(),

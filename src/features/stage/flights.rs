@@ -1,7 +1,8 @@
 //! Where the messages are drawn. A message slides along its link to the nearest free place, never over a server. Without
 //! room for its words, it is a dot.
 
-use sim::{Endpoint, Flight, MessageId};
+use raft::{Body, Message};
+use sim::{Endpoint, Flight, MessageId, Packet};
 
 use super::focus::StepFocus;
 use super::inputs::{LOST_AFTER, StageInputs, progress, visible};
@@ -158,11 +159,11 @@ pub(super) fn place(
             .filter(|_| worded < MAX_WORDED)
             .map(|lines| Some(Plate::new(lines, ring)));
         let glides_on = !is_arranged && !flight.waits && flight.held.is_none();
-        let found = plates.chain([None]).find_map(|plate| {
+        let mut fit = |plate: Option<Plate>, beside: Option<ServerId>| {
             let half = plate.as_ref().map_or(DOT, |plate| plate.half.plus(DOT, 0.25));
             let [first, last] = if plate.is_some() && !flight.waits { MIDDLE } else { [0, 1_000] };
-            let placement = match (&client, glides_on) {
-                (Some((server, _)), _) => to_client(*server, from, half, space)?,
+            let placement = match (beside, glides_on) {
+                (Some(server), _) => beside_server(server, from, half, space)?,
                 (None, true) => {
                     // A dot passes over labels.
                     let [start, end] = if plate.is_some() { &*space } else { &bare }.stretch(way, half)?;
@@ -185,7 +186,19 @@ pub(super) fn place(
                 }
             };
             Some((plate, placement))
-        });
+        };
+        let beside = client.map(|(server, _)| server);
+        // The links of a learner's servers are short, and as a dot their snapshot would look like any message.
+        let snapshot = match &flight.packet {
+            Packet::Raft(Message { from: name, to, body: Body::InstallSnapshot(_), .. })
+                if inputs.player.has_guests() =>
+            {
+                Some((Some(Plate::new(vec![first(), tr!("from {name}")], ring)), Some(*to)))
+            }
+            _ => None,
+        };
+        let mut tries = plates.map(|plate| (plate, beside)).chain(snapshot).chain([(None, beside)]);
+        let found = tries.find_map(|(plate, beside)| fit(plate, beside));
         // A link is so crowded that dots lie on each other.
         let crowded = || Placement::still(way, bare.along(way, DOT, wanted).unwrap_or(wanted));
         let (plate, placement) = found.unwrap_or_else(|| (None, crowded()));
@@ -200,8 +213,8 @@ pub(super) fn place(
     placed
 }
 
-/// Clients have no place in the ring, so their messages stand beside the server, with an arrow to it or from it.
-fn to_client(server: ServerId, from: Endpoint, half: Vector, space: &mut Space) -> Option<Placement> {
+/// A message beside a server, with an arrow to it or from it. That is for clients, which have no place in the ring.
+fn beside_server(server: ServerId, from: Endpoint, half: Vector, space: &mut Space) -> Option<Placement> {
     let (position, center) = (space.beside(server, half, 22.0)?, space.ring.position(server));
     let heading = position.minus(center).unit();
     let inside = (half.x / heading.x.abs().max(0.001)).min(half.y / heading.y.abs().max(0.001));
