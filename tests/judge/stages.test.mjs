@@ -10,6 +10,7 @@ import { checkOf } from "../../www/write/tasks.js";
 import { sampleOf } from "../sweep.mjs";
 import { judge, sandboxWith } from "./judging.mjs";
 import { PATIENT, storeAfter } from "./staged_store.mjs";
+import { changed, STORE } from "./stores.mjs";
 
 const namesIn = (stages) => stages.flatMap(({ tests }) => tests.flatMap(({ scenes = [] }) => scenes));
 
@@ -48,4 +49,15 @@ test("the picture of an early stage has room in its logs, too, also after a clic
   const { film } = judge("store", storeAfter(3), { scenes: ["TAKE 0"], isRoomy: true, runs: 0, isWatched: true });
   assert.equal(judge("store", storeAfter(3), { film }).wrong, undefined);
   assert.equal(judge("store", storeAfter(3), { film: { ...film, isRoomy: false } }).wrong.sign, "LogFull");
+});
+
+test("the stage Install finds a table of clients that outlives a snapshot, and a candidate that doesn't step down", () => {
+  const { tests } = STORE_STAGES.find(({ name }) => name === "Install");
+  for (const [name, words, ...change] of [
+    ["A repeat is in the snapshot", /twice/, "  loadState(data);", "  loadState(sessions[9] ? { ...data, sessions } : data);"],
+    ["A candidate gets a snapshot", /stays a candidate/, "if (follow(term)) install", "if (term === currentTerm) install"],
+  ]) {
+    const check = { scenes: tests.find((test) => test.name === name).scenes, runs: 0, isBrief: true };
+    assert.match(judge("store", changed(STORE, ...change), check).words, words);
+  }
 });

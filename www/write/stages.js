@@ -113,6 +113,7 @@ export const STORE_STAGES = [
       test(tr("A snapshot or a reply is late"), "SEND 2", "SEND 3", "SEND 4", "INSTALL 0", "INSTALL 4"),
       test(tr("A late snapshot after a restart"), "INSTALL 5"),
       test(tr("A repeat is in the snapshot"), "INSTALL 6"),
+      test(tr("A candidate gets a snapshot"), "STEP_DOWN 0"),
       test(tr("A log goes past the snapshot"), "INSTALL 1", "INSTALL 2"),
       test(tr("Old entries arrive again"), "TAKE 3", "INSTALL 3"),
       test(tr("Stages 2 and 3 with full logs"), ...scenesIn(BEFORE_SNAPSHOTS.slice(1))),

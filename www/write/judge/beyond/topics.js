@@ -30,6 +30,7 @@ export const TOPICS = {
       ...clients.REPEATED_SETS,
       ...clients.ANSWERS,
       ...SNAPSHOTS,
+      ...snapshots.STEP_DOWN,
       ...clients.RETRIES.slice(-1),
       ...clients.READS,
     ],

@@ -275,6 +275,12 @@ export const INSTALL = [
     about: tr("In this run, answers are lost, and their clients ask a new leader that has got their requests only in a snapshot."),
     isNew: true,
     *play(director, [leader, follower, ...others]) {
+      // The follower restarts with a table of clients of its own, in which C2 has an older request.
+      yield* director.call(2, leader);
+      yield* nextSnapshot(director, leader);
+      yield* caughtUp(director, leader, follower);
+      yield* director.pass(30);
+      const own = snapshotOf(director, follower);
       yield* director.do(`crash ${follower}`, "intercept drop to C1", "intercept drop to C2");
       const operations = [yield* director.ask(1, leader, "set y 1"), yield* director.ask(2, leader)];
       for (const operation of operations) yield* director.answered(operation);
@@ -283,12 +289,31 @@ export const INSTALL = [
       yield* director.call(3, leader, "set y 2");
       yield* nextSnapshot(director, leader);
       yield* director.do(`restart ${follower}`);
-      yield* director.until(() => snapshotOf(director, follower));
+      yield* director.until(() => own < snapshotOf(director, follower));
       yield* director.do(`crash ${leader}`);
       yield* director.elect(follower, others);
       yield* director.do("intercept off");
       for (const operation of operations) yield* director.answered(operation);
       yield* director.call(4, follower, "get y");
+    },
+  },
+];
+
+/** @type {Scene[]} Only for the store: the exercises have this rule in their given code. */
+export const STEP_DOWN = [
+  {
+    about: tr("In this run, a snapshot is the first message that a candidate gets from the leader of its term."),
+    isNew: true,
+    *play(director, [leader, candidate, ...others]) {
+      yield* director.do(`crash ${candidate}`);
+      yield* director.reelect(leader, others);
+      yield* nextSnapshot(director, leader);
+      yield* director.do(`intercept hold ${leader}->${candidate}`, `heal ${leader} -> ${candidate}`);
+      yield* director.pass(220);
+      yield* director.do("intercept off", `intercept drop ${leader}->${candidate}`, `restart ${candidate}`);
+      yield* director.until(() => director.seen(candidate)?.currentTerm === director.seen(leader)?.currentTerm);
+      yield* director.do(`deliver ${leader}->${candidate}`);
+      yield* director.pass(30);
     },
   },
 ];
