@@ -6,7 +6,8 @@ import { TOPICS } from "../../www/write/judge/beyond/topics.js";
 import { SCENES } from "../../www/write/judge/check.js";
 import { RAFT_STAGES, STORE_STAGES } from "../../www/write/stages.js";
 import { Suite } from "../../www/write/suite.js";
-import { checkOf } from "../../www/write/tasks.js";
+import { Outline } from "../../www/write/syntax.js";
+import { checkOf, taskOf } from "../../www/write/tasks.js";
 import { sampleOf } from "../sweep.mjs";
 import { judge, sandboxWith } from "./judging.mjs";
 import { PATIENT, storeAfter } from "./staged_store.mjs";
@@ -60,4 +61,9 @@ test("the stage Install finds a table of clients that outlives a snapshot, and a
     const check = { scenes: tests.find((test) => test.name === name).scenes, runs: 0, isBrief: true };
     assert.match(judge("store", changed(STORE, ...change), check).words, words);
   }
+});
+
+test("the store's first file shows onRead, but leaves the reads to onCommand", () => {
+  const { start } = taskOf("store");
+  assert.ok(start.includes("function onRead(command, answer)") && !new Outline(start).find("onRead"));
 });

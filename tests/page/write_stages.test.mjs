@@ -21,7 +21,7 @@ test("the store goes on to the next stage, and by keyboard a test runs alone wit
   assert.equal(await page.locator(".stages [aria-current=step]").getAttribute("aria-label"), "Answer, failed");
   assert.match(await page.locator(".checklist [role=status]").textContent(), /^Stage 2 of 7: Answer\. onCommand gets/);
   assert.ok(await page.locator(".halves").evaluate(({ scrollWidth }) => scrollWidth <= innerWidth));
-  assert.deepEqual(await axeFindings(page, {}, ".checklist"), []);
+  assert.deepEqual(await axeFindings(page, {}, ".checklist, .editor"), []);
   await button(page, "Apply, passed").press("Enter");
   await button(page, "Any faults").focus();
   await page.keyboard.press("Tab");

@@ -75,7 +75,8 @@ export class Editor {
         syntaxHighlighting(highlighter),
         lineNumbers({ formatNumber: (line) => String(line + this.#above.length) }),
         EditorView.lineWrapping,
-        EditorView.contentAttributes.of({ "aria-label": label, "aria-describedby": "keys" }),
+        // Without `tabindex`, axe doesn't see that the keyboard can scroll a long file.
+        EditorView.contentAttributes.of({ "aria-label": label, "aria-describedby": "keys", tabindex: "0" }),
         EditorView.domEventHandlers({ beforeinput: typeOver }),
         EditorState.tabSize.of(2),
         [history(), indentOnInput(), bracketMatching(), closeBrackets(), search({ top: true }), marks],

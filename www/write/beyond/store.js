@@ -21,6 +21,8 @@ const ADDITIONS = {
   InstallSnapshot:
     '\n// A leader sends "InstallSnapshot" with these fields. Return { term }.\nfunction InstallSnapshot({ term, leaderId, lastIncludedIndex, lastIncludedTerm, data }) {\n}',
   onInstalled: "\n// `peer` has replied to the InstallSnapshot `args`.\nfunction onInstalled(peer, args, reply) {\n}",
+  // An empty function would leave every read without an answer.
+  onRead: '\n// Optional: if you write this, it gets each "get" in place of onCommand.\n// function onRead(command, answer) {\n// }',
 };
 
 /** @type {NonNullable<Task["startWith"]>} */
