@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { operationsIn } from "../../www/write/beyond/chart.js";
+import { explain } from "../../www/write/explain.js";
 import { joined } from "../../www/write/raft.js";
 import { fileOf, taskOf } from "../../www/write/tasks.js";
 import { sampleOf } from "../sweep.mjs";
@@ -73,4 +74,19 @@ test("a stale read is shown with the one write that it contradicts, and a retry 
   assert.deepEqual(words(stale, stale.wrong.operations), ["C1's request 2 (set x 2)", "C2's request 1 (get x)"]);
   const [repeated] = operationsIn(judge("17", changed(solution("17"), "return session.result;", "return;")).log);
   assert.ok(1 < repeated.attempts.length && repeated.called < repeated.ended, JSON.stringify(repeated));
+});
+
+test("an exception after a snapshot gets a hint about the log only if its line reads the log", () => {
+  const replyTo = (line, next, headline = "Cannot read properties of undefined (reading 'term')") => {
+    const before = { log: Array(7).fill(1), lastIncludedIndex: 6, nextIndex: { 2: next } };
+    const call = { name: "onHeartbeat", server: 1, before, facts: [], variables: [], printed: [] };
+    const told = explain({ sign: "Thrown", headline, lines: [1], call }, taskOf("store"), fileOf("store", line));
+    assert.deepEqual(told.lines, [1]);
+    return told.reply ?? "";
+  };
+  assert.match(replyTo("term = entryAt(prevLogIndex).term;", 3), /^A follower needs entries/);
+  assert.match(replyTo("term = log[prevLogIndex].term;", 8), /^This server has a snapshot/);
+  assert.equal(replyTo("term = snapshot.last.term;", 3), "");
+  assert.equal(replyTo("term = log[index - lastIncludedIndex].term;", 8), "");
+  assert.equal(replyTo("term = log[prevLogIdx].term;", 3, "prevLogIdx is not defined"), "");
 });

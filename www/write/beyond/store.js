@@ -5,7 +5,7 @@ import { tr } from "../../tr.js";
 import { chartOf } from "./chart.js";
 import { EXERCISES } from "./exercises.js";
 import { OPERATE, OUR_RAFT, PEEK } from "./raft.js";
-/** @import { Mistake, Task } from "../types.js" */
+/** @import { Mistake, Task, Wrong } from "../types.js" */
 
 const HEAD = "// ── The store ──\n";
 
@@ -31,6 +31,14 @@ const startWith = (raft, has) =>
 
 /** The mistakes of an exercise whose replies name nothing of its file. @param {number} exercise @param {RegExp} signs */
 const mistakesOf = (exercise, signs) => EXERCISES[exercise].mistakes.filter(({ sign }) => signs.test(sign.source));
+
+/** The line that has used a missing entry or an impossible length, or "". @param {Wrong} wrong @param {string} code */
+const lineThatMisses = ({ headline, lines = [] }, code) =>
+  (/undefined|array length/.test(headline) && code.split("\n")[lines[0] - 1]?.replace(/\/\/.*/, "")) || "";
+
+const OFFSET = tr(
+  "This server has a snapshot, so entry `index` is at `log[index - lastIncludedIndex]`, and earlier ones are gone. Does every use of `log` allow for that?",
+);
 
 /** @type {Mistake[]} */
 const MISTAKES = [
@@ -97,8 +105,10 @@ const MISTAKES = [
   },
   {
     sign: /Thrown/,
-    when: ({ name, before }) =>
-      name !== "AppendEntries" && Object.values(before.nextIndex ?? {}).some((next) => next <= Number(before.lastIncludedIndex)),
+    when: ({ name, before }, wrong, code) =>
+      name !== "AppendEntries" &&
+      Object.values(before.nextIndex ?? {}).some((next) => next <= Number(before.lastIncludedIndex)) &&
+      /[[(](prev|next)[^;,]*[\])]\.term/.test(lineThatMisses(wrong, code)),
     reply: tr("A follower needs entries that the leader's snapshot has replaced. Send it the snapshot instead (exercise 15)."),
   },
   {
@@ -114,13 +124,17 @@ const MISTAKES = [
     ),
   },
   {
-    sign: /Thrown|Misuse|Misplaced|(Early|Late)Entries/,
-    when: ({ before }, { sign, headline }) =>
+    sign: /Thrown/,
+    when: ({ before }, wrong, code) =>
       0 < Number(before.lastIncludedIndex) &&
-      (!/Thrown|Misuse/.test(sign) || /[.'"](term|command)\b|array length|(prev|last)Log/.test(headline)),
-    reply: tr(
-      "This server has a snapshot, so entry `index` is at `log[index - lastIncludedIndex]`, and earlier ones are gone. Does every use of `log` allow for that?",
-    ),
+      /\blog\[(?!0\]|log\.length|[^\]]*lastIncludedIndex)|\blog\.length = /.test(lineThatMisses(wrong, code)),
+    reply: OFFSET,
+  },
+  {
+    sign: /Misuse|Misplaced|(Early|Late)Entries/,
+    when: ({ before }, { sign, headline }) =>
+      0 < Number(before.lastIncludedIndex) && (sign !== "Misuse" || /(prev|last)Log/.test(headline)),
+    reply: OFFSET,
   },
 ];
 
