@@ -57,3 +57,29 @@ test("a text keeps its point if only the earlier check passes it", async () => {
   ];
   for (const [name, text, expected] of sampleOf(cases, 3)) assert.equal(await verdict(name, text), expected, text);
 });
+
+test("the result has the call that commits an entry which is never applied", () => {
+  const lazy = changed(STORE, "lastNew));\n    apply();", "lastNew));\n    if (entries.length) apply();");
+  const { words } = judge("store", lazy, { scenes: ["APPLY 0"], runs: 0, isBrief: true });
+  assert.match(words, /never applies entry (\d)\n[^]*in AppendEntries[^]*entries: \[\][^]*\ncommitIndex \d → \1\n/);
+});
+
+test("the result has the log that a late snapshot leaves", () => {
+  const { words } = judge("store", changed(STORE, "index <= commitIndex", "index <= lastIncludedIndex"), {
+    scenes: ["INSTALL 4"],
+    runs: 0,
+  });
+  assert.match(words, /\nlog \(terms\) \[\(snapshot up to \d+\).*\] → \[\(snapshot up to 12\), 1\]/);
+});
+
+test("the result of a restart has the values and the snapshot, also if they haven't changed", () => {
+  const shared = changed(
+    STORE,
+    "if (snapshot) loadState(snapshot);",
+    "if (snapshot) ({ values } = snapshot);",
+    "lastApplied = lastIncludedIndex;",
+    "lastApplied = 0;",
+  );
+  const { words } = judge("store", shared, { scenes: ["TAKE 2"], runs: 0 });
+  assert.match(words, /starts:[^]*\nsnapshot \{ values: [^→\n]*\n[^]*\nvalues \{ x: \d+ \}(\n|$)/);
+});

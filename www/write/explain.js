@@ -17,7 +17,7 @@ import { Outline } from "./syntax.js";
  * @property {string} [inCall] names the call that the facts are about
  * @property {Fact[]} facts
  * @property {number[]} lines to mark
- * @property {"call" | "all"} [folds] what an exercise shows only on request: the call, or before any change all but the headline
+ * @property {"call" | "all"} [folds] what is shown only on request: the call, or before any change to an exercise all but the headline
  */
 
 /** With these signs, the code didn't get as far as a decision. */
@@ -124,7 +124,7 @@ export function explain(wrong, task, pieces) {
     const detail = sentences([told.detail, section && tr(`(${section})`), text(wrong.about)]);
     /** @type {Explanation} */
     const found = { ...told, detail, reply, aside: hidden(wrong, file, variable) ?? sortsAsText(file, variable) };
-    if (!file.isWhole) found.folds = isUnchanged ? "all" : "call";
+    if (!file.isWhole || isUnchanged) found.folds = isUnchanged && !file.isWhole ? "all" : "call";
     return wrong.call
       ? located(found, wrong, wrong.call, file, isUnchanged ? undefined : variable)
       : { ...found, ...beginning(wrong, file) };
@@ -270,25 +270,39 @@ function located(told, { lines: stack = [] }, call, { outline, open, own, isWhol
  * @param {string} [variable]
  * @returns {Fact[]}
  */
-function factsOf({ name, facts, variables, before, after, printed }, variable) {
+function factsOf({ name, facts, variables, before, after, ownLog, onDisk, printed }, variable) {
   /** @type {Fact[]} */
   const all = facts.map(([label, value]) => [text(label), text(value, 400)]);
   for (const [own, ...values] of variables) {
-    const [old, now] = own === "log" ? termsOf([before ?? after, after ?? before]) : values.map((value) => text(value, 200));
+    const [old, now] = own === "log" ? termsOf(before, after, ownLog) : values.map((value) => text(value, 200));
     const isSuspect = own === "matchIndex" ? variable === "commitIndex" : !after && /^(votedFor|log|commitIndex|nextIndex)$/.test(own);
     const label = own === "log" ? tr("log (terms)") : text(own);
+    // A store builds its state from its disk, so it matters what a restart has left as it was.
+    const matters =
+      name === "start"
+        ? onDisk && [variable, "values", ...onDisk].includes(own)
+        : isSuspect || [variable, "state", "currentTerm"].includes(own);
     if (old !== now) all.push([label, `${old} → ${now}`]);
-    else if ((isSuspect || [variable, "state", "currentTerm"].includes(own)) && name !== "start") all.push([label, now]);
+    else if (matters) all.push([label, now]);
   }
   return [...all, ...printed.map((line) => /** @type {Fact} */ (["console.log", text(line)]))];
 }
 
-/** Of long logs only the ends, from the same index on. @param {(Seen | undefined)[]} states */
-function termsOf(states) {
+/**
+ * A log before and after a call. Of long logs only the ends, from the same index on.
+ *
+ * @param {Seen | undefined} old
+ * @param {Seen | undefined} now
+ * @param {DescribedCall["ownLog"]} own
+ */
+function termsOf(old, now, own) {
+  const states = [old ?? now, now ?? old];
   const common = Math.max(Math.min(...states.map((seen) => seen?.log.length ?? 0)) - 6, 0);
-  return states.map((seen) => {
-    const replaced = Number(seen?.lastIncludedIndex);
+  return states.map((seen, at) => {
+    const left = at && !now ? own : undefined;
+    const replaced = Number((left ?? seen)?.lastIncludedIndex);
+    const terms = left ? left.terms.slice(replaced ? 0 : common) : seen?.log.slice(replaced || common);
     const before = replaced ? tr(`(snapshot up to ${replaced})`) : common && tr(`(${common} earlier)`);
-    return text(`[${[before || [], seen?.log.slice(replaced || common) ?? []].flat().join(", ")}]`, 200);
+    return text(`[${[before || [], terms ?? []].flat().join(", ")}]`, 200);
   });
 }

@@ -98,6 +98,10 @@ export interface DescribedCall extends Call {
   variables: [string, string, string][];
   /** The replies that its server has got since its last election began, other than pre-votes, and where its log ended then. */
   heard: (Required<Pick<Call, "name" | "peer" | "args" | "reply">> & { lastIndex: number })[];
+  /** The log of a server with snapshots after the call, also if a broken rule has left that without `after`. */
+  ownLog?: { lastIncludedIndex: number; terms: number[] };
+  /** In a store. */
+  onDisk?: string[];
 }
 
 /** What went wrong in a run, or kept it from beginning. */

@@ -63,7 +63,7 @@ function fromLog({ event, server, ...finding }, cluster) {
 /** @param {RecordedCall | undefined} call @param {Cluster} cluster @returns {DescribedCall | undefined} */
 export function described(call, cluster) {
   if (!call) return undefined;
-  const { name, server, peer, args, reply, result, after, printed } = call;
+  const { name, server, peer, args, reply, result, after, ownLog, printed } = call;
   const own = cluster.calls.slice(0, cluster.calls.indexOf(call) + 1).filter((other) => other.server === server);
   const heard = own
     .slice(own.findLastIndex(({ name }) => name === "onElectionTimeout") + 1)
@@ -85,6 +85,8 @@ export function described(call, cluster) {
     after,
     heard,
     variables,
+    ownLog,
+    onDisk: cluster.hasSessions ? cluster.servers.find(Boolean)?.onDisk : undefined,
     facts: factsOf(call, cluster),
     printed: printed.slice(0, 5),
   };

@@ -1,5 +1,5 @@
 // What the files of the judge share, and the exports of src/sandbox.rs.
-import type { Call, Fact, Film, Seen, Wrong } from "../types.js";
+import type { Call, DescribedCall, Fact, Film, Seen, Wrong } from "../types.js";
 import type { Cluster } from "./cluster.js";
 
 /** A value from the learner's code. */
@@ -60,6 +60,7 @@ export interface RecordedCall extends Call {
   /** Only in a film. */
   printed: string[];
   changes: Fact[];
+  ownLog?: DescribedCall["ownLog"];
 }
 
 export type FinishedCall = RecordedCall & { after: Seen };

@@ -1,6 +1,7 @@
 // The check of a task beyond Figure 2: its scenes come first, and a wrong answer is shown with those that it contradicts.
 import { tr } from "../../../tr.js";
 import { AFTERWARDS, Judge, SECOND, using } from "../check.js";
+import { Fault } from "../fault.js";
 import { described, fromError, momentsOf } from "../report.js";
 import { symptom } from "../symptoms.js";
 import { TopicCluster } from "./cluster.js";
@@ -8,8 +9,8 @@ import { Director } from "./director.js";
 import { sceneNamed } from "./named.js";
 import { withOperations, withSnapshots } from "./film.js";
 import { TOPICS } from "./topics.js";
-/** @import { Create, Outcome, Run, Simulation, Verdict } from "../types.js" */
-/** @import { Check, Film, Wrong } from "../../types.js" */
+/** @import { Create, Outcome, RecordedCall, Run, Simulation, Verdict } from "../types.js" */
+/** @import { Check, Film, Seen, Wrong } from "../../types.js" */
 /** @import { Note, Scene } from "./types.js" */
 
 /** Each gives a scene other latencies and timeouts. */
@@ -53,21 +54,17 @@ export class TopicJudge extends Judge {
   #direct(scene, seed, isStrict) {
     const director = new Director(this.cluster);
     return using(this.direct(seed, director.run(scene)), (verdict, run) => {
-      const wrong = this.wrongIn(verdict, run, isStrict) ?? (director.hasRecovered ? undefined : this.#leftToDo(director));
+      const wrong = this.wrongIn(verdict, run, isStrict) ?? (director.hasRecovered ? undefined : this.#leftToDo(director, run));
       const film = () => ({ seed, acts: director.acts, end: (wrong?.provenAt ?? wrong?.at ?? director.now) + AFTERWARDS });
       return { wrong: wrong && { ...wrong, about: scene.about }, film };
     });
   }
 
-  /** @param {Director} director @returns {Wrong} */
-  #leftToDo({ unfinished }) {
+  /** @param {Director} director @param {Run} run @returns {Wrong} */
+  #leftToDo({ unfinished }, run) {
     const found = symptom(this.cluster, false, Boolean(unfinished));
     if (found) return found;
-    if (typeof unfinished === "object") {
-      const { me, lastApplied } = unfinished;
-      const detail = tr(`It has committed the entry, but its \`lastApplied\` stays ${lastApplied}.`);
-      return { sign: "NotApplied", headline: tr(`S${me} never applies entry ${Number(lastApplied) + 1}`), detail, section: tr("Figure 2") };
-    }
+    if (typeof unfinished === "object") return this.#notApplied(unfinished, run);
     const [client, serial] = String(unfinished).split(" ").map(Number);
     const command = this.cluster.commandIn({ client, serial });
     const index = command && this.cluster.ledger.executed.get(command)?.index;
@@ -81,6 +78,20 @@ export class TopicJudge extends Judge {
     const running = this.cluster.servers.flatMap((server) => server?.seen ?? []);
     const kind = !isRepeated ? " Ever" : running.some((seen) => seen.lastIncludedIndex) ? " Compacted" : "";
     return { sign: `NoAnswer${kind}`, headline, detail, running: running.length };
+  }
+
+  /** Blames the call that has committed the first entry that a server doesn't apply. @param {Seen} seen @param {Run} run @returns {Wrong} */
+  #notApplied({ me, lastApplied = 0 }, run) {
+    const detail = tr(`It has committed the entry, but its \`lastApplied\` stays ${lastApplied}.`);
+    const more = { sign: "NotApplied", detail, section: tr("Figure 2"), variable: "lastApplied" };
+    const call = /** @type {RecordedCall} */ (
+      this.cluster.calls.findLast(({ server, before }) => server === me && (before?.commitIndex ?? 0) <= lastApplied)
+    );
+    const wrong = this.#noted({ fault: new Fault(tr(`S${me} never applies entry ${lastApplied + 1}`), more), call }, run);
+    // Only a film records the variables, and it doesn't look for what is left to do.
+    for (const name of /** @type {const} */ (["commitIndex", "lastApplied"]))
+      wrong.call?.variables.push([name, String(call.before?.[name] ?? 0), String(call.after?.[name])]);
+    return wrong;
   }
 
   /** @param {Verdict} verdict @param {Run} run @param {boolean} isStrict @returns {Wrong | undefined} */

@@ -103,6 +103,7 @@ export class SnapshotServer extends Server {
     if (!before) checkRestart(this);
     const own = super.look();
     const { lastIncludedIndex, lastApplied } = code;
+    if (this.cluster.isFilming) call.ownLog = { lastIncludedIndex, terms: own.seen.log };
     while (own.seen.state === "leader" && ledger.lastIndex < own.seen.commitIndex) {
       const index = ledger.lastIndex + 1;
       const entry = lastIncludedIndex < index ? own.entries[index - lastIncludedIndex] : old[index];
