@@ -1,7 +1,7 @@
 // The judge of the tasks beyond Figure 2. exercises.test.mjs has their typical mistakes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { operationsIn } from "../../www/write/beyond/chart.js";
+import { answerOf, operationsIn } from "../../www/write/beyond/chart.js";
 import { explain } from "../../www/write/explain.js";
 import { joined } from "../../www/write/raft.js";
 import { fileOf, taskOf } from "../../www/write/tasks.js";
@@ -89,4 +89,14 @@ test("an exception after a snapshot gets a hint about the log only if its line r
   assert.equal(replyTo("term = snapshot.last.term;", 3), "");
   assert.equal(replyTo("term = log[index - lastIncludedIndex].term;", 8), "");
   assert.equal(replyTo("term = log[prevLogIdx].term;", 3, "prevLogIdx is not defined"), "");
+});
+
+test("the headline, the detail and the chart agree on a wrong answer, and on the server that has sent it", () => {
+  const text = changed(STORE, "client?.term === entry.term", "client");
+  const { words, wrong, log, answers } = judge("store", text, { scenes: ["ANSWERS 0"], runs: 0 });
+  const [, client, server] = words.match(/^Client (\d) .*\n.*\nS(\d) answers C\1's request 1/) ?? assert.fail(words);
+  assert.deepEqual(wrong.named, [`${client} 1`]);
+  const operation = operationsIn(log).find(({ id }) => id === wrong.named[0]);
+  assert.match(answerOf(operation, answers, wrong.at, true), RegExp(`^→ \\d+ from S${server}$`));
+  assert.equal(answerOf(operation, answers, wrong.at - 1, true), `waits for S${server}'s answer`);
 });

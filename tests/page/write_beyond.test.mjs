@@ -36,12 +36,13 @@ test("the page shows the contradiction, and after the solution, snapshots and cl
   assert.deepEqual(errors, []);
 });
 
-test("the chart has the request that the result names, with its entries, also if it contradicts no other", async () => {
+test("the chart marks the request that the result names, with its entries, also if it contradicts no other", async () => {
   const { page } = await open("?write=17");
   await result(page);
   const { words } = await write(page, solution("17").replace("serial <=", "serial ==="));
   assert.match(words, /executes C1's request 1 \(add x 5\) twice/);
   await page.locator(".operations").getByText("C1's request 1 (add x 5) entries 1, 3").waitFor();
+  assert.deepEqual(await page.locator(".operations mark").allTextContents(), ["C1's request 1 (add x 5)"]);
 });
 
 test("on a phone, the groups show their progress, and each exercise leads to its lesson", async () => {

@@ -122,7 +122,7 @@ export interface Wrong {
   variable?: string;
   /** If an answer isn't linearizable: the operations that contradict each other, each as its client and its serial number. */
   operations?: string[];
-  /** The operations that its sentences may name, in the same form. */
+  /** The operations that its sentences name, in the same form. */
   named?: string[];
   /** Whether the picture stops there by itself. */
   isInLog?: boolean;
@@ -175,6 +175,8 @@ export interface News {
   moments?: Moment[];
   /** The film's entries with a client's operation, and when each was committed. */
   entries?: { operation: string; index: number; at: number }[];
+  /** In a film of a store: each answer that a server has sent. */
+  answers?: { operation: string; server: number; at: number }[];
   /** Whether the learner's code has ended the film. */
   isOver?: boolean;
 }

@@ -1,6 +1,6 @@
 // The clients above the picture: their latest operations, each as a bar from its request to its answer, with the servers that it
 // has asked and its committed entries. After an answer that isn't linearizable, only the operations that contradict each other. Those
-// that the result names are always there.
+// that the result names are always there, and marked.
 import { button, fill, make } from "../dom.js";
 import { tr } from "../../tr.js";
 /** @import { Chart, News } from "../types.js" */
@@ -59,6 +59,22 @@ function routeOf(attempts) {
   return servers.length <= 3 ? servers.join(" ↻ ") : tr(`${servers[0]} ↻ … ↻ ${servers.at(-1)} (${servers.length} tries)`);
 }
 
+/**
+ * What a client has got by now. It names the server, if the route would suggest another one.
+ *
+ * @param {Operation} operation
+ * @param {NonNullable<News["answers"]>} answers from the sandbox
+ * @param {number} now
+ * @param {boolean} isNamed whether the result may speak of an answer that hasn't arrived
+ */
+export function answerOf({ id, attempts, ended, answer }, answers, now, isNamed) {
+  const servers = answers.flatMap((sent) => (sent?.operation === id && sent.at <= Math.min(ended, now) ? Number(sent.server) : []));
+  const server = servers.at(-1);
+  if (now < ended) return server && isNamed ? tr(`waits for S${server}'s answer`) : tr("waits");
+  const isFromOther = server && answer.startsWith("→") && !servers.includes(Number(attempts.at(-1)?.server));
+  return isFromOther ? tr(`${answer} from S${server}`) : answer;
+}
+
 /** @param {number[]} indexes */
 function entriesOf(indexes) {
   const [index, list] = [indexes[0], (indexes.length <= 3 ? indexes : [indexes[0], "…", indexes.at(-1)]).join(tr(", "))];
@@ -79,27 +95,34 @@ export function chartOf(seek, isAside = false) {
   let named = [];
   /** @type {NonNullable<News["entries"]>} */
   let entries = [];
+  /** @type {NonNullable<News["answers"]>} */
+  let answers = [];
+  let wrongAt = 0;
   let drawn = "";
   const [caption, rows] = [make("small"), make("div", { className: "rows" })];
   const element = make("div", { className: "operations", role: "group", "aria-label": tr("Clients"), hidden: isAside }, caption, rows);
 
   /** @param {number} now */
   function draw(now) {
-    const contradicts = 0 < contradiction.length && contradiction.every(({ called, ended }) => (ended < Infinity ? ended : called) <= now);
+    const contradicts = 0 < contradiction.length && wrongAt <= now;
     const begun = all.filter(({ called }) => called <= now);
-    // Those that wait stay in sight.
-    const latest = begun.toSorted((one, other) => Math.min(one.ended, now) - Math.min(other.ended, now)).slice(-ROWS);
+    // Those that wait stay in sight, if the named ones leave room.
+    const rank = (/** @type {Operation} */ one) => (named.includes(one) ? now + 1 : Math.min(one.ended, now));
+    const latest = begun.toSorted((one, other) => rank(one) - rank(other)).slice(-ROWS);
     const shown = begun.filter((operation) => [...(contradicts ? contradiction : latest), ...named].includes(operation));
-    const bars = shown.map(({ id, called, attempts, ended, answer, words }) => {
+    const bars = shown.map((operation) => {
+      const { id, called, attempts, ended, words } = operation;
+      const isNamed = named.includes(operation);
       const stored = entriesOf(entries.flatMap((entry) => (entry?.operation === id && entry.at <= now ? Number(entry.index) : [])));
       const end = ended <= now ? ended : Infinity;
       return {
         name: words,
+        isNamed,
         stored,
         called,
         end,
         route: routeOf(attempts.filter(({ at }) => at <= now)),
-        answer: end < Infinity ? answer : tr("waits"),
+        answer: answerOf(operation, answers, now, isNamed),
       };
     });
     if (drawn === JSON.stringify([contradicts, bars])) return;
@@ -115,14 +138,15 @@ export function chartOf(seek, isAside = false) {
         : tr("No client has asked yet");
     fill(
       rows,
-      bars.flatMap(({ name, stored, called, end, route, answer }, row) => {
+      bars.flatMap(({ name, isNamed, stored, called, end, route, answer }, row) => {
         const words = `${name} ${stored}`.trim();
         const properties = {
+          className: isNamed ? "named" : "",
           title: tr("Go to this moment"),
           "aria-label": tr(`${words}: ${route.replaceAll("↻", tr("then"))}, ${answer.replace("→", tr("answer"))}`),
         };
         const bar = button([make("span", {}, route), make("b", {}, answer)], () => seek(end < Infinity ? end : called), properties);
-        const label = make("span", { "aria-hidden": true }, name, " ", make("small", {}, stored));
+        const label = make("span", { "aria-hidden": true }, isNamed ? make("mark", {}, name) : name, " ", make("small", {}, stored));
         label.style.gridArea = `${row + 1} / 1`;
         bar.style.gridArea = `${row + 1} / ${times.indexOf(called) + 2} / auto / ${times.indexOf(end - 0.5) + 3}`;
         return [label, bar];
@@ -135,10 +159,12 @@ export function chartOf(seek, isAside = false) {
   return {
     element,
     draw,
-    open({ log, wrong, entries: sent }) {
+    open({ log, wrong, ...news }) {
       const among = (/** @type {unknown} */ ids) => all.filter(({ id }) => Array.isArray(ids) && ids.includes(id));
       all = operationsIn(String(log));
-      [contradiction, named, entries] = [among(wrong?.operations), among(wrong?.named), Array.isArray(sent) ? sent : []];
+      [contradiction, named, wrongAt] = [among(wrong?.operations), among(wrong?.named), Number(wrong?.at)];
+      entries = Array.isArray(news.entries) ? news.entries : [];
+      answers = Array.isArray(news.answers) ? news.answers : [];
       element.hidden = isAside && !contradiction.length && !named.length;
     },
   };

@@ -5,7 +5,8 @@
 export class Fault extends Error {
   /**
    * @param {string} headline
-   * @param {{ sign?: string, detail?: string, section?: string, variable?: string, call?: RecordedCall }} [more] `call` if an earlier one is to blame
+   * @param {{ sign?: string, detail?: string, section?: string, variable?: string, named?: string[], call?: RecordedCall }} [more]
+   *   as in `Wrong`, with `call` if an earlier one is to blame
    */
   constructor(headline, more = {}) {
     super(headline);

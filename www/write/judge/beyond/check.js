@@ -7,7 +7,7 @@ import { symptom } from "../symptoms.js";
 import { TopicCluster } from "./cluster.js";
 import { Director } from "./director.js";
 import { sceneNamed } from "./named.js";
-import { withOperations, withSnapshots } from "./film.js";
+import { answeredAt, withOperations, withSnapshots } from "./film.js";
 import { TOPICS } from "./topics.js";
 /** @import { Create, Outcome, RecordedCall, Run, Simulation, Verdict } from "../types.js" */
 /** @import { Check, Film, Seen, Wrong } from "../../types.js" */
@@ -77,7 +77,7 @@ export class TopicJudge extends Judge {
       : tr(`C${client} asks again and again, and gets no answer to its request ${serial}`);
     const running = this.cluster.servers.flatMap((server) => server?.seen ?? []);
     const kind = !isRepeated ? " Ever" : running.some((seen) => seen.lastIncludedIndex) ? " Compacted" : "";
-    return { sign: `NoAnswer${kind}`, headline, detail, running: running.length };
+    return { sign: `NoAnswer${kind}`, headline, detail, running: running.length, named: [String(unfinished)] };
   }
 
   /** Blames the call that has committed the first entry that a server doesn't apply. @param {Seen} seen @param {Run} run @returns {Wrong} */
@@ -121,8 +121,11 @@ export class TopicJudge extends Judge {
     const { notes, answers } = this.cluster;
     /** @type {{ operations: string[], headline: string | null }} */
     const { operations, headline } = JSON.parse(run.contradiction());
-    const found = { ...wrong, headline: headline ?? wrong.headline, operations, isInLog: false };
-    const own = notes.find(({ operation }) => operations.includes(String(operation)));
+    // The headline is about the answer that has just arrived, and the detail should be, too.
+    const named = answeredAt(run.log(), Number(wrong.at));
+    const found = { ...wrong, headline: headline ?? wrong.headline, operations, named, isInLog: false };
+    const about = (/** @type {string[]} */ some) => notes.find(({ fault }) => fault.more.named?.some((one) => some.includes(one)));
+    const own = about(named) ?? about(operations);
     const note = own ?? notes[0];
     if (!note) {
       const latest = operations.flatMap((operation) => answers.get(operation) ?? []).at(-1);
@@ -130,7 +133,8 @@ export class TopicJudge extends Judge {
     }
     const blamed = fromError(note.fault, note.call, this.cluster);
     const detail = tr(`${blamed.headline}. ${blamed.detail}`);
-    return { ...found, ...blamed, headline: found.headline, detail: own ? detail : tr(`Earlier, ${detail}`) };
+    const both = [...new Set([...named, ...(blamed.named ?? [])])];
+    return { ...found, ...blamed, headline: found.headline, detail: own ? detail : tr(`Earlier, ${detail}`), named: both };
   }
 
   /** @param {Film} film @param {boolean} isStrict */

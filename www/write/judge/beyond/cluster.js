@@ -13,6 +13,8 @@ export class TopicCluster extends Cluster {
   notes = [];
   /** @type {Map<string, RecordedCall>} The latest call that has answered each operation. */
   answers = new Map();
+  /** @type {{ operation: string, call: RecordedCall }[]} */
+  allAnswers = [];
   /** @type {Place[]} Where the servers have had the right values so far. */
   places = [];
   /** @type {Note | undefined} The first one. */
@@ -29,16 +31,15 @@ export class TopicCluster extends Cluster {
 
   begin() {
     super.begin();
-    Object.assign(this, { ledger: new Ledger(), notes: [], answers: new Map(), places: [], wrongState: undefined });
+    Object.assign(this, { ledger: new Ledger(), notes: [], answers: new Map(), allAnswers: [], places: [], wrongState: undefined });
   }
 
   /**
    * @param {RecordedCall} call
    * @param {string} headline
    * @param {ConstructorParameters<typeof Fault>[1]} more
-   * @param {string} [operation]
    */
-  note(call, headline, more, operation) {
-    this.notes.push({ fault: new Fault(headline, more), call, operation });
+  note(call, headline, more) {
+    this.notes.push({ fault: new Fault(headline, more), call });
   }
 }

@@ -1,4 +1,5 @@
 // What the picture and the chart show of a store, beyond the log that the judge reads.
+import { operationOf } from "./ledger.js";
 /** @import { Message } from "../types.js" */
 /** @import { News, Seen } from "../../types.js" */
 /** @import { TopicCluster } from "./cluster.js" */
@@ -28,24 +29,25 @@ export function withSnapshots({ log = "", wrong }, { calls, failure }) {
   return `${lines}{"time":"${((wrong.at + 1_000) / 1_000).toFixed(3)}","server":${server},${eventOf(message)},${logOf(before)}}\n`;
 }
 
+/** The operations whose answers reach their clients at this moment. @param {string} log @param {number} at */
+export const answeredAt = (log, at) =>
+  [...log.matchAll(/^\{"answer":.*"client":(\d+),.*"number":(\d+),"time":"([\d.]+)"\}$/gm)].flatMap(([, client, serial, ms]) =>
+    Math.round(1_000 * Number(ms)) === at ? `${client} ${serial}` : [],
+  );
+
 /**
- * The entries of the clients' operations, and the operations that the wrong call has answered wrongly or executed again.
+ * The entries of the clients' operations, and the servers that have answered them.
  *
  * @param {News} news
  * @param {TopicCluster} cluster
  * @returns {News}
  */
-export function withOperations({ moments, wrong }, cluster) {
-  const { ledger, calls, notes } = cluster;
-  const entries = ledger.entries.flatMap(({ command }, index) => {
-    const { client, serial } = cluster.commandIn(command) ?? {};
-    const at = moments?.[calls.findIndex(({ after }) => after && index <= after.commitIndex)]?.at;
-    return client && at ? { operation: `${client} ${serial}`, index, at } : [];
+export function withOperations({ moments = [] }, cluster) {
+  const { ledger, calls, allAnswers } = cluster;
+  const entries = ledger.commands.flatMap((command, index) => {
+    const at = moments[calls.findIndex(({ after }) => after && index <= after.commitIndex)]?.at;
+    return command && at ? { operation: operationOf(command), index, at } : [];
   });
-  const { before, after } = wrong?.call ?? {};
-  const answered = notes.flatMap(({ call, operation }) => (call.after === after && operation) || []);
-  const repeated = entries.filter(
-    ({ index }) => ledger.repeats.has(index) && Number(before?.lastApplied) < index && index <= Number(after?.lastApplied),
-  );
-  return { entries, wrong: wrong && { ...wrong, named: [...answered, ...repeated.map(({ operation }) => operation)] } };
+  const answers = allAnswers.map(({ operation, call }) => ({ operation, server: call.server, at: moments[calls.indexOf(call)].at }));
+  return { entries, answers };
 }

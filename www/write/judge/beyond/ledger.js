@@ -13,6 +13,9 @@ const MAX_WAYS = 256;
 export const nameOf = ({ client, serial, type, key, value }) =>
   tr(`C${client}'s request ${serial} (${[type, key, value].join(" ").trim()})`);
 
+/** How the judge and the chart tell requests apart. @param {Command} command */
+export const operationOf = ({ client, serial }) => `${client} ${serial}`;
+
 /** @type {(values: Values, command: Command) => Values} */
 const operated = (values, { type, key, value = 0 }) =>
   type === "get" ? values : { ...values, [key]: type === "set" ? value : (values[key] ?? 0) + value };

@@ -3,7 +3,7 @@
 import { tr } from "../../../tr.js";
 import { Fault } from "../fault.js";
 import { quoted } from "../values.js";
-import { KEYS, nameOf } from "./ledger.js";
+import { KEYS, nameOf, operationOf } from "./ledger.js";
 /** @import { Anything, FinishedCall } from "../types.js" */
 /** @import { Values } from "./ledger.js" */
 /** @import { StoreServer } from "./store.js" */
@@ -103,12 +103,15 @@ export class StateCheck {
     const values = tr(
       `After entry ${lastApplied}, its values are ${shown(code, place)}, where the log gives ${shown(ledger.states[lastApplied], [])}.`,
     );
+    /** @type {string[]} */
+    const named = [];
     /** @type {(sign: string, headline: string, more?: string, section?: string) => Fault} */
     const fault = (sign, headline, more, section) =>
       new Fault(headline, {
         sign,
         detail: more ? tr(`${values} ${more}`) : values,
         section,
+        named,
         variable: place === PEEK ? "values" : place[0],
       });
     if (!before || name === "InstallSnapshot") {
@@ -124,6 +127,7 @@ export class StateCheck {
     const index = ledger.firstSlip(Number(before.lastApplied), lastApplied, (values) => has(code, place, values));
     const command = ledger.commands[index];
     if (!command) return fault("WrongState", tr(`S${me}'s state machine has the wrong values`));
+    named.push(operationOf(command));
     const first = /** @type {{ index: number, result?: number }} */ (ledger.executed.get(command));
     if (first.index === index) return fault(loaded ? "Skipped Loaded" : "Skipped", tr(`S${me} doesn't execute ${nameOf(command)}`));
     const twice = tr(`S${me} executes ${nameOf(command)} twice`);

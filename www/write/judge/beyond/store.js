@@ -4,7 +4,7 @@ import { tr } from "../../../tr.js";
 import { Fault } from "../fault.js";
 import { answer } from "../server.js";
 import { quoted } from "../values.js";
-import { KEYS, nameOf } from "./ledger.js";
+import { KEYS, nameOf, operationOf } from "./ledger.js";
 import { SnapshotServer } from "./snapshots.js";
 import { StateCheck } from "./state.js";
 /** @import { Anything, Command, FinishedCall } from "../types.js" */
@@ -72,10 +72,11 @@ export class StoreServer extends SnapshotServer {
   /** @param {string[]} lines */
   afterCall(lines) {
     for (const given of this.#given.splice(0)) {
-      const operation = `${given.command.client} ${given.command.serial}`;
+      const operation = operationOf(given.command);
       const [sign, headline, detail] = this.#faultIn(given) ?? [];
-      if (headline) this.cluster.note(this.call, headline, { sign, detail, section: "§8" }, operation);
+      if (headline) this.cluster.note(this.call, headline, { sign, detail, section: "§8", named: [operation] });
       this.cluster.answers.set(operation, this.call);
+      this.cluster.allAnswers.push({ operation, call: this.call });
       lines.push(answer(given.request, { type: "read_ok", value: given.result }));
     }
   }

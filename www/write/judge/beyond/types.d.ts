@@ -33,8 +33,6 @@ export interface Scene {
 export interface Note {
   fault: Fault;
   call: RecordedCall;
-  /** The client and the serial number, if it is about an answer. */
-  operation?: string;
 }
 
 export type SeenWithSnapshot = Seen & { lastIncludedIndex: number; lastApplied: number };
