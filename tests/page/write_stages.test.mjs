@@ -54,3 +54,15 @@ test("new seeds use each core until they are stopped, and one that fails can be 
   assert.equal((await result(page)).result, "stopped");
   await page.locator("iframe").nth(1).waitFor({ state: "detached" });
 });
+
+test("on a laptop, the store's result shows its sentences without scrolling, and the chart's labels have one line", async () => {
+  const { page } = await learner(browser, undefined, { viewport: { width: 1366, height: 650 } });
+  const stored = JSON.stringify({ store: { text: storeAfter(2).replace("?.term === entry.term) waiting", ") waiting") } });
+  await page.addInitScript((stored) => window === top && localStorage.setItem("raft-playground write", stored), stored);
+  await page.goto(`${site.url}?write=store`);
+  await page.locator(".operations mark").waitFor();
+  const [pane, call] = await Promise.all([".result", ".result .call"].map((part) => page.locator(part).boundingBox()));
+  assert.ok(call.y < pane.y + pane.height, JSON.stringify([pane, call]));
+  const heights = await page.locator(".rows > span").evaluateAll((labels) => labels.map(({ offsetHeight }) => offsetHeight));
+  assert.ok(Math.max(...heights) < 20, String(heights));
+});
