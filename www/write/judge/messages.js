@@ -50,8 +50,14 @@ export function requestOf(server, to, name, given) {
   if (sender && args[sender] !== me) throw new Fault(tr(`\`${sender}\` must be \`me\`, which is ${me}, but it is ${args[sender]}.`));
   if (name === "AppendEntries") checkEntries(server, args);
   const marks = name === "RequestVote" ? Object.entries(args).filter(([field, value]) => value && !numbers.includes(field)) : [];
-  const isMarked = marks.flat().some((word) => typeof word === "string" && PRE_VOTE.test(word));
-  return { from: me, to, name, args, isPreVote: isMarked || PRE_VOTE.test(name) };
+  const words = RPCS.has(name) ? marks : [[name]];
+  return {
+    from: me,
+    to,
+    name,
+    args,
+    isPreVote: words.some((pair) => pair.some((word) => typeof word === "string" && PRE_VOTE.test(word))),
+  };
 }
 
 /**
@@ -88,11 +94,13 @@ export function checkTruth({ name, args, isPreVote }, { state, currentTerm, comm
   if (name === "AppendEntries" && log.length < args.prevLogIndex) {
     throw new Fault(tr(`AppendEntries is sent with \`prevLogIndex: ${args.prevLogIndex}\`, but this server's log ends at ${log.length}.`));
   }
+  /** @type {Record<string, number | undefined>} */
   const truth =
     name === "RequestVote"
       ? { term: isPreVote ? args.term : currentTerm, lastLogIndex: log.length, lastLogTerm: termAt(log.length) }
       : { term: currentTerm, prevLogTerm: termAt(args.prevLogIndex), leaderCommit: Math.min(args.leaderCommit, commitIndex) };
-  for (const [field, value] of Object.entries(truth)) {
+  for (const field in truth) {
+    const value = truth[field];
     if (args[field] === value) continue;
     const isAhead = name === "RequestVote" && field === "term" && args.term === currentTerm + 1 && state !== "leader";
     const detail = isAhead ? tr("A candidate raises its term before it asks. If this is a pre-vote, add `preVote: true`.") : undefined;

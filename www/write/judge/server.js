@@ -5,7 +5,7 @@ import { consoleOf } from "./console.js";
 import { Fault } from "./fault.js";
 import { argsOf, checkTruth, replyHandlerOf, replyOf, requestOf } from "./messages.js";
 import { checkRules, MAX_TIMEOUT_US, MIN_TIMEOUT_US } from "./rules.js";
-import { copy, Imprint, isSame, quoted, refill } from "./values.js";
+import { copy, isSame, quoted, refill } from "./values.js";
 import { look, Watcher } from "./variables.js";
 /** @import { Anything, Command, FinishedCall, Message, RecordedCall, Sight } from "./types.js" */
 /** @import { Args, Call, Seen } from "../types.js" */
@@ -27,8 +27,6 @@ export class Server {
   entries = [];
   /** @type {Partial<Sight>} The same two, without the entries that a snapshot has replaced. */
   own = {};
-  /** Of its log at that time. */
-  imprint = new Imprint();
   /** @type {RecordedCall | undefined} The latest call that must have restarted the election timer. */
   postponing;
   applied = 0;

@@ -14,8 +14,6 @@ export const isIndex = (value) => Number.isSafeInteger(value) && 0 <= value;
 /** @param {Anything} value */
 const isObject = (value) => typeof value === "object" && value !== null;
 
-const selfContaining = () => new Fault(tr("Messages, entries and the disk can't carry an object that contains itself."));
-
 /**
  * What a network or a disk would make of a value: servers share no objects, and an instance loses its methods.
  *
@@ -25,7 +23,7 @@ const selfContaining = () => new Fault(tr("Messages, entries and the disk can't 
 export function copy(value, depth = 0) {
   if (typeof value === "function") throw new Fault(tr("Messages, entries and the disk carry only data, but here is a function."));
   if (!isObject(value)) return value;
-  if (DEEPEST < depth) throw selfContaining();
+  if (DEEPEST < depth) throw new Fault(tr("Messages, entries and the disk can't carry an object that contains itself."));
   if (Array.isArray(value)) return value.map((item) => copy(item, depth + 1));
   if (value.constructor !== Object) {
     if (value instanceof Set) return new Set(copy([...value], depth));
@@ -58,51 +56,6 @@ export function isSame(copied, value) {
   }
   for (const _ in value) keys -= 1;
   return keys === 0;
-}
-
-/** A value as one flat list of its keys and atoms. After each call it tells whether the log has changed, faster than `isSame`. */
-export class Imprint {
-  /** @type {unknown[]} */
-  #atoms = [];
-  #at = 0;
-  #isNew = false;
-
-  /** Takes the imprint of a value, and returns whether it differs from the one before. @param {Anything} value */
-  renew(value) {
-    this.#at = 0;
-    this.#isNew = false;
-    this.#walk(value, 0);
-    return this.#isNew;
-  }
-
-  /** @param {unknown} atom */
-  #put(atom) {
-    if (!Object.is(this.#atoms[this.#at], atom)) {
-      this.#atoms[this.#at] = atom;
-      this.#isNew = true;
-    }
-    this.#at += 1;
-  }
-
-  /** @param {Anything} value @param {number} depth */
-  #walk(value, depth) {
-    if (!isObject(value)) return this.#put(value);
-    if (DEEPEST < depth) throw selfContaining();
-    if (Array.isArray(value)) {
-      this.#put(Array);
-      for (const item of value) this.#walk(item, depth + 1);
-    } else if (value.constructor !== Object && (value instanceof Set || value instanceof Map || value instanceof Date)) {
-      this.#walk(value instanceof Date ? Number(value) : [...value], depth + 1);
-    } else {
-      this.#put(Object);
-      for (const key in value) {
-        this.#put(key);
-        this.#walk(value[key], depth + 1);
-      }
-    }
-    // The end of a list or an object.
-    this.#put(Imprint);
-  }
 }
 
 /**

@@ -46,14 +46,27 @@ export function look(server) {
       offset ? tr("a list that begins with a stand-in for the snapshot's last entry") : tr("a list that begins with { term: 0 }"),
     );
   if (MAX_ENTRIES < log.length) throw needs("log.length", tr("about the number of commands"), log.length);
-  const isNew = server.imprint.renew(log) || !seen;
+  const isNew = !seen || !isSame(old, log);
   for (let at = 1; isNew && at < log.length; at += 1)
     if (!isIndex(log[at]?.term)) throw needs(`log[${at}]`, tr("an entry with a `term`"), log[at]);
   const terms = isNew ? log.slice(1).map(({ term }) => term) : seen.log;
   const progress = state === "leader" && { nextIndex: byPeer(nextIndex), matchIndex: byPeer(matchIndex) };
-  const sight = { seen: { me, state, currentTerm, votedFor, commitIndex, log: terms, ...progress }, entries: isNew ? copy(log) : old };
+  const entries = isNew ? log.map((entry, at) => (isSame(old[at], entry) ? old[at] : copyOfEntry(entry, server.cluster))) : old;
+  const sight = { seen: { me, state, currentTerm, votedFor, commitIndex, log: terms, ...progress }, entries };
   server.own = sight;
   return sight;
+}
+
+/**
+ * It shares a client's command with the entry, so that no call has to compare all commands in the log.
+ *
+ * @param {Anything} entry
+ * @param {Cluster} cluster
+ */
+function copyOfEntry(entry, cluster) {
+  const own = copy(entry);
+  if (cluster.commandIn(entry?.command)) own.command = entry.command;
+  return own;
 }
 
 /** @param {Anything} value */
