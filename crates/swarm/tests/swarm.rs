@@ -194,7 +194,7 @@ fn found(flaw: Flaw) -> TrialOutcome {
 
 #[test]
 #[ignore = "slow"]
-fn every_flaw_does_harm_that_people_notice_within_two_hundred_runs_and_that_disappears_without_it() {
+fn sweep_every_flaw_does_harm_that_people_notice_within_two_hundred_runs_and_that_disappears_without_it() {
     for hunt @ Hunt { flaw } in Hunt::all() {
         let harm = |seed| Some((seed, hunt.plan_until_harm(seed).run().failure?.name()));
         let (seed, name) = (1..=200).find_map(harm).unwrap_or_else(|| panic!("{flaw:?} is not found"));

@@ -17,8 +17,9 @@ const ENGINE: &str = "crates/raft/ crates/sim/ crates/check/ crates/scenario/ cr
     crates/language/ crates/tr/";
 
 /// The files that each part of `test full` depends on, besides [`BUILD`].
-const INPUTS: [(&str, &[&str]); 7] = [
+const INPUTS: [(&str, &[&str]); 8] = [
     ("go", &["lab/adapters/go/ lab/examples/go/ tests/trace/loggers/"]),
+    ("doc", &["crates/ src/ player/ lab/src/ bench/"]),
     ("adapters", &[ENGINE, "lab/ crates/guests/ crates/swarm/"]),
     ("sweeps", &["crates/ src/ player/ scenarios/ !scenarios/regressions/"]),
     (
@@ -127,7 +128,7 @@ mod tests {
         assert_eq!(parts_for("lab/examples/go/go.mod"), ["go", "adapters", "tools"]);
         assert_eq!(
             parts_for("crates/raft/src/lib.rs"),
-            ["adapters", "sweeps", "lessons", "mutants", "tools"]
+            ["doc", "adapters", "sweeps", "lessons", "mutants", "tools"]
         );
         assert_eq!(parts_for("Cargo.lock").len(), Group::Full.parts().count());
         assert_eq!(parts_for("tests/page/crash.test.mjs"), [""; 0]);

@@ -161,13 +161,6 @@ pub static PARTS: [Part; 24] = [
     },
     Part {
         group: Group::Release,
-        name: "doc",
-        about: "the documentation builds without warnings",
-        needs: &[],
-        run: suites::doc,
-    },
-    Part {
-        group: Group::Release,
         name: "shipped",
         about: "the page as it ships and the judge of Write Raft, with a sample of each sweep",
         needs: FOR_CHINESE_PAGE,
@@ -179,6 +172,13 @@ pub static PARTS: [Part; 24] = [
         about: "formatting (gofmt) and lints (go vet) of Go",
         needs: &[Need::Go],
         run: |runner| lint::go(&mut runner.tools),
+    },
+    Part {
+        group: Group::Full,
+        name: "doc",
+        about: "the documentation builds without warnings",
+        needs: &[],
+        run: suites::doc,
     },
     Part {
         group: Group::Full,
