@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { verdictOn } from "../../www/write/grading.js";
 import { sampleOf } from "../sweep.mjs";
 import { judge } from "./judging.mjs";
-import { changed, DESIGNS, STORE, solution } from "./stores.mjs";
+import { BASE, changed, DESIGNS, STORE, solution } from "./stores.mjs";
 
 const withoutPeek = (text) => changed(text, "function peek(", "function unused(");
 /** With its values in a map, in a field of another variable. */
@@ -43,6 +43,11 @@ test("a store without peek is told that it executes a request twice, even if tha
 test("a peek that shows no values refuses no store", () => {
   const { words } = judge("store", `${renamed(STORE)}\nconst peek = (index) => entryAt(index).term;`, { runs: 0, isBrief: true });
   assert.match(words, /^It passes\.\npeek doesn't return/);
+});
+
+test("a store that applies one entry in each call gets a remark", () => {
+  const slow = changed(BASE, "while (lastApplied < commitIndex)", "if (lastApplied < commitIndex)");
+  assert.match(judge("store", slow, { scenes: ["APPLY 1"], runs: 0, isBrief: true }).words, /^It passes\.\n.*apply them in a loop/);
 });
 
 test("a text keeps its point if only the earlier check passes it", async () => {

@@ -3,7 +3,7 @@
 //     node tests/page/measure_writing.mjs
 import { joined } from "../../www/write/raft.js";
 import { checkOf, exerciseOf, fileOf, loadTask, NAMES } from "../../www/write/tasks.js";
-import { start } from "./visit.mjs";
+import { launch, serveDist } from "./serve.mjs";
 import { RAFT, editor, learner, plain, result, write } from "./writing.mjs";
 
 /** In the page: when the next Ctrl+Enter is pressed, when the words follow, and when the picture does. */
@@ -18,7 +18,7 @@ function takeTimes() {
   ]).then(([key, ...later]) => later.map((at) => Math.round(at - key)));
 }
 
-const { browser, site, stop } = await start();
+const [site, browser] = [await serveDist(), await launch({ isBrief: false })];
 const [words, pictures, named] = [[], [], []];
 await loadTask("store");
 for (const name of NAMES.filter(Number)) {
@@ -50,4 +50,5 @@ for (const [task, code = exerciseOf(task).solution] of [["12"], ["16"], ["all", 
   console.log(`write=${task}: ${runs} runs in ${seconds.toFixed(1)} s, ${Math.round(runs / seconds)} a second`);
   await close();
 }
-await stop();
+await browser.close();
+site.close();

@@ -265,7 +265,7 @@ export class Work {
     if (!last.wrong) return only ? this.#passTest(only, last) : this.#pass(ran.text, last);
     const { wrong } = last;
     const told = this.#showWrong(wrong);
-    picture.show(last, wrong.isInLog ? undefined : wrong.at, false, `${told.headline}. ${told.detail ?? ""}`);
+    picture.show(last, wrong.isInLog ? undefined : wrong.at, false, `${told.headline}. ${wrong.detail ?? ""}`);
     const isInOtherPart = await this.#passesAlone(wrong, ran);
     if (ran !== this.#ran) return;
     if (isInOtherPart)

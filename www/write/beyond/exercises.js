@@ -534,7 +534,7 @@ function isReady(read) {
         change: [" && lastApplied >= read.index", ""],
         sign: /ReadBeforeApply/,
         reply: tr(
-          "Committed isn't yet applied. Wait until `lastApplied` has reached `commitIndex`, but not the one from before the leader has committed in its term.",
+          "Committed isn't yet applied. Once the leader has committed an entry of its term, note `commitIndex`, and wait until `lastApplied` has reached it.",
         ),
       },
       {

@@ -116,7 +116,7 @@ export class StateCheck {
       });
     if (!before || name === "InstallSnapshot") {
       const headline = before ? tr(`S${me} has the wrong values after InstallSnapshot`) : tr(`S${me} restarts with the wrong values`);
-      const index = ledger.states.findLastIndex((values) => has(code, place, values));
+      const index = has(code, place, {}) ? 0 : ledger.states.findLastIndex((values) => has(code, place, values));
       return fault(
         isAhead ? "WrongState Ahead" : "WrongState",
         headline,

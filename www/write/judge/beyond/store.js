@@ -63,7 +63,13 @@ export class StoreServer extends SnapshotServer {
   check(call) {
     super.check(call);
     for (const probe of this.cluster.topic.probes ?? []) probe(this, call);
-    const { peer, message, args, reply, after } = call;
+    const { name, peer, message, args, reply, before, after } = call;
+    const applied = Number(after.lastApplied);
+    if (name !== "InstallSnapshot" && Number(before?.lastApplied) < applied && applied < after.commitIndex)
+      this.cluster.remark(
+        "apply",
+        tr("A call applies only some of the committed entries, so clients wait. `commitIndex` can rise by several: apply them in a loop."),
+      );
     if (peer && args?.entries && args.term === after.currentTerm && reply?.term === args.term)
       this.#confirmed.set(peer, Math.max(this.#confirmed.get(peer) ?? 0, message?.sentIn ?? 0));
     this.#state.check(call);
