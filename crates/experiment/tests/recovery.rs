@@ -96,6 +96,60 @@ fn like_etcd_a_forced_cluster_drops_the_entries_after_its_commit_index() {
 }
 
 #[test]
+fn a_witness_gets_the_data_of_a_new_cluster_whether_that_is_forced_or_restored() {
+    for start in
+        ["force-new-cluster S2 S3", "force-new-cluster all", "restore S2 S3", "restore all", "restore S3"]
+    {
+        let rest = "elect S3\nuntil S3 value x 1\nwait 1s\nexpect no violation";
+        let said = after_backup("", &format!("witness S3\nwait 100ms\ncrash all\n{start}\n{rest}"));
+        assert_eq!(said.matches("is no longer a witness").count(), 1, "{start}");
+    }
+}
+
+#[test]
+fn no_cluster_is_forced_from_the_log_of_a_witness() {
+    let said = after_backup(
+        "",
+        "witness S3\ncrash S2\nrequest set x 2\nuntil S1 value x 2\ncrash all\nexpect refused force-new-cluster S3\n\
+         force-new-cluster S2 S3\nuntil S2 S3 value x 1\nexpect violation leader-completeness and violation state-machine-safety",
+    );
+    assert!(said.contains("Entry 3 was committed, and is lost"), "{said}");
+}
+
+#[test]
+fn a_loss_names_every_committed_entry_whatever_is_left_of_the_other_logs() {
+    let write = "request C2 S2 add x 1\nuntil C2 answered\n".repeat(2);
+    for stale in [0, 1, 5] {
+        for others in ["crash all", "compact S2 S3\nwait 20ms\ncrash all", "crash all\nwipe S2 S3"] {
+            for start in ["force-new-cluster S1", "restore S1"] {
+                let own = "request C1 S1 set y 1\nwait 30ms\ngive-up C1\n".repeat(stale);
+                let (_, said) = played(&format!(
+                    "{}until C1 answered\npartition S1 | S2 S3\n{own}elect S2\n{write}wait 100ms\n{others}\n{start}",
+                    BEGINNING.replace("OPTION", "option election-timeout 5s..6s")
+                ));
+                assert!(
+                    said.contains("Entries 3 to 5 were committed, and are lost"),
+                    "{stale} {others} {start}\n{said}"
+                );
+            }
+        }
+    }
+    let placed =
+        "servers 3\nstate S1 term 1 log 1 1 1 commit 2\nstate S2 term 1 log 1 1\nforce-new-cluster S3";
+    assert!(played(placed).1.contains("Entries 1 to 2 were committed, and are lost"));
+}
+
+#[test]
+fn without_safeguards_two_servers_make_two_clusters_and_that_is_said() {
+    for start in ["force-new-cluster S1 S2", "restore S1 S2"] {
+        let rest = format!("crash all\n{start}\nexpect S1 voters S1 and S2 voters S2");
+        let (outcome, said) = played(&(BEGINNING.replace("OPTION", "option safeguards off") + &rest));
+        assert!(outcome.failures.iter().all(|failure| failure.line == 0), "{:?}", outcome.failures);
+        assert!(said.contains("two servers make two clusters") && !said.contains("write is lost"), "{said}");
+    }
+}
+
+#[test]
 fn the_first_entry_of_a_new_cluster_counts_for_log_matching() {
     let rest = "force-new-cluster S3\ncampaign S2\nwait 1s\nexpect S2 S3 entry 3 term 2 and violation log-matching and violation state-machine-safety";
     after_backup("", rest);

@@ -61,6 +61,10 @@ pub(crate) const NO_MAJORITY: &str = translatable(
     "No majority has agreed to this, so Raft guarantees nothing. If the other servers still run or return, there are two clusters.",
 );
 
+pub(crate) const OTHER_CLUSTER: &str = translatable(
+    "The receiver refuses it, because its cluster has another ID. To join the other cluster, a server needs a wiped disk.",
+);
+
 verbs! {
     TimeOut = ["timeout", ""], [translatable("{server}'s election timer expires"), ""];
     Campaign = ["campaign", ""], [translatable("{server} is told to start an election"), ""];
@@ -132,32 +136,49 @@ pub(crate) fn describe_fault(event: &EventKind) -> Option<(ServerId, String, Str
             ),
         )),
         EventKind::StartedNewCluster { server, voters, has_id, kept, missing, lost } => {
-            let lacks = match missing {
+            let mut detail = match missing {
                 None => tr!("No other server has a newer log."),
                 Some((first, last)) if first == last => tr!("It lacks entry {last} of the newest log."),
                 Some((first, last)) => tr!("It lacks entries {first} to {last} of the newest log."),
             };
-            let loss = match (lost, missing) {
-                (Some(index), _) => tr!("Entry {index} was committed, and is lost."),
-                (None, Some(_)) => {
-                    tr!("If a client was told that a write there is done, that write is lost.")
-                }
-                (None, None) => tr!("No committed entry is lost."),
-            };
+            // A loss has its own sentence.
+            if lost.is_none() {
+                detail += gap();
+                detail += translated("No committed entry is lost.");
+            }
             let data = if kept.0 == 0 { tr!("no data") } else { tr!("the data up to entry {kept}") };
             let headline = match voters.len() {
                 1 => tr!("{server} is the only voter of a new cluster, with {data}"),
                 _ => tr!("{} are the voters of a new cluster, with {data}", list(voters)),
             };
-            let mut detail = lacks + gap() + &loss;
-            if has_id {
-                detail += gap();
-                detail += translated(
-                    "The cluster has a new ID, so other servers can only join it with a wiped disk.",
-                );
-            }
+            detail += gap();
+            detail += if has_id {
+                translated("The cluster has a new ID, so other servers can only join it with a wiped disk.")
+            } else {
+                translated(
+                    "With safeguards off, each server that is named starts its own cluster: two servers make two clusters.",
+                )
+            };
             Some((server, headline, detail))
         }
+        EventKind::LostCommitted { server, first, last } => {
+            let headline = if first == last {
+                tr!("Entry {last} was committed, and is lost")
+            } else {
+                tr!("Entries {first} to {last} were committed, and are lost")
+            };
+            Some((server, headline, String::new()))
+        }
+        EventKind::WitnessGotData { server } => Some((
+            server,
+            tr!("{server} is no longer a witness"),
+            tr!("It gets the data of the new cluster, and can lead."),
+        )),
+        EventKind::RefusedOtherCluster { server, from } => Some((
+            server,
+            tr!("{server} refuses a message from {from}"),
+            translated(OTHER_CLUSTER).to_owned(),
+        )),
         _ => None,
     }
 }

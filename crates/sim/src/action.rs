@@ -97,7 +97,8 @@ pub enum ClusterAction {
     /// End the replay of a trace, and change nothing else. From now on, the servers follow Raft, with the same state
     /// and the same messages in flight.
     FollowRaft,
-    /// Restart these servers as the voters of one new cluster. Each gets the most up-to-date of their logs.
+    /// Restart these servers as the voters of one new cluster. Each gets the most up-to-date of their logs. A witness's
+    /// log doesn't count, and it becomes an ordinary voter.
     ForceNewCluster(ServerSet),
     /// Restart these servers as the voters of one new cluster, each with the backup instead of its own data.
     Restore(ServerSet),

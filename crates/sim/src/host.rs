@@ -300,8 +300,8 @@ impl Host {
     /// `has_new_cluster`, a server with an empty disk waits to be added.
     pub(crate) fn apply(&mut self, action: &ServerAction, now: Time, has_new_cluster: bool) {
         match *action {
-            ServerAction::Crash | ServerAction::ForceNewCluster => self.crash(now),
-            ServerAction::SetState(_) | ServerAction::Restore => {
+            ServerAction::Crash => self.crash(now),
+            ServerAction::SetState(_) | ServerAction::Restore | ServerAction::ForceNewCluster => {
                 self.is_witness = false;
                 self.crash(now);
             }

@@ -149,6 +149,12 @@ pub enum EventKind {
     /// A leader stopped, as in a crash, because it couldn't read an entry that it had to send, or its snapshot, which ends
     /// at that index.
     CouldNotRead { server: ServerId, index: LogIndex, is_snapshot: bool },
+    /// The new cluster with the data of `server` lacks these committed entries.
+    LostCommitted { server: ServerId, first: LogIndex, last: LogIndex },
+    /// A witness got the data of its new cluster, and is an ordinary voter again.
+    WitnessGotData { server: ServerId },
+    /// A server refused a message from another cluster. Until the next new cluster, this is recorded once for each sender.
+    RefusedOtherCluster { server: ServerId, from: ServerId },
 }
 
 impl EventKind {
@@ -166,6 +172,9 @@ impl EventKind {
             | Stopped { server, .. }
             | CouldNotRead { server, .. }
             | StartedNewCluster { server, .. }
+            | LostCommitted { server, .. }
+            | WitnessGotData { server }
+            | RefusedOtherCluster { server, .. }
             | Mistook { server, .. } => Some(server),
             Acted(_) | Sent { .. } | Arrived { .. } | Lost { .. } | Intercepted { .. } => None,
             Called { .. } | Returned { .. } | GaveUp { .. } => None,

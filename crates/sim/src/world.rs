@@ -53,6 +53,10 @@ pub struct World {
     committed: Option<(raft::Term, LogIndex)>,
     /// The highest commit index that each server has known since it got its disk. etcd saves it.
     known_commits: [LogIndex; Setup::MAX_SERVERS as usize],
+    /// The first entry of each server's log that a committed entry has replaced elsewhere. The logs that show it may be wiped.
+    conflicts: [Option<(raft::Term, LogIndex)>; Setup::MAX_SERVERS as usize],
+    /// The senders that each server has refused since the newest cluster began.
+    refused: [raft::ServerSet; Setup::MAX_SERVERS as usize],
     /// The ID of the newest cluster.
     newest_cluster: u32,
     /// Reused between steps to avoid allocations.
@@ -108,6 +112,8 @@ impl World {
             backup: None,
             committed: None,
             known_commits: Default::default(),
+            conflicts: Default::default(),
+            refused: Default::default(),
             newest_cluster: 0,
             effects: Vec::new(),
             setup,

@@ -26,7 +26,7 @@ use raft::{ClientId, ServerId, Term};
 use sim::{Answer, Endpoint, Event, EventKind, LossCause, MessageId, Operation, Packet};
 
 use crate::Prediction;
-use crate::servers::describe_fault;
+use crate::servers::{OTHER_CLUSTER, describe_fault};
 pub use contradiction::{narrate_contradiction, narrate_exchange};
 pub use flaws::{flaw_does, rule_broken_by};
 pub use lines::{narrate_failure, narrate_line};
@@ -133,9 +133,7 @@ fn narrate_loss(MessageId(id): MessageId, packet: &Packet, cause: LossCause) -> 
         LossCause::ReceiverCrashed => translated("The receiver has crashed."),
         LossCause::LinkCut => translated("The link is cut."),
         LossCause::Chance => translated("The link drops some messages at random."),
-        LossCause::OtherCluster => translated(
-            "The receiver refuses it, because its cluster has another ID. To join the other cluster, a server needs a wiped disk.",
-        ),
+        LossCause::OtherCluster => translated(OTHER_CLUSTER),
         LossCause::Intercepted => translated("A rule drops all messages of this kind."),
     };
     let server = match packet.to() {

@@ -38,6 +38,7 @@ pub fn weigh(event: &Event) -> Option<Weight> {
         EventKind::Called { .. }
         | EventKind::GaveUp { .. }
         | EventKind::CutOff { .. }
+        | EventKind::RefusedOtherCluster { .. }
         | EventKind::Returned {
             answer: Answer::Done { .. } | Answer::Accepted | Answer::Refused | Answer::NoSession,
             ..

@@ -82,13 +82,14 @@ impl World {
 
     /// Whether all other voters are witnesses, in its own configuration or in the leader's.
     fn is_last_with_data(&self, server: ServerId) -> bool {
-        let others = self.config_of(server).witnesses;
+        let others = self.witnesses();
         let hosts = [Some(server), self.leader()].into_iter().flatten().filter_map(|id| self.host(id));
         hosts.map(|host| host.membership().voters.difference(others)).any(|voters| voters.iter().eq([server]))
     }
 
     fn do_to_server(&mut self, server: ServerId, action: ServerAction, out: &mut Vec<Event>) {
         let (now, has_new_cluster) = (self.now, self.has_new_cluster());
+        let (alone, witnesses) = ([server].into_iter().collect(), self.witnesses());
         let host = self.host_mut(server);
         let (was_running, before) = (host.server().is_some(), (host.is_preferred(), host.is_witness()));
         host.apply(&action, now, has_new_cluster);
@@ -105,9 +106,9 @@ impl World {
             ServerAction::Resign => self.input(server, Input::Resign, out),
             ServerAction::MakeWitness if was_running => self.restart(server, out),
             ServerAction::BackUp => self.back_up(server),
-            ServerAction::Restore => self.restore_backup([server].into_iter().collect(), out),
+            ServerAction::Restore => self.restore_backup(alone, witnesses, out),
             ServerAction::SetState(state) => self.set_state(server, &state, out),
-            ServerAction::ForceNewCluster => self.force_new_cluster([server].into_iter().collect(), out),
+            ServerAction::ForceNewCluster => self.force_new_cluster(alone, witnesses, out),
             ServerAction::Set(setting) => {
                 self.setup.set_own(server, setting);
                 self.reconfigure(server);
@@ -203,7 +204,15 @@ impl World {
                 self.existing(to).map(|_| ())
             }
             ClusterAction::FollowRaft => require_change(self.is_replaying()),
-            ClusterAction::ForceNewCluster(voters) => self.check_each(voters, &ServerAction::ForceNewCluster),
+            ClusterAction::ForceNewCluster(voters) => {
+                // A witness gets its data from the others, so it only needs room.
+                let with_data = voters.difference(self.witnesses());
+                let sources = if with_data.is_empty() { voters } else { with_data };
+                self.check_each(sources, &ServerAction::ForceNewCluster)?;
+                voters
+                    .iter()
+                    .try_for_each(|server| self.existing(server)?.check(&ServerAction::Restore, self.now))
+            }
             ClusterAction::Restore(voters) => self.check_each(voters, &ServerAction::Restore),
         }
     }
@@ -213,11 +222,12 @@ impl World {
         servers.iter().try_for_each(|server| self.check_server(server, action))
     }
 
-    /// Stops the voters of a new cluster.
-    fn prepare_each(&mut self, servers: ServerSet, action: &ServerAction) {
-        let (now, has_new_cluster) = (self.now, self.has_new_cluster());
+    /// Stops the voters of a new cluster. Returns the servers that were witnesses until then.
+    fn prepare_each(&mut self, servers: ServerSet, action: &ServerAction) -> ServerSet {
+        let (now, has_new_cluster, witnesses) = (self.now, self.has_new_cluster(), self.witnesses());
         servers.iter().for_each(|server| self.host_mut(server).apply(action, now, has_new_cluster));
         self.reconfigure_all();
+        witnesses
     }
 
     fn do_to_cluster(&mut self, action: ClusterAction, out: &mut Vec<Event>) {
@@ -252,12 +262,12 @@ impl World {
                 self.ask_server(via, Input::TransferLeadership(to), out);
             }
             ClusterAction::ForceNewCluster(voters) => {
-                self.prepare_each(voters, &ServerAction::ForceNewCluster);
-                self.force_new_cluster(voters, out);
+                let witnesses = self.prepare_each(voters, &ServerAction::ForceNewCluster);
+                self.force_new_cluster(voters, witnesses, out);
             }
             ClusterAction::Restore(voters) => {
-                self.prepare_each(voters, &ServerAction::Restore);
-                self.restore_backup(voters, out);
+                let witnesses = self.prepare_each(voters, &ServerAction::Restore);
+                self.restore_backup(voters, witnesses, out);
             }
             // Every action ends the replay.
             ClusterAction::FollowRaft => {}

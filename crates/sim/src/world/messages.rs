@@ -112,8 +112,10 @@ impl World {
 
     /// Delivers the message, regardless of its link.
     pub(super) fn deliver(&mut self, id: MessageId, out: &mut Vec<Event>) {
-        if let Some(&Flight { packet: Packet::Raft(Message { to, .. }), cluster, .. }) = self.flight(id) {
+        if let Some(&Flight { packet: Packet::Raft(Message { from, to, .. }), cluster, .. }) = self.flight(id)
+        {
             if !self.accepts(to, cluster) {
+                self.note_refusal(to, from, out);
                 return self.lose(id, LossCause::OtherCluster, out);
             }
             let host = self.host_mut(to);

@@ -50,10 +50,21 @@ impl World {
         !self.accepts(one, self.host(other).and_then(Host::cluster))
     }
 
+    /// Records the first refusal of a sender. The later ones are as frequent as heartbeats.
+    pub(super) fn note_refusal(&mut self, server: ServerId, from: ServerId, out: &mut Vec<Event>) {
+        if !self.refused[slot(server)].contains(from) {
+            self.refused[slot(server)].insert(from);
+            self.record(EventKind::RefusedOtherCluster { server, from }, out);
+        }
+    }
+
     /// Remembers what is committed, which the servers forget in a crash.
     pub(super) fn note_commit(&mut self, event: &EventKind) {
         match *event {
             EventKind::Explained { server, reason: Reason::Committed { index, entry_term, .. } } => {
+                if self.committed.is_none_or(|(term, _)| term < entry_term) {
+                    self.note_conflicts(server);
+                }
                 self.committed = self.committed.max(Some((entry_term, index)));
                 self.known_commits[slot(server)] = index;
             }
@@ -65,22 +76,48 @@ impl World {
                 self.known_commits[slot(server)] = LogIndex::ZERO
             }
             EventKind::Acted(Action::Server(server, ServerAction::SetState(ref state))) => {
+                let term = state.log.get((state.commit.0 as usize).wrapping_sub(1));
+                self.committed = self.committed.max(term.map(|term| (*term, state.commit)));
                 self.known_commits[slot(server)] = state.commit
             }
             _ => {}
         }
     }
 
-    /// Starts a new cluster from the backup. Its voters must be crashed.
-    pub(super) fn restore_backup(&mut self, voters: ServerSet, out: &mut Vec<Event>) {
-        let held = Recovered { snapshot: self.backup.clone(), ..Recovered::empty(Membership::default()) };
-        if let Some(first) = voters.iter().next() {
-            self.start_new_cluster(first, voters, held, out);
+    /// Remembers where each log leaves that of a leader which commits for the first time in its term.
+    fn note_conflicts(&mut self, leader: ServerId) {
+        let committed = self.hosts[slot(leader)].log();
+        for (host, conflict) in self.hosts.iter().zip(&mut self.conflicts) {
+            let log = host.log();
+            if conflict.is_some_and(|(term, index)| log.term_at(index) == Some(term)) {
+                continue;
+            }
+            *conflict = None;
+            for &Entry { index, term, .. } in log.iter().rev() {
+                match committed.term_at(index) {
+                    Some(other) if other == term => break,
+                    Some(_) => *conflict = Some((term, index)),
+                    None => {}
+                }
+            }
         }
     }
 
-    /// Starts a new cluster from the most up-to-date log of its voters, which must be crashed.
-    pub(super) fn force_new_cluster(&mut self, voters: ServerSet, out: &mut Vec<Event>) {
+    /// Starts a new cluster from the backup. Its voters must be crashed.
+    pub(super) fn restore_backup(&mut self, voters: ServerSet, witnesses: ServerSet, out: &mut Vec<Event>) {
+        let held = Recovered { snapshot: self.backup.clone(), ..Recovered::empty(Membership::default()) };
+        if let Some(first) = voters.iter().next() {
+            self.start_new_cluster(first, voters, witnesses, held, out);
+        }
+    }
+
+    /// Starts a new cluster from the most up-to-date log of its voters with data. All its voters must be crashed.
+    pub(super) fn force_new_cluster(
+        &mut self,
+        voters: ServerSet,
+        witnesses: ServerSet,
+        out: &mut Vec<Event>,
+    ) {
         let own = |server: ServerId| {
             let mut held = self.hosts[slot(server)].disk().held().clone();
             // In Raft, the commit index isn't on disk.
@@ -92,17 +129,19 @@ impl World {
             (server, held)
         };
         if let Some((server, held)) =
-            voters.iter().map(own).max_by_key(|(_, held)| HostLog::OnDisk(held).end())
+            voters.difference(witnesses).iter().map(own).max_by_key(|(_, held)| HostLog::OnDisk(held).end())
         {
-            self.start_new_cluster(server, voters, held, out);
+            self.start_new_cluster(server, voters, witnesses, held, out);
         }
     }
 
-    /// Restarts the voters with copies of this disk, which comes from `server` or from the backup.
+    /// Restarts the voters with copies of this disk, which comes from `server` or from the backup. Those that were
+    /// `witnesses` get it, too.
     fn start_new_cluster(
         &mut self,
         server: ServerId,
         voters: ServerSet,
+        witnesses: ServerSet,
         mut held: Recovered,
         out: &mut Vec<Event>,
     ) {
@@ -111,6 +150,12 @@ impl World {
         let is_lost =
             |(term, index): &(_, LogIndex)| log.base_index() < *index && log.term_at(*index) != Some(*term);
         let lost = self.committed.filter(is_lost).map(|(_, index)| index);
+        let mut first = missing.map_or(kept.next(), |(first, _)| first.min(kept.next()));
+        if let Some((term, index)) = self.conflicts[slot(server)]
+            && log.term_at(index) == Some(term)
+        {
+            first = first.min(index);
+        }
         // The terms of the two clusters have nothing to do with each other. With a term that is new to all, the new
         // cluster's entries can't be mistaken for any that exist.
         let term = self.hosts.iter().map(Host::term).fold(log.last_term(), Ord::max).next();
@@ -118,6 +163,7 @@ impl World {
         held.write(DiskWrite::Vote { term, voted_for: Some(server) });
         held.write(DiskWrite::Entries(Entry { index: kept.next(), term, command }.into()));
         self.newest_cluster += 1;
+        self.refused = Default::default();
         let mut restarted = voters;
         for host in &mut self.hosts {
             if voters.contains(host.id()) {
@@ -146,6 +192,12 @@ impl World {
             },
             out,
         );
+        if let Some(last) = lost {
+            self.record(EventKind::LostCommitted { server, first: first.min(last), last }, out);
+        }
+        for server in voters.intersection(witnesses).iter() {
+            self.record(EventKind::WitnessGotData { server }, out);
+        }
         restarted.iter().for_each(|server| self.restart(server, out));
     }
 

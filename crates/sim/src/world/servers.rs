@@ -23,11 +23,18 @@ impl World {
         reason
     }
 
+    fn servers_that(&self, is: fn(&Host) -> bool) -> raft::ServerSet {
+        self.hosts.iter().filter(|host| is(host)).map(Host::id).collect()
+    }
+
+    pub(super) fn witnesses(&self) -> raft::ServerSet {
+        self.servers_that(Host::is_witness)
+    }
+
     /// A server's settings, with what all servers know about each other.
     pub(super) fn config_of(&self, server: ServerId) -> Config {
-        let such = |is: fn(&Host) -> bool| self.hosts.iter().filter(|host| is(host)).map(Host::id).collect();
         let (own, preferred, witnesses) =
-            (self.setup_of(server), such(Host::is_preferred), such(Host::is_witness));
+            (self.setup_of(server), self.servers_that(Host::is_preferred), self.witnesses());
         Config {
             preferred,
             witnesses,
