@@ -418,6 +418,23 @@ fn an_experiment_starts_from_the_end_of_the_file() {
 }
 
 #[test]
+fn a_scenario_without_statements_does_not_pass() {
+    for text in ["", "# elect S1\n", "title Only a setup\nservers 3\n"] {
+        let (status, stdout, stderr) = run_lab("run -", text);
+        assert!(status == 1 && !stdout.contains("passed"), "{text}: {stdout}{stderr}");
+        assert_eq!(object(&run_lab("run --json -", text).1)["passed"], json!(false), "{text}");
+    }
+    assert!(run_lab("run -", "servers 3").1.contains("has no statements"));
+}
+
+#[test]
+fn why_shows_the_first_refusal_of_each_sender_from_another_cluster() {
+    let (_, said, _) = run_lab("run - --why", "servers 3\nelect S1\nforce-new-cluster S3\nwait 2s");
+    assert_eq!(said.matches("S3 refuses a message from S1").count(), 1, "{said}");
+    assert!(said.contains("its cluster has another ID"), "{said}");
+}
+
+#[test]
 fn a_new_cluster_reports_a_loss_exactly_if_the_checks_find_one() {
     for before_backup in ["", "request set x 2\nuntil all value x 2"] {
         for after_backup in
@@ -437,9 +454,8 @@ fn a_new_cluster_reports_a_loss_exactly_if_the_checks_find_one() {
                 let said = said.split_whitespace().collect::<Vec<_>>().join(" ");
                 let is_lost = !after_backup.is_empty()
                     && (recovery.contains("restore") || after_backup.contains("crash"));
-                let found =
-                    ["was committed, and is lost", "Leader Completeness", "No committed entry is lost"]
-                        .map(|words| said.contains(words));
+                let found = [" committed, and ", "Leader Completeness", "No committed entry is lost"]
+                    .map(|words| said.contains(words));
                 assert_eq!(found, [is_lost, is_lost, !is_lost], "{text}\n{said}");
             }
         }

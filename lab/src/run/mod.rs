@@ -32,7 +32,7 @@ With --json, each object has:
 A file that can't be read or parsed has only the first four.
 
 The exit status is 0 if every scenario passed, 1 if an expectation failed, a property was broken
-unexpectedly, or a file can't be read or parsed, and 2 for an invalid command.
+unexpectedly, or a file can't be read or parsed or has no statements, and 2 for an invalid command.
 ";
 
 /// The end of the help text, with the lessons.
@@ -171,5 +171,11 @@ fn play(scenario: &Scenario, mut on_item: impl FnMut(&Experiment, &Item)) -> (Ou
         }
         on_item(now, item);
     });
-    (outcome.expect("what was parsed has a setup that works"), why)
+    let mut outcome = outcome.expect("what was parsed has a setup that works");
+    // Otherwise an empty file, or a pipe from a program that has failed, would pass a script's check.
+    if scenario.lines.is_empty() {
+        let message = "this scenario has no statements, so nothing ran: add one, such as “until a leader”";
+        outcome.failures.push(Failure { line: 0, message: message.to_owned() });
+    }
+    (outcome, why)
 }
