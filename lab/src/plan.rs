@@ -19,7 +19,8 @@ With --json, the object has headline, cluster, sections [{{title, rows, text}}],
 which the page takes as ?plan=
 
 Regions: {}.
-These are Azure's. One of AWS or Google Cloud is taken as the nearest.
+These are Azure's. A city, or a region of another cloud, is taken as the nearest. For sites with
+other names and no --ping, it only says what may fail.
 
 The exit status is 0, or 1 if a value is wrong or a file fails, and 2 for an invalid command.",
         planner::regions().collect::<Vec<_>>().join(", ")
@@ -36,7 +37,7 @@ pub(crate) struct Options {
     /// The product's settings, as in --flags="--election-timeout=2500".
     #[arg(long, value_name = "TEXT")]
     flags: Option<String>,
-    /// The region of each member, with commas: eastus,us-west-2,europe-west1. Or their number.
+    /// The region, city or site of each member, with commas: eastus,us-west-2,Frankfurt. Or their number.
     #[arg(long, value_name = "REGIONS")]
     members: Option<String>,
     /// The regions with clients (default: those of the members).
@@ -95,10 +96,21 @@ fn simulate(options: &Options, platform: &dyn Platform, terminal: &mut Terminal<
         let text = Some(text).filter(|text| !text.trim().is_empty()).ok_or(format!("{name}: it is empty"))?;
         form = form.with(FormField::Ping, text);
     }
-    let mut forecast =
-        Forecast::new(form.read().map_err(|(field, why)| format!("--{}: {why}", field.name()))?);
-    while 0 < forecast.sharpen() {}
-    let report = forecast.report_of(&form).expect("all its work is done");
+    let (report, crash, outcome) = match form.read() {
+        Ok(blueprint) => {
+            let mut forecast = Forecast::new(blueprint);
+            while 0 < forecast.sharpen() {}
+            let crash = forecast.typical_crash().ok_or("this cluster has no new leader after a crash");
+            (forecast.report_of(&form).expect("all its work is done"), crash, Ok(()))
+        }
+        Err((field, why)) => {
+            let error = format!("--{}: {why}", field.name());
+            let Some(report) = form.majority_report() else { return Err(error) };
+            // A script that names regions expects times, so a mistyped one must still fail.
+            let outcome = if form.has_only_own_sites() { Ok(()) } else { Err(error) };
+            (report, Err("a crash needs the round trips between the sites: add --ping"), outcome)
+        }
+    };
     if options.json {
         let PlanReport { headline, cluster, sections, settings, method } = &report;
         let sections: Vec<_> = sections
@@ -110,13 +122,13 @@ fn simulate(options: &Options, platform: &dyn Platform, terminal: &mut Terminal<
     } else {
         print_text(&report, terminal);
     }
-    for (file, text) in [(&options.svg, Some(report.svg())), (&options.scenario, forecast.typical_crash())] {
+    for (file, text) in [(&options.svg, Ok(report.svg())), (&options.scenario, crash)] {
         if let Some(file) = file {
-            let text = text.ok_or(format!("{file}: this cluster has no new leader after a crash"))?;
+            let text = text.map_err(|why| format!("{file}: {why}"))?;
             platform.save(file, &text).map_err(|why| format!("{file}: can't write this file: {why}"))?;
         }
     }
-    Ok(())
+    outcome
 }
 
 fn print_text(report: &PlanReport, terminal: &mut Terminal<'_>) {

@@ -33,3 +33,11 @@ fn a_wrong_value_names_its_option_and_an_unknown_option_is_an_invalid_command() 
     assert!(status == Some(1) && errors.starts_with("--members: “atlantis” is no region"), "{errors}");
     assert_eq!(lab(&["plan", "--regions", "eastus"]).0, Some(2));
 }
+
+#[test]
+fn sites_without_a_round_trip_get_the_answer_about_their_majority() {
+    for (members, status) in [("north,north,south,south", 0), ("eastus,eastus,south,south", 1)] {
+        let (found, text, _) = lab(&["plan", "--members", members]);
+        assert!(found == Some(status) && text.contains("or without south, there is no majority"), "{text}");
+    }
+}

@@ -1,5 +1,7 @@
 //! Finds a product's settings in a command line, YAML, HCL, JSON, environment variables or its log.
 
+use std::collections::BTreeSet;
+
 use crate::blueprint::Reading;
 use crate::product::{Product, Timeouts};
 use crate::times::{exact, micros};
@@ -7,10 +9,11 @@ use crate::times::{exact, micros};
 /// The settings that are read: etcd's two, and that of Consul, Nomad and Vault.
 const TIMEOUTS: [&str; 3] = ["heartbeat-interval", "election-timeout", "raft-multiplier"];
 
-/// The words of a text.
-struct Words<'a>(Vec<&'a str>);
+/// The words of a text, and the number of each one's line.
+struct Words<'a>(Vec<&'a str>, Vec<usize>);
 
-/// The text without its comments: `#`, `//` and `;` to the end of the line, and `/* … */`.
+/// The text without its comments: `#`, `//` and `;` to the end of the line, and `/* … */`. A line that ends in `\` is joined
+/// to the next.
 fn without_comments(text: &str) -> String {
     let (mut kept, mut is_in_block) = (String::new(), false);
     for line in text.lines().filter(|line| !line.trim_start().starts_with(';')) {
@@ -24,8 +27,25 @@ fn without_comments(text: &str) -> String {
                 kept.extend([word, " "]);
             }
         }
+        if kept.ends_with("\\ ") {
+            kept.truncate(kept.len() - 2);
+        } else {
+            kept.push('\n');
+        }
     }
     kept
+}
+
+/// Whether a line is a single command, in which a later flag overrides an earlier one.
+fn is_one_command(line: &str) -> bool {
+    let words: Vec<&str> = line.split_whitespace().skip_while(|word| !word.starts_with("--")).collect();
+    let belongs = |pair: &[&str]| {
+        !pair[0].ends_with([',', ';'])
+            && (pair[1].starts_with("--") || pair[0].starts_with("--") && !pair[0].contains('='))
+    };
+    !words.is_empty()
+        && words.windows(2).all(belongs)
+        && words.iter().filter(|word| word.split('=').next() == Some("--name")).count() < 2
 }
 
 /// Whether a word is this name in any spelling, with any prefix: `ETCD_ELECTION_TIMEOUT`, `leaderElectionTimeout`.
@@ -46,39 +66,91 @@ fn version_in(word: &str) -> Option<(u32, u32)> {
 impl<'a> Words<'a> {
     fn of(text: &'a str) -> Words<'a> {
         let is_between = |sign: char| sign.is_whitespace() || "=:\"'“”,;{}[]\\".contains(sign);
-        Words(text.split(is_between).filter(|word| !word.is_empty()).collect())
+        let words = text.lines().enumerate().flat_map(|(number, line)| {
+            line.split(is_between).filter(|word| !word.is_empty()).map(move |word| (word, number))
+        });
+        let (words, lines) = words.unzip();
+        Words(words, lines)
     }
 
     fn get(&self, at: usize) -> &'a str {
         self.0.get(at).copied().unwrap_or_default()
     }
 
-    /// The position of the last value of a setting, which is the one that counts.
-    fn position(&self, name: &str) -> Option<usize> {
-        let at = self.0.iter().rposition(|word| is_named(word, name))?;
+    /// The position of each value of a setting.
+    fn positions(&self, name: &str) -> Vec<usize> {
         let is = |at: Option<usize>, key| at.is_some_and(|at| is_named(self.get(at), key));
         // In a list, `name` and `value` may stand in either order. Without dashes between its items, the first one shows which.
         let begins_with_value = self.0.iter().find(|word| ["name", "value"].contains(word)) == Some(&"value");
-        let has_value_before = is(at.checked_sub(1), "name") && is(at.checked_sub(3), "value");
-        Some(match is(Some(at + 1), "value") {
-            has_value_after if has_value_before && (begins_with_value || !has_value_after) => at - 2,
-            true => at + 2,
-            false => at + 1,
+        let value = |at: usize| {
+            let has_value_before = is(at.checked_sub(1), "name") && is(at.checked_sub(3), "value");
+            match is(Some(at + 1), "value") {
+                has_value_after if has_value_before && (begins_with_value || !has_value_after) => at - 2,
+                true => at + 2,
+                false => at + 1,
+            }
+        };
+        (0..self.0.len()).filter(|at| is_named(self.get(*at), name)).map(value).collect()
+    }
+
+    fn position(&self, name: &str) -> Option<usize> {
+        self.positions(name).pop()
+    }
+
+    /// The positions of further values after one, in its line: `1000,5000`, or `1 on two servers and 5 on the third`.
+    fn further(&self, value: usize) -> impl Iterator<Item = usize> {
+        let is_setting = |word: &str| {
+            word.contains(['-', '_'])
+                || ["heartbeat", "election", "timeout", "interval"].iter().any(|name| is_named(word, name))
+        };
+        let is_in_sentence =
+            move |at: &usize| self.1.get(*at) == self.1.get(value) && !is_setting(self.get(*at));
+        (value + 1..self.0.len()).take(12).take_while(is_in_sentence).filter(move |at| {
+            let is_unit = |at| ["ms", "s"].contains(&self.get(at));
+            (value + 1..*at).all(|between| is_unit(between) || self.get(between) == self.get(value))
+                || ["and", "or", "but", "vs", "vs."].contains(&self.get(at - 1))
+                || self.get(at - 1).ends_with(')')
+                || ["on", "for"].contains(&self.get(at + 1 + usize::from(is_unit(at + 1))))
         })
     }
 
-    /// A setting of etcd in milliseconds. The log of etcd 3.3 has only the first word of its name.
-    fn milliseconds(&self, name: &str, max: u64) -> Result<Option<u64>, String> {
+    /// Whether one member's command line has a setting, and another's doesn't.
+    fn is_on_some_members(&self, name: &str) -> bool {
+        let lines_with = |is: &dyn Fn(&str) -> bool| -> BTreeSet<usize> {
+            self.0.iter().zip(&self.1).filter(|(word, _)| is(word)).map(|(_, line)| *line).collect()
+        };
+        let (members, with) =
+            (lines_with(&|word| word == "--name"), lines_with(&|word| is_named(word, name)));
+        with.is_subset(&members) && with != members
+    }
+
+    /// The values of a setting at these positions. The last one must be valid; an earlier one may be a template's hole.
+    fn values(
+        &self,
+        positions: &[usize],
+        read: impl Fn(usize) -> Result<u64, String>,
+    ) -> Result<Vec<u64>, String> {
+        positions.last().map(|last| read(*last)).transpose()?;
+        let all = positions
+            .iter()
+            .filter(|at| read(**at).is_ok())
+            .flat_map(|at| [*at].into_iter().chain(self.further(*at)));
+        Ok(all.filter_map(|at| read(at).ok()).collect())
+    }
+
+    /// The values of a setting of etcd, in milliseconds. The log of etcd 3.3 has only the first word of its name.
+    fn milliseconds(&self, name: &str, max: u64) -> Result<Vec<u64>, String> {
         let is_logged =
             |at: &usize| name.split('-').next() == Some(self.get(at - 1)) && self.get(*at).ends_with("ms");
-        let Some(at) = self.position(name).or_else(|| (1..self.0.len()).rfind(is_logged)) else {
-            return Ok(None);
-        };
-        let text =
-            [self.get(at), Some(self.get(at + 1)).filter(|unit| *unit == "s").unwrap_or_default()].concat();
-        let time = micros(&text).filter(|time| time % 1_000 == 0 && (1..=max).contains(&(time / 1_000)));
-        time.map(|time| Some(time / 1_000))
-            .ok_or(format!("{name} is “{text}”: write milliseconds from 1 to {max}"))
+        let mut positions: Vec<usize> = (1..self.0.len()).filter(is_logged).collect();
+        positions.extend(self.positions(name));
+        self.values(&positions, |at| {
+            let text = [self.get(at), Some(self.get(at + 1)).filter(|unit| *unit == "s").unwrap_or_default()]
+                .concat();
+            let time = micros(&text).filter(|time| time % 1_000 == 0 && (1..=max).contains(&(time / 1_000)));
+            time.map(|time| time / 1_000)
+                .ok_or_else(|| format!("{name} is “{text}”: write milliseconds from 1 to {max}"))
+        })
     }
 
     /// A switch, as Go and YAML spell it. A flag without a value is on.
@@ -92,7 +164,7 @@ impl<'a> Words<'a> {
         self.position(name).map(read).transpose()
     }
 
-    fn multiplier(&self, product: Product) -> Result<Option<u64>, String> {
+    fn multipliers(&self, product: Product) -> Result<Vec<u64>, String> {
         let max = product.max_election() / 1_000;
         let read = |at| match self.get(at).parse() {
             Ok(0) if product == Product::Nomad => Ok(1),
@@ -103,7 +175,7 @@ impl<'a> Words<'a> {
                 product.name()
             )),
         };
-        self.position("multiplier").map(read).transpose()
+        self.values(&self.positions("multiplier"), read)
     }
 
     /// The first two numbers of `Consul v1.7.3`, `etcd:3.4.13-0` or `"etcd-version":"3.4.16"`.
@@ -187,19 +259,38 @@ pub(crate) fn read(product: Product, text: &str, reading: &mut Reading) -> Resul
         timeouts.pre_vote = is_on;
         take("Pre-Vote", (if is_on { "on" } else { "off" }).to_owned());
     }
+    // The value for all members, and a remark if it has overridden another.
+    let agreed = |name: &str, mut values: Vec<u64>, default: u64| {
+        let Some(&last) = values.last() else { return Ok(None) };
+        values.extend(words.is_on_some_members(name).then_some(default));
+        let lines: Vec<_> = words.positions(name).into_iter().map(|at| words.1.get(at)).collect();
+        let overrides = matches!(lines[..], [Some(first), .., Some(last)]
+            if first == last && settings.lines().nth(*first).is_some_and(is_one_command));
+        match values.into_iter().find(|value| *value != last) {
+            None => Ok(Some((last, String::new()))),
+            Some(other) if overrides => {
+                Ok(Some((last, format!(", because on one command line it overrides {other}"))))
+            }
+            Some(other) => Err(format!(
+                "{name} is both {other} and {last}, but a plan gives all members the same timeouts. Make a plan for each value"
+            )),
+        }
+    };
     if product.runs_etcd() {
         for (name, max, setting) in [
             ("heartbeat-interval", 10_000, &mut timeouts.heartbeat),
             ("election-timeout", product.max_election(), &mut timeouts.election),
         ] {
-            if let Some(time) = words.milliseconds(name, max)? {
+            if let Some((time, remark)) = agreed(name, words.milliseconds(name, max)?, *setting)? {
                 *setting = time;
-                take(name, exact(1_000 * time));
+                take(name, exact(1_000 * time) + &remark);
             }
         }
-    } else if let Some(times) = words.multiplier(product)? {
+    } else if let Some((times, remark)) =
+        agreed("multiplier", words.multipliers(product)?, timeouts.election / 1_000)?
+    {
         (timeouts.heartbeat, timeouts.election) = (100 * times, 1_000 * times);
-        take("multiplier", times.to_string());
+        take("multiplier", times.to_string() + &remark);
     }
     let Timeouts { heartbeat, election, .. } = timeouts;
     if election < 5 * heartbeat {

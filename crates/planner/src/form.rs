@@ -3,17 +3,19 @@
 use crate::blueprint::{Blueprint, Reading};
 use crate::product::Product;
 use crate::times::{self, exact};
-use crate::{flags, ping, regions, sites};
+use crate::{flags, loose, ping, regions, sites};
 
 /// The limit of each field.
 const MAX_BYTES: usize = 1_000_000;
+/// The site of members of which only the number is known.
+const ONLY_SITE: &str = "site 1";
 
 /// A field of the form.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FormField {
     /// The name of a [`Product`].
     Product,
-    /// The region of each member, with commas between them, or their number.
+    /// The region, city or site of each member, with commas between them, or their number.
     Members,
     /// The regions with clients.
     Clients,
@@ -84,8 +86,11 @@ impl PlanForm {
     /// The regions of the members or of the clients. Without any, clients are beside the members.
     #[must_use]
     pub fn list(&self, field: FormField) -> Vec<&str> {
-        let mut names: Vec<&str> =
-            self.names(field).into_iter().map(|name| regions::nearest(name).unwrap_or(name)).collect();
+        let mut names: Vec<&str> = self.names(field);
+        // A longer list is refused, and looking up a megabyte of names would take long.
+        for name in names.iter_mut().take(PlanForm::MOST_MEMBERS) {
+            *name = regions::nearest(name).unwrap_or(name);
+        }
         if names.is_empty() && field == FormField::Clients {
             for member in self.list(FormField::Members) {
                 if !names.contains(&member) && names.len() < PlanForm::MOST_CLIENTS {
@@ -96,20 +101,25 @@ impl PlanForm {
         names
     }
 
-    /// The names in a list, as they were entered. A number of members is spread over the regions of the example.
+    /// The names in a list, as they were entered. A number of members is in one site: that of the first clients, if any.
     #[must_use]
     pub fn names(&self, field: FormField) -> Vec<&str> {
         let split = |text| str::split(text, ',').map(str::trim).filter(|name| !name.is_empty());
         match self.count().filter(|_| field == FormField::Members) {
             Some(count) => {
-                split(field.example()).cycle().take(count.min(PlanForm::MOST_MEMBERS + 1)).collect()
+                let site = split(self.value(FormField::Clients)).next().unwrap_or(ONLY_SITE);
+                vec![site; count.min(PlanForm::MOST_MEMBERS + 1)]
             }
             None => split(self.value(field)).collect(),
         }
     }
 
-    fn count(&self) -> Option<usize> {
-        self.value(FormField::Members).parse().ok()
+    /// `3` or `3 nodes`
+    pub(crate) fn count(&self) -> Option<usize> {
+        let text = self.value(FormField::Members);
+        let singular = text.trim_end_matches('s');
+        let number = ["node", "member", "server"].iter().find_map(|noun| singular.strip_suffix(noun));
+        number.unwrap_or(text).trim_end().parse().ok()
     }
 
     /// A number for each member. Those that are named alike have the same.
@@ -123,7 +133,8 @@ impl PlanForm {
     #[must_use]
     pub fn has_named_members(&self) -> bool {
         let places = self.places();
-        self.value(FormField::Ping).is_empty() || !places.iter().copied().eq(0..places.len())
+        self.count().is_none()
+            && (self.value(FormField::Ping).is_empty() || !places.iter().copied().eq(0..places.len()))
     }
 
     /// Parses and validates the form.
@@ -137,6 +148,13 @@ impl PlanForm {
 
     /// Parses and validates the form, and notes each value that it takes.
     pub(crate) fn read_into(&self, reading: &mut Reading) -> Result<Blueprint, (FormField, String)> {
+        let mut blueprint = self.read_without_sites(reading)?;
+        self.put_in_sites(&mut blueprint, reading)?;
+        Ok(blueprint)
+    }
+
+    /// Parses and validates all but where the members and the clients are.
+    pub(crate) fn read_without_sites(&self, reading: &mut Reading) -> Result<Blueprint, (FormField, String)> {
         if let Some(field) = FormField::ALL.into_iter().find(|field| MAX_BYTES < self.entered(*field).len()) {
             return Err((field, "this is longer than 1 MB: keep only the lines that matter".to_owned()));
         }
@@ -151,7 +169,7 @@ impl PlanForm {
         let timeouts = flags::read(product, self.value(FormField::Flags), reading)
             .map_err(|why| (FormField::Flags, why))?;
         let (disk, disk_tail) = self.disk(reading)?;
-        let mut blueprint = Blueprint {
+        let blueprint = Blueprint {
             product,
             sites: Vec::new(),
             round_trips: Vec::new(),
@@ -169,19 +187,32 @@ impl PlanForm {
                 return Err((field, format!("name 1 to {max} regions, with commas between them")));
             }
         }
+        Ok(blueprint)
+    }
+
+    fn put_in_sites(
+        &self,
+        blueprint: &mut Blueprint,
+        reading: &mut Reading,
+    ) -> Result<(), (FormField, String)> {
         if self.value(FormField::Ping).is_empty() {
-            let names = self.names(FormField::Members);
-            let members = sites::find(&names, reading)
-                .and_then(|found| sites::check_apart(&names, &found).map(|()| found));
-            let members = members.map_err(|why| (FormField::Members, why))?;
+            let (names, members) = (self.names(FormField::Members), self.list(FormField::Members));
+            if let Some(count) = self.count() {
+                let apart = exact(sites::LOCAL_ROUND_TRIP);
+                let taken = format!(
+                    "{count}, all in {}, {apart} apart. If they are further apart, name their places or paste a ping",
+                    members[0]
+                );
+                reading.push(["members".to_owned(), taken]);
+            } else {
+                sites::find(&names, reading)
+                    .and_then(|found| sites::check_apart(&names, &found))
+                    .map_err(|why| (FormField::Members, why))?;
+            }
             sites::find(&self.names(FormField::Clients), reading).map_err(|why| (FormField::Clients, why))?;
             blueprint.put_in_regions(&members, &self.list(FormField::Clients));
-            reading.extend(
-                self.count()
-                    .map(|count| ["members".to_owned(), format!("{count}, in {}", members.join(", "))]),
-            );
         } else {
-            ping::round_trips(self.value(FormField::Ping))
+            ping::round_trips(self.value(FormField::Ping), reading)
                 .and_then(|results| blueprint.put_by_ping(&results, &self.places(), reading))
                 .map_err(|why| (FormField::Ping, why))?;
             let lost =
@@ -191,7 +222,7 @@ impl PlanForm {
             );
             blueprint.clients.truncate(PlanForm::MOST_CLIENTS);
         }
-        Ok(blueprint)
+        Ok(())
     }
 
     /// The usual time of a write to disk, and the worst in a hundred. A number without a unit counts milliseconds, unless it
@@ -199,7 +230,10 @@ impl PlanForm {
     fn disk(&self, reading: &mut Reading) -> Result<(u64, u64), (FormField, String)> {
         let (mut usual, mut is_in_seconds) = (0, false);
         let mut read = |field: FormField, name: &str| {
-            let text = self.value(field);
+            let loose = loose::times(self.value(field))
+                .filter(|times| times.len() == 1)
+                .and_then(|mut times| times.pop());
+            let text = loose.as_ref().map_or(self.value(field), |loose| &loose.plain);
             if let Some((whole, rest)) = text.split_once(',')
                 && !whole.starts_with('0')
                 && rest.bytes().take_while(u8::is_ascii_digit).count() == 3
@@ -220,8 +254,9 @@ impl PlanForm {
             });
             let time = seconds.or(times::micros(text)).filter(|time| *time <= times::LONGEST);
             let time = time.ok_or_else(|| {
-                (field, format!("“{text}” is no time up to 10 s: write {}", field.example()))
+                (field, format!("“{}” is no time up to 10 s: write {}", self.value(field), field.example()))
             })?;
+            reading.extend(loose.as_ref().and_then(|loose| loose.note(time)));
             let why = match seconds {
                 _ if time < usual => ", because it can't be faster than the usual one".to_owned(),
                 Some(_) => format!(", because {text} looks like seconds. Otherwise write {text} ms"),
@@ -229,7 +264,8 @@ impl PlanForm {
             };
             (usual, is_in_seconds) = (time.max(usual), seconds.is_some());
             reading.extend(
-                (text != field.example() || time < usual).then(|| [name.to_owned(), exact(usual) + &why]),
+                (self.value(field) != field.example() || time < usual)
+                    .then(|| [name.to_owned(), exact(usual) + &why]),
             );
             Ok(usual)
         };
@@ -246,10 +282,10 @@ impl PlanForm {
                 .collect::<Vec<_>>()
                 .join(" ")
         };
-        let value = |field| match (field, self.read()) {
-            (FormField::Ping, _) => {
-                ping::round_trips(self.value(field)).map(milliseconds).unwrap_or_default()
-            }
+        let value = |field| match (field, self.read_without_sites(&mut Reading::new())) {
+            (FormField::Ping, _) => ping::round_trips(self.value(field), &mut Reading::new())
+                .map(milliseconds)
+                .unwrap_or_default(),
             (FormField::Flags, Ok(Blueprint { product, timeouts, .. })) => {
                 // HashiCorp's products lack Pre-Vote by their version, not by a setting.
                 let is_old = !timeouts.pre_vote && !product.runs_etcd();

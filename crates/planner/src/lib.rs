@@ -20,6 +20,8 @@ mod blueprint;
 mod flags;
 mod forecast;
 mod form;
+mod loose;
+mod majority;
 mod ping;
 mod product;
 mod regions;

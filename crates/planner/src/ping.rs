@@ -1,11 +1,13 @@
 //! Reads what `ping` printed, in any language: by its numbers and signs, not by its words.
 
+use crate::blueprint::Reading;
+use crate::loose;
 use crate::times::{LONGEST, micros};
 
 const ADVICE: &str = "Paste its last line, with min/avg/max, or write round trips in ms: 40 80 75";
 
 /// The average of each run of `ping` on Linux, macOS or Windows, and the times that stand alone in a line.
-pub(crate) fn round_trips(text: &str) -> Result<Vec<u64>, String> {
+pub(crate) fn round_trips(text: &str, reading: &mut Reading) -> Result<Vec<u64>, String> {
     let mut all = Vec::new();
     // The first line of a ping whose summary hasn't come yet, and the first line without any time.
     let (mut unfinished, mut foreign) = (None, None);
@@ -22,6 +24,12 @@ pub(crate) fn round_trips(text: &str) -> Result<Vec<u64>, String> {
             (unfinished, has_summary) = (None, true);
         } else if let Some(times) = bare_times(line) {
             all.extend(times?);
+        } else if let Some(times) = loose::times(line) {
+            for loose in times {
+                let time = micros(&loose.plain).unwrap_or(u64::MAX);
+                all.push(time);
+                reading.extend(loose.note(time));
+            }
         } else if has_failed(line) {
             return Err(format!(
                 "a ping has failed in {}. Repeat it, or write its round trip in ms",

@@ -310,7 +310,7 @@ impl Forecast {
     }
 }
 
-fn members(number: usize) -> String {
+pub(crate) fn members(number: usize) -> String {
     format!("{number} member{}", if number == 1 { "" } else { "s" })
 }
 
@@ -324,7 +324,7 @@ fn assumptions_section(blueprint: &Blueprint, reading: Reading) -> ReportSection
     }
 }
 
-fn failures_section(blueprint: &Blueprint) -> ReportSection {
+pub(crate) fn failures_section(blueprint: &Blueprint) -> ReportSection {
     let (all, critical) = (blueprint.members.len(), blueprint.critical_sites());
     let mut text = match blueprint.fault_tolerance() {
         0 => "No member may fail: a majority needs all of them.".to_owned(),

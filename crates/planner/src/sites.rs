@@ -7,7 +7,7 @@ use crate::times::exact;
 use crate::{ping, regions};
 
 /// The round trip inside a region, between its zones.
-const LOCAL_ROUND_TRIP: u64 = 1_000;
+pub(crate) const LOCAL_ROUND_TRIP: u64 = 1_000;
 /// Members with a round trip up to this count as one site.
 pub(crate) const SAME_SITE: u64 = 2_000;
 
@@ -28,10 +28,15 @@ pub(crate) fn find(names: &[&str], reading: &mut Reading) -> Result<Vec<&'static
     let mut one = |name: &str| {
         let spelling = regions::spelling(name);
         let region = regions::nearest(name).ok_or_else(|| {
+            if regions::has_count(name) {
+                return format!(
+                    "“{name}” is no region. Name a place once for each member: Paris,Paris,London"
+                );
+            }
             let fault = if regions::is_of_cloud(&spelling) {
                 "has no near neighbour in our table"
             } else {
-                "is no region"
+                "is no region or city that we know"
             };
             let all = regions::regions().collect::<Vec<_>>().join(", ");
             format!(
@@ -49,7 +54,7 @@ pub(crate) fn find(names: &[&str], reading: &mut Reading) -> Result<Vec<&'static
 
 /// Refuses members in two places that the table has as one.
 pub(crate) fn check_apart(names: &[&str], regions: &[&str]) -> Result<(), String> {
-    let places = places(names);
+    let places: Vec<_> = names.iter().map(|name| regions::place(name)).collect();
     match pairs_below(names.len())
         .find(|&(one, two)| regions[one] == regions[two] && places[one] != places[two])
     {

@@ -266,3 +266,147 @@ fn the_report_repeats_each_value_and_says_what_it_assumes() {
         "{text}"
     );
 }
+
+#[test]
+fn a_city_is_its_nearest_region_in_any_spelling() {
+    for (names, region) in [
+        (
+            "Frankfurt|frankfurt am main|FRA1|EU (Frankfurt)|eu-frankfurt-1|AWS eu_central_1|eucentral1a|Zürich|nbg1-dc3",
+            "Germany West Central",
+        ),
+        ("London|uk-london-1|lon1|London UK|ukwest|eu-west-2 (primary)|azure uksouth", "UK South"),
+        ("US East (N. Virginia)|New York|nyc3|Washington D.C.|us-east4-b", "East US"),
+        ("US East (Ohio)|East US 2|us-east-2", "East US 2"),
+        ("São Paulo|South America (Sao Paulo)", "Brazil South"),
+        ("fr-par-2|Paris", "France Central"),
+    ] {
+        for name in names.split('|') {
+            assert_eq!(
+                form(&[(Members, name)]).read().map(|plan| plan.sites),
+                Ok(vec![region.to_owned()]),
+                "{name}"
+            );
+        }
+    }
+    for name in [
+        "South Central US",
+        "westus3",
+        "europe-west11",
+        "Paris Texas",
+        "2x Paris",
+        "Paris (2)",
+        "London Ontario",
+        "north",
+        "dc1",
+        "a",
+    ] {
+        assert!(form(&[(Members, name)]).read().is_err(), "{name}");
+    }
+    assert_eq!(form(&[(Members, "Frankfurt,fra1,eu-central-1")]).read().unwrap().sites.len(), 1);
+    let text = section(&[(Members, "Frankfurt,London,Paris")], ReportTopic::Assumptions);
+    assert!(text.contains("Paris: France Central, the nearest"), "{text}");
+}
+
+#[test]
+fn each_name_of_a_place_leads_to_the_region_of_its_line() {
+    for (region, places) in
+        include_str!("../neighbours.txt").lines().skip(2).filter_map(|line| line.split_once(": "))
+    {
+        for name in places.split([',', '/']) {
+            assert_eq!(form(&[(Members, name)]).list(Members), [region], "{name}");
+        }
+    }
+}
+
+#[test]
+fn a_loose_time_is_read_and_the_report_says_how() {
+    for (texts, micros) in [
+        ("~12ms|~ 12|about 12 ms|Approx. 12 msec|≈12ms|12ms or so|12 ± 3 ms|12 milliseconds", 12_000),
+        ("<1ms|< 1 ms|<=1ms|under 1ms|less than 1 ms|sub-1ms|0,5-1ms", 1_000),
+        ("10-15ms|10 – 15 ms|10ms to 15ms|between 10 and 15 ms|~10-15|10~15ms", 15_000),
+        (">200ms|200ms+|0.1-0.2 s", 200_000),
+    ] {
+        for text in texts.split('|') {
+            let plan = form(&[(Ping, text), (Disk, text)]).read();
+            assert_eq!(plan.map(|plan| (plan.round_trips[0][1], plan.disk)), Ok((micros, micros)), "{text}");
+        }
+    }
+    for text in ["15-10ms", "~", "~40,80", "about twelve", "10-", "-5"] {
+        assert!(form(&[(Ping, text)]).read().is_err(), "{text}");
+    }
+    let text = section(&[(Ping, "~18ms, < 5ms 10-15ms"), (Disk, "<1ms")], ReportTopic::Assumptions);
+    for words in
+        ["~18ms: 18 ms, as if", "< 5ms: 5 ms, its upper limit", "10-15ms: 15 ms, the upper end", "<1ms: 1 ms"]
+    {
+        assert!(text.contains(words), "{words}: {text}");
+    }
+}
+
+#[test]
+fn sites_without_a_round_trip_are_told_which_of_them_a_majority_needs() {
+    for (members, headline) in [
+        ("north,North,south,south", "Without north or without south, there is no majority."),
+        ("dc1,dc1,dc2", "Without dc1, there is no majority."),
+        ("a,a,b,b,c", "Any one site may fail."),
+        ("fsn1,Falkenstein,nbg1", "Without fsn1, there is no majority."),
+    ] {
+        let form = form(&[(Members, members), (Flags, "--election-timeout=2000")]);
+        let report = form.majority_report().unwrap();
+        assert!(report.headline.starts_with(headline), "{}", report.headline);
+        assert!(form.line().contains("=2000") && report.svg().contains("What may fail"));
+    }
+    for other in [
+        (Ping, "12"),
+        (Disk, "slow"),
+        (Members, "three"),
+        (Members, "2 in Paris, 1 in London"),
+        (Members, "Paris x2, London"),
+    ] {
+        assert_eq!(form(&[(Members, "a,a,b"), other]).majority_report(), None);
+    }
+}
+
+#[test]
+fn a_number_of_members_is_in_one_site() {
+    for (members, clients, site) in
+        [("3", "", "site 1"), ("5 nodes", "", "site 1"), ("3", "London,Paris", "UK South")]
+    {
+        let form = form(&[(Members, members), (Clients, clients)]);
+        let plan = form.read().unwrap();
+        assert!(plan.members.iter().all(|member| plan.sites[*member] == site), "{plan:?}");
+        assert!(form.what_ifs().iter().all(|(_, other)| other.read().is_ok()));
+    }
+    assert!(section(&[(Members, "3")], ReportTopic::Assumptions).contains("3, all in site 1, 1 ms apart"));
+}
+
+#[test]
+fn members_with_different_timeouts_are_refused() {
+    for (product, flags) in [
+        ("etcd", "--election-timeout=A\n--election-timeout=B"),
+        ("etcd", "node1: --election-timeout=A node2: --election-timeout=B"),
+        ("etcd", "--name a --election-timeout A --name b --election-timeout B"),
+        ("etcd", "etcd --election-timeout=A; etcd --election-timeout=B"),
+        ("etcd", "etcd --name a \\\n --election-timeout=B\netcd --name b --election-timeout=A"),
+        ("etcd", "ETCD_ELECTION_TIMEOUT=A ETCD_ELECTION_TIMEOUT=B"),
+        ("etcd", "a:\n  election-timeout: A\nb:\n  electionTimeout: Bms"),
+        ("etcd", "etcdserver: election = Ams\netcdserver: election = Bms"),
+        ("etcd", "--election-timeout=A,A,B"),
+        ("etcd", "heartbeatInterval 100 and electionTimeout A on all, but B for c"),
+        ("etcd", "election-timeout: A (node1), B (node2)"),
+        ("etcd", "election-timeout A ms on node1, B ms on node2"),
+        ("k3s", "--etcd-arg=election-timeout=A, --etcd-arg=election-timeout=B"),
+        ("vault", "performance_multiplier = A\nperformance_multiplier = B"),
+        ("vault", "performance_multiplier = A on two servers and B on the third"),
+    ] {
+        let read = |second| {
+            let flags = flags.replace("=A", "=3000").replace(" A", " 3000").replace(",A", ",3000");
+            form(&[(FormField::Product, product), (Flags, &flags.replace('B', second))]).read()
+        };
+        assert!(read("3000").is_ok(), "{flags}");
+        assert!(read("5000").is_err_and(|(_, why)| why.contains("is both")), "{flags}");
+    }
+    assert!(form(&[(Flags, "etcd --name a --election-timeout=5000\netcd --name b")]).read().is_err());
+    let text =
+        section(&[(Flags, "--election-timeout=900 --election-timeout=2000")], ReportTopic::Assumptions);
+    assert!(text.contains("on one command line it overrides 900"), "{text}");
+}
