@@ -33,11 +33,13 @@ pub struct State {
     /// The alternatives to the form, with their names.
     what_ifs: Vec<(String, PlanForm)>,
     is_shown: bool,
+    /// Whether the round trips are unknown, so that the report only says what may fail.
+    is_without_times: bool,
 }
 
 impl State {
     fn set(&mut self, form: PlanForm) {
-        self.error = None;
+        (self.error, self.is_without_times) = (None, false);
         match form.read() {
             Ok(blueprint) if self.forecast.as_ref().is_some_and(|old| *old.blueprint() == blueprint) => {
                 // Another text may mean the same plan.
@@ -45,7 +47,13 @@ impl State {
                 self.report = report.map(Rc::new).or(self.report.take());
             }
             Ok(blueprint) => (self.forecast, self.other) = (Some(Forecast::new(blueprint)), None),
-            Err(error) => self.error = Some(error),
+            Err(error) => match form.majority_report() {
+                Some(report) => {
+                    (self.forecast, self.other, self.typical_crash) = (None, None, None);
+                    (self.report, self.is_without_times) = (Some(Rc::new(report)), true);
+                }
+                None => self.error = Some(error),
+            },
         }
         (self.what_ifs, self.form) = (form.what_ifs(), form);
     }
@@ -66,7 +74,7 @@ impl Feature for State {
             screen.tools.sites = plan.members.iter().map(|site| plan.sites[*site].clone()).collect();
         }
         self.is_shown = player.scene == Scene::Plan;
-        if self.is_shown && self.forecast.is_none() && self.error.is_none() {
+        if self.is_shown && self.forecast.is_none() && self.error.is_none() && !self.is_without_times {
             self.set(self.form.clone());
         }
     }
@@ -107,7 +115,7 @@ impl Feature for State {
         if let Some(Ok(form)) =
             line.strip_prefix(PREFERENCE_PREFIX).filter(|_| !self.is_set).map(PlanForm::from_line)
         {
-            (self.form, self.forecast, self.error) = (form, None, None);
+            (self.form, self.forecast, self.error, self.is_without_times) = (form, None, None, false);
         }
         line.starts_with(PREFERENCE_PREFIX)
     }

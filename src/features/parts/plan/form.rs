@@ -26,7 +26,10 @@ pub(super) fn form(state: &State, on: &Callback<Command>) -> Html {
         };
         (name, enter(FormField::Product, product.name()))
     };
-    let has_ping = !form.value(FormField::Ping).is_empty();
+    // Members without a region have their clients beside them.
+    let has_regions = form.has_named_members() && !state.is_without_times;
+    let has_clients =
+        form.value(FormField::Ping).is_empty() && (has_regions || !form.value(FormField::Clients).is_empty());
     html! {
         <div class="plan-form" role="group" aria-label="Your cluster">
             <h3>{ "What you run" }</h3>
@@ -35,10 +38,12 @@ pub(super) fn form(state: &State, on: &Callback<Command>) -> Html {
             { field(state, FormField::Flags, "Your flags or version, if any", &product.write(product.defaults()), on) }
             <h3>{ "Members" }</h3>
             { region_menus(state, FormField::Members, !form.has_named_members(), on) }
+            { field(state, FormField::Members, "Or type their cities, your own sites, or a number", FormField::Members.example(), on) }
             { field(state, FormField::Ping, "Or paste what ping printed: 1–2, 1–3, 2–3", "rtt min/avg/max/mdev = …", on) }
-            if !has_ping {
+            if has_clients {
                 <h3>{ "Clients" }</h3>
                 { region_menus(state, FormField::Clients, false, on) }
+                { error(state, FormField::Clients) }
             }
             <h3>{ "A write to disk" }</h3>
             <div class="pair">
@@ -61,10 +66,10 @@ fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<C
         ("region", PlanForm::MOST_CLIENTS)
     };
     let all = &*REGIONS;
-    // A region of AWS or Google Cloud keeps its name, so that the report can say what it was taken for.
+    // A city or a region of another cloud keeps its name, so that the report can say what it was taken for.
     let mut list = state.form.list(field);
     for (region, entered) in list.iter_mut().zip(state.form.names(field)) {
-        if all.contains(&entered) {
+        if !region.replace(' ', "").eq_ignore_ascii_case(&entered.replace(' ', "")) {
             *region = entered;
         }
     }
@@ -74,10 +79,13 @@ fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<C
         plan::Command::Enter(field, if is_count { changed.len().to_string() } else { changed.join(", ") })
     };
     let row = |index: usize| {
-        let items = all
+        let mut items: Vec<(String, Command)> = all
             .iter()
             .map(|&region| (region.to_owned(), with(&|list| list[index] = region).into()))
             .collect();
+        if !all.contains(&list[index]) {
+            items.insert(0, (list[index].to_owned(), with(&|_| {}).into()));
+        }
         menu(
             field.name(),
             if field == FormField::Members { "Region of a member" } else { "Region with clients" },
@@ -90,10 +98,15 @@ fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<C
         let onclick = is_possible.then(|| click(command, on));
         html! { <button type="button" aria-disabled={(!is_possible).then_some("true")} {onclick}>{ words }</button> }
     };
+    let spread = if state.form.value(FormField::Ping).is_empty() {
+        ", in one site"
+    } else {
+        ", spread over the sites"
+    };
     html! {
         <>
             if is_count {
-                <p>{ text::count(list.len() as u64, "member", "members") }{ ", spread over the sites" }</p>
+                <p>{ text::count(list.len() as u64, "member", "members") }{ spread }</p>
             } else {
                 <div class="pair">{ for (0..list.len().min(max)).map(row) }</div>
             }
@@ -101,7 +114,6 @@ fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<C
                 { count(format!("Add a {noun}"), list.len() < max, with(&|list| list.push(list.first().copied().unwrap_or("East US")))) }
                 { count(format!("Remove a {noun}"), 1 < list.len(), with(&|list| _ = list.pop())) }
             </div>
-            { error(state, field) }
         </>
     }
 }

@@ -53,3 +53,11 @@ fn nothing_is_simulated_while_the_plan_is_not_shown() {
     run(&mut page, look::Command::Show(Scene::Lessons));
     assert!(!page.is_busy());
 }
+
+#[test]
+fn sites_without_a_round_trip_get_their_majority_and_with_a_ping_their_times() {
+    let mut page = page("plan=members:north,north,south");
+    assert!(headline(&mut page).starts_with("Without north, there is no majority."));
+    run(&mut page, plan::Command::Enter(FormField::Ping, "~12ms".to_owned()));
+    assert!(headline(&mut page).starts_with("After a crash"));
+}

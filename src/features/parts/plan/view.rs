@@ -59,7 +59,9 @@ fn answer(cx: &FeatureContext<State>, report: &PlanReport, on: &Callback<Command
     html! {
         <>
             <div class="incident-acts">
-                <b>{ "What if?" }</b>
+                if !state.is_without_times {
+                    <b>{ "What if?" }</b>
+                }
                 { for state.what_ifs.iter().enumerate().map(what_if) }
                 <span class="grow" />
                 { cx.view.visible_buttons([plan::Command::CopyLink, plan::Command::Save], on) }
