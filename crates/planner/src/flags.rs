@@ -110,6 +110,8 @@ impl<'a> Words<'a> {
             (value + 1..*at).all(|between| is_unit(between) || self.get(between) == self.get(value))
                 || ["and", "or", "but", "vs", "vs."].contains(&self.get(at - 1))
                 || self.get(at - 1).ends_with(')')
+                || self.get(*at).ends_with(')')
+                    && self.get(at - 1).ends_with(|sign: char| sign.is_ascii_digit())
                 || ["on", "for"].contains(&self.get(at + 1 + usize::from(is_unit(at + 1))))
         })
     }
@@ -145,8 +147,11 @@ impl<'a> Words<'a> {
         let mut positions: Vec<usize> = (1..self.0.len()).filter(is_logged).collect();
         positions.extend(self.positions(name));
         self.values(&positions, |at| {
-            let text = [self.get(at), Some(self.get(at + 1)).filter(|unit| *unit == "s").unwrap_or_default()]
-                .concat();
+            let text = [
+                self.get(at).trim_end_matches(')'),
+                Some(self.get(at + 1)).filter(|unit| *unit == "s").unwrap_or_default(),
+            ]
+            .concat();
             let time = micros(&text).filter(|time| time % 1_000 == 0 && (1..=max).contains(&(time / 1_000)));
             time.map(|time| time / 1_000)
                 .ok_or_else(|| format!("{name} is “{text}”: write milliseconds from 1 to {max}"))
@@ -166,7 +171,7 @@ impl<'a> Words<'a> {
 
     fn multipliers(&self, product: Product) -> Result<Vec<u64>, String> {
         let max = product.max_election() / 1_000;
-        let read = |at| match self.get(at).parse() {
+        let read = |at| match self.get(at).trim_end_matches(')').parse() {
             Ok(0) if product == Product::Nomad => Ok(1),
             Ok(times) if (1..=max).contains(&times) => Ok(times),
             _ => Err(format!(

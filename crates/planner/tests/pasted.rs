@@ -397,6 +397,7 @@ fn members_with_different_timeouts_are_refused() {
         ("k3s", "--etcd-arg=election-timeout=A, --etcd-arg=election-timeout=B"),
         ("vault", "performance_multiplier = A\nperformance_multiplier = B"),
         ("vault", "performance_multiplier = A on two servers and B on the third"),
+        ("etcd", "election-timeout: A (node 3: B)"),
     ] {
         let read = |second| {
             let flags = flags.replace("=A", "=3000").replace(" A", " 3000").replace(",A", ",3000");
