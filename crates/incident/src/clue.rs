@@ -1,5 +1,7 @@
 //! What a line of a log proves, whichever system wrote it.
 
+use std::rc::Rc;
+
 use crate::model::Severity;
 use crate::time::Millis;
 
@@ -74,8 +76,33 @@ pub(crate) enum ClueKind {
     Names(Cause),
     /// It says that this trouble is over.
     Ends(Cause),
-    /// Its line is fatal, or a warning or an error that we don't know.
-    Complains(Severity),
+    /// Its line has a level or a word of trouble.
+    Complains(Alarm),
+    /// A supervisor says that a process has failed, with this status.
+    Exits(Option<u8>),
+    /// A supervisor or the kernel says that a process was killed.
+    IsKilled,
+}
+
+/// How much a line that complains matters.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) struct Alarm {
+    pub(crate) severity: Severity,
+    pub(crate) weight: Weight,
+    /// Whether it leaves no question open: we know its words, or it is less than a warning.
+    pub(crate) is_explained: bool,
+}
+
+/// How likely a line is to say why there is trouble.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Weight {
+    /// A healthy cluster has it, too.
+    Routine,
+    /// It follows from trouble elsewhere.
+    Symptom,
+    Unknown,
+    /// It names a cause.
+    Named,
 }
 
 impl ClueKind {
@@ -88,7 +115,8 @@ impl ClueKind {
 
     /// Whether it makes a [`Remark`], and no [`Proof`].
     pub(crate) fn is_remark(self) -> bool {
-        matches!(self, ClueKind::Names(_) | ClueKind::Ends(_) | ClueKind::Complains(_))
+        use ClueKind::{Complains, Ends, Exits, IsKilled, Names};
+        matches!(self, Names(_) | Ends(_) | Complains(_) | Exits(_) | IsKilled)
     }
 }
 
@@ -100,6 +128,7 @@ pub(crate) enum Cause {
     WrongName,
     /// The other end doesn't say why.
     CertificateRefused,
+    PlainHttp,
     OtherCluster,
     Unresolved,
     NoRoute,
@@ -113,15 +142,37 @@ pub(crate) enum Cause {
     WrongMembers,
     WrongToken,
     AddressChanged,
+    /// The other one has a loopback address, and some have real ones.
+    Loopback,
+    NoSuchAddress,
+    PortInUse,
+    Denied,
+    ReadOnly,
+    Downgrade,
+    TwoBootstraps,
+    OtherExpect,
     NoPeers,
     NoVoter,
     Sealed,
+    /// The process of a Vault starts, which it always does sealed.
+    StartsSealed,
     Quota,
     Overloaded,
     NoLeader,
     /// The first write of a member that starts times out.
     Unpublished,
     Lease,
+}
+
+impl Cause {
+    pub(crate) fn is_symptom(self) -> bool {
+        matches!(self, Cause::NoLeader | Cause::Unpublished)
+    }
+
+    /// Whether a healthy server may also meet it, in a task that doesn't matter.
+    pub(crate) fn needs_exit(self) -> bool {
+        matches!(self, Cause::NoSuchAddress | Cause::PortInUse | Cause::Denied | Cause::ReadOnly)
+    }
 }
 
 /// An answer to a request for a vote.
@@ -222,8 +273,20 @@ pub(crate) struct Remark {
     pub(crate) kind: ClueKind,
     pub(crate) other: Option<usize>,
     pub(crate) line: usize,
-    /// What a complaint says.
-    pub(crate) message: String,
+    /// The number of lines that it stands for.
+    pub(crate) count: usize,
+    /// Whether the system log names its program, and that is none of the cluster.
+    pub(crate) is_foreign: bool,
+    pub(crate) message: Rc<Message>,
+}
+
+/// What a complaint says.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub(crate) struct Message {
+    /// For a sentence. With invented names, it is the template.
+    pub(crate) said: String,
+    /// Without numbers, IDs, addresses and paths.
+    pub(crate) template: String,
 }
 
 /// The proofs between two times. `proofs` must be sorted by time.

@@ -2,7 +2,7 @@
 //!
 //! `clocks` aligns the clocks, `leaders` finds who led, `health` and `contact` find each server's troubles, `gaps` the times
 //! without a leader, `outage` the one that hasn't ended, and `elections` the failed elections. `causes` has the causes that
-//! lines spell out, and `complaints` all other errors. `losses` names the cause of each change of leader, and `insights` and
+//! lines spell out, and `complaints` ranks all errors. `losses` names the cause of each change of leader, and `insights` and
 //! `errors` have the sentences.
 //!
 //! # Invariants
@@ -28,7 +28,7 @@ mod voters;
 use std::collections::BTreeMap;
 
 use crate::clue::{ClueKind, Proof, Remark, Setting, between};
-use crate::model::{Complaint, Episode, EpisodeKind, Incident, Member};
+use crate::model::{Episode, EpisodeKind, Incident, InsightKind, Member};
 use crate::read::{ClusterLogs, Library, Naming, RaftGroup, Roster};
 use crate::time::{Millis, SECOND, WallClock};
 use causes::NamedCause;
@@ -52,7 +52,7 @@ struct Analysis {
     /// In the order of time.
     remarks: Vec<Remark>,
     named: Vec<NamedCause>,
-    complaints: Vec<Complaint>,
+    complaints: Vec<complaints::Group>,
     suffrage: Suffrage,
     troubles: TroubleIndex,
     /// The latest of each kind comes first.
@@ -70,7 +70,7 @@ impl ClusterLogs {
 }
 
 fn incident(roster: Roster, group: RaftGroup) -> Incident {
-    let Roster { members, mut proofs, mut remarks, product, clock, unread, unassigned } = roster;
+    let Roster { members, mut proofs, mut remarks, product, clock, unread, advice, unassigned } = roster;
     let settings: Vec<Setting> = product.into_iter().chain(settings(&proofs)).collect();
     causes::separate_own_clusters(&mut proofs, &mut remarks);
     let may_be_pre_vote = group.library != Library::Hashicorp || !settings.contains(&Setting::PreVote(false));
@@ -82,10 +82,13 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
     remarks.sort_by_key(|remark| remark.at);
     contact::drop_repeats(&mut proofs);
     let suffrage = Suffrage::take(&mut proofs, members.len());
-    let (complaints, unlisted) = complaints::complaints(&remarks);
+    let complaints = complaints::groups(&remarks);
     // Other programs go on complaining when the cluster has long been silent.
-    let telling =
-        remarks.iter().filter(|remark| proofs.is_empty() || !matches!(remark.kind, ClueKind::Complains(_)));
+    let telling = remarks.iter().filter(|remark| {
+        proofs.is_empty()
+            || group.library == Library::Other
+            || matches!(remark.kind, ClueKind::Names(_) | ClueKind::Ends(_))
+    });
     let times = telling
         .filter_map(|remark| remark.at)
         .chain(proofs.iter().flat_map(|proof| [proof.at, proof.latest]));
@@ -131,6 +134,11 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
     episodes.extend(rounds.iter().map(|round| round.episode(&analysis)));
     episodes.extend(outage.iter().flat_map(|outage| outage.episodes(&analysis)));
     episodes.extend(analysis.named.drain(..).flat_map(NamedCause::into_episodes));
+    let worst = insights.iter().max_by_key(|insight| insight.seriousness());
+    let trouble = worst.filter(|worst| InsightKind::Errors < worst.kind).map(|worst| (worst.from, worst.to));
+    let (ranked, complaints, unlisted) =
+        complaints::listed(&complaints::ranked(&analysis.complaints, trouble));
+    notes.extend(advice.map(|advice| format!("No election was read: {advice}.")));
     notes.extend(unread.into_iter().chain(unlisted));
     notes.extend(missing_data_notes(&analysis, unassigned));
     notes.extend(leaders::contradiction(&analysis, &tenures));
@@ -147,8 +155,20 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
         lines.sort_by_key(|line| (times.get(line), *line));
         lines.dedup();
     }
-    let Analysis { system, members, complaints, unchecked_clocks, .. } = analysis;
-    Incident { system, members, insights, episodes, complaints, notes, unchecked_clocks, clock, from, to }
+    let Analysis { system, members, unchecked_clocks, .. } = analysis;
+    Incident {
+        system,
+        members,
+        insights,
+        episodes,
+        ranked,
+        complaints,
+        notes,
+        unchecked_clocks,
+        clock,
+        from,
+        to,
+    }
 }
 
 fn settings(proofs: &[Proof]) -> Vec<Setting> {

@@ -19,6 +19,7 @@
 //! | --- | --- |
 //! | `read` | finds the lines that matter. A table for each system turns them into `Clue`s; `roster` finds who wrote them |
 //! | `infer` | aligns the clocks, and finds the leaders, each server's troubles, the gaps and the failed elections |
+//! | `citations` | chooses the lines that every view quotes |
 //! | `draw` | draws the lanes and the cluster as SVG elements, for the page and for files |
 //! | `replay` | plays the situation as a scenario, with and without a remedy |
 //!
@@ -26,10 +27,12 @@
 //!
 //! - A claim needs lines that prove it; a missing line proves nothing (`tests/law.rs`). Logs are sampled, cut and
 //!   incomplete, and a wrong cause sends an engineer the wrong way.
-//! - No error is passed over in silence: a warning is read, or listed as routine, or becomes a [`Complaint`].
+//! - No error is passed over in silence: each line with a level or a word of trouble is in a [`Complaint`], and their ranking
+//!   needs no table of causes (`tests/quotes.rs`).
 //! - Only `read` knows how a system words its lines (`read/etcd.rs`, `read/hashicorp.rs`, `read/wordings.rs`), so another
 //!   system is one more table, and another cause one more row.
 
+mod citations;
 mod clue;
 mod draw;
 mod infer;
@@ -40,6 +43,7 @@ mod replay_setup;
 mod summary;
 mod time;
 
+pub use citations::Citation;
 pub use draw::{Paint, SvgNode, Window};
 pub use model::{Complaint, Episode, EpisodeKind, Incident, Insight, InsightKind, Member, Quote, Severity};
 pub use read::{ClusterLogs, Naming, RaftGroup, other_packing};

@@ -14,7 +14,9 @@ pub struct Incident {
     pub insights: Vec<Insight>,
     /// The events and intervals on the timeline, in the order of time.
     pub episodes: Vec<Episode>,
-    /// All that is fatal, and then the most frequent warnings and errors that we can't explain.
+    /// The errors and warnings, the most telling first. [`Incident::citations`] quotes them.
+    pub ranked: Vec<Complaint>,
+    /// Those of them that are fatal, or that we can't explain.
     pub complaints: Vec<Complaint>,
     /// How the logs were read, and what they lack.
     pub notes: Vec<String>,
@@ -59,6 +61,8 @@ pub struct Complaint {
 /// The level of a line that complains.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Severity {
+    /// Less than a warning, but with words of trouble.
+    Info,
     /// A warning.
     Warning,
     /// An error.
@@ -72,6 +76,7 @@ impl Severity {
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
+            Severity::Info => "info",
             Severity::Warning => "warning",
             Severity::Error => "error",
             Severity::Fatal => "fatal",
@@ -167,6 +172,12 @@ pub struct Insight {
     pub causes: Vec<usize>,
     /// The lines that prove it.
     pub lines: Vec<usize>,
+    /// The one line that says the most.
+    pub(crate) key_line: Option<usize>,
+    /// Whether it says why, and not only what happened.
+    pub(crate) names_cause: bool,
+    /// Whether it has the last words of a process that didn't come back. They outrank every inference.
+    pub(crate) is_exit: bool,
     pub(crate) replay_setup: Option<ReplaySetup>,
 }
 
@@ -203,15 +214,18 @@ pub enum InsightKind {
     Outage,
 }
 
+impl Insight {
+    pub(crate) fn seriousness(&self) -> (bool, InsightKind, Millis) {
+        (self.is_exit, self.kind, self.to - self.from)
+    }
+}
+
 impl Incident {
     /// The indexes of the most serious insights, in the order of time. Of equal ones, the longer is more serious.
     #[must_use]
     pub fn most_serious(&self, number: usize) -> Vec<usize> {
         let mut indexes: Vec<usize> = (0..self.insights.len()).collect();
-        indexes.sort_by_key(|index| {
-            let Insight { kind, from, to, .. } = self.insights[*index];
-            std::cmp::Reverse((kind, to - from))
-        });
+        indexes.sort_by_key(|index| std::cmp::Reverse(self.insights[*index].seriousness()));
         indexes.truncate(number);
         indexes.sort_unstable();
         indexes

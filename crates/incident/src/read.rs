@@ -1,35 +1,41 @@
 //! Reads files, and keeps the lines that prove something.
 
+mod alarm;
 mod aliases;
 mod archive;
 mod complaint;
 mod etcd;
+mod exits;
+mod file;
 mod finder;
 mod hashicorp;
 mod line;
 mod pattern;
+mod prefix;
 mod products;
 mod remarks;
 mod roster;
 mod segment;
 mod split;
+mod unwrap;
 mod wordings;
 
 use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::clue::{Clue, ClueKind};
-use crate::model::Quote;
+use crate::model::{Quote, Severity};
 use crate::time::{Millis, Timestamp};
 pub use archive::other_packing;
+pub(crate) use exits::LAST_MOMENTS;
+use file::FileState;
 use finder::Finder;
 use line::Origin;
 pub(crate) use pattern::Library;
-use pattern::Mention;
 pub(crate) use roster::Roster;
 use split::Splitter;
 
-/// One Raft group: a whole cluster, or a region of TiKV.
+/// One Raft group: a whole cluster, a region of TiKV, or all lines of a system that we don't know.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct RaftGroup {
     pub(crate) library: Library,
@@ -44,6 +50,7 @@ impl fmt::Display for RaftGroup {
             Library::Hashicorp => ("hashicorp/raft", ""),
             Library::Tikv => ("TiKV", "region"),
             Library::Cockroach => ("CockroachDB", "range"),
+            Library::Other => ("An unknown system", ""),
         };
         out.write_str(name)?;
         self.region.map_or(Ok(()), |region| write!(out, ", {group} {region}"))
@@ -69,6 +76,10 @@ struct UsefulLine {
     source: usize,
     number: u64,
     text: String,
+    /// Errors of the same shape have the same template.
+    shape: u64,
+    /// The number of lines that it stands for.
+    count: usize,
     time: Timestamp,
     origin: Origin,
     /// It means nothing if the origin is unknown.
@@ -93,12 +104,14 @@ pub struct ClusterLogs {
     count: u64,
     /// Whether there are lines of Raft without a time.
     has_untimed_lines: bool,
-    /// What to say if a file is of a system that we don't read.
-    other_system: Option<&'static str>,
+    /// Whether a file is neither empty nor binary.
+    has_text: bool,
+    /// The name of a system whose leaders we can't see, if a file is of one, and what to say about that.
+    other_system: Option<(&'static str, &'static str)>,
     /// The files of archives that can't be read, each with the reason.
     unread: Vec<(String, String)>,
-    /// The beginning of the previous line, whose time a panic gets.
-    previous: Vec<u8>,
+    file: FileState,
+    ignores_causes: bool,
 }
 
 /// An interner: gives each distinct value a number.
@@ -125,7 +138,22 @@ impl<T: Ord + Clone> Interned<T> {
 
 /// Other programs have the words of the other clues, too.
 fn is_telling(kind: ClueKind) -> bool {
-    !matches!(kind, ClueKind::Stops | ClueKind::Adds | ClueKind::Knows | ClueKind::Uses(_))
+    match kind {
+        ClueKind::Complains(alarm) => !alarm.is_explained,
+        _ => !matches!(kind, ClueKind::Stops | ClueKind::Adds | ClueKind::Knows | ClueKind::Uses(_)),
+    }
+}
+
+/// The programs on one host have the same time zone, but not all of them print it: k3s has both kinds in one file.
+fn share_zones(lines: &mut [UsefulLine]) {
+    let zones =
+        lines.iter().filter_map(|line| Some((line.source, line.time.zone.filter(|zone| *zone != 0)?)));
+    let zones: BTreeMap<usize, Millis> = zones.collect();
+    for line in lines.iter_mut().filter(|line| line.time.zone.is_none() && line.time != Timestamp::NONE) {
+        if let Some(zone) = zones.get(&line.source) {
+            (line.time.at, line.time.zone) = (line.time.at - zone, Some(*zone));
+        }
+    }
 }
 
 impl ClusterLogs {
@@ -135,6 +163,13 @@ impl ClusterLogs {
         let mut logs = ClusterLogs::default();
         logs.add("example.log", include_bytes!("../example.log"));
         logs
+    }
+
+    /// Empty logs that are read without the table of causes, to test what is said about a cause that we haven't met.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_causes() -> ClusterLogs {
+        ClusterLogs { ignores_causes: true, ..ClusterLogs::default() }
     }
 
     /// Reads a whole file, or all files in a tar or zip archive.
@@ -152,86 +187,22 @@ impl ClusterLogs {
     pub fn begin(&mut self, name: &str) {
         self.files.push(name.to_owned());
         self.splitter = Splitter::default();
-        self.previous.clear();
+        self.file = FileState::default();
     }
 
     /// Reads the next chunk of the file that [`ClusterLogs::begin`] has begun.
     pub fn push(&mut self, part: &[u8], is_last: bool) {
-        let (finder, mut splitter) = (Finder::default(), std::mem::take(&mut self.splitter));
+        let (finder, mut splitter) = (Finder::new(!self.ignores_causes), std::mem::take(&mut self.splitter));
         self.other_system =
             self.other_system.or_else(|| products::other_system(&part[..part.len().min(20_000)]));
-        let mut each = |line: &[u8], number| {
-            if complaint::level(line).is_some() || finder.find(line).next().is_some() {
-                self.read(&finder, &split::plain(line), number);
-            }
-            if !line.trim_ascii().is_empty() {
-                self.previous.clear();
-                self.previous.extend_from_slice(&line[..line.len().min(200)]);
-            }
-        };
+        let mut each = |line: &[u8], number| self.read_line(&finder, line, number);
         splitter.push(part, &mut each);
         if is_last {
             splitter.finish(&mut each);
             self.count += splitter.count;
-            self.share_zones();
+            self.end_file(&finder);
         }
         self.splitter = splitter;
-    }
-
-    /// The programs on one host have the same time zone, but not all of them print it: k3s has both kinds in one log.
-    fn share_zones(&mut self) {
-        let file = self.files.len().saturating_sub(1);
-        let first = self.lines.partition_point(|line| self.sources.values[line.source].0 < file);
-        let lines = &mut self.lines[first..];
-        let zones =
-            lines.iter().filter_map(|line| Some((line.source, line.time.zone.filter(|zone| *zone != 0)?)));
-        let zones: BTreeMap<usize, Millis> = zones.collect();
-        for line in lines.iter_mut().filter(|line| line.time.zone.is_none() && line.time != Timestamp::NONE) {
-            if let Some(zone) = zones.get(&line.source) {
-                (line.time.at, line.time.zone) = (line.time.at - zone, Some(*zone));
-            }
-        }
-    }
-
-    fn read(&mut self, finder: &Finder, text: &str, number: u64) {
-        let Some((mut hit, origin)) = line::read(finder, text) else { return };
-        let timed = split::time_and_host(text, hit.before.len());
-        if timed.is_none() {
-            self.has_untimed_lines |= !hit.own.is_empty();
-            hit.clues.retain(|clue| clue.kind.is_remark());
-        }
-        let mut word = |mention| {
-            self.words.number(match mention {
-                Mention::Id(id) => (id.to_owned(), false),
-                Mention::Name(name) => (name.to_owned(), true),
-                Mention::Decimal(id) => (format!("{id:x}"), false),
-            })
-        };
-        for (address, other) in &hit.aliases {
-            self.aliases.push((word(Mention::Id(address)), word(*other)));
-        }
-        if timed.is_none() && hit.clues.is_empty() {
-            return;
-        }
-        let own = hit.own.iter().copied().map(&mut word).collect();
-        let clue = |&Clue { kind, other, term }| Clue { kind, other: other.map(&mut word), term };
-        let clues = hit.clues.iter().map(clue).collect();
-        let previous = String::from_utf8_lossy(&self.previous);
-        let (time, host) = timed
-            .or_else(|| split::time_and_host(&previous, previous.len()))
-            .unwrap_or((Timestamp::NONE, ""));
-        let source = self.sources.number((self.files.len() - 1, host.to_owned()));
-        let group = RaftGroup { library: hit.library, region: hit.region };
-        self.lines.push(UsefulLine {
-            source,
-            number,
-            text: text.to_owned(),
-            time,
-            origin,
-            group,
-            own,
-            clues,
-        });
     }
 
     /// Adds logs that were read on their own.
@@ -249,12 +220,38 @@ impl ClusterLogs {
         self.files.extend(other.files);
         self.unread.extend(other.unread);
         self.count += other.count;
+        self.has_text |= other.has_text;
+        self.has_untimed_lines |= other.has_untimed_lines;
+        self.other_system = self.other_system.or(other.other_system);
     }
 
     /// Whether both mention the same server, by its ID or address.
     #[must_use]
     pub fn is_of_same_cluster(&self, other: &ClusterLogs) -> bool {
         other.words.values.iter().any(|word| !word.1 && self.words.numbers.contains_key(word))
+    }
+
+    /// Whether other logs are likely more of the same incident. That of a start that failed mentions no server.
+    #[must_use]
+    pub fn goes_with(&self, other: &ClusterLogs) -> bool {
+        let is_anonymous = |logs: &ClusterLogs| logs.words.values.iter().all(|word| word.1);
+        self.is_of_same_cluster(other)
+            || (is_anonymous(self) || is_anonymous(other))
+                && self.group() == other.group()
+                && other.files.iter().all(|file| !self.files.contains(file))
+    }
+
+    /// The first of the Raft groups, or else one for the errors of any text. Only empty and binary files have none.
+    #[must_use]
+    pub fn group(&self) -> Option<RaftGroup> {
+        let other = RaftGroup { library: Library::Other, region: None };
+        self.groups().first().copied().or(self.has_text.then_some(other))
+    }
+
+    /// Whether a line has the level or the words of a warning, or worse.
+    #[must_use]
+    pub fn has_errors(&self) -> bool {
+        self.lines.iter().any(|line| line.alarm().is_some_and(|alarm| Severity::Warning <= alarm.severity))
     }
 
     /// The Raft groups in the logs, first the one with the most elections.
@@ -297,8 +294,8 @@ impl ClusterLogs {
     pub fn advice(&self) -> Option<&'static str> {
         if self.has_untimed_lines {
             Some("its lines have no times. Copy them with their times, or use kubectl logs --timestamps")
-        } else if self.other_system.is_some() {
-            self.other_system
+        } else if let Some((_, advice)) = self.other_system {
+            Some(advice)
         } else if !self.unread.is_empty() {
             Some("the archive is damaged, encrypted or too large. Unpack it first")
         } else if self.lines.iter().any(|line| line.group.library == Library::Tikv) {

@@ -2,6 +2,7 @@
 
 use std::fmt::Write;
 
+use crate::citations::Citation;
 use crate::model::{Complaint, Incident};
 use crate::read::ClusterLogs;
 
@@ -9,7 +10,7 @@ const MAX_FINDINGS: usize = 20;
 const MAX_QUOTES: usize = 8;
 
 impl Incident {
-    /// An insight, the other findings and the unexplained errors. With the logs, it quotes the insight's lines.
+    /// An insight, the other findings and the errors. With the logs, it quotes their lines.
     #[must_use]
     pub fn markdown(&self, insight: usize, logs: Option<&ClusterLogs>) -> String {
         let shown = &self.insights[insight];
@@ -19,6 +20,13 @@ impl Incident {
             self.system,
             self.clock.span(shown.from, shown.to)
         );
+        // Indented code can't be ended by what a line contains.
+        let cited = |one: &Citation<'_>| format!("    {}\n      ({})", one.text, one.note);
+        let [key, others] =
+            self.citations(insight, logs).map(|all| all.iter().map(cited).collect::<Vec<_>>());
+        if !key.is_empty() {
+            let _ = writeln!(text, "\n{}", key.join("\n"));
+        }
         for (label, sentences) in [("", &shown.detail), ("**Next:** ", &shown.advice)] {
             if !sentences.is_empty() {
                 let _ = writeln!(text, "\n{label}{}", escape(sentences));
@@ -33,7 +41,6 @@ impl Incident {
                 let _ = writeln!(text, "\n**{title}**\n\n{}", rows.join("\n"));
             }
         };
-        // Indented code can't be ended by what a line contains.
         section(
             "Lines",
             quotes
@@ -45,10 +52,7 @@ impl Incident {
         let findings =
             findings.map(|finding| format!("- {} {}", self.moment(finding.from), escape(&finding.headline)));
         section("All findings", findings.filter(|_| 1 < self.insights.len()).collect());
-        let complaint = |one: &Complaint| {
-            format!("- `{}` ({})", one.message.replace('`', "'"), escape(&self.occurrences(one)))
-        };
-        section(Complaint::TITLE, self.complaints.iter().map(complaint).collect());
+        section(Complaint::TITLE, others);
         section("What was read", self.notes.iter().map(|note| format!("- {}", escape(note))).collect());
         text
     }

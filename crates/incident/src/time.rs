@@ -112,8 +112,14 @@ fn calendar(bytes: &[u8], colon: usize) -> Option<(usize, usize, Timestamp)> {
 /// Where the date at the end of a text begins, and its year, month and day.
 fn date_before(text: &[u8]) -> Option<(usize, Option<i64>, i64, i64)> {
     let last = |length: usize| Some((text.len().checked_sub(length)?, &text[text.len() - length..]));
-    if let Some((begin, date @ [_, _, _, _, b'-' | b'/', _, _, b'-' | b'/', _, _])) = last(10) {
+    if let Some((begin, date @ [_, _, _, _, b'-' | b'/' | b'.', _, _, b'-' | b'/' | b'.', _, _])) = last(10) {
         return Some((begin, Some(digits(&date[..4])?), digits(&date[5..7])?, digits(&date[8..])?));
+    }
+    // glog: I20261223.
+    if let Some((begin, [b'I' | b'W' | b'E' | b'F', date @ ..])) = last(9)
+        && let Some(date) = digits(date)
+    {
+        return Some((begin, Some(date / 10_000), date / 100 % 100, date % 100));
     }
     // CockroachDB: I261223.
     if let Some((begin, [b'I' | b'W' | b'E' | b'F', date @ ..])) = last(7)
@@ -183,6 +189,8 @@ pub struct WallClock {
 }
 
 impl WallClock {
+    pub(crate) const UTC: WallClock = WallClock { zone: Some(0), has_year: true, is_missing: false };
+
     /// Whether the lines have times. Otherwise, all times are written as empty texts.
     #[must_use]
     pub fn has_times(self) -> bool {
@@ -259,8 +267,6 @@ fn offset(zone: Millis) -> String {
 mod tests {
     use super::*;
 
-    const UTC: WallClock = WallClock { zone: Some(0), has_year: true, is_missing: false };
-
     fn read(line: &str) -> Timestamp {
         Timestamp::all_in(line).next().expect(line).2
     }
@@ -273,9 +279,10 @@ mod tests {
             "2026-12-23T14:03:35.057+0900",
             "[2026/12/22 23:33:35.057 -05:30]",
             "I261223 05:03:35.057000 14 raft.go",
+            "E20261223 05:03:35.057000 14 raft.cpp",
             r#"{"ts":1798002215.057,"#,
         ] {
-            assert_eq!(UTC.standard(read(line).at), "2026-12-23T05:03:35.057Z", "{line}");
+            assert_eq!(WallClock::UTC.standard(read(line).at), "2026-12-23T05:03:35.057Z", "{line}");
         }
     }
 

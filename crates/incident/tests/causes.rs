@@ -117,7 +117,7 @@ fn all_that_is_fatal_is_listed_however_many_other_errors_there_are() {
         ('a'..='z').map(|letter| line("error", letter).repeat(2) + &line("fatal", letter)).collect();
     let incident = incident(&log);
     assert_eq!(incident.complaints.iter().filter(|one| one.severity == Severity::Fatal).count(), 26);
-    assert!(incident.notes.contains(&"14 rarer warnings and errors are not listed.".to_owned()));
+    assert!(incident.notes.contains(&"14 other warnings and errors are not listed.".to_owned()));
 }
 
 #[test]
@@ -195,12 +195,12 @@ fn the_logs_of_other_systems_are_named() {
 }
 
 #[test]
-fn the_summary_has_the_headline_the_next_step_its_lines_and_the_other_errors() {
+fn the_summary_has_the_headline_the_next_step_and_its_lines() {
     let logs = logs(&files_in("excerpts/disk-full-etcd"));
     let incident = logs.incident(logs.groups()[0], Naming::Own);
     let summary = incident.markdown(incident.worst(), Some(&logs));
     assert!(summary.starts_with(&format!("### {}\n\netcd, 2026-03-04", incident.headline())));
-    for part in ["**Next:** Free space", "\n    kv-1.log:", "- `failed to save Raft hard state"] {
+    for part in ["**Next:** Free space", "\n    kv-1.log:", "UTC\n\n    {\"level\":\"fatal\""] {
         assert!(summary.contains(part), "{part}: {summary}");
     }
 }

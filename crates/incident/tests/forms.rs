@@ -7,7 +7,7 @@ use flate2::write::{DeflateEncoder, GzEncoder};
 use incident::{ClusterLogs, Naming};
 use raft::Dice;
 
-use crate::recordings::{LogFiles, all, logs, named, read};
+use crate::recordings::{LogFiles, all, logs, named, pasted, read};
 
 const PLAIN: [&str; 5] = [
     "etcd-json-quorum-lost",
@@ -72,13 +72,66 @@ fn lines_may_end_in_any_way_and_have_a_number_or_dockers_json_around_them() {
             (1..).zip(text.lines()).map(|(number, line)| format!("\tLine {number}: {line}\n")).collect()
         })
     });
-    let wrapped = |line: &str| {
+    let wrapped = |line: &str| format!("{{\"log\":\"{}\\n\",\"stream\":\"stderr\"}}\n", escaped(line));
+    same(|files| each_file(files, |text| text.lines().map(wrapped).collect()));
+}
+
+fn escaped(line: &str) -> String {
+    line.replace('\\', "\\\\").replace('"', "\\\"").replace('\t', "\\t")
+}
+
+#[test]
+fn json_may_be_indented_or_in_an_array() {
+    let files = named("etcd-json-quorum-lost").files;
+    let indented = |text: &str| {
+        text.replace("{\"level", "{\n  \"level").replace("\",\"", "\",\n  \"").replace("}\n", "\n}\n")
+    };
+    let forms: [&dyn Fn(&str) -> String; 3] =
+        [&indented, &|text| format!("[\n{}\n]", indented(text).replace("}\n{", "},\n{")), &|text| {
+            format!("[{}]", text.trim_end().replace('\n', ","))
+        }];
+    for form in forms {
+        assert_eq!(read(&each_file(&files, form)), read(&files));
+    }
+}
+
+#[test]
+fn lines_may_be_wrapped_by_a_log_shipper_or_exported_as_csv() {
+    let shipped = |server: &str, _, line: &str| {
         format!(
-            "{{\"log\":\"{}\\n\",\"stream\":\"stderr\"}}\n",
-            line.replace('"', "\\\"").replace('\t', "\\t")
+            r#"{{"level": "info", "message": "{}", "kubernetes": {{"pod_name": "{server}"}}}}"#,
+            escaped(line)
         )
     };
-    same(|files| each_file(files, |text| text.lines().map(wrapped).collect()));
+    same(|files| in_one_file(files, shipped));
+    let events = |text: &str| {
+        let events: Vec<String> =
+            text.lines().map(|line| format!("{{\n\"message\": \"{}\"\n}}", escaped(line))).collect();
+        format!("{{\n\"events\": [\n{}\n]\n}}", events.join(",\n"))
+    };
+    same(|files| each_file(files, events));
+    let rows = |files: &LogFiles| {
+        in_one_file(files, |server, _, line| format!("\"{server}\",\"{}\"", line.replace('"', "\"\"")))
+    };
+    same(rows);
+    same(|files| each_file(&rows(files), |text| format!("Host,Message\n{text}")));
+}
+
+#[test]
+fn a_shipper_lends_its_time_host_and_program_to_a_line_that_has_none() {
+    let entry = |program: &str, message: &str| {
+        format!(
+            r#"{{"__REALTIME_TIMESTAMP":"1772618700000000","_HOSTNAME":"kv-1","SYSLOG_IDENTIFIER":"{program}","MESSAGE":"{message}"}}"#
+        )
+    };
+    let log = [
+        entry("etcd", "error listing data dir"),
+        entry("systemd", "etcd.service: Main process exited, code=exited, status=1/FAILURE"),
+    ];
+    assert_eq!(
+        read(&pasted(&log.join("\n"))).unwrap().headline(),
+        "kv-1 exited at 10:05:00 with status 1: it logged “error listing data dir”."
+    );
 }
 
 #[test]

@@ -8,6 +8,7 @@ mod causes;
 mod forms;
 mod law;
 mod names;
+mod quotes;
 mod recordings;
 mod remedies;
 mod sentences;

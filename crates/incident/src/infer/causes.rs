@@ -1,8 +1,9 @@
 //! The causes that lines spell out: what we say about each, whom it concerns, and whether it has ended.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
-use super::health::takes_part;
+use super::health::{sealed_since, takes_part};
 use super::{Analysis, distinct, shortened};
 use crate::clue::Cause::{self, *};
 use crate::clue::{ClueKind, Proof, Remark, between};
@@ -69,6 +70,10 @@ fn row(cause: Cause) -> Row {
         CertificateRefused => link("refused certificate", "a certificate was refused", &[
             ("", "The log of the other end says why: it has expired, is from another CA, or is missing."),
         ]),
+        PlainHttp => link("TLS and plain", "one end spoke TLS, and the other didn't", &[
+            ("etcd", "Compare http:// and https:// in the peer URLs of all members, also in etcdctl member list, and in the endpoints of their clients."),
+            ("", "Compare the TLS settings of both ends, and http:// and https:// in their addresses."),
+        ]),
         OtherCluster => link("other cluster ID", "the cluster IDs differed", &[
             ("", "One side was started as a new cluster. Compare --initial-cluster, --initial-cluster-token and the data directories. Remove that member, delete its data, and add it with --initial-cluster-state existing."),
         ]),
@@ -109,6 +114,31 @@ fn row(cause: Cause) -> Row {
             ("etcd", "Give the member its old address back, or change its flags, its certificate and, with etcdctl member update, its peer URL."),
             ("", "Give the server its old address back, or remove the old peer and let it join anew. Without a majority, recover with peers.json."),
         ]),
+        Loopback => server("loopback address", "couldn't be reached", "its address in the configuration was a loopback address", &[
+            ("Vault", "Set its cluster_addr to an address that the others can reach. Then remove the peer and let it join anew. Without a majority, recover with peers.json."),
+            ("", "Let it advertise an address that the others can reach. Then remove the peer and let it join anew. Without a majority, recover with peers.json."),
+        ]),
+        NoSuchAddress => server("no such address", "couldn't listen", "its host didn't have the address that it should listen on", &[
+            ("", "Compare that address with ip addr. The network may not be up yet, the address may be that of a NAT, or it may have changed."),
+        ]),
+        PortInUse => server("port in use", "couldn't listen", "its port was already in use", &[
+            ("", "Find the process that has the port with ss -ltnp. It is often another instance of the same program."),
+        ]),
+        Denied => server("no permission", "couldn't open a file", "it had no permission for a file", &[
+            ("", "Compare the owner and the mode of that file and its directories with the user of the process, and look for SELinux or a sandbox of systemd."),
+        ]),
+        ReadOnly => server("read-only", "couldn't write", "a file was on a read-only file system", &[
+            ("", "Check the mount of that path, and ProtectSystem in its unit. After errors of a disk, the kernel also makes it read-only: see dmesg."),
+        ]),
+        Downgrade => server("too old", "couldn't join", "its version was older than that of its cluster", &[
+            ("", "Start the newer version again. To go back, restore a snapshot from before the upgrade."),
+        ]),
+        TwoBootstraps => server("own cluster", "didn't add another server", "both were in bootstrap mode, so each was a cluster of one", &[
+            ("", "Remove bootstrap, and give all servers the same bootstrap_expect, which is their number. Keep the data of one, and let the others join without theirs."),
+        ]),
+        OtherExpect => server("other size", "didn't form a cluster", "the servers had different values of bootstrap_expect", &[
+            ("", "Give all servers the same bootstrap_expect, and restart them."),
+        ]),
         NoPeers => server("no peers", "couldn't hold an election", "it knew no peers", &[
             ("Vault", "The cluster was never initialized, or this server has lost its data. Run vault operator init on one server, and check retry_join on the others."),
             ("", "The cluster was never bootstrapped, or this server has lost its data. Check bootstrap_expect, that so many servers have joined, and the data directory."),
@@ -116,7 +146,7 @@ fn row(cause: Cause) -> Row {
         NoVoter => server("no voter", "couldn't hold an election", "it was no voter in its own configuration", &[
             ("", "It was removed, isn't promoted yet, or has a new ID. Compare with operator raft list-peers. Without a majority, recover with peers.json."),
         ]),
-        Sealed => server("sealed", "took no part in Raft", "it was sealed", &[
+        Sealed | StartsSealed => server("sealed", "took no part in Raft", "it was sealed", &[
             ("", "A sealed Vault doesn't vote. Run vault operator unseal on it after each start, or check its auto-unseal."),
         ]),
         Overloaded => server("overloaded", "missed a tick of its timer", "Raft was blocked", &[
@@ -158,7 +188,12 @@ pub(super) fn named_causes(analysis: &Analysis) -> Vec<NamedCause> {
     let mut groups: BTreeMap<_, Vec<(Millis, Remark)>> = BTreeMap::new();
     for remark in &analysis.remarks {
         let (ClueKind::Names(cause), Some(at)) = (remark.kind, remark.at) else { continue };
-        let (cause, by) = if cause == RemovedPeer { (Removed, remark.other) } else { (cause, remark.by) };
+        let (cause, by) = match cause {
+            RemovedPeer => (Removed, remark.other),
+            Loopback => (cause, remark.other),
+            StartsSealed => (Sealed, remark.by),
+            _ => (cause, remark.by),
+        };
         let is_link = row(cause).scope == Scope::Link;
         let remark = Remark {
             by,
@@ -187,10 +222,17 @@ pub(super) fn named_causes(analysis: &Analysis) -> Vec<NamedCause> {
         all.iter().filter(|named| named.cause == OwnCluster).map(|named| named.from).collect();
     all.retain(|named| match named.cause {
         OtherCluster => own.iter().all(|from| MINUTE < (from - named.from).abs()),
-        // A member says so when it is removed, too.
-        Removed => !between(&analysis.proofs, named.to - 30 * SECOND, named.to + SECOND)
-            .iter()
-            .any(|proof| proof.kind == ClueKind::Removes),
+        // A member says so when it is removed, too. That is no trouble, unless it has started again.
+        Removed => {
+            let near = between(&analysis.proofs, named.to - 30 * SECOND, named.to + SECOND);
+            let mut own = near
+                .iter()
+                .rev()
+                .filter(|proof| named.concerns(proof.by))
+                .take_while(|proof| !takes_part(proof));
+            own.any(|proof| proof.kind == ClueKind::Starts)
+                || near.iter().all(|proof| proof.kind != ClueKind::Removes)
+        }
         _ => true,
     });
     all.sort_by_key(|named| named.from);
@@ -227,7 +269,15 @@ impl NamedCause {
             is_lasting: false,
             episodes,
         };
-        named.is_lasting = !named.has_ended(analysis);
+        // A start alone doesn't show that a Vault stays sealed: it may fail, or have another storage than Raft.
+        let is_proven = |(at, remark): &(Millis, Remark)| {
+            remark.kind != ClueKind::Names(StartsSealed)
+                || remark.by.is_some_and(|by| {
+                    analysis.own[by].first().is_some_and(|first| first.at < *at)
+                        && sealed_since(analysis, by, at - 1, analysis.end).is_some()
+                })
+        };
+        named.is_lasting = !named.has_ended(analysis) && remarks.last().is_some_and(is_proven);
         named
     }
 
@@ -236,17 +286,23 @@ impl NamedCause {
         let later = between(&analysis.proofs, self.to + 1, analysis.end);
         let own = || later.iter().filter(|proof| self.pairs.iter().any(|(by, _)| *by == Some(proof.by)));
         let has_leader = |proof: &Proof| matches!(proof.kind, Wins | SeesLeader);
+        let is_end =
+            |remark: &Remark| remark.kind == ClueKind::Ends(self.cause) && Some(self.to) <= remark.at;
         // These lines come again every few seconds.
         let is_quiet = self.to + MINUTE < analysis.end;
         match self.cause {
-            Quota => analysis
-                .remarks
-                .iter()
-                .any(|remark| remark.kind == ClueKind::Ends(Quota) && Some(self.to) <= remark.at),
+            Quota => analysis.remarks.iter().any(is_end),
             OwnCluster => own().any(|proof| proof.kind == SeesLeader),
             Forced | Overloaded | Lease => true,
-            Sealed => own().any(|proof| proof.kind == Starts || takes_part(proof)),
+            Sealed => {
+                own().any(|proof| proof.kind == Starts || takes_part(proof))
+                    || analysis
+                        .remarks
+                        .iter()
+                        .any(|remark| is_end(remark) && remark.by.is_some_and(|by| self.concerns(by)))
+            }
             NoPeers | NoVoter => later.iter().any(has_leader) || own().any(|proof| proof.kind == Reaches),
+            Loopback => later.iter().any(has_leader),
             NoLeader | Unpublished => is_quiet || later.iter().any(has_leader),
             _ if self.row.scope == Scope::Link => {
                 let is_back = |(by, other): &(Option<usize>, Option<usize>)| {
@@ -274,15 +330,21 @@ impl NamedCause {
     pub(super) fn is_of_raft(&self) -> bool {
         match self.row.scope {
             Scope::Link => self.pairs.iter().any(|(_, other)| other.is_some()) || self.cause == OtherCluster,
-            Scope::Server => !matches!(self.cause, NoLeader | Unpublished),
+            Scope::Server => !self.cause.is_symptom(),
             Scope::Cluster => false,
         }
+    }
+
+    /// Whether it says more than the words of a fatal line that has it.
+    pub(super) fn is_reason_to_exit(&self) -> bool {
+        !self.cause.is_symptom() && !matches!(self.cause, Sealed | Lease)
     }
 
     /// How serious it is. While a cluster is set up, some causes are normal.
     pub(super) fn kind(&self) -> Option<InsightKind> {
         Some(match self.cause {
             Lease => InsightKind::Lease,
+            cause if cause.needs_exit() => return None,
             Unpublished if !self.is_lasting => return None,
             NoLeader | Unpublished | Overloaded => InsightKind::Slow,
             _ if self.is_lasting && (self.is_of_raft() || self.cause == Quota) => InsightKind::Failure,
@@ -400,7 +462,9 @@ pub(super) fn separate_own_clusters(proofs: &mut Vec<Proof>, remarks: &mut Vec<R
         kind: ClueKind::Names(OwnCluster),
         other: None,
         line,
-        message: String::new(),
+        count: 1,
+        is_foreign: false,
+        message: Rc::default(),
     };
     remarks.extend([remark(start.at, start.line), remark(win.at, win.line)]);
     // It may be wiped again, and join as it should.

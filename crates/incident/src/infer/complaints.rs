@@ -1,46 +1,106 @@
-//! The errors that we have no row for. This covers the causes that we haven't met.
+//! Groups all errors by their template, and ranks them. This needs no row for a cause, so it covers those that we haven't met.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use super::{Analysis, count, distinct, shortened};
-use crate::clue::{ClueKind, Remark};
+use crate::clue::{Alarm, ClueKind, Remark, Weight};
 use crate::model::{Complaint, Severity};
-use crate::time::Millis;
+use crate::time::{MINUTE, Millis};
 
-/// The most kinds of warnings and errors in the list.
+/// The most errors in the list that we can't explain, and the most that we can.
 const MAX_LISTED: usize = 12;
+/// A cause may show this long before its effect.
+const LEAD_TIME: Millis = 5 * MINUTE;
+/// So few lines were picked by their reader, so all of them are about the trouble.
+const MAX_EXCERPT: usize = 30;
 
-/// The list, and a note about those that it has no room for.
-pub(super) fn complaints(remarks: &[Remark]) -> (Vec<Complaint>, Option<String>) {
-    let mut kinds: BTreeMap<(Severity, &str), Vec<&Remark>> = BTreeMap::new();
+/// The lines of one template.
+pub(super) struct Group {
+    pub(super) complaint: Complaint,
+    pub(super) alarm: Alarm,
+    /// The words of its first line.
+    pub(super) said: String,
+    last: Option<Millis>,
+}
+
+pub(super) fn groups(remarks: &[Remark]) -> Vec<Group> {
+    let mut kinds: BTreeMap<(Alarm, &str), Vec<&Remark>> = BTreeMap::new();
     for remark in remarks {
-        if let ClueKind::Complains(severity) = remark.kind {
-            kinds.entry((severity, &remark.message)).or_default().push(remark);
+        if let ClueKind::Complains(alarm) = remark.kind {
+            kinds.entry((alarm, &remark.message.template)).or_default().push(remark);
         }
     }
-    let complaint = |((severity, message), remarks): ((Severity, &str), Vec<&Remark>)| Complaint {
-        severity,
-        message: message.to_owned(),
-        count: remarks.len(),
-        servers: distinct(remarks.iter().filter_map(|remark| remark.by)),
-        first: remarks.iter().find_map(|remark| remark.at),
-        lines: shortened(remarks.iter().map(|remark| remark.line).collect()),
+    let group = |((alarm, template), remarks): ((Alarm, &str), Vec<&Remark>)| Group {
+        complaint: Complaint {
+            severity: alarm.severity,
+            message: template.to_owned(),
+            count: remarks.iter().map(|remark| remark.count).sum(),
+            servers: distinct(remarks.iter().filter_map(|remark| remark.by)),
+            first: remarks.iter().find_map(|remark| remark.at),
+            lines: shortened(remarks.iter().map(|remark| remark.line).collect()),
+        },
+        alarm,
+        said: remarks[0].message.said.clone(),
+        last: remarks[remarks.len() - 1].at,
     };
-    let mut all: Vec<Complaint> = kinds.into_iter().map(complaint).collect();
-    all.sort_by_key(|one| (one.severity != Severity::Fatal, Reverse((one.count, one.severity)), one.first));
-    let listed = MAX_LISTED + all.partition_point(|one| one.severity == Severity::Fatal);
-    let rest = all.len().checked_sub(listed).filter(|rest| 0 < *rest);
-    all.truncate(listed);
-    (
-        all,
-        rest.map(|rest| {
-            format!(
-                "{} not listed.",
-                count(rest, "rarer warning or error is", "rarer warnings and errors are")
-            )
-        }),
-    )
+    kinds.into_iter().map(group).collect()
+}
+
+/// When the trouble is, if no line of Raft tells: at the last fatal error, or where the most errors are new.
+fn outbreak(groups: &[Group]) -> Option<(Millis, Millis)> {
+    let fatal = groups.iter().filter(|group| group.alarm.severity == Severity::Fatal);
+    if let Some(group) = fatal.max_by_key(|group| group.last) {
+        return group.complaint.first.zip(group.last);
+    }
+    let begin = groups.iter().filter_map(|group| group.complaint.first).min()?;
+    let is_background = |group: &Group| {
+        group.complaint.first < Some(begin + LEAD_TIME) && Some(begin + 2 * LEAD_TIME) < group.last
+    };
+    let news =
+        groups.iter().filter(|group| Severity::Warning <= group.alarm.severity && !is_background(group));
+    let mut firsts: Vec<Millis> = news.filter_map(|group| group.complaint.first).collect();
+    firsts.sort_unstable();
+    let followers = |index: &usize| firsts[*index..].partition_point(|at| *at <= firsts[*index] + MINUTE);
+    (0..firsts.len()).max_by_key(followers).map(|index| (firsts[index], firsts[index]))
+}
+
+/// First the last words of a process, then what is new at the trouble, then what repeats. In each of these, an error that may
+/// be a cause comes before the symptoms.
+pub(super) fn ranked(groups: &[Group], trouble: Option<(Millis, Millis)>) -> Vec<&Group> {
+    let is_excerpt = groups.iter().map(|group| group.complaint.count).sum::<usize>() <= MAX_EXCERPT;
+    let trouble = trouble.or_else(|| outbreak(groups));
+    let mut ranked: Vec<&Group> = groups.iter().collect();
+    ranked.sort_by_key(|Group { complaint, alarm, last, .. }| {
+        let is_fatal = alarm.severity == Severity::Fatal;
+        let is_near = |at: &Option<Millis>| {
+            trouble.zip(*at).is_none_or(|((from, to), at)| (from - LEAD_TIME..=to + MINUTE).contains(&at))
+        };
+        let is_new = is_excerpt || is_near(&complaint.first) || is_fatal && is_near(last);
+        let is_minor = alarm.severity == Severity::Info && alarm.weight < Weight::Named;
+        let repeats = if is_new { 0 } else { complaint.count };
+        let order = (is_fatal && is_new, alarm.weight != Weight::Routine, !is_minor, is_new, alarm.weight);
+        (Reverse((order, repeats, alarm.severity)), complaint.first, complaint.lines[0])
+    });
+    ranked
+}
+
+/// The list, those in it that we can't explain, and a note about those that it has no room for.
+pub(super) fn listed(ranked: &[&Group]) -> (Vec<Complaint>, Vec<Complaint>, Option<String>) {
+    let (mut all, mut unexplained, mut room) = (Vec::new(), Vec::new(), [MAX_LISTED; 2]);
+    for Group { complaint, alarm, .. } in ranked {
+        let room = &mut room[usize::from(alarm.is_explained)];
+        if alarm.severity != Severity::Fatal {
+            let Some(less) = room.checked_sub(1) else { continue };
+            *room = less;
+        }
+        all.push(complaint.clone());
+        unexplained.extend((!alarm.is_explained).then(|| complaint.clone()));
+    }
+    let rest = ranked.len() - all.len();
+    let note =
+        format!("{} not listed.", count(rest, "other warning or error is", "other warnings and errors are"));
+    (all, unexplained, (0 < rest).then_some(note))
 }
 
 impl Analysis {
@@ -50,19 +110,19 @@ impl Analysis {
         &self.remarks[begin..self.remarks.partition_point(|remark| remark.at <= Some(to)).max(begin)]
     }
 
-    /// The most serious complaint of a server between two times, and of those the first.
+    /// The most serious complaint of a server between two times that we can't explain, and of those the first.
     pub(super) fn complaint(&self, server: usize, from: Millis, to: Millis) -> Option<&Remark> {
         let own = self.remarks_between(from, to).iter().filter(|remark| remark.by == Some(server));
-        own.filter(|remark| matches!(remark.kind, ClueKind::Complains(_)))
+        own.filter(|remark| matches!(remark.kind, ClueKind::Complains(alarm) if !alarm.is_explained))
             .min_by_key(|remark| Reverse(remark.kind))
     }
 
     /// What we say for lack of a cause. The logs may say why in a line that we don't know.
     pub(super) fn no_reason(&self) -> &'static str {
-        if self.complaints.is_empty() {
+        if self.complaints.iter().all(|group| group.alarm.is_explained) {
             "the logs don't say why"
         } else {
-            "only the other errors may say why"
+            "only the quoted errors may say why"
         }
     }
 }

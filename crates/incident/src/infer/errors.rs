@@ -1,11 +1,12 @@
 //! The insights about what lines spell out: exits, named causes, Kubernetes' leases, and errors that we don't know.
 
-use super::health::takes_part;
+use super::complaints::{Group, ranked};
 use super::insights::InsightsBuilder;
-use super::losses::{Diagnosis, crash_advice, exit_reason};
+use super::losses::{Diagnosis, crash_advice, exit_reason, last_words};
 use super::{count, lines};
-use crate::clue::{Cause, ClueKind, Proof, between};
+use crate::clue::{Cause, ClueKind, Proof, Remark, Weight};
 use crate::model::{Episode, EpisodeKind, InsightKind, Severity};
+use crate::read::LAST_MOMENTS;
 use crate::summary::times;
 use crate::time::{MINUTE, SECOND};
 
@@ -29,24 +30,46 @@ impl InsightsBuilder<'_> {
                 analysis.troubles.between(from - SECOND, to + SECOND).into_iter().filter(is_own).collect();
             let stops: Vec<&Episode> =
                 troubles.iter().copied().filter(|trouble| trouble.kind == EpisodeKind::Stopped).collect();
-            let is_told = deaths.len() == 1 && stops.iter().any(|stop| self.is_reported(stop));
+            let mut cause = exit_reason(analysis, server, to);
+            let is_told = deaths.len() == 1
+                && self.losses(from - MINUTE, to + MINUTE).any(|loss| loss.key_line == cause.key_line);
             if is_told || troubles.iter().any(|trouble| trouble.kind == EpisodeKind::LostData) {
                 stops.iter().for_each(|stop| self.mark(stop));
                 continue;
             }
-            let mut cause = exit_reason(analysis, server, to);
+            let ends =
+                analysis.remarks_between(to, to + LAST_MOMENTS).iter().filter(|end| end.by == Some(server));
+            let status = ends
+                .clone()
+                .find_map(|end| if let ClueKind::Exits(status) = end.kind { status } else { None });
+            let status = status.map(|status| format!(" with status {status}")).unwrap_or_default();
+            // The supervisor's line isn't the server's own.
+            let last_words = cause.key_line.filter(|_| cause.named.is_empty());
+            for end in ends.filter(|end| Some(end.line) == last_words) {
+                let (summary, advice) = match end.kind {
+                    ClueKind::IsKilled => (
+                        "it was killed",
+                        "Look in the system log for a lack of memory, a watchdog or a time limit.",
+                    ),
+                    ClueKind::Exits(_) => (
+                        "the logs show no error of it before that",
+                        "Add its own lines from just before the exit.",
+                    ),
+                    _ => continue,
+                };
+                (cause.summary, cause.advice) = (summary.to_owned(), advice.to_owned());
+            }
             let what = if deaths.len() == 1 { "exited" } else { "failed at each start" };
             let when = if deaths.len() == 1 {
                 analysis.at(from)
             } else {
                 format!(" from {} on", analysis.time(from))
             };
-            cause.summary = format!("{} {what}{when}: {}.", analysis.name(server), cause.summary);
-            let is_back = between(own, to + SECOND, analysis.end).iter().any(takes_part);
+            cause.summary = format!("{} {what}{when}{status}: {}.", analysis.name(server), cause.summary);
             let exits = (1 < deaths.len())
                 .then(|| format!("It exited {}, last at {}.", times(deaths.len()), analysis.time(to)));
             cause.lines.extend(lines(deaths.iter().copied()));
-            let kind = if is_back { InsightKind::Cause } else { InsightKind::Failure };
+            let kind = if cause.is_exit { InsightKind::Failure } else { InsightKind::Cause };
             self.add(
                 kind,
                 (from, to),
@@ -99,8 +122,8 @@ impl InsightsBuilder<'_> {
     pub(super) fn named_causes(&mut self) {
         let analysis = self.analysis;
         for (index, named) in analysis.named.iter().enumerate() {
-            let is_symptom = matches!(named.cause, Cause::NoLeader | Cause::Unpublished)
-                && self.losses(named.from - LEASE_REACH, named.to).next().is_some();
+            let is_symptom =
+                named.cause.is_symptom() && self.losses(named.from - LEASE_REACH, named.to).next().is_some();
             let Some(kind) = named.kind().filter(|_| !self.told_causes[index] && !is_symptom) else {
                 continue;
             };
@@ -146,34 +169,67 @@ impl InsightsBuilder<'_> {
         }
     }
 
-    /// The first complaint, if it is fatal or if nothing else has gone wrong.
-    pub(super) fn unknown_errors(&mut self) {
+    /// The last fatal line, if it isn't known when or whose process it ended: a panic has no time, and no logger.
+    pub(super) fn fatal_error(&mut self) {
         let analysis = self.analysis;
-        let Some(first) = analysis.complaints.first() else { return };
-        let is_fatal = first.severity == Severity::Fatal;
+        let is_fatal = |remark: &&Remark| matches!(remark.kind, ClueKind::Complains(alarm) if alarm.severity == Severity::Fatal);
+        let fatal: Vec<&Remark> = analysis.remarks.iter().filter(is_fatal).collect();
+        // A panic repeats the line before it.
+        let Some(last) = fatal.last().and_then(|last| fatal.iter().find(|first| first.at == last.at)) else {
+            return;
+        };
         let worst = self.insights.iter().map(|insight| insight.kind).max();
-        if worst.is_some() && (!is_fatal || Some(InsightKind::Cause) <= worst) {
+        let is_told = self.insights.iter().any(|insight| {
+            insight.is_exit
+                || insight.key_line == Some(last.line)
+                || matches!(insight.kind, InsightKind::LostData | InsightKind::Lease)
+        });
+        let mut cause = last_words(analysis, last);
+        cause.is_exit &= !last.is_foreign;
+        if is_told || !cause.is_exit && Some(InsightKind::Cause) <= worst {
             return;
         }
+        let who = match last.by {
+            Some(server) if last.is_foreign => format!("A program on {}", analysis.name(server)),
+            Some(server) => analysis.name(server).to_owned(),
+            None => "A program".to_owned(),
+        };
+        cause.summary = format!("{who} ended with a fatal error: {}.", cause.summary);
+        let (kind, at) = (
+            if cause.is_exit { InsightKind::Failure } else { InsightKind::Cause },
+            last.at.unwrap_or(analysis.end),
+        );
+        self.add(kind, (at, at), String::new(), cause);
+    }
+
+    /// The first error in the ranking, if nothing else has gone wrong.
+    pub(super) fn unknown_errors(&mut self) {
+        let (analysis, leader) = (self.analysis, self.successions.first());
+        if !self.insights.is_empty() {
+            return;
+        }
+        let is_news = |Group { alarm, .. }: &&Group| match leader {
+            Some(_) => !alarm.is_explained,
+            None => alarm.weight != Weight::Routine || Severity::Warning <= alarm.severity,
+        };
+        let Some(group) = ranked(&analysis.complaints, None).into_iter().find(is_news) else { return };
+        let first = &group.complaint;
         let said = |unnamed: &str| {
             let who =
                 if first.servers.is_empty() { unnamed.to_owned() } else { analysis.names(&first.servers) };
-            format!("{who} logged “{}” {}.", first.message, times(first.count))
+            let like = if 1 < first.count && group.said != first.message { ", or the like," } else { "" };
+            format!("{who} logged “{}”{like} {}.", group.said, times(first.count))
         };
-        let summary = match self.successions {
-            [only, ..] if worst.is_none() && !is_fatal => {
+        let summary = match leader {
+            Some(only) => {
                 format!("{} stayed the leader, but {}", analysis.name(only.leader.server), said("a program"))
             }
-            _ => said("A program"),
+            None => said("A program"),
         };
         let advice = "We have no explanation for this message. Search the product's issues for it, and add the logs of all servers from a few minutes before it.".to_owned();
-        let at = first.first.unwrap_or(analysis.end);
-        let cause = Diagnosis { summary, advice, lines: first.lines.clone(), ..Diagnosis::default() };
-        self.add(
-            if is_fatal { InsightKind::Cause } else { InsightKind::Errors },
-            (at, at),
-            String::new(),
-            cause,
-        );
+        let (at, lines) = (first.first.unwrap_or(analysis.end), first.lines.clone());
+        let cause =
+            Diagnosis { summary, advice, key_line: lines.first().copied(), lines, ..Diagnosis::default() };
+        self.add(InsightKind::Errors, (at, at), String::new(), cause);
     }
 }

@@ -4,8 +4,8 @@ use super::leaders::Tenure;
 use super::{Analysis, count, lines};
 use crate::clue::ClueKind::*;
 use crate::clue::{Cause, Delay, LinkError, Proof, Remark, between};
-use crate::model::{Episode, EpisodeKind};
-use crate::read::Library;
+use crate::model::{Episode, EpisodeKind, Severity};
+use crate::read::{LAST_MOMENTS, Library};
 use crate::time::{Millis, SECOND, at_least, duration};
 
 /// A server writes its lines about starting or stopping within this time.
@@ -86,10 +86,10 @@ fn crash(analysis: &Analysis, life: &[Proof], start: &Proof) -> Option<Episode> 
     let has_run = life.iter().any(|proof| takes_part(proof) || proof.kind == Follows);
     // Vault also restarts its Raft within one process.
     let is_new_process = analysis.system != "Vault"
-        || analysis.remarks_between(last.at + 1, start.at).iter().any(|remark| {
-            (remark.by, remark.kind) == (Some(start.by), Names(Cause::Sealed))
-                && Some(last.at + SECOND) < remark.at
-        });
+        || analysis
+            .remarks_between(last.at + 1, start.at)
+            .iter()
+            .any(|remark| is_sealed(remark, start.by) && Some(last.at + SECOND) < remark.at);
     let [name, from, to] = [analysis.name(start.by), &analysis.time(last.at), &analysis.time(start.at)];
     let text = format!("{name} crashed between {from} and {to}: it started without a shutdown.");
     (has_run && is_new_process && !life.iter().any(Proof::is_end)).then(|| {
@@ -153,8 +153,19 @@ fn stop(analysis: &Analysis, server: usize, life: &[Proof], start: Option<&Proof
 
 /// When the process of a Vault started in this time, if it stayed sealed for longer than auto-unseal needs.
 pub(super) fn sealed_since(analysis: &Analysis, server: usize, from: Millis, to: Millis) -> Option<Millis> {
-    let is_start = |remark: &&Remark| (remark.by, remark.kind) == (Some(server), Names(Cause::Sealed));
-    analysis.remarks_between(from + 1, to - 5 * SECOND).iter().find(is_start)?.at
+    // A start that fails has the same lines.
+    let has_failed = |at: Millis| {
+        let near = analysis.remarks_between(at - 2 * SECOND, at + LAST_MOMENTS).iter();
+        near.filter(|remark| remark.by == Some(server))
+            .any(|remark| matches!(remark.kind, Complains(alarm) if alarm.severity == Severity::Fatal))
+    };
+    let starts =
+        analysis.remarks_between(from + 1, to - 5 * SECOND).iter().filter(|remark| is_sealed(remark, server));
+    starts.filter_map(|remark| remark.at).find(|at| !has_failed(*at))
+}
+
+fn is_sealed(remark: &Remark, server: usize) -> bool {
+    remark.by == Some(server) && matches!(remark.kind, Names(Cause::Sealed | Cause::StartsSealed))
 }
 
 /// Slow writes, freezes, and what else was late.

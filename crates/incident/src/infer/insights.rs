@@ -82,6 +82,7 @@ pub(super) fn insights(
     }
     builder.drifts();
     builder.named_causes();
+    builder.fatal_error();
     builder.unknown_errors();
     if builder.insights.is_empty() {
         builder.calm();
@@ -98,7 +99,34 @@ impl<'a> InsightsBuilder<'a> {
         detail: String,
         diagnosis: Diagnosis<'_>,
     ) {
-        let Diagnosis { summary: headline, advice, causes, troubles, named, lines, faults, .. } = diagnosis;
+        let Diagnosis {
+            summary: headline,
+            advice,
+            causes,
+            troubles,
+            named,
+            lines,
+            faults,
+            key_line,
+            is_exit,
+            ..
+        } = diagnosis;
+        let names_cause =
+            key_line.is_some() || kind == InsightKind::Planned || !causes.is_empty() && named.is_empty();
+        // A freeze shows when it is over.
+        let of_trouble = troubles.first().and_then(|trouble| {
+            if trouble.kind == EpisodeKind::StandsStill {
+                trouble.lines.last()
+            } else {
+                trouble.lines.first()
+            }
+        });
+        let proof = if kind == InsightKind::Planned {
+            lines.first().or(of_trouble)
+        } else {
+            of_trouble.or(lines.first())
+        };
+        let key_line = key_line.or(proof.copied().filter(|_| kind != InsightKind::Calm));
         troubles.iter().for_each(|trouble| self.mark(trouble));
         named.into_iter().for_each(|index| self.told_causes[index] = true);
         // A trouble's first and last line say the most.
@@ -106,8 +134,30 @@ impl<'a> InsightsBuilder<'a> {
             troubles.iter().flat_map(|trouble| trouble.lines.first().into_iter().chain(trouble.lines.last()));
         let lines = shortened(ends.copied().chain(lines).collect());
         let replay_setup = self.replay_setup(from, faults);
+        let detail = match (self.analysis.library, self.analysis.product()) {
+            (Library::Other, product) => {
+                let system = product.map_or("this system", |(name, _)| name);
+                format!("{detail} We can't see the leaders of {system}, only its errors.")
+                    .trim_start()
+                    .to_owned()
+            }
+            _ => detail,
+        };
         let [headline, detail] = [headline, detail].map(capitalized);
-        self.insights.push(Insight { kind, from, to, headline, detail, advice, causes, lines, replay_setup });
+        self.insights.push(Insight {
+            kind,
+            from,
+            to,
+            headline,
+            detail,
+            advice,
+            causes,
+            lines,
+            key_line,
+            names_cause,
+            is_exit,
+            replay_setup,
+        });
     }
 
     pub(super) fn mark(&mut self, trouble: &Episode) {
@@ -524,7 +574,7 @@ impl<'a> InsightsBuilder<'a> {
 
     fn calm(&mut self) {
         let analysis = self.analysis;
-        let span = (analysis.proofs.first().map_or(0, |first| first.at), analysis.end);
+        let span = (analysis.proofs.first().map_or(analysis.end, |first| first.at), analysis.end);
         let (summary, lines) = match self.successions.last().map(|only| only.leader) {
             Some(Tenure { server, win: Some(win), lines, .. }) => (
                 format!(
@@ -537,6 +587,10 @@ impl<'a> InsightsBuilder<'a> {
             Some(only) => (
                 format!("The logs show one leader, {}, and no trouble.", analysis.name(only.server)),
                 only.lines.clone(),
+            ),
+            None if analysis.proofs.is_empty() => (
+                "The logs show no error, and no leader.".to_owned(),
+                analysis.remarks.iter().map(|remark| remark.line).collect(),
             ),
             None => ("The logs show no leader, and no cause.".to_owned(), lines(&analysis.proofs)),
         };

@@ -3,10 +3,10 @@
 use super::causes::{NamedCause, Scope};
 use super::elections::Candidacy;
 use super::gaps::Succession;
-use super::health::sealed_since;
+use super::health::{sealed_since, takes_part};
 use super::{Analysis, distinct, lines};
 use crate::clue::ClueKind::*;
-use crate::clue::{Cause, Delay, Proof, VoteAnswer, between};
+use crate::clue::{Cause, Delay, Proof, Remark, VoteAnswer, between};
 use crate::model::{Episode, EpisodeKind};
 use crate::replay_setup::Fault;
 use crate::time::{MINUTE, Millis, SECOND, duration};
@@ -31,6 +31,10 @@ pub(super) struct Diagnosis<'a> {
     pub(super) troubles: Vec<&'a Episode>,
     /// Other lines that prove it.
     pub(super) lines: Vec<usize>,
+    /// The line that spells out the cause.
+    pub(super) key_line: Option<usize>,
+    /// Whether it has the last words of a process that didn't come back.
+    pub(super) is_exit: bool,
     /// What has to happen to our cluster for the same situation.
     pub(super) faults: Vec<(Fault, Millis, Millis)>,
 }
@@ -79,7 +83,14 @@ impl<'a> Diagnosis<'a> {
         let named = &analysis.named[index];
         let (summary, advice, lines) =
             (named.row.reason.to_owned(), named.advice(analysis), named.lines.clone());
-        Diagnosis { summary, advice, lines, named: vec![index], ..Diagnosis::default() }
+        Diagnosis {
+            summary,
+            advice,
+            key_line: lines.first().copied().filter(|_| !named.cause.is_symptom()),
+            lines,
+            named: vec![index],
+            ..Diagnosis::default()
+        }
     }
 
     /// With the cause that lines name for these servers at that time, unless it has a cause of its own.
@@ -91,21 +102,39 @@ impl<'a> Diagnosis<'a> {
         to: Millis,
     ) -> Diagnosis<'a> {
         let is_it = |named: &NamedCause| {
-            named.is_of_raft()
+            // A connection that fails for good is tried again less and less often.
+            let from = if named.is_lasting { from - 30 * SECOND } else { from };
+            // A port that refuses connections looks like a dead server, but here it is our own.
+            (self.causes.is_empty() || named.cause == Cause::Loopback)
                 && named.kind().is_some()
                 && named.touches(from, to)
-                && servers.iter().any(|server| named.concerns(*server))
+                && (named.cause == Cause::Loopback || servers.iter().any(|server| named.concerns(*server)))
         };
-        let found = analysis.named.iter().position(is_it);
-        let Some(index) = found.filter(|_| self.causes.is_empty() && !self.is_planned) else { return self };
+        let of_raft = analysis.named.iter().position(|named| named.is_of_raft() && is_it(named));
+        let of_link = || {
+            analysis
+                .named
+                .iter()
+                .position(|named| named.row.scope == Scope::Link && named.is_lasting && is_it(named))
+        };
+        let Some(index) = of_raft.or_else(of_link).filter(|_| !self.is_planned) else { return self };
         let (named, because) = (&analysis.named[index], Diagnosis::named(analysis, index));
         let reason = match named.row.scope {
+            // They may be those of clients, so no line proves that this is the cause.
+            Scope::Link if of_raft.is_none() => format!("connections failed then, as {}", because.summary),
             Scope::Link => because.summary,
             _ => format!("{} {}, as {}", analysis.names(&named.servers()), named.row.effect, because.summary),
         };
-        self.summary = if self.is_unknown { reason } else { format!("{}, because {reason}", self.summary) };
+        let word = if of_raft.is_some() { "because" } else { "and" };
+        self.summary = if self.is_unknown { reason } else { format!("{}, {word} {reason}", self.summary) };
         self.lines.extend(because.lines);
-        Diagnosis { advice: because.advice, named: because.named, is_unknown: false, ..self }
+        Diagnosis {
+            advice: because.advice,
+            named: because.named,
+            key_line: because.key_line,
+            is_unknown: false,
+            ..self
+        }
     }
 }
 
@@ -426,7 +455,7 @@ impl<'a> LeaderLoss<'a> {
             detail: self
                 .analysis
                 .complaint(self.leader, self.at - 10 * SECOND, self.at + SECOND)
-                .map(|last| format!("{} logged “{}” then.", self.name, last.message)),
+                .map(|last| format!("{} logged “{}” then.", self.name, last.message.said)),
             troubles: self
                 .analysis
                 .troubles
@@ -497,26 +526,36 @@ pub(super) fn stopped<'a>(
     Some(Diagnosis { causes, troubles: stops, ..cause })
 }
 
-/// Why a server exited at this time: a named cause, or else its last words.
+/// Why a server exited at this time.
 pub(super) fn exit_reason<'a>(analysis: &Analysis, server: usize, at: Millis) -> Diagnosis<'a> {
-    let last = analysis.complaint(server, at - 2 * SECOND, at + SECOND);
-    let is_it = |named: &NamedCause| match named.row.scope {
-        Scope::Server => {
-            named.concerns(server)
-                && named.is_of_raft()
-                && named.kind().is_some()
-                && named.touches(at - 2 * SECOND, at + SECOND)
-        }
-        _ => last.is_some_and(|last| named.lines.contains(&last.line)),
+    let Some(last) = analysis.complaint(server, at - 2 * SECOND, at + SECOND) else {
+        return Diagnosis { summary: "it met a fatal error".to_owned(), ..Diagnosis::default() };
     };
-    analysis.named.iter().position(is_it).map_or_else(
-        || Diagnosis {
-            summary: last.map_or("it met a fatal error".to_owned(), |last| format!("it logged “{}”", last.message)),
-            advice: "We have no explanation for this message. Read the lines before it, and search the product's issues for it.".to_owned(),
-            ..Diagnosis::default()
-        },
-        |index| Diagnosis::named(analysis, index),
-    )
+    last_words(analysis, last)
+}
+
+/// The cause that a fatal line names, or else its words.
+pub(super) fn last_words<'a>(analysis: &Analysis, last: &Remark) -> Diagnosis<'a> {
+    let is_in_line = |named: &NamedCause| named.lines.contains(&last.line) && named.is_reason_to_exit();
+    // After these, a process may end with a line that says less.
+    let is_just_before = |named: &NamedCause| {
+        matches!(named.cause, Cause::DiskFull | Cause::Corrupt | Cause::Removed)
+            && last.by.is_some_and(|server| named.concerns(server))
+            && last.at.is_some_and(|at| named.touches(at - 2 * SECOND, at + SECOND))
+    };
+    let named =
+        analysis.named.iter().position(is_in_line).or_else(|| analysis.named.iter().position(is_just_before));
+    let unknown = || Diagnosis {
+        summary: format!("it logged “{}”", last.message.said),
+        advice: "Read the lines before this message, and search the product's issues for it.".to_owned(),
+        lines: vec![last.line],
+        ..Diagnosis::default()
+    };
+    let is_back = last.by.zip(last.at).is_some_and(|(server, at)| {
+        between(&analysis.own[server], at + SECOND, analysis.end).iter().any(takes_part)
+    });
+    let reason = named.map_or_else(unknown, |index| Diagnosis::named(analysis, index));
+    Diagnosis { key_line: Some(last.line), is_exit: !is_back, ..reason }
 }
 
 /// Asks for the logs of those of these servers that have none.

@@ -1,13 +1,15 @@
 //! Finds the warnings and errors of any program, and makes lines that say the same equal.
 
 use super::pattern::field;
+use super::prefix;
 use crate::model::Severity;
+use crate::time::Timestamp;
 
 /// The level is within this many bytes, also after a prefix.
 const HEAD_BYTES: usize = 300;
-const MAX_MESSAGE_CHARS: usize = 180;
+const MAX_MESSAGE_CHARS: usize = 240;
 
-/// The level of a line if it is a warning or worse, and where the word for it ends.
+/// The level of a line, and where the word for it ends.
 pub(super) fn level(line: &[u8]) -> Option<(Severity, usize)> {
     let head = &line[..line.len().min(HEAD_BYTES)];
     let (mut end, mut previous): (usize, &[u8]) = (0, &[]);
@@ -20,9 +22,11 @@ pub(super) fn level(line: &[u8]) -> Option<(Severity, usize)> {
         let word = &word[usize::from(is_escape)..];
         let is_level = match word {
             [_] => after.starts_with(b" | ") || is_klog_date(after),
-            b"panic" if after.starts_with(b": ") => true,
+            b"panic" | b"fatal" if after.starts_with(b": ") || after.starts_with(b" error: ") => true,
+            b"panicked" if after.starts_with(b" at ") => true,
             _ => {
-                previous == b"level"
+                matches!(previous, b"level" | b"lvl" | b"severity")
+                    || matches!((before, after), ([.., b'['], [b']', ..]) | ([.., b'<'], [b'>', ..]))
                     || word.iter().all(u8::is_ascii_uppercase)
                     || after.starts_with(b"\t")
                     || after.starts_with(b"\\t")
@@ -30,10 +34,15 @@ pub(super) fn level(line: &[u8]) -> Option<(Severity, usize)> {
         };
         if is_level {
             match &*word.to_ascii_lowercase() {
-                b"w" | b"warn" | b"warning" => return Some((Severity::Warning, end)),
-                b"e" | b"err" | b"error" => return Some((Severity::Error, end)),
-                b"c" | b"f" | b"fatal" | b"panic" => return Some((Severity::Fatal, end)),
-                b"i" | b"n" | b"d" | b"info" | b"debug" | b"trace" => return None,
+                b"w" | b"wrn" | b"warn" | b"warning" => return Some((Severity::Warning, end)),
+                b"e" | b"err" | b"erro" | b"error" | b"severe" | b"crit" | b"critical" | b"emer" => {
+                    return Some((Severity::Error, end));
+                }
+                b"c" | b"f" | b"ftl" | b"fata" | b"fatal" | b"panic" | b"panicked" => {
+                    return Some((Severity::Fatal, end));
+                }
+                b"i" | b"n" | b"d" | b"inf" | b"info" | b"information" | b"notice" | b"dbg" | b"debug"
+                | b"trc" | b"trace" => return Some((Severity::Info, end)),
                 _ => {}
             }
         }
@@ -44,15 +53,43 @@ pub(super) fn level(line: &[u8]) -> Option<(Severity, usize)> {
 /// What follows the level in the lines of Kubernetes and CockroachDB: `0304 10:05:00`, perhaps with a year.
 pub(super) fn is_klog_date(text: &[u8]) -> bool {
     let digits = text.iter().take_while(|byte| byte.is_ascii_digit()).count();
-    matches!((digits, &text[digits..]), (4 | 6, [b' ', _, _, b':', ..]))
+    matches!((digits, &text[digits..]), (4 | 6 | 8, [b' ', _, _, b':', ..]))
 }
 
-/// The message of a line and its error, without numbers, IDs, addresses and paths.
-pub(crate) fn message(line: &str) -> String {
-    let rest = level(line.as_bytes()).map_or(line, |(_, end)| &line[end..]);
-    let said = field(line, "msg").or(field(line, "@message")).unwrap_or_else(|| sentence(rest));
-    let error = field(line, "error").or(field(line, "err")).filter(|error| !error.is_empty());
-    let text = error.map_or(said.to_owned(), |error| format!("{said}: {error}")).replace("\\\"", "\"");
+/// A line without the prefixes of other programs, and without the time that it begins with.
+pub(super) fn body(line: &str) -> &str {
+    let line = prefix::from_syslog(line).map_or(line, |(_, written)| written);
+    let line =
+        prefix::host_without_time(line).and_then(|_| line.split_once("| ")).map_or(line, |(_, rest)| rest);
+    let time = Timestamp::all_in(line).next().filter(|(begin, ..)| line[..*begin].split(' ').count() <= 2);
+    time.map_or(line, |(_, end, _)| &line[end..]).trim_start_matches([' ', '\t', ']'])
+}
+
+/// The message of a line and its error.
+pub(super) fn said(line: &str) -> String {
+    // A level that is a word of the sentence belongs to it.
+    let is_apart = |(_, end): &(Severity, usize)| {
+        let head = &line[..*end];
+        !head.ends_with("panicked")
+            && !(line[*end..].starts_with([':', ' ']) && ["panic", "fatal"].contains(&body(head)))
+    };
+    let rest = level(line.as_bytes()).filter(is_apart).map_or_else(|| body(line), |(_, end)| &line[end..]);
+    let said = ["msg", "@message", "message"]
+        .iter()
+        .find_map(|name| field(line, name))
+        .filter(|said| !said.is_empty());
+    let said = said.unwrap_or_else(|| sentence(rest));
+    // HashiCorp's logger puts a bar before each line of a long error.
+    let long = line.split_once("error= | ").map(|(_, error)| error);
+    let error = long
+        .or(field(line, "error"))
+        .or(field(line, "err"))
+        .filter(|error| !error.is_empty() && !said.contains(error));
+    error.map_or(said.to_owned(), |error| format!("{said}: {error}")).replace("\\\"", "\"")
+}
+
+/// A message without numbers, IDs, addresses and paths.
+pub(super) fn template(text: &str) -> String {
     let is_in_word = |c: char| c.is_alphanumeric() || "-_.:/@%µ".contains(c);
     let mut masked = String::new();
     for part in text.split_inclusive(|c| !is_in_word(c)) {
@@ -61,10 +98,21 @@ pub(crate) fn message(line: &str) -> String {
         masked += if is_variable(word) && !is_logger { "…" } else { word };
         masked += &part[word.len()..];
     }
-    match masked.char_indices().nth(MAX_MESSAGE_CHARS) {
-        Some((end, _)) => format!("{}…", &masked[..end]),
-        None => masked.trim_end().to_owned(),
+    shortened(&masked)
+}
+
+/// A long message loses its middle, because the reason comes last.
+pub(super) fn shortened(text: &str) -> String {
+    let text = text.trim_end();
+    if text.chars().count() <= MAX_MESSAGE_CHARS {
+        return text.to_owned();
     }
+    let half = MAX_MESSAGE_CHARS / 2;
+    format!(
+        "{}…{}",
+        &text[..text.floor_char_boundary(half)],
+        &text[text.floor_char_boundary(text.len() - half)..]
+    )
 }
 
 /// The words after the level, up to the fields.
@@ -74,12 +122,15 @@ fn sentence(rest: &str) -> &str {
         _ if is_klog_date(rest.as_bytes()) => rest.split_once("] ").map_or(rest, |(_, rest)| rest),
         _ => rest,
     };
-    let rest = rest.split_once("\",\"stream\":").map_or(rest, |(inside_docker_json, _)| inside_docker_json);
     let is_name =
         |name: &str| !name.is_empty() && name.chars().all(|c| c.is_alphabetic() || "-_".contains(c));
-    let has_field = |at: &usize| rest[at + 1..].split_once('=').is_some_and(|(name, _)| is_name(name));
+    // In `exited, code=killed`, the sentence goes on.
+    let has_field = |at: &usize| {
+        let is_field = |(name, _): (&str, &str)| is_name(name);
+        rest[at + 1..].split_once('=').is_some_and(is_field) && rest[..*at].ends_with(|c| c != ',')
+    };
     let fields = rest.match_indices(' ').map(|(at, _)| at).find(has_field).unwrap_or(rest.len());
-    rest[..fields].trim_matches([' ', ']', '|', ':', '"'])
+    rest[..fields].trim_start_matches([' ', ']', '>', '|', ':', '"']).trim_end_matches([' ', '|', ':', '"'])
 }
 
 fn is_variable(word: &str) -> bool {
@@ -102,8 +153,11 @@ mod tests {
             r#"E0304 10:05:00.1 7 a.go:1] "lost 7a1f" err="open /a/b: EOF""#,
         ] {
             assert_eq!(level(line.as_bytes()).map(|(severity, _)| severity), Some(Severity::Error), "{line}");
-            assert_eq!(message(line), "lost …: open …: EOF", "{line}");
+            assert_eq!(template(&said(line)), "lost …: open …: EOF", "{line}");
         }
-        assert_eq!(level(b"2026-03-04T10:05:00Z [INFO]  agent: ERROR is a word here"), None);
+        assert_eq!(
+            level(b"2026-03-04T10:05:00Z [INFO]  agent: ERROR is a word here"),
+            Some((Severity::Info, 26))
+        );
     }
 }

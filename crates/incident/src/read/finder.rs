@@ -1,5 +1,6 @@
 //! Finds the few lines of a log that matter.
 
+use super::alarm::Alarms;
 use super::pattern::{Hit, Library, Pattern};
 use super::wordings::{self, Wording};
 use super::{etcd, hashicorp};
@@ -17,6 +18,7 @@ pub(super) struct Finder {
     /// A slot has the index in `known` of the first words with this hash, plus one.
     slots: Vec<u16>,
     known: Vec<(&'static str, Meaning)>,
+    pub(super) alarms: Alarms,
 }
 
 const KEY: usize = 8;
@@ -30,14 +32,15 @@ fn slot_of((words, _): &(&str, Meaning)) -> usize {
     slot(words.as_bytes().first_chunk().expect("a test checks the length of all wordings"))
 }
 
-impl Default for Finder {
-    fn default() -> Finder {
+impl Finder {
+    pub(super) fn new(has_causes: bool) -> Finder {
+        let causes = if has_causes { wordings::CAUSES } else { &[] };
         let of = |library, table: &'static [Pattern]| {
             table.iter().map(move |pattern| (pattern.0, Meaning::Pattern(library, pattern)))
         };
         let mut known: Vec<_> = of(Library::Etcd, etcd::PATTERNS)
             .chain(of(Library::Hashicorp, hashicorp::PATTERNS))
-            .chain(wordings::CAUSES.iter().map(|wording| (wording.0, Meaning::Cause(wording))))
+            .chain(causes.iter().map(|wording| (wording.0, Meaning::Cause(wording))))
             .chain(wordings::ROUTINE.iter().map(|words| (*words, Meaning::Routine)))
             .collect();
         let mut slots = vec![0; 1 << 14];
@@ -45,11 +48,9 @@ impl Default for Finder {
         for (index, words) in known.iter().enumerate().rev() {
             slots[slot_of(words)] = index as u16 + 1;
         }
-        Finder { slots, known }
+        Finder { slots, known, alarms: Alarms::default() }
     }
-}
 
-impl Finder {
     /// The known words in a line from left to right, each with where it begins.
     pub(super) fn find<'a>(&'a self, line: &'a [u8]) -> impl Iterator<Item = (usize, Meaning)> {
         let slots = line.array_windows().map(slot).enumerate().filter(|(_, slot)| self.slots[*slot] != 0);
@@ -82,7 +83,7 @@ mod tests {
 
     #[test]
     fn every_wording_is_found_in_a_line() {
-        let finder = Finder::default();
+        let finder = Finder::new(true);
         for (words, _) in &finder.known {
             assert!(finder.find(format!("12:00 {words} x").as_bytes()).any(|(at, _)| at == 6), "{words}");
         }

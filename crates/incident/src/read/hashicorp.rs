@@ -3,7 +3,7 @@
 
 use super::pattern::{Hit, Mention, Pattern, field, is_wildcard, link_error, number, short, word};
 use crate::clue::ClueKind::*;
-use crate::clue::{Clue, ClueKind, Delay, LinkError, Setting, VoteAnswer};
+use crate::clue::{Cause, Clue, ClueKind, Delay, LinkError, Setting, VoteAnswer};
 
 #[rustfmt::skip]
 pub(super) const PATTERNS: &[Pattern] = &[
@@ -23,6 +23,7 @@ pub(super) const PATTERNS: &[Pattern] = &[
     ("failed to contact quorum of nodes", |hit| hit.add(LosesQuorum, None)),
     ("failed to contact", no_contact),
     ("peer has newer term, stopping replication", |hit| about_peer(hit, SeesHigherTerm(None))),
+    (" has newer term, stopping replication", |hit| about(hit, SeesHigherTerm(None), hit.before.rsplit_once("peer ")?.1)),
     ("new leader elected, stepping down", |hit| hit.add(Resigns, None)),
     // A leader looks for the end of this log.
     ("failed to get previous log", |hit| hit.after.contains("log not found").then(|| hit.add(Reaches, None))?),
@@ -39,9 +40,11 @@ pub(super) const PATTERNS: &[Pattern] = &[
     ("memberlist: Suspect ", |hit| about_name(hit, Misses(LinkError::Gossip), word(hit.after))),
     ("adding LAN server", added), ("adding server", added),
     ("shutdown complete", |hit| (hit.before.contains("agent") || hit.field("@module") == Some("agent")).then(|| hit.add(Stops, None))?),
+    ("shutting down server", |hit| ["agent.server: ", "consul: ", "nomad: "].iter().any(|logger| hit.before.ends_with(logger)).then(|| hit.add(Stops, None))?),
     // Vault.
     ("stepping down from active operation to standby", |hit| hit.add(HandsOver, None)),
     ("core: marked as sealed", |hit| hit.add(Stops, None)), ("core: vault is sealed", |hit| hit.add(Stops, None)),
+    ("vault is unsealed", |hit| hit.add(Ends(Cause::Sealed), None)),
     // rqlite, which prints only the warnings of Raft by default.
     ("opening store with node ID ", opened),
     ("rqlite server stopped", |hit| hit.add(Stops, None)),
@@ -102,10 +105,14 @@ fn add_alias<'a>(hit: &mut Hit<'a>, address: Option<&str>, id: Option<&'a str>) 
     hit.aliases.extend(both.map(|(address, id)| (address.to_owned(), Mention::Id(id))));
 }
 
-/// A peer is an ID, an address, `{Voter ID ADDRESS}`, or an object.
 fn about_peer(hit: &mut Hit<'_>, kind: ClueKind) -> Option<()> {
     let in_sentence = || [" to peer ", " to ", " "].iter().find_map(|words| hit.after.strip_prefix(words));
     let peer = hit.field("target").or(hit.field("peer")).or(hit.field("server-id")).or_else(in_sentence)?;
+    about(hit, kind, peer)
+}
+
+/// A peer is an ID, an address, `{Voter ID ADDRESS}`, or an object.
+fn about<'a>(hit: &mut Hit<'a>, kind: ClueKind, peer: &'a str) -> Option<()> {
     let (id, address) = match peer.strip_prefix('{') {
         Some(object) if object.starts_with('"') => (field(object, "ID"), field(object, "Address")?),
         Some(words) => (words.split(' ').nth(1), word(words.split(' ').nth(2)?)),
@@ -152,11 +159,18 @@ fn configuration(hit: &mut Hit<'_>) -> Option<()> {
     if 0 < voters {
         hit.add(Voters(voters), None);
     }
+    let is_loopback =
+        |address: &str| ["127.", "localhost:", "[::1]"].iter().any(|host| address.starts_with(host));
+    let has_real_address =
+        hit.after.split(" Address:").skip(1).any(|address| !is_loopback(address) && !is_wildcard(address));
     for server in hit.after.split("{Suffrage:").skip(1) {
         let (suffrage, server) = server.split_once(" ID:")?;
         let (id, address) = (word(server), server.split_once(" Address:").map(|(_, address)| word(address)));
         add_alias(hit, address, Some(id));
         hit.add_about(Knows, id, None);
+        if has_real_address && address.is_some_and(is_loopback) {
+            hit.add_about(Names(Cause::Loopback), id, None);
+        }
         hit.add_about(Votes(suffrage == "Voter"), id, None);
     }
     hit.after.contains("servers").then_some(())

@@ -1,9 +1,9 @@
-//! Reads one line: what it proves about Raft, which cause it names, and whether it is an error that we don't know.
+//! Reads one line: what it proves about Raft, which cause it names, and how much it complains.
 
 use super::finder::{self, Finder, Meaning};
 use super::pattern::{Hit, Library, Mention, link_error};
-use super::{complaint, products, wordings};
-use crate::clue::{Cause, Clue, ClueKind, LinkError};
+use super::{alarm, complaint, prefix, products, wordings};
+use crate::clue::{Alarm, Cause, Clue, ClueKind, LinkError, Weight};
 use crate::model::Severity;
 
 /// Which program has written a line.
@@ -16,37 +16,72 @@ pub(super) enum Origin {
     Server,
 }
 
-pub(super) fn read<'a>(finder: &Finder, line: &'a str) -> Option<(Hit<'a>, Origin)> {
+/// Why a line is read.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Reason {
+    Words,
+    /// An exit follows it.
+    EndsProcess,
+    /// It is the last line of a file in which nothing stands out.
+    EndsFile,
+}
+
+pub(super) fn read<'a>(finder: &Finder, line: &'a str, reason: Reason) -> Option<(Hit<'a>, Origin)> {
     let found: Vec<(usize, Meaning)> = finder.find(line.as_bytes()).collect();
     let (parsed, level) = (finder::parse(line, &found), complaint::level(line.as_bytes()));
     let wording = found.iter().find_map(|(at, meaning)| match meaning {
-        Meaning::Cause(wording) => Some((*at, *wording)),
+        Meaning::Cause(wording) if wordings::fits(wording, line, *at) => Some((*at, *wording)),
         _ => None,
     });
-    let has_unknown_error = |hit: &Hit<'_>| {
-        link_error(line) == Some(LinkError::Other)
-            && hit.clues.iter().any(|clue| clue.kind.link_error() == Some(LinkError::Other))
+    let cause = wording.map(|(_, wording)| wording.1);
+    let exit = level.is_none().then(|| alarm::exit(line)).flatten();
+    let severity = match level {
+        Some((Severity::Info, _)) => {
+            // In a line that we read, the milder words are names of settings and counters.
+            let least = if parsed.is_some() { Severity::Error } else { Severity::Info };
+            finder.alarms.worst(line.as_bytes()).filter(|worst| least <= *worst).map(|_| Severity::Info)
+        }
+        Some((severity, _)) => Some(severity),
+        None if reason != Reason::EndsFile && alarm::is_frame(complaint::body(line)) => None,
+        None => {
+            finder.alarms.worst(line.as_bytes()).or((reason == Reason::EndsProcess).then_some(Severity::Info))
+        }
     };
-    let is_known = wording.is_some()
-        || found.iter().any(|(_, meaning)| matches!(meaning, Meaning::Routine))
-        || parsed
-            .as_ref()
-            .map_or(!found.is_empty() && link_error(line).is_none(), |hit| !has_unknown_error(hit));
-    let severity =
-        level.map(|(severity, _)| severity).filter(|severity| *severity == Severity::Fatal || !is_known);
+    let is_named = cause.is_some_and(|cause| cause != Cause::StartsSealed);
+    let severity = severity.or((is_named || reason == Reason::EndsFile).then_some(Severity::Info));
     if wording.is_none() && severity.is_none() {
         return parsed.map(|hit| (hit, Origin::Server));
     }
 
+    let has_unknown_error = |hit: &Hit<'_>| {
+        hit.clues.iter().any(|clue| clue.kind.link_error() == Some(LinkError::Other))
+            && link_error(line) == Some(LinkError::Other)
+    };
+    let is_routine = found.iter().any(|(_, meaning)| matches!(meaning, Meaning::Routine));
+    let is_read = parsed
+        .as_ref()
+        .map_or(!found.is_empty() && link_error(line).is_none(), |hit| !has_unknown_error(hit));
+    let is_of_supervisor = exit.is_some() || level.is_none() && prefix::program(line) == Some("systemd");
+    let is_fatal = severity == Some(Severity::Fatal);
+    let weight = match cause {
+        Some(cause) if cause.is_symptom() && !is_fatal => Weight::Symptom,
+        _ if is_named => Weight::Named,
+        _ if is_fatal => Weight::Unknown,
+        _ if is_routine || reason == Reason::EndsFile => Weight::Routine,
+        _ if is_read || is_of_supervisor => Weight::Symptom,
+        _ => Weight::Unknown,
+    };
+    let is_known = cause.is_some_and(|cause| !cause.needs_exit()) || is_routine || is_read;
+    let is_explained = !is_fatal && (is_known || severity == Some(Severity::Info));
+
     let library = parsed.as_ref().map(|hit| hit.library);
     let library = library.or_else(|| wordings::library(wording?.1)).or_else(|| products::library(line));
-    let cause = wording.map(|(_, wording)| wording.1);
     let is_of_kubernetes = level.is_some_and(|(_, end)| complaint::is_klog_date(&line.as_bytes()[end..]));
     let origin = match library {
         None => Origin::Unknown,
         _ if parsed.is_some() => Origin::Server,
         _ if is_of_kubernetes || cause == Some(Cause::Lease) => Origin::Cluster,
-        _ if cause.is_some() || severity == Some(Severity::Fatal) => Origin::Server,
+        _ if cause.is_some_and(|cause| !cause.needs_exit()) || is_fatal => Origin::Server,
         _ => Origin::Cluster,
     };
     // A program's own time comes before its message, and in JSON perhaps after it.
@@ -61,11 +96,25 @@ pub(super) fn read<'a>(finder: &Finder, line: &'a str) -> Option<(Hit<'a>, Origi
         let other = hit.clues.iter().find_map(|clue| clue.other).or_else(|| peer(&hit).map(Mention::Id));
         hit.clues.push(Clue { kind, other, term: None });
     }
-    if severity == Some(Severity::Fatal) && origin == Origin::Server {
+    // Only a line of the best origin proves anything, so the end of a client isn't taken for that of its server.
+    if is_fatal && cause != Some(Cause::Lease) {
         hit.add(ClueKind::Dies, None);
     }
-    severity.and_then(|severity| hit.add(ClueKind::Complains(severity), None));
+    exit.and_then(|exit| hit.add(exit, None));
+    severity
+        .and_then(|severity| hit.add(ClueKind::Complains(Alarm { severity, weight, is_explained }), None));
     Some((hit, origin))
+}
+
+/// Without a time, a line proves nothing about Raft. So what it says isn't explained, and is quoted instead.
+pub(super) fn without_time(hit: &mut Hit<'_>) {
+    let has = |hit: &Hit<'_>, is_it: fn(ClueKind) -> bool| hit.clues.iter().any(|clue| is_it(clue.kind));
+    if has(hit, |kind| kind == ClueKind::LostData) && !has(hit, |kind| matches!(kind, ClueKind::Complains(_)))
+    {
+        let alarm = Alarm { severity: Severity::Error, weight: Weight::Named, is_explained: false };
+        hit.add(ClueKind::Complains(alarm), None);
+    }
+    hit.clues.retain(|clue| clue.kind.is_remark());
 }
 
 /// The member of etcd that a line is about.

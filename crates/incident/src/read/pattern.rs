@@ -12,6 +12,8 @@ pub(crate) enum Library {
     Hashicorp,
     Tikv,
     Cockroach,
+    /// Any program. Only its errors are read.
+    Other,
 }
 
 /// What a line calls a server.

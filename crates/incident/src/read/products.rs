@@ -8,17 +8,21 @@ use crate::time::SECOND;
 const PRODUCTS: [(Library, &[&str], Setting); 5] = [
     (
         Library::Hashicorp,
-        &["agent.server", "agent.anti_entropy", " consul: ", " consul["],
+        &["agent.server", "agent.anti_entropy", " consul: ", " consul[", " consul.service"],
         Setting::Product("Consul", 5 * SECOND),
     ),
-    (Library::Hashicorp, &["nomad.raft", " nomad: ", " nomad["], Setting::Product("Nomad", SECOND)),
     (
         Library::Hashicorp,
-        &["storage.raft", "ha.raft", " core: ", " vault["],
+        &["nomad.raft", " nomad: ", " nomad[", " nomad.service"],
+        Setting::Product("Nomad", SECOND),
+    ),
+    (
+        Library::Hashicorp,
+        &["storage.raft", "ha.raft", " core: ", " vault[", " vault.service"],
         Setting::Product("Vault", 5 * SECOND),
     ),
     (Library::Hashicorp, &["[raft] ", "[store] "], Setting::Product("rqlite", SECOND)),
-    (Library::Etcd, &[" k3s[", "/rancher/k3s/"], Setting::Product("k3s", 5 * SECOND)),
+    (Library::Etcd, &[" k3s[", "/rancher/k3s/", " k3s.service"], Setting::Product("k3s", 5 * SECOND)),
 ];
 const OF_HASHICORP: [&str; 7] =
     [" agent: ", " agent.", " nomad.", " core.", "\"@module\"", "memberlist: ", "raft-net: "];
@@ -27,20 +31,26 @@ const OF_ETCD: [&str; 8] =
 
 macro_rules! not_read {
     ($system:literal) => {
-        concat!(
-            "this is a log of ",
+        (
             $system,
-            ". Only those of etcd, k3s, Consul, Nomad, Vault, rqlite and TiKV are read"
+            concat!(
+                "this is a log of ",
+                $system,
+                ". Elections are only read for etcd, k3s, Consul, Nomad, Vault, rqlite and TiKV"
+            ),
         )
     };
 }
 
-/// Marks of systems whose logs say nothing to us, and what to tell people. Kafka's lines also mention ZooKeeper.
-const OTHER_SYSTEMS: [(&[&str], &str); 6] = [
+/// Marks of systems whose leaders we can't see, with their names and what to tell people. Kafka's lines also mention ZooKeeper.
+const OTHER_SYSTEMS: [(&[&str], (&str, &str)); 6] = [
     (
         &["CockroachDB", " ⋮ ["],
-        "CockroachDB prints nothing about elections by default. Start it with --vmodule=raft=2, and open the logs after \
+        (
+            "CockroachDB",
+            "CockroachDB prints nothing about elections by default. Start it with --vmodule=raft=2, and open the logs after \
          the next incident",
+        ),
     ),
     (&["RabbitMQ", "rabbit@", "] <0."], not_read!("RabbitMQ")),
     (&["nats-server", "JetStream"], not_read!("NATS")),
@@ -66,8 +76,15 @@ pub(super) fn library(line: &str) -> Option<Library> {
         .map(|(library, _)| library)
 }
 
-/// What to say about a file that begins like this, if it is of another system.
-pub(super) fn other_system(head: &[u8]) -> Option<&'static str> {
+/// Whether a line of systemd or the kernel is about the process of a product.
+pub(super) fn is_unit(line: &str) -> bool {
+    ["etcd", "k3s", "consul", "nomad", "vault"]
+        .iter()
+        .any(|name| line.contains(&format!(" {name}.service")) || line.contains(&format!(" ({name})")))
+}
+
+/// The system's name and what to say about a file that begins like this, if it is of another system.
+pub(super) fn other_system(head: &[u8]) -> Option<(&'static str, &'static str)> {
     let head = String::from_utf8_lossy(head);
     OTHER_SYSTEMS.iter().find(|(marks, _)| has(&head, marks)).map(|(_, advice)| *advice)
 }

@@ -1,8 +1,12 @@
 //! Works out in whose log each line is that names a cause or complains.
 
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use super::line::Origin;
 use super::segment::{label, own_id};
-use super::{ClusterLogs, RaftGroup, complaint};
-use crate::clue::{ClueKind, Remark};
+use super::{ClusterLogs, RaftGroup, alarm, complaint, prefix};
+use crate::clue::{ClueKind, Message, Remark, Weight};
 use crate::model::{Member, Severity};
 use crate::time::{Millis, Timestamp, WallClock};
 
@@ -17,8 +21,10 @@ pub(super) fn of(
 ) -> Vec<Remark> {
     let mut sources = vec![Vec::new(); logs.sources.values.len()];
     written.iter().for_each(|(line, by)| sources[logs.lines[*line].source].push((*line, *by)));
-    let mut remarks = Vec::new();
-    for (index, line) in logs.lines.iter().enumerate().filter(|(_, line)| line.is_in(group)) {
+    let (mut remarks, mut messages, silent) = (Vec::new(), BTreeMap::new(), Rc::new(Message::default()));
+    // The errors of a server's clients are quoted, whichever product they mention.
+    let is_shown = |line: &super::UsefulLine| line.is_in(group) || line.origin != Origin::Server;
+    for (index, line) in logs.lines.iter().enumerate().filter(|(_, line)| is_shown(line)) {
         for clue in line.clues.iter().filter(|clue| clue.kind.is_remark()) {
             let known = &sources[line.source];
             let after = known.get(known.partition_point(|(other, _)| *other < index)).map(|(_, by)| *by);
@@ -28,36 +34,59 @@ pub(super) fn of(
             let by_label = || names.iter().position(|name| *name == label(logs, line.source).0);
             let by = own_id(logs, index).and_then(&server).or(between.unwrap_or_else(by_label));
             let at = (line.time != Timestamp::NONE || !clock.has_times()).then(|| line.time.near(anchor));
-            // Without a time, it can't be related to the other lines.
-            let kind = match clue.kind {
-                ClueKind::Names(_) if at.is_none() => ClueKind::Complains(Severity::Error),
-                kind => kind,
+            let (kind, message) = match clue.kind {
+                ClueKind::Complains(mut alarm) => {
+                    // A headline has the very words of a fatal line.
+                    let key = (line.shape, line.source, (alarm.severity == Severity::Fatal).then_some(index));
+                    let (message, is_symptom) = messages.entry(key).or_insert_with(|| message(&line.text));
+                    if *is_symptom && alarm.weight == Weight::Unknown && alarm.severity != Severity::Fatal {
+                        alarm.weight = Weight::Symptom;
+                    }
+                    // Without a time, its cause can't be related to the other lines.
+                    alarm.is_explained &= at.is_some() || alarm.weight != Weight::Named;
+                    (ClueKind::Complains(alarm), message.clone())
+                }
+                _ if at.is_none() || !line.is_in(group) => continue,
+                kind => (kind, silent.clone()),
             };
-            let message = if let ClueKind::Complains(_) = kind {
-                complaint::message(&line.text)
-            } else {
-                String::new()
-            };
-            remarks.push(Remark { at, by, kind, other: clue.other.and_then(&server), line: index, message });
+            let is_foreign = line.origin != Origin::Server && prefix::program(&line.text).is_some();
+            let (other, count) = (clue.other.and_then(&server), line.count);
+            remarks.push(Remark { at, by, kind, other, line: index, count, is_foreign, message });
         }
     }
     remarks
 }
 
+/// The message of a line, and whether it is a symptom.
+fn message(line: &str) -> (Rc<Message>, bool) {
+    let said = complaint::said(line);
+    (
+        Rc::new(Message { template: complaint::template(&said), said: complaint::shortened(&said) }),
+        alarm::is_symptom(&said),
+    )
+}
+
 /// Masks the names without digits, too.
 pub(super) fn hide_names(remarks: &mut [Remark], logs: &ClusterLogs, members: &[Member]) {
     let is_in_name = |c: char| c.is_alphanumeric() || "-_".contains(c);
+    let labels: BTreeSet<&str> = (0..logs.sources.values.len())
+        .map(|source| label(logs, source))
+        .filter(|(_, is_name)| *is_name)
+        .map(|(name, _)| name)
+        .collect();
     let is_name = |word: &str| {
         members.iter().any(|member| member.name == word)
+            || labels.contains(word)
             || [false, true]
                 .iter()
                 .any(|is_name| logs.words.numbers.contains_key(&(word.to_owned(), *is_name)))
     };
     for remark in remarks {
-        let masked = remark.message.split_inclusive(|c| !is_in_name(c)).map(|part| {
+        let masked = remark.message.template.split_inclusive(|c| !is_in_name(c)).map(|part| {
             let word = part.trim_end_matches(|c| !is_in_name(c));
             if !word.is_empty() && is_name(word) { part.replacen(word, "…", 1) } else { part.to_owned() }
         });
-        remark.message = masked.collect();
+        let template: String = masked.collect();
+        remark.message = Rc::new(Message { said: template.clone(), template });
     }
 }

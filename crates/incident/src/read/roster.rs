@@ -24,6 +24,8 @@ pub(crate) struct Roster {
     pub(crate) clock: WallClock,
     /// The files of archives that can't be read, in sentences.
     pub(crate) unread: Vec<String>,
+    /// Why no line of Raft was read.
+    pub(crate) advice: Option<&'static str>,
     /// The number of lines that no server could be found for.
     pub(crate) unassigned: usize,
 }
@@ -31,7 +33,9 @@ pub(crate) struct Roster {
 /// The lines that show which servers a group has: their own lines with times, or else the best that there are.
 fn main_lines(logs: &ClusterLogs, group: RaftGroup) -> Vec<(usize, &UsefulLine)> {
     let mut lines: Vec<_> = logs.lines.iter().enumerate().filter(|(_, line)| line.is_in(group)).collect();
-    let worth = |line: &UsefulLine| (line.origin, line.time != Timestamp::NONE);
+    let worth = |line: &UsefulLine| {
+        ((group.library != Library::Other).then_some(line.origin), line.time != Timestamp::NONE)
+    };
     let best = lines.iter().map(|(_, line)| worth(line)).max();
     lines.retain(|(_, line)| Some(worth(line)) == best);
     lines
@@ -40,6 +44,7 @@ fn main_lines(logs: &ClusterLogs, group: RaftGroup) -> Vec<(usize, &UsefulLine)>
 impl UsefulLine {
     pub(super) fn is_in(&self, group: RaftGroup) -> bool {
         self.origin == Origin::Unknown
+            || group.library == Library::Other
             || self.group.library == group.library && (self.group.region.is_none() || self.group == group)
     }
 }
@@ -146,8 +151,11 @@ impl Roster {
                 && logs.lines[proof.line].group == group
         };
         let mut sets: Vec<usize> = Vec::new();
-        let writing =
-            proofs.iter().filter(|proof| logs.lines[proof.line].group == group).map(|proof| proof.by);
+        let is_known = group.library != Library::Other;
+        let writing = proofs
+            .iter()
+            .filter(|proof| !is_known || logs.lines[proof.line].group == group)
+            .map(|proof| proof.by);
         for set in writing.chain(proofs.iter().filter(is_of_raft).flat_map(|proof| proof.other)) {
             if sets.len() < MAX_SERVERS && !sets.contains(&set) {
                 sets.push(set);
@@ -172,7 +180,7 @@ impl Roster {
         let names: Vec<&str> = members.iter().map(|(member, _)| &*member.name).collect();
         let mut remarks =
             remarks::of(logs, group, (clock, anchor), &written, &names, |word| number(aliases.sets[word]));
-        proofs.retain(|proof| !proof.kind.is_remark());
+        proofs.retain(|proof| !proof.kind.is_remark() && (is_known || proof.kind == ClueKind::Dies));
         proofs.retain_mut(|proof| match (number(proof.by), proof.other.map(number)) {
             (Some(by), other @ (None | Some(Some(_)))) => {
                 (proof.by, proof.other) = (by, other.flatten());
@@ -191,11 +199,17 @@ impl Roster {
         let unread = logs.unread.iter().take(5).map(|(file, why)| {
             format!("Not all of {} was read: {why}.", if naming == Naming::Own { file } else { "a file" })
         });
+        let advice = logs.advice().filter(|_| (!is_known || proofs.is_empty()) && logs.unread.is_empty());
         Roster {
+            advice,
             members,
             proofs,
             remarks,
-            product: product(&lines),
+            product: if is_known {
+                product(&lines)
+            } else {
+                logs.other_system.map(|(name, _)| Setting::Product(name, SECOND))
+            },
             clock,
             unread: unread.collect(),
             unassigned,

@@ -17,11 +17,16 @@ pub(super) const CAUSES: &[Wording] = &[
     ("certificate is not valid for any names", WrongName, "Go crypto/x509"),
     ("doesn't contain any IP SANs", WrongName, "Go crypto/x509"),
     ("tls: bad certificate", CertificateRefused, "Go crypto/tls"),
+    ("first record does not look like a TLS handshake", PlainHttp, "Go crypto/tls"),
+    ("server gave HTTP response to HTTPS client", PlainHttp, "Go net/http"),
     ("no such host", Unresolved, "Go net"),
     ("server misbehaving", Unresolved, "Go net"),
     ("no route to host", NoRoute, "Go syscall"),
     ("network is unreachable", NoRoute, "Go syscall"),
-    ("bind: cannot assign requested address", AddressChanged, "Go syscall"),
+    ("bind: cannot assign requested address", NoSuchAddress, "Go syscall"),
+    ("address already in use", PortInUse, "Go syscall"),
+    (": permission denied", Denied, "Go syscall"),
+    ("read-only file system", ReadOnly, "Go syscall"),
     ("no space left on device", DiskFull, "Go syscall"),
 
     ("does not match any of DNSNames", WrongName, "etcd 3.3 to 3.6"),
@@ -49,6 +54,8 @@ pub(super) const CAUSES: &[Wording] = &[
     ("but missing from --initial-", WrongMembers, "etcd 3.3 to 3.6"),
     ("unmatched member while checking PeerURLs", AddressChanged, "etcd 3.3 to 3.4.0"),
     ("no match found for existing member", AddressChanged, "etcd 3.4.16 to 3.6"),
+    ("cluster cannot be downgraded", Downgrade, "etcd, release unknown"),
+    ("invalid downgrade; server version is lower", Downgrade, "etcd, release unknown"),
     ("forcing restart ", Forced, "etcd 3.3 to 3.6"),
     ("A tick missed to fire", Overloaded, "etcd 3.3 to 3.6"),
     ("no leader at term ", NoLeader, "etcd 3.3 to 3.6"),
@@ -66,14 +73,28 @@ pub(super) const CAUSES: &[Wording] = &[
     ("not triggering a leader election", NoVoter, "hashicorp/raft from 1.3.2"),
     ("failed to load any existing snapshots", Corrupt, "hashicorp/raft from 1.1.1"),
     ("No cluster leader", NoLeader, "Consul of 2026, and Nomad from 1.0"),
+    ("should be in bootstrap mode", TwoBootstraps, "Consul and Nomad, release unknown"),
+    ("has a conflicting expect value", OtherExpect, "Consul and Nomad, release unknown"),
     ("No installed keys could decrypt", WrongToken, "memberlist from 0.2.2"),
     ("Conflicting address for", AddressChanged, "memberlist from 0.2.2"),
     ("vault is sealed", Sealed, "Vault 1.14 and 2.0"),
     ("stored unseal keys are supported, but none", Sealed, "Vault 1.14"),
-    // Its process always starts sealed.
-    ("proxy environment: http_proxy", Sealed, "Vault 2.0"),
-    ("incrementing seal generation", Sealed, "Vault 2.0"),
+    ("proxy environment: http_proxy", StartsSealed, "Vault 2.0"),
+    ("incrementing seal generation", StartsSealed, "Vault 2.0"),
 ];
+
+/// Whether words at this offset of a line mean their cause.
+pub(super) fn fits((_, cause, _): &Wording, line: &str, at: usize) -> bool {
+    match cause {
+        // An API also denies permission, but not after a file's path.
+        Denied => {
+            line[..at].rsplit(' ').next().is_some_and(|path| path.contains('/') && !path.contains("://"))
+        }
+        // In the list of errors of an answer, it is about another Vault.
+        Sealed => !line[..at].ends_with("* "),
+        _ => true,
+    }
+}
 
 /// The library whose products have a message, unless any program may.
 pub(super) fn library((.., source): &Wording) -> Option<Library> {

@@ -1,0 +1,93 @@
+//! Finds the last words of a process whose exit only its supervisor logs. They count as fatal, whatever their level.
+
+use super::line::Origin;
+use super::{UsefulLine, alarm, complaint, prefix};
+use crate::clue::{Alarm, Clue, ClueKind, Weight};
+use crate::model::Severity;
+use crate::time::{Millis, SECOND, Timestamp};
+
+/// A process ends within this time after the error that it ends for.
+pub(crate) const LAST_MOMENTS: Millis = 5 * SECOND;
+/// And within this many lines that are kept.
+const MAX_LINES: usize = 50;
+
+/// Whether a line may be of the process that an exit is about. The system log has the lines of all programs.
+fn is_of_process(line: &str, exit: &str) -> bool {
+    prefix::program(line).is_none_or(|program| {
+        ["sh", "bash", "docker", "podman"].contains(&program)
+            || program != "systemd" && complaint::body(exit).contains(program)
+    })
+}
+
+impl UsefulLine {
+    fn is_exit(&self) -> bool {
+        self.clues.iter().any(|clue| matches!(clue.kind, ClueKind::Exits(_) | ClueKind::IsKilled))
+    }
+
+    pub(super) fn alarm(&self) -> Option<Alarm> {
+        self.clues
+            .iter()
+            .find_map(|clue| if let ClueKind::Complains(alarm) = clue.kind { Some(alarm) } else { None })
+    }
+
+    fn make_fatal(&mut self) {
+        let weight = self.alarm().map_or(Weight::Unknown, |alarm| alarm.weight.max(Weight::Unknown));
+        let alarm = Alarm { severity: Severity::Fatal, is_explained: false, weight };
+        self.clues.retain(|clue| !matches!(clue.kind, ClueKind::Complains(_)));
+        let dies = Timestamp::all_in(&self.text).next().map(|_| ClueKind::Dies);
+        let kinds = dies.into_iter().chain([ClueKind::Complains(alarm)]);
+        self.clues.extend(kinds.map(|kind| Clue { kind, other: None, term: None }));
+        // Any unit may have a product in its name, such as a job that makes its backups.
+        let is_other_unit = self.is_exit() && !super::products::is_unit(&self.text);
+        if self.origin == Origin::Cluster && !is_other_unit {
+            self.origin = Origin::Server;
+        }
+    }
+}
+
+/// Makes the last words before each exit in a file fatal, or else the line of the exit itself.
+pub(super) fn mark_last_words(lines: &mut [UsefulLine]) {
+    // A program and the journal may differ in their zones and in having a year, so only the prefixes are compared.
+    let time = |line: &UsefulLine| Timestamp::all_in(&line.text).next().map(|(.., time)| time);
+    let mut times = lines.iter().filter_map(time);
+    let is_newest_first = times
+        .next()
+        .zip(times.next_back())
+        .is_some_and(|(first, last)| last.near(first.at) < first.near(last.at));
+    for index in 0..lines.len() {
+        let exit = &lines[index];
+        if !exit.is_exit() {
+            continue;
+        }
+        let earlier =
+            |steps| if is_newest_first { index.checked_add(steps) } else { index.checked_sub(steps) };
+        let is_recent = |line: &UsefulLine| {
+            time(line)
+                .zip(time(exit))
+                .is_none_or(|(own, end)| (end.near(own.at) - own.near(end.at)).abs() <= LAST_MOMENTS)
+        };
+        let recent = (1..=MAX_LINES).map_while(earlier).map_while(|at| Some((at, lines.get(at)?)));
+        let recent: Vec<_> = recent
+            .filter(|(_, line)| line.source == exit.source)
+            .take_while(|(_, line)| is_recent(line))
+            .collect();
+        let life = recent.iter().take_while(|(_, line)| !line.is_exit());
+        let is_repeat = life.clone().count() < recent.len();
+        let words =
+            life.filter(|(_, line)| is_of_process(&line.text, &exit.text)).filter_map(|(at, line)| {
+                let alarm = line.alarm().filter(|alarm| alarm.weight != Weight::Routine)?;
+                let has_level = complaint::level(line.text.as_bytes()).is_some();
+                let is_reason = !alarm::is_symptom(&complaint::said(&line.text));
+                (!has_level || Severity::Error <= alarm.severity)
+                    .then_some(((alarm.severity, is_reason), *at))
+            });
+        // What a killed process said last isn't why it ended.
+        let is_killed = exit.clues.iter().any(|clue| clue.kind == ClueKind::IsKilled);
+        match words.min_by_key(|(worth, _)| std::cmp::Reverse(*worth)) {
+            Some(((Severity::Fatal, _), _)) => {}
+            Some((_, at)) if !is_killed => lines[at].make_fatal(),
+            _ if is_repeat => {}
+            _ => lines[index].make_fatal(),
+        }
+    }
+}
