@@ -1,7 +1,7 @@
 //! The `incident` command: says from the ordinary logs of a cluster when it had no leader, and why.
 
 use clap::Args;
-use incident::{ClusterLogs, Complaint, EpisodeKind, Incident, Naming, RaftGroup};
+use incident::{Citation, ClusterLogs, Complaint, EpisodeKind, Incident, Naming, RaftGroup};
 use serde::Serialize;
 
 use crate::files::read_log;
@@ -11,19 +11,20 @@ use crate::terminal::{Style, Terminal, sanitize};
 /// The end of the help text.
 const AFTER_HELP: &str = "\
 It reads the ordinary logs of etcd, Consul, Nomad, Vault, rqlite or TiKV, and says when the cluster had no
-leader, and why (docs/incident.md):
+leader, and why. Of any other log, it ranks and quotes the errors (docs/incident.md):
   raft-lab incident etcd-*.log
 
 With --json, the object has:
   system, headline, notes [text], regions? [number], servers [{name, id?, has_log}]
   findings  [{kind, from, to, headline, detail, advice, causes [name], lines}]
   episodes  [{kind, server?, other?, term?, from, to, perhaps_to, text, lines}]
-  errors    [{level, message, count, servers [name], first?, lines}]
+  quotes    [{text, file?, line?, count, is_key}], ranked; is_key if it is right below the headline
+  errors    [{level, message, count, servers [name], first?, lines}], those that we can't explain
 lines are [{file, line}]. Times are in RFC 3339, without the year or the zone if the
 logs have none, and empty if the lines have no times.
 
 The exit status is 0 if the logs were read, whatever they show, 1 if they can't be read or have no
-line of Raft, and 2 for an invalid command.";
+text, and 2 for an invalid command.";
 
 /// The maximum number of findings in the table, which shows the most serious ones.
 const MAX_ROWS: usize = 20;
@@ -53,6 +54,7 @@ pub(crate) struct Options {
 struct IncidentJson<'a> {
     system: &'a str,
     headline: &'a str,
+    quotes: Vec<CitationJson<'a>>,
     notes: &'a [String],
     #[serde(skip_serializing_if = "Vec::is_empty")]
     regions: Vec<u64>,
@@ -60,6 +62,17 @@ struct IncidentJson<'a> {
     findings: Vec<FindingJson<'a>>,
     episodes: Vec<EpisodeJson<'a>>,
     errors: Vec<ComplaintJson<'a>>,
+}
+
+#[derive(Serialize)]
+struct CitationJson<'a> {
+    text: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    file: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    line: Option<u64>,
+    count: usize,
+    is_key: bool,
 }
 
 #[derive(Serialize)]
@@ -134,11 +147,12 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
         Ok(group) => {
             let incident =
                 logs.incident(group, if options.invent_names { Naming::Invented } else { Naming::Own });
+            let quoted = (!options.invent_names).then_some(&logs);
             if options.json {
-                let json = json(&incident, &groups, (!options.invent_names).then_some(&logs));
+                let json = json(&incident, &groups, quoted);
                 terminal.print(&serde_json::to_string(&json).expect("it has only text and numbers"));
             } else {
-                print_text(&incident, &groups, terminal);
+                print_text(&incident, &groups, quoted, terminal);
             }
             let worst = incident.worst();
             if let Some(file) = &options.svg
@@ -155,12 +169,15 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
 }
 
 fn choose_group(logs: &ClusterLogs, groups: &[RaftGroup], region: Option<u64>) -> Result<RaftGroup, String> {
-    let unknown =
-        "no line is of etcd, hashicorp/raft or TiKV. For the log of your own Raft, use the command `trace`";
-    let first = *groups.first().ok_or(logs.advice().unwrap_or(unknown))?;
+    let first = logs.group().ok_or(logs.advice().unwrap_or("it is empty, or no text"))?;
     let Some(region) = region else { return Ok(first) };
     let found = groups.iter().copied().find(|group| group.region == Some(region));
-    found.ok_or_else(|| format!("no line is of region {region}. The logs have {}", list_groups(groups)))
+    found.ok_or_else(|| {
+        format!(
+            "no line is of region {region}. The logs have {}",
+            if groups.is_empty() { "none".to_owned() } else { list_groups(groups) }
+        )
+    })
 }
 
 fn list_groups(groups: &[RaftGroup]) -> String {
@@ -169,12 +186,26 @@ fn list_groups(groups: &[RaftGroup]) -> String {
     names.join("; ") + &if 0 < more { format!("; and {more} more") } else { String::new() }
 }
 
-fn print_text(incident: &Incident, groups: &[RaftGroup], terminal: &mut Terminal<'_>) {
+fn print_citations(citations: &[Citation<'_>], terminal: &mut Terminal<'_>) {
+    for Citation { text, note, .. } in citations {
+        let note = terminal.paint(Style::Dim, sanitize(&format!("({note})")));
+        terminal.print(&format!("  > {}  {note}", sanitize(text)));
+    }
+}
+
+fn print_text(
+    incident: &Incident,
+    groups: &[RaftGroup],
+    logs: Option<&ClusterLogs>,
+    terminal: &mut Terminal<'_>,
+) {
     let (worst, clock) = (&incident.insights[incident.worst()], incident.clock);
     terminal.print(&terminal.paint(Style::Title, sanitize(&worst.headline)));
     terminal.print(
         &terminal.paint(Style::Dim, format!("{}, {}", incident.system, clock.span(worst.from, worst.to))),
     );
+    let [key_lines, errors] = incident.citations(incident.worst(), logs);
+    print_citations(&key_lines, terminal);
     [&worst.detail, &worst.advice]
         .into_iter()
         .filter(|text| !text.is_empty())
@@ -193,17 +224,20 @@ fn print_text(incident: &Incident, groups: &[RaftGroup], terminal: &mut Terminal
             .map(|index| (incident.insights[index].from, &*incident.insights[index].headline)),
     );
     rows.sort_by_key(|(at, _)| *at);
-    terminal.print("");
-    for (at, text) in rows {
-        terminal.print(&format!("  {}  {}", terminal.paint(Style::Dim, incident.moment(at)), sanitize(text)));
+    // A single row would only repeat the headline.
+    if 1 < rows.len() {
+        terminal.print("");
+        for (at, text) in rows {
+            terminal.print(&format!(
+                "  {}  {}",
+                terminal.paint(Style::Dim, incident.moment(at)),
+                sanitize(text)
+            ));
+        }
     }
-    if !incident.complaints.is_empty() {
+    if !errors.is_empty() {
         terminal.print(&format!("\n{}:", Complaint::TITLE));
-    }
-    for complaint in &incident.complaints {
-        let occurrences =
-            terminal.paint(Style::Dim, sanitize(&format!("({})", incident.occurrences(complaint))));
-        terminal.print(&format!("  {}  {occurrences}", sanitize(&complaint.message)));
+        print_citations(&errors, terminal);
     }
     let more = (MAX_ROWS < incident.insights.len())
         .then(|| format!("{} smaller findings are only in --json.", incident.insights.len() - MAX_ROWS));
@@ -260,7 +294,18 @@ fn json<'a>(incident: &'a Incident, groups: &[RaftGroup], logs: Option<&'a Clust
         first: complaint.first.map(time),
         lines: lines(&complaint.lines),
     });
+    let cited = incident.citations(incident.worst(), logs).into_iter().zip([true, false]);
+    let quotes = cited.flat_map(|(citations, is_key)| {
+        citations.into_iter().map(move |Citation { text, quote, complaint, .. }| CitationJson {
+            text,
+            file: quote.map(|quote| quote.file),
+            line: quote.map(|quote| quote.number),
+            count: complaint.map_or(1, |complaint| complaint.count),
+            is_key,
+        })
+    });
     IncidentJson {
+        quotes: quotes.collect(),
         system: &incident.system,
         headline: incident.headline(),
         notes: &incident.notes,

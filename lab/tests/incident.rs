@@ -70,13 +70,22 @@ fn a_region_can_be_chosen_and_an_error_lists_the_others() {
 }
 
 #[test]
-fn a_file_that_is_missing_or_no_log_of_a_cluster_is_an_error_and_the_others_are_still_read() {
+fn a_file_that_is_missing_is_an_error_and_the_others_are_still_read() {
     let (status, text, errors) = incident("etcd-json-killed", &["node-3.log", "node-9.log"]);
     assert!(
         status == Some(1)
             && text.starts_with("node-3 became leader")
             && errors.starts_with("node-9.log: can't read")
     );
-    let (status, _, errors) = incident("", &["truth.txt"]);
-    assert!(status == Some(1) && errors.contains("use the command `trace`"), "{errors}");
+}
+
+#[test]
+fn the_errors_of_any_log_are_quoted_right_below_the_headline_and_in_the_json() {
+    let line = "[ERR] Error trying to connect to route (attempt 1): dial tcp 127.0.0.1:25011";
+    let (status, text, _) = incident("../other-systems", &["nats.log"]);
+    assert!(status == Some(0) && text.lines().nth(2).unwrap().contains(line), "{text}");
+    assert!(text.contains("We can't see the leaders of NATS"), "{text}");
+    let (_, json, _) = incident("../other-systems", &["nats.log", "--json"]);
+    let first = &serde_json::from_str::<Value>(&json).unwrap()["quotes"][0];
+    assert!(first["text"].as_str().unwrap().contains(line) && first["is_key"] == true, "{first}");
 }
