@@ -116,7 +116,7 @@ test("the empty view has commands to copy, and the summary has the other errors,
   await named(page, "Open logs").click();
   assert.match(await copied(page.getByRole("button", { name: "Copy: k3s" })), /^journalctl -u k3s/);
   await bring(page, filesOf("etcd-disk-full"));
-  await page.locator(".complaints", { hasText: "failed to commit tx" }).waitFor();
+  await page.locator("#headline + .key-lines", { hasText: "failed to commit tx" }).waitFor();
   assert.match(await copied(control(page, "incident-copy")), /^### No leader for 1.1 s: node-1 exited[^]*node-1.log:\d+/);
   await control(page, "incident-names").click();
   assert.doesNotMatch(await copied(control(page, "incident-copy")), /node-|127\.0/);
@@ -129,10 +129,18 @@ test("one error line without a time gets its answer, and no picture", async () =
   assert.deepEqual([await page.locator(".incident-lanes").count(), errors], [0, []]);
 });
 
+test("the log of a system that we don't know gets its decisive line right below the headline", async () => {
+  const { page, errors } = await open("?seed=1");
+  const line = "[7] 2026/03/04 10:05:03.100000 [WRN] JetStream snapshot 12 is corrupt";
+  await bring(page, `[7] 2026/03/04 10:05:01.100000 [WRN] Waiting for routing\n${line}\n`);
+  await page.getByText("We can't see the leaders of NATS").waitFor();
+  assert.deepEqual([await page.locator(".key-lines code").first().innerText(), errors], [line, []]);
+});
+
 test("TiKV has a menu of regions, and CockroachDB and a damaged zip archive get advice", async () => {
   const { page } = await open("?seed=1");
   await bring(page, "I261223 05:00:00.000000 14 1@cli/start.go:1 ⋮ [T1,n1] 23  CockroachDB node starting at 2026-12-23\n");
-  await notice(page, "--vmodule=raft=2").waitFor();
+  await page.locator(".incident-more", { hasText: "--vmodule=raft=2" }).waitFor();
   await bring(page, [{ name: "logs.zip", buffer: Buffer.from("PK\x03\x04") }]);
   await notice(page, "Unpack it first").waitFor();
   await bring(page, filesOf("form-tikv-regions"));

@@ -55,7 +55,7 @@ impl OpenIncident {
     /// A group with its most serious insight; by default, the first group.
     fn new(logs: ClusterLogs, group: Option<RaftGroup>, naming: Naming) -> Option<OpenIncident> {
         let groups = logs.groups();
-        let group = group.or(groups.first().copied())?;
+        let group = group.or_else(|| logs.group())?;
         let incident = Rc::new(logs.incident(group, naming));
         let worst = incident.worst();
         let mut open = OpenIncident {

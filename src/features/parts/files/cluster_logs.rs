@@ -16,19 +16,32 @@ pub(super) struct PartlyRead {
     size: u64,
 }
 
-/// Shows these logs, or reports what is missing from them. False if they aren't those of a cluster.
+/// Shows these logs, or reports why they can't be read. False if they may be something else, such as a trace.
 fn show(logs: ClusterLogs, name: &str, player: &mut Player, screen: &mut Screen) -> bool {
-    let (has_raft, advice) = (!logs.groups().is_empty(), logs.advice());
-    if has_raft || advice.is_some() {
+    // Where we ask for logs, any text is one.
+    let is_meant = player.scene == Scene::Incident || !logs.groups().is_empty() || logs.advice().is_some();
+    is_meant && show_any(logs, name, player, screen)
+}
+
+fn show_any(logs: ClusterLogs, name: &str, player: &mut Player, screen: &mut Screen) -> bool {
+    let (has_text, advice) = (logs.group().is_some(), logs.advice());
+    if has_text || advice.is_some() {
         screen.close_dialog(player);
         player.cancel_all();
     }
     match advice {
-        _ if has_raft => screen.then(incidents::Command::Take(SharedValue(Rc::new(logs)))),
+        _ if has_text => screen.then(incidents::Command::Take(SharedValue(Rc::new(logs)))),
         Some(advice) => player.notify(format!("Can't show an incident in {name}: {advice}")),
         None => return false,
     }
     true
+}
+
+/// Shows a file that is nothing else as a log, if it has errors.
+pub(super) fn show_errors(file: &FileChunk, name: &str, player: &mut Player, screen: &mut Screen) -> bool {
+    let mut logs = ClusterLogs::default();
+    logs.add(&file.name, &file.bytes);
+    logs.has_errors() && show_any(logs, name, player, screen)
 }
 
 impl State {

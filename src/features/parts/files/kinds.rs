@@ -5,7 +5,7 @@ use player::{FileChunk, IncomingLog, LearningProgress, SessionSource};
 use scenario::Scenario;
 use trace::Problem;
 
-use super::{State, progress};
+use super::{State, cluster_logs, progress};
 use crate::features::prelude::*;
 use crate::features::scenarios;
 use crate::features::shared::allowed::locked_content;
@@ -44,7 +44,11 @@ impl State {
             Err(Problem::Empty | Problem::NoEvents { .. } | Problem::Damaged(_))
                 if is_short || !scenario::is_text(&part.bytes) =>
             {
-                return open_file(&name, text(), player, screen);
+                let may_be_log = is_read && text().is_ok_and(|text| !Scenario::is_meant(&text));
+                if !(may_be_log && cluster_logs::show_errors(part, &name, player, screen)) {
+                    open_file(&name, text(), player, screen);
+                }
+                return;
             }
             _ => IncomingLog::new(part),
         };

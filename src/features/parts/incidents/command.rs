@@ -76,7 +76,7 @@ impl CommandHandler<State> for Command {
             OpenIncident::new(logs, None, naming)
         };
         state.open = match (self, state.open.take()) {
-            (Command::Take(logs), Some(mut open)) if open.logs.is_of_same_cluster(&logs.0) => {
+            (Command::Take(logs), Some(mut open)) if open.logs.goes_with(&logs.0) => {
                 open.logs.join(logs.unpack());
                 show(open.logs)
             }

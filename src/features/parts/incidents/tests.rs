@@ -92,6 +92,19 @@ fn the_log_of_an_own_raft_stays_one_although_it_has_lines_of_etcd() {
 }
 
 #[test]
+fn a_text_with_errors_is_taken_for_a_log_and_beside_open_logs_so_is_any_text() {
+    let pasted = |text: &str| {
+        let (name, size) = ("pasted text".to_owned(), text.len() as u64);
+        files::Command::OpenChunk(FileChunk { name, size, from: 0, bytes: text.into() })
+    };
+    let mut page = page();
+    run(&mut page, pasted("Error: the key of this node is too short"));
+    assert!(headline(&page).contains("the key of this node is too short"));
+    run(&mut page, pasted("all is well"));
+    assert_eq!(headline(&page), "The logs show no error, and no leader.");
+}
+
+#[test]
 fn a_session_has_nothing_of_the_logs() {
     let mut page = page();
     run(&mut page, incidents::Command::Example);

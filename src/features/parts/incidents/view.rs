@@ -1,6 +1,6 @@
 //! The headline, the pictures, and the lines that prove them.
 
-use incident::{Complaint, Insight, RaftGroup, RemedyResult};
+use incident::{Citation, Complaint, Insight, RaftGroup, RemedyResult};
 use player::FileChunk;
 
 use super::picture::{Lanes, element};
@@ -48,7 +48,7 @@ fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <div key="invitation" class="incident-head invitation" role="group" aria-labelledby="headline" tabindex="-1">
             <h2 id="headline">{ "Why did your cluster lose its leader?" }</h2>
-            <p>{ "Drop the logs of all servers, or of one, as they are: etcd, k3s, Consul, Nomad, Vault, rqlite or TiKV. " }<b>{ PRIVACY_NOTE }</b></p>
+            <p>{ "Drop the logs of all servers, or of one, as they are: etcd, k3s, Consul, Nomad, Vault, rqlite or TiKV. Of any other log, you get the errors that matter most. " }<b>{ PRIVACY_NOTE }</b></p>
             <div class="incident-acts">
                 if !cx.is_locked(opening::Command::PickFile) {
                     <span class="first">{ labeled_button(opening::Command::PickFile, "Open logs", on) }</span>
@@ -70,6 +70,9 @@ fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
 fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command>) -> Html {
     let (incident, insight) = (&open.incident, &open.incident.insights[open.insight]);
     let (files, lines, useful) = open.logs.size();
+    // The lines have the real names.
+    let [key_lines, errors] =
+        incident.citations(open.insight, (!cx.state.invents_names).then_some(&open.logs));
     let read = format!(
         "{} with {}, {useful} of them about Raft or with an error.",
         text::count(files as u64, "file", "files"),
@@ -83,6 +86,9 @@ fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command
                     { " " }{ incident.clock.span(insight.from, insight.to) }
                 </p>
                 <h2 id="headline">{ &insight.headline }</h2>
+                if !key_lines.is_empty() {
+                    <ul class="complaints key-lines" tabindex="0" aria-label="Key lines">{ for key_lines.iter().map(citation) }</ul>
+                }
                 if !insight.detail.is_empty() {
                     <p>{ &insight.detail }</p>
                 }
@@ -121,7 +127,10 @@ fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command
             { proof(open) }
             <div key="more" class="incident-more">
                 { insights(open, on) }
-                { complaints(open) }
+                if !errors.is_empty() {
+                    <h3>{ Complaint::TITLE }</h3>
+                    <ul class="complaints">{ for errors.iter().map(citation) }</ul>
+                }
                 <h3>{ "What was read" }</h3>
                 <p>{ read }{ for incident.notes.iter().map(|note| format!(" {note}")) }</p>
             </div>
@@ -200,23 +209,8 @@ fn insights(open: &OpenIncident, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The errors that we can't explain, each with its first line.
-fn complaints(open: &OpenIncident) -> Html {
-    let entry = |complaint: &Complaint| {
-        let first = complaint.lines.first().and_then(|line| open.logs.quote(*line));
-        html! {
-            <li>
-                <code>{ &complaint.message }</code>
-                <small>{ open.incident.occurrences(complaint) }{ for first.map(|first| format!(" · {}:{}", first.file, first.number)) }</small>
-            </li>
-        }
-    };
-    html! {
-        if !open.incident.complaints.is_empty() {
-            <h3>{ Complaint::TITLE }</h3>
-            <ul class="complaints">{ for open.incident.complaints.iter().map(entry) }</ul>
-        }
-    }
+fn citation(citation: &Citation<'_>) -> Html {
+    html! { <li><code>{ citation.text }</code><small>{ &citation.note }</small></li> }
 }
 
 /// The results of the remedies. Each row opens its run.
