@@ -20,7 +20,7 @@ const DECISIVE: [(&str, &[&str]); 14] = [
         ],
     ),
     ("killed", &["EOF", "refused", "reset by peer"]),
-    ("frozen", &["heartbeat on time", "quorum", "timeout"]),
+    ("frozen", &["heartbeat on time", "quorum", "changed leader from"]),
     ("slow", &["sync"]),
     (
         "cut",

@@ -113,9 +113,9 @@ impl<'a> InsightsBuilder<'a> {
         } = diagnosis;
         let names_cause =
             key_line.is_some() || kind == InsightKind::Planned || !causes.is_empty() && named.is_empty();
-        // A freeze shows when it is over.
+        // A freeze or a crash shows when it is over.
         let of_trouble = troubles.first().and_then(|trouble| {
-            if trouble.kind == EpisodeKind::StandsStill {
+            if matches!(trouble.kind, EpisodeKind::StandsStill | EpisodeKind::Crashed) {
                 trouble.lines.last()
             } else {
                 trouble.lines.first()
