@@ -38,9 +38,10 @@ const DECISIVE: [(&str, &[&str]); 14] = [
 ];
 
 /// Words of the decisive line in those folders of `excerpts/` that have one.
-const EXCERPTS: [(&str, &str); 26] = [
+const EXCERPTS: [(&str, &str); 27] = [
     ("cannot-bind", "cannot assign"),
     ("certificate-before-the-loss", "DNSNames"),
+    ("certificate-beside-a-closed-port", "DNSNames"),
     ("certificate-etcd", "x509"),
     ("certificate-hashicorp", "bad certificate"),
     ("cluster-id-mismatch", "mismatch"),

@@ -104,18 +104,20 @@ impl<'a> Diagnosis<'a> {
         let is_it = |named: &NamedCause| {
             // A connection that fails for good is tried again less and less often.
             let from = if named.is_lasting { from - 30 * SECOND } else { from };
-            // A port that refuses connections looks like a dead server, but here it is our own.
-            (self.causes.is_empty() || named.cause == Cause::Loopback)
-                && named.kind().is_some()
+            named.kind().is_some()
                 && named.touches(from, to)
                 && (named.cause == Cause::Loopback || servers.iter().any(|server| named.concerns(*server)))
         };
-        let of_raft = analysis.named.iter().position(|named| named.is_of_raft() && is_it(named));
+        // A port that refuses connections looks like a dead server, but at a loopback address it is our own.
+        let is_open = |named: &NamedCause| self.causes.is_empty() || named.cause == Cause::Loopback;
+        let of_raft =
+            analysis.named.iter().position(|named| named.is_of_raft() && is_open(named) && is_it(named));
+        // Without its log, a server that seems dead may as well be one that can't join.
+        let is_guess = self.causes.iter().all(|server| !analysis.members[*server].has_log);
         let of_link = || {
-            analysis
-                .named
-                .iter()
-                .position(|named| named.row.scope == Scope::Link && named.is_lasting && is_it(named))
+            analysis.named.iter().position(|named| {
+                is_guess && named.row.scope == Scope::Link && named.is_lasting && is_it(named)
+            })
         };
         let Some(index) = of_raft.or_else(of_link).filter(|_| !self.is_planned) else { return self };
         let (named, because) = (&analysis.named[index], Diagnosis::named(analysis, index));
@@ -129,7 +131,11 @@ impl<'a> Diagnosis<'a> {
         self.summary = if self.is_unknown { reason } else { format!("{}, {word} {reason}", self.summary) };
         self.lines.extend(because.lines);
         Diagnosis {
-            advice: because.advice,
+            advice: if is_open(named) {
+                because.advice
+            } else {
+                format!("{} {}", because.advice, self.advice)
+            },
             named: because.named,
             key_line: because.key_line,
             is_unknown: false,
