@@ -91,7 +91,7 @@ struct SuspicionJson {
     #[serde(flatten)]
     mistake: MistakeJson,
     unless: String,
-    settle: &'static str,
+    settle: String,
 }
 
 #[derive(Serialize)]
@@ -217,7 +217,7 @@ fn replay<'a>(name: &'a str, run: &'a Run, file: &'a File) -> TraceJson<'a> {
         Some(mistake_json(mark.from.at, server, line, mistake))
     };
     let suspicion = |&sim::Suspicion { at, server, line, mistake, excuse, .. }: &_| {
-        let (unless, settle) = scenario::narrate_excuse(excuse, |line| match location(line) {
+        let (unless, settle) = scenario::narrate_suspicion(excuse, |line| match location(line) {
             (Some(file), line) => format!("line {line} of {file}"),
             (None, line) => format!("line {line}"),
         });

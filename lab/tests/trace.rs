@@ -225,7 +225,7 @@ fn a_suspicious_decision_names_its_excuse_and_fails_only_with_strict() {
         "{told}"
     );
 
-    // The line that it asks for does settle it.
+    // A line that shows the arrival of the reply proves the mistake.
     let mut lines: Vec<String> = log.lines().map(str::to_owned).collect();
     let (request, _) = lines[2].split_once(r#","state""#).expect("it has a state");
     lines.insert(3, request.replace(r#""server":"a""#, r#""server":"b","from":"a""#) + "}");

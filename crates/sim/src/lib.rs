@@ -53,6 +53,7 @@ mod clock;
 mod description;
 mod digest;
 mod disk;
+mod gap;
 mod history;
 mod host;
 mod host_log;
@@ -75,6 +76,7 @@ pub use client::{Call, Client};
 pub use description::{Description, SettingKind, SettingUnit, SettingValue};
 pub use digest::Digest;
 pub use disk::Disk;
+pub use gap::{Gap, Gaps};
 pub use history::{
     Branch, BranchError, BranchId, Comparison, Detail, Difference, History, Moment, Observer, Side, Target,
     Thinned, TimedAction,

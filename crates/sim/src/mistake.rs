@@ -2,6 +2,8 @@
 
 use raft::{Flaw, LogIndex, Refusal, Rule, ServerId, ServerSet, Term, Time};
 
+use crate::Gaps;
+
 /// A decision that Raft doesn't allow, with the numbers that show it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[expect(missing_docs, reason = "a field whose name says all has no line that repeats it")]
@@ -95,6 +97,8 @@ pub enum Mistake {
     ChangedLogOnRefusal { leader: ServerId, from: LogIndex },
     /// It refused a vote that it must refuse, but recorded it as given.
     RecordedRefusedVote { candidate: ServerId, term: Term, because: Refusal },
+    /// It installed a snapshot up to this entry, and kept later entries that don't follow it (Figure 13).
+    KeptAfterSnapshot { index: LogIndex, term: Term },
 }
 
 /// The first mistake of its kind that [is harmless](Mistake::is_harmless).
@@ -135,10 +139,15 @@ pub enum Excuse {
     UnsentReply { line: u32 },
     /// The server crashed before it saved the state in this line, and before it told any other server.
     UnsavedState { line: u32 },
-    /// An event of this server is missing after the line `since`.
+    /// An event of this server is missing after the line `since`. Only numbers are needed to rule that out.
     MissingEvent { server: ServerId, since: u32 },
-    /// More servers had voted or stored the entry than their lines show, or the cluster has other members.
+    /// More servers had voted or stored the entry than their lines show, or the cluster has other members. Only numbers are
+    /// needed to rule that out.
     MissingSupport,
+    /// Like `MissingEvent`, or without `since` like `MissingSupport`, in a log that has these gaps.
+    Incomplete { server: ServerId, since: Option<u32>, gaps: Gaps },
+    /// The list of entries begins after a snapshot, although no line shows one.
+    HiddenSnapshot,
 }
 
 impl Mistake {
@@ -176,6 +185,7 @@ impl Mistake {
             Mistake::RefusedVoteAgain { .. } => "RefusedVoteAgain",
             Mistake::ChangedLogOnRefusal { .. } => "ChangedLogOnRefusal",
             Mistake::RecordedRefusedVote { .. } => "RecordedRefusedVote",
+            Mistake::KeptAfterSnapshot { .. } => "KeptAfterSnapshot",
         }
     }
 
@@ -215,6 +225,7 @@ impl Mistake {
             | Mistake::KeptConflict { .. }
             | Mistake::ChangedLogOnRefusal { .. } => Rule::AppendEntries3,
             Mistake::LostNewEntries { .. } => Rule::AppendEntries4,
+            Mistake::KeptAfterSnapshot { .. } => Rule::InstallSnapshot7,
             Mistake::RewroteOwnLog { .. } => Rule::Leaders2,
             Mistake::CommittedWithoutMajority { .. } | Mistake::CommittedOldTerm { .. } => Rule::Leaders4,
             Mistake::CommittedTooMuch { .. } => Rule::AppendEntries5,

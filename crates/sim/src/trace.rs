@@ -3,10 +3,10 @@
 //! `world/replay` replays a trace and finds where it differs from our own server. A log may lack lines, fields, files or
 //! its beginning, so a difference is a `Mistake` only if no correct Raft could have written these lines:
 //!
-//! - `proof` has the rule for each mistake, and `election_proof` and `commands` find those that the trace alone shows.
+//! - `proof` has the rule for each mistake, and `election_proof`, `snapshots` and `commands` find those that the trace alone shows.
 //! - `evidence` answers what is certain: states, votes, durable values, and what a server has later.
 //! - `complete` checks whether the events are numbered and none is missing. Then everything that a server has seen is
-//!   known, and every difference counts.
+//!   known, and every difference counts. Otherwise, it names the gaps.
 //! - `promises` and `interrupted` allow a crash to undo what no other server relies on yet.
 //! - `suspicion` finds what isn't proven, but wrong unless something happened that the log doesn't show.
 //!
@@ -22,6 +22,7 @@ mod interrupted;
 mod promises;
 mod proof;
 mod slots;
+mod snapshots;
 mod suspicion;
 
 use std::any::Any;
@@ -45,6 +46,8 @@ pub struct Trace {
     surroundings: Arc<[(Time, EventKind)]>,
     commands: Arc<[SeenCommand]>,
     lines: Option<Arc<[LogLine]>>,
+    /// See [`Trace::with_short_restart()`].
+    pub(crate) short_restart: Option<(u32, LogIndex)>,
     pub(crate) code: &'static TraceCode,
 }
 
@@ -214,6 +217,7 @@ impl Trace {
             surroundings: Arc::default(),
             commands: Arc::default(),
             lines: None,
+            short_restart: None,
             code,
         }
     }
@@ -223,6 +227,7 @@ impl Trace {
     pub(crate) fn is_same(&self, other: &Trace) -> bool {
         (Arc::ptr_eq(&self.reports, &other.reports) || self.reports == other.reports)
             && self.surroundings == other.surroundings
+            && self.short_restart == other.short_restart
             && (Arc::ptr_eq(&self.commands, &other.commands) || self.commands == other.commands)
     }
 
@@ -256,6 +261,13 @@ impl Trace {
     #[must_use]
     pub fn commands(&self) -> &[SeenCommand] {
         &self.commands
+    }
+
+    /// Sets the line of a restart that has lost committed entries, unless its list begins after a snapshot of which the log
+    /// has no sign. With it comes the length of that list. The report itself has no log.
+    #[must_use]
+    pub fn with_short_restart(self, short_restart: Option<(u32, LogIndex)>) -> Trace {
+        Trace { short_restart, ..self }
     }
 
     /// Sets the lines that the trace was read from.

@@ -75,6 +75,7 @@ mod infer {
     pub(crate) mod first_index;
     pub(crate) mod hidden_snapshots;
     pub(crate) mod log_offsets;
+    pub(crate) mod relative_commits;
     pub(crate) mod run_starts;
     pub(crate) mod second_names;
     pub(crate) mod server_labels;

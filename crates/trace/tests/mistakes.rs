@@ -5,7 +5,7 @@
 use std::fs;
 
 use serde_json::{Value, json};
-use sim::{EventKind, Mistake, World};
+use sim::{EventKind, Excuse, Mistake, World};
 
 /// The line and the mistake of the first wrong decision. Most of these logs prove it even if the events aren't numbered.
 #[track_caller]
@@ -27,7 +27,7 @@ fn first_mistake_of_etcd(file: &str) -> Option<(u32, Mistake)> {
 }
 
 #[track_caller]
-fn first_mistake_in(file: &str, text: &str) -> Option<(u32, Mistake)> {
+pub(crate) fn first_mistake_in(file: &str, text: &str) -> Option<(u32, Mistake)> {
     let read = trace::read(text.as_bytes()).expect(file);
     let [run] = &read.runs[..] else { panic!("{file} has {} runs", read.runs.len()) };
     let mut world = World::new(run.setup()).expect("the cluster has a valid size");
@@ -146,7 +146,7 @@ fn a_server_may_crash_before_it_can_log_what_it_wrote() {
 }
 
 /// A numbered log of three servers that have just started. An event has the fields that it doesn't name from the server's last one.
-fn story(events: &[(usize, &str)]) -> String {
+pub(crate) fn story(events: &[(usize, &str)]) -> String {
     let blank =
         json!({ "state": "follower", "currentTerm": 0, "votedFor": null, "log": [], "commitIndex": 0 });
     let mut states = [blank.clone(), blank.clone(), blank];
@@ -171,25 +171,30 @@ fn story(events: &[(usize, &str)]) -> String {
 
 /// The first mistake in such a log, with the number of its event after the starts.
 #[track_caller]
-fn check_story(events: &[(usize, &str)], expected: &str) {
+pub(crate) fn check_story(events: &[(usize, &str)], expected: &str) {
     let log = story(events);
     let found = first_mistake_in("story", &log).map(|(line, mistake)| format!("{}: {mistake:?}", line - 3));
     assert_eq!(found.unwrap_or_default(), expected, "\n{log}");
 }
 
-fn stands(server: u8, term: u64) -> String {
+pub(crate) fn stands(server: u8, term: u64) -> String {
     format!(r#""state":"candidate","currentTerm":{term},"votedFor":{server}"#)
 }
 
 /// A vote is granted, with these other fields.
-fn grants(candidate: u8, term: u64, more: &str) -> String {
+pub(crate) fn grants(candidate: u8, term: u64, more: &str) -> String {
     format!(
         r#""event":"RequestVote","args":{{"term":{term},"candidateId":{candidate},"lastLogIndex":0,"lastLogTerm":0}},"reply":{{"term":{term},"voteGranted":true}},"currentTerm":{term},{more}"#
     )
 }
 
 /// Entries are accepted, with these other fields.
-fn accepts(leader: u8, term: u64, (previous, entries, commit): (u64, &str, u64), more: &str) -> String {
+pub(crate) fn accepts(
+    leader: u8,
+    term: u64,
+    (previous, entries, commit): (u64, &str, u64),
+    more: &str,
+) -> String {
     format!(
         r#""event":"AppendEntries","args":{{"term":{term},"leaderId":{leader},"prevLogIndex":{previous},"prevLogTerm":{},"entries":{entries},"leaderCommit":{commit}}},"reply":{{"term":{term},"success":true}},"currentTerm":{term},{more}"#,
         previous.min(1)
@@ -293,7 +298,7 @@ fn the_lines_of_a_trace_keep_its_commands() {
     assert_eq!(trace::reread(&run.trace).as_ref(), Some(run));
 }
 
-const RESTARTS: &str = r#""event":"start","state":"follower","commitIndex":0"#;
+pub(crate) const RESTARTS: &str = r#""event":"start","state":"follower","commitIndex":0"#;
 
 #[test]
 fn a_crash_may_undo_a_term_and_a_vote_that_were_never_sent() {
@@ -403,12 +408,18 @@ fn a_crash_may_not_undo_what_a_leader_has_needed_for_a_majority() {
 
 /// The suspicions about a log in which no mistake is proven.
 #[track_caller]
-fn suspicions(text: &str) -> Vec<String> {
+pub(crate) fn suspicions(text: &str) -> Vec<String> {
     assert_eq!(first_mistake_in("log", text), None);
     let read = trace::read(text.as_bytes()).expect("it has events");
     let mut world = World::new(read.runs[0].setup()).expect("the cluster has a valid size");
     while world.step(&mut Vec::new()) {}
-    let told = |one: &sim::Suspicion| format!("{}: {}, {:?}", one.line, one.mistake.code(), one.excuse);
+    let told = |one: &sim::Suspicion| {
+        let excuse = match one.excuse {
+            Excuse::Incomplete { gaps, .. } => format!("{:?}", gaps.iter().collect::<Vec<_>>()),
+            other => format!("{other:?}"),
+        };
+        format!("{}: {}, {excuse}", one.line, one.mistake.code())
+    };
     world.suspicions().iter().map(told).collect()
 }
 
@@ -416,7 +427,12 @@ fn suspicions(text: &str) -> Vec<String> {
 fn entries_that_a_heartbeat_deletes_are_suspicious_if_an_event_can_be_missing() {
     let log = r#"{"server":1,"event":"start","state":"follower","currentTerm":1,"votedFor":null,"log":[1,1,1],"commitIndex":0}
 {"server":1,"event":"AppendEntries","args":{"term":2,"leaderId":2,"prevLogIndex":1,"prevLogTerm":1,"entries":[],"leaderCommit":0},"reply":{"term":2,"success":true},"state":"follower","currentTerm":2,"votedFor":null,"log":[1],"commitIndex":0}"#;
-    assert_eq!(suspicions(log), ["2: DeletedEntries, MissingEvent { server: S1, since: 1 }"]);
+    assert_eq!(
+        suspicions(log),
+        [
+            "2: DeletedEntries, [(Numbers, 0), (VoteRequests, 0), (VoteReplies, 0), (AppendReplies, 0), (Beginning, 1)]"
+        ]
+    );
 }
 
 #[test]

@@ -3,4 +3,6 @@
 mod kinds;
 mod law;
 mod mistakes;
+mod snapshots;
+mod suspicions;
 mod take_over;

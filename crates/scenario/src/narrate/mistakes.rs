@@ -2,7 +2,7 @@
 
 use language::tr;
 use raft::{Refusal, ServerId};
-use sim::{Excuse, Mistake};
+use sim::Mistake;
 
 use super::words::{list, range};
 use super::{Sentence, Source, Weight};
@@ -20,28 +20,6 @@ pub fn narrate_mistake(server: ServerId, mistake: Mistake) -> Sentence {
         term: None,
         weight: Weight::Broken,
         predictions: Vec::new(),
-    }
-}
-
-/// What would excuse a suspicious decision, and what to log to settle it. `line` names a line of the log, as in *line 6*.
-#[must_use]
-pub fn narrate_excuse(excuse: Excuse, line: impl Fn(u32) -> String) -> (String, &'static str) {
-    const ALL: &str = "To settle it, log every request and every reply from term 0 on, with “number” and the whole state (docs/trace.md).";
-    const REPLIES: &str = "To settle it, save before you log, and let callers log each reply that they handle, with “event”, “args”, “reply” and “from” (docs/trace.md).";
-    match excuse {
-        Excuse::UnsentReply { line: number } => {
-            (format!("unless the reply in {} never left", line(number)), REPLIES)
-        }
-        Excuse::UnsavedState { line: number } => {
-            (format!("unless it crashed before it saved or sent what {} shows", line(number)), ALL)
-        }
-        Excuse::MissingEvent { server, since } => {
-            (format!("unless an event of {server} is missing after {}", line(since)), ALL)
-        }
-        Excuse::MissingSupport => (
-            "unless more servers agreed than the lines show, or the cluster has other members".to_owned(),
-            ALL,
-        ),
     }
 }
 
@@ -154,6 +132,12 @@ fn text(s: ServerId, mistake: Mistake) -> (String, String) {
             leader_term.map_or_else(
                 || tr!("An earlier entry conflicts, so this one, from term {own_term}, must go, too."),
                 |term| tr!("Its entry is from term {own_term}, and the leader's is from term {term}."),
+            ),
+        ),
+        Mistake::KeptAfterSnapshot { index, term } => (
+            tr!("{s} installs a snapshot, but keeps entries that conflict with it"),
+            tr!(
+                "Its log didn't have entry {index} of term {term}, where the snapshot ends, so the entire log must go (Figure 13)."
             ),
         ),
         Mistake::LostNewEntries { from, last } => (

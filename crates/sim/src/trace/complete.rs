@@ -1,10 +1,11 @@
 //! Finds out whether a log has everything that a server has seen. That takes sequence numbers, which show that no event is
 //! missing, and a sign that the program logs all kinds of events.
 
-use raft::{ServerId, ServerSet};
+use raft::{LogIndex, ServerId, ServerSet, Term};
 
-use super::slots::slot;
-use super::{Letter, Report, Says, Seen, SeenRole, Sent, Told};
+use super::slots::{Slot, slot};
+use super::{Letter, Report, Says, Seen, SeenLog, SeenRole, Sent, Told};
+use crate::{Gap, Gaps};
 
 /// For each report, whether the log has everything that its server has seen until then.
 pub(super) fn complete(reports: &[Report], has_all_kinds: bool) -> Vec<bool> {
@@ -13,29 +14,106 @@ pub(super) fn complete(reports: &[Report], has_all_kinds: bool) -> Vec<bool> {
         return vec![false; reports.len()];
     }
     let messages: Vec<&Letter> = reports.iter().filter_map(Report::sent).collect();
-    let mut last: Vec<Option<(&Seen, u64)>> = vec![None; usize::from(ServerId::MAX)];
+    let mut servers = vec![ServerLines::default(); usize::from(ServerId::MAX)];
     let mut known = ServerSet::first(ServerId::MAX);
     let mut complete = Vec::with_capacity(reports.len());
     for report in reports {
-        let Report { server, number: Some(number), after, .. } = report else {
+        let Report { server, number: Some(_), .. } = report else {
             complete.push(false);
             continue;
         };
-        let message = handled(report, &messages);
-        let is_continuous = match last[slot(*server)].replace((after, *number)) {
-            Some((before, last)) => {
-                numbers.are_all_there(last, *number)
-                    && (report.told == Told::Start || before.may_become(after, message))
-            }
-            None => after.is_blank(),
-        };
-        let is_whole = after.is_whole() && message.is_none_or(|letter| letter.is_whole(report));
-        if !is_continuous || !is_whole {
-            known = known.iter().filter(|other| other != server).collect();
-        }
-        complete.push(known.contains(*server));
+        let lines = &mut servers[slot(*server)];
+        let was_waiting = lines.awaited.is_some();
+        lines.add(report, handled(report, &messages), &numbers, |_| known = known.without(*server));
+        complete.push(known.contains(*server) && !was_waiting && lines.awaited.is_none());
     }
     complete
+}
+
+/// Why the log doesn't have everything that the server of this report has seen until then. This reads the whole log.
+pub(super) fn gaps(reports: &[Report], position: usize) -> Gaps {
+    let (numbers, mut gaps) = (Numbers::of(reports), Gaps::default());
+    if !numbers.exist() {
+        gaps.add(Gap::Numbers, 0);
+    }
+    missing_kinds(reports).iter().for_each(|(gap, line)| gaps.add(gap, line));
+    let messages: Vec<&Letter> = reports.iter().filter_map(Report::sent).collect();
+    let (mut lines, mut waited) = (ServerLines::default(), None);
+    let is_own_event = |report: &&Report| {
+        report.server == reports[position].server && (report.number.is_some() || report.sent().is_none())
+    };
+    for report in reports[..=position].iter().filter(is_own_event) {
+        if numbers.exist() && report.number.is_none() {
+            gaps.add(Gap::Unnumbered, report.line);
+        }
+        waited = lines.awaited;
+        lines.add(report, handled(report, &messages), &numbers, |gap| gaps.add(gap, report.line));
+    }
+    if let Some(AwaitedSnapshot { line, .. }) = waited.or(lines.awaited) {
+        gaps.add(Gap::Snapshot, line);
+    }
+    gaps
+}
+
+/// Follows the events of one server.
+#[derive(Clone, Default)]
+struct ServerLines<'a> {
+    last: Option<&'a Report>,
+    awaited: Option<AwaitedSnapshot>,
+}
+
+/// A snapshot that a server has got, but that its state doesn't show yet. It may come in chunks, or another thread may
+/// install it.
+#[derive(Clone, Copy)]
+struct AwaitedSnapshot {
+    line: u32,
+    index: LogIndex,
+    term: Term,
+}
+
+impl<'a> ServerLines<'a> {
+    /// Adds the server's next event, and passes its gaps to `found`.
+    fn add(
+        &mut self,
+        report: &'a Report,
+        message: Option<&Letter>,
+        numbers: &Numbers,
+        mut found: impl FnMut(Gap),
+    ) {
+        let Report { told, after, line, .. } = report;
+        after.missing_fields().for_each(&mut found);
+        if let Some(gap) = message.and_then(|letter| letter.gap(report)) {
+            found(gap);
+        }
+        match self.last.replace(report) {
+            Some(Report { number, after: before, .. }) => {
+                let is_whole = |seen: &Seen| seen.missing_fields().next().is_none();
+                let installs = self.awaited.is_some() && before.log_start() < after.log_start();
+                if number.zip(report.number).is_some_and(|(from, to)| !numbers.are_all_there(from, to)) {
+                    found(Gap::Skipped);
+                } else if *told != Told::Start
+                    && !installs
+                    && !before.may_become(after, message)
+                    && is_whole(before)
+                    && is_whole(after)
+                {
+                    found(Gap::Unexplained);
+                }
+            }
+            None if after.has_past() => found(Gap::Beginning),
+            None => {}
+        }
+        if let Some(letter) = message.filter(|letter| after.term == Some(letter.term))
+            && let Says::InstallSnapshot { last_included_index: index, last_included_term: term } =
+                letter.says
+            && self.awaited.is_none_or(|earlier| earlier.index < index)
+        {
+            self.awaited = Some(AwaitedSnapshot { line: *line, index, term });
+        }
+        self.awaited.take_if(|AwaitedSnapshot { index, term, .. }| {
+            *told == Told::Start || *index <= after.log_start() || after.slot(*index) == Slot::Entry(*term)
+        });
+    }
 }
 
 /// For each report, whether no line of its server is missing since the one before.
@@ -78,22 +156,30 @@ impl Numbers {
     }
 }
 
-/// Whether the log has every kind of event that any run of Raft has, from members that stay the same.
-pub(super) fn logs_all_kinds(reports: &[Report]) -> bool {
+/// The kinds of events that any run of Raft has, but this log doesn't, and whether the members may change.
+pub(super) fn missing_kinds(reports: &[Report]) -> Gaps {
     let messages: Vec<&Letter> = reports.iter().filter_map(Report::sent).collect();
-    let handles = |is_kind: fn(&Says) -> bool| {
-        reports
-            .iter()
-            .filter_map(|report| handled(report, &messages))
-            .any(|letter| !letter.partial && is_kind(&letter.says))
+    let mut gaps = Gaps::default();
+    let mut require = |gap: Gap, is_kind: fn(&Says) -> bool| {
+        let all = reports.iter().filter_map(|report| Some((report.line, handled(report, &messages)?)));
+        let mut of_kind = all.filter(|(_, letter)| is_kind(&letter.says));
+        if of_kind.clone().all(|(_, letter)| letter.partial) {
+            let (gap, line) = of_kind.next().map_or((gap, 0), |(line, _)| (Gap::Message, line));
+            gaps.add(gap, line);
+        }
     };
+    require(Gap::VoteRequests, |says| matches!(says, Says::RequestVote { .. }));
+    require(Gap::VoteReplies, |says| matches!(says, Says::Vote { .. }));
     let has_leader = reports.iter().any(|report| report.after.role == Some(SeenRole::Leader))
         || messages.iter().any(|letter| matches!(letter.says, Says::AppendEntries { .. }));
-    reports.iter().all(|report| report.after.members.is_none())
-        && handles(|says| matches!(says, Says::RequestVote { .. }))
-        && handles(|says| matches!(says, Says::Vote { .. }))
-        && (!has_leader
-            || handles(Says::is_heartbeat) && handles(|says| matches!(says, Says::Appended { .. })))
+    if has_leader {
+        require(Gap::Heartbeats, Says::is_heartbeat);
+        require(Gap::AppendReplies, |says| matches!(says, Says::Appended { .. }));
+    }
+    if reports.iter().any(|report| report.after.members.is_some()) {
+        gaps.add(Gap::Members, 0);
+    }
+    gaps
 }
 
 /// The message that a server handles in this report.
@@ -120,34 +206,61 @@ impl Says {
 }
 
 impl Letter {
-    /// Whether the log has all fields of the message that matter to its receiver, and the receiver's reply.
-    fn is_whole(&self, handling: &Report) -> bool {
+    /// The gap if the log lacks a field of the message that matters to its receiver, or the receiver's reply.
+    fn gap(&self, handling: &Report) -> Option<Gap> {
         let is_answered = matches!(handling.told, Told::Handle { grants: Some(_), .. });
-        !self.partial
-            && match &self.says {
-                Says::RequestVote { .. } => is_answered,
-                Says::AppendEntries { entries, .. } => is_answered && !matches!(entries, Sent::Count(1..)),
-                Says::Vote { .. } | Says::Appended { .. } => true,
-                Says::InstallSnapshot { .. } | Says::Installed { .. } | Says::TimeoutNow => false,
-            }
+        match &self.says {
+            _ if self.partial => Some(Gap::Message),
+            Says::RequestVote { .. } | Says::AppendEntries { .. } if !is_answered => Some(Gap::Message),
+            Says::AppendEntries { entries: Sent::Count(1..), .. } => Some(Gap::EntryTerms),
+            Says::TimeoutNow => Some(Gap::Unexplained),
+            _ => None,
+        }
     }
 }
 
 impl Seen {
-    /// Whether a server can get from this state to `next` with this message, or without one: with a timeout, a won election
-    /// or a new command. Otherwise, the log lacks another message.
+    fn missing_fields(&self) -> impl Iterator<Item = Gap> {
+        let fields = [
+            (self.role.is_some(), Gap::Role),
+            (self.term.is_some(), Gap::Term),
+            (self.voted_for.is_some(), Gap::Vote),
+            (matches!(self.log, Some(SeenLog::Terms(_) | SeenLog::Rest { .. })), Gap::Log),
+            (self.commit.is_some(), Gap::Commit),
+        ];
+        fields.into_iter().filter(|(has, _)| !has).map(|(_, gap)| gap)
+    }
+
+    /// Whether something has happened to this server before.
+    fn has_past(&self) -> bool {
+        self.term > Some(Term::ZERO) || self.log.as_ref().is_some_and(|log| LogIndex::ZERO < log.last_index())
+    }
+
+    /// Whether a server can get from this state to `next` with this message, or without one: with a timeout, a won election,
+    /// a new command, a snapshot or a step-down. Otherwise, the log lacks another message.
     fn may_become(&self, next: &Seen, message: Option<&Letter>) -> bool {
-        let is_same = self.log == next.log && self.commit == next.commit;
+        // "Each server takes snapshots independently, covering just the committed entries in its log" (§7).
+        let has_own_snapshot = next.log_start() <= self.committed();
+        let is_same = || {
+            let keeps_commit = self.commit == next.commit || next.commit == Some(self.committed());
+            keeps_commit && has_own_snapshot && self.has_same_entries(next)
+        };
         match message.map(|letter| &letter.says) {
-            Some(Says::Vote { pre_vote: true, .. }) => is_same,
+            Some(Says::Vote { pre_vote: true, .. }) => is_same(),
             // This line includes a timeout, too.
             Some(_) if next.role == Some(SeenRole::Candidate) && self.term < next.term => false,
-            Some(Says::AppendEntries { .. }) => true,
-            Some(_) => is_same || next.role == Some(SeenRole::Leader),
+            Some(Says::AppendEntries { prev_log_index, prev_log_term, entries, .. }) => {
+                has_own_snapshot
+                    || !self.slot(*prev_log_index).differs_from(*prev_log_term)
+                        && next.log_start().0 <= prev_log_index.0.saturating_add(entries.count())
+            }
+            Some(Says::InstallSnapshot { .. }) => true,
+            Some(_) => next.role == Some(SeenRole::Leader) || is_same(),
             None => match next.role {
                 Some(SeenRole::Leader) => self.role != Some(SeenRole::Follower) && self.term == next.term,
-                Some(SeenRole::Candidate) => is_same,
-                _ => is_same && self.term == next.term && self.role == next.role,
+                Some(SeenRole::Candidate) => is_same(),
+                // Whatever makes a server step down, it then forgets the replies that it has counted.
+                _ => self.term <= next.term && is_same(),
             },
         }
     }

@@ -5,10 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use raft::{Membership, ServerId, ServerSet, Term, Time};
 
 use super::commands::other_commands;
-use super::complete::{complete, logs_all_kinds};
+use super::complete::{complete, missing_kinds};
 use super::elections::TraceElections;
 use super::interrupted::interrupted;
 use super::slots::slot;
+use super::snapshots::TraceSnapshots;
 use super::{Letter, Report, Says, Seen, SeenRole, Told, Trace};
 use crate::Mistake;
 
@@ -43,6 +44,7 @@ pub(crate) struct TraceEvidence {
     /// The leader of each term, and its last report as that term's leader.
     pub(crate) leaders: BTreeMap<Term, (ServerId, u32)>,
     pub(super) elections: TraceElections,
+    pub(super) snapshots: TraceSnapshots,
     /// The reports with an entry that has the wrong command.
     other_commands: BTreeMap<usize, Mistake>,
     /// Whether any report has the members, so that they may change.
@@ -53,7 +55,7 @@ pub(crate) struct TraceEvidence {
 
 impl TraceEvidence {
     pub(crate) fn new(trace: Trace, servers: u8) -> TraceEvidence {
-        let has_all_kinds = logs_all_kinds(trace.reports());
+        let has_all_kinds = missing_kinds(trace.reports()).is_empty();
         let mut evidence = TraceEvidence {
             sendings: Vec::new(),
             clocks: clocks(trace.reports()),
@@ -64,6 +66,7 @@ impl TraceEvidence {
             votes: BTreeMap::new(),
             leaders: BTreeMap::new(),
             elections: TraceElections::default(),
+            snapshots: TraceSnapshots::default(),
             other_commands: other_commands(&trace, servers),
             logs_members: trace.reports().iter().any(|report| report.after.members.is_some()),
             initial_members: None,
@@ -122,6 +125,7 @@ impl TraceEvidence {
         evidence.initial_members = (has_all_kinds && evidence.all_are_initial_members())
             .then(|| Membership { voters: ServerSet::first(servers), ..Membership::default() });
         evidence.elections = TraceElections::of(evidence.trace.reports(), |report| evidence.message(report));
+        evidence.snapshots = TraceSnapshots::of(evidence.trace.reports(), |report| evidence.message(report));
         evidence
     }
 
@@ -153,7 +157,7 @@ impl TraceEvidence {
         Some(&self.trace.reports()[sending as usize])
     }
 
-    pub(super) fn message(&self, report: &Report) -> Option<&Letter> {
+    pub(crate) fn message(&self, report: &Report) -> Option<&Letter> {
         self.sending(report)?.sent()
     }
 
@@ -194,7 +198,7 @@ impl TraceEvidence {
         states.get(here).map_or_else(Durable::default, |(_, durable)| *durable)
     }
 
-    pub(super) fn state_before(&self, server: ServerId, position: usize) -> Option<&Seen> {
+    pub(crate) fn state_before(&self, server: ServerId, position: usize) -> Option<&Seen> {
         let (before, _) = self.states_around(server, position);
         before.last().map(|(state, _)| &self.trace.reports()[*state as usize].after)
     }

@@ -5,13 +5,7 @@ use raft::{LogIndex, Membership, ServerId, ServerSet, Term};
 
 use super::evidence::{ReportedState, TraceEvidence};
 use super::slots::{Slot, slot};
-use super::{Letter, Report, Says, SeenRole, Told};
-
-/// Whether this is a request that has the entry at this index, or follows it.
-fn reaches(letter: &Letter, index: LogIndex) -> bool {
-    let Says::AppendEntries { prev_log_index, entries, .. } = &letter.says else { return false };
-    !letter.partial && index.0 <= prev_log_index.0.saturating_add(entries.count())
-}
+use super::{Report, Says, SeenRole, Told};
 
 impl TraceEvidence {
     /// The vote that others may rely on, if the server of this report has given one in this term.
@@ -60,6 +54,14 @@ impl TraceEvidence {
     pub(super) fn promised_entry(&self, server: ServerId, position: usize, index: LogIndex) -> bool {
         let (before, _) = self.states_around(server, position);
         let report = |(state, _): &ReportedState| &self.trace.reports()[*state as usize];
+        if before.last().is_some_and(|last| index <= report(last).after.log_start()) {
+            // The snapshot hides its term, so only the lines in which it is committed are certainly about this entry.
+            return before.iter().filter(|state| index <= report(state).after.committed()).any(|state| {
+                let position = state.0 as usize;
+                self.confirms(report(state), index) && !self.interrupted.contains(&position)
+                    || self.counts_itself(position, index)
+            });
+        }
         let Some(Slot::Entry(term)) = before.last().map(|last| report(last).after.slot(index)) else {
             return false;
         };
@@ -85,14 +87,19 @@ impl TraceEvidence {
         let mut sent =
             self.trace.reports().iter().filter(|report| report.server == server).filter_map(Report::sent);
         self.leaders.get(&term).is_some_and(|(leader, _)| *leader == server)
-            && !sent.any(|letter| letter.term == term && reaches(letter, index))
+            && !sent.any(|letter| letter.term == term && letter.reaches(index))
             && !self.promised_entry(server, position, index)
     }
 
     /// Whether a server tells a leader that it has this entry.
     fn confirms(&self, report: &Report, index: LogIndex) -> bool {
-        matches!(report.told, Told::Handle { grants: Some(true), .. })
-            && self.message(report).is_some_and(|letter| reaches(letter, index))
+        self.message(report).filter(|letter| letter.reaches(index)).is_some_and(|letter| match letter.says {
+            // Its reply has only a term.
+            Says::InstallSnapshot { .. } => {
+                report.after.term == Some(letter.term) && index <= report.after.log_start()
+            }
+            _ => matches!(report.told, Told::Handle { grants: Some(true), .. }),
+        })
     }
 
     /// Whether a leader commits this entry or a later one here, and needs its own copy for that. With a majority of other

@@ -20,7 +20,8 @@ use crate::Mistake;
 
 impl TraceEvidence {
     /// Whether no correct Raft could have written the report at this position. The mistake is what our own server found.
-    pub(crate) fn proves(&self, position: usize, mistake: &Mistake) -> bool {
+    /// `is_guess` is whether its decision rests on something that even a complete log doesn't show.
+    pub(crate) fn proves(&self, position: usize, mistake: &Mistake, is_guess: bool) -> bool {
         let report = &self.trace.reports()[position];
         let is_message = matches!(report.told, Told::Handle { .. });
         // A server that crashes may have saved what it could no longer log, or logged what it could no longer save.
@@ -28,7 +29,7 @@ impl TraceEvidence {
         if matches!(mistake, Mistake::StayedCandidate { .. }) && self.follows_at_once(report, position) {
             return false;
         }
-        if has_logged_cause && self.is_complete[position] {
+        if has_logged_cause && self.is_complete[position] && !is_guess {
             // A server decides by what it has seen, so it should have decided as ours did.
             return true;
         }
@@ -122,16 +123,18 @@ impl TraceEvidence {
             Mistake::KeptConflict { .. } | Mistake::LostNewEntries { .. } => {
                 accepts && is_whole(message) && message.is_some_and(|letter| after.contradicts(letter))
             }
+            Mistake::DeletedEntries { from, .. }
+                if self.is_complete[position] && self.had_snapshot(position) =>
+            {
+                self.state_before(report.server, position).is_some_and(|before| before.loses(after, from))
+            }
             // Without a message, a crash may have undone what wasn't on disk yet.
             Mistake::DeletedEntries { from, last } => {
                 is_message
                     && self.cannot_delete(report, position, from, last)
                     && !self.is_unsent_own_entry(report.server, position, from)
             }
-            Mistake::ForgotEntries { from, last } => {
-                self.cannot_delete(report, position, from, last)
-                    && self.promised_entry(report.server, position, from)
-            }
+            Mistake::ForgotEntries { from, last } => self.lost_promised_entry(report, position, from, last),
             Mistake::RewroteOwnLog { .. } => {
                 self.state_before(report.server, position).is_some_and(|before| {
                     // A candidate that wins has taken no entries in its term.
@@ -167,7 +170,10 @@ impl TraceEvidence {
             // A line that is missing may have changed the log.
             Mistake::ChangedLogOnRefusal { .. } => false,
             // The trace alone shows these.
-            Mistake::KeptTerm { .. } | Mistake::KeptVote { .. } | Mistake::OtherCommand { .. } => true,
+            Mistake::KeptTerm { .. }
+            | Mistake::KeptVote { .. }
+            | Mistake::KeptAfterSnapshot { .. }
+            | Mistake::OtherCommand { .. } => true,
         }
     }
 
@@ -297,13 +303,32 @@ impl TraceEvidence {
         }
     }
 
+    /// Whether a server restarts without one of these entries, which it had to save, and which no leader can have replaced.
+    fn lost_promised_entry(&self, report: &Report, position: usize, from: LogIndex, last: LogIndex) -> bool {
+        let (Some(before), Some(log)) = (self.state_before(report.server, position), &report.after.log)
+        else {
+            return false;
+        };
+        // The lines may say too little about the first one, if it was in a snapshot.
+        let indexes = [
+            from,
+            LogIndex(log.last_index().0.saturating_add(1)),
+            LogIndex(before.log_start().0.saturating_add(1)),
+        ];
+        indexes.into_iter().filter(|index| (from..=last).contains(index)).any(|index| {
+            let was_committed = index <= before.committed() && before.loses_or_replaces(&report.after, index);
+            (was_committed || self.cannot_delete(report, position, index, last))
+                && self.promised_entry(report.server, position, index)
+        })
+    }
+
     /// Whether a server lost these entries although no leader can have replaced them.
     fn cannot_delete(&self, report: &Report, position: usize, from: LogIndex, last: LogIndex) -> bool {
         let (Some(before), Some(term)) = (self.state_before(report.server, position), report.after.term)
         else {
             return false;
         };
-        let is_gone = report.after.slot(from) == Slot::Empty;
+        let is_gone = before.loses_or_replaces(&report.after, from);
         let Slot::Entry(newest) = before.slot(last) else { return false };
         // Within a term, its only leader doesn't replace its own entries.
         is_gone && (newest == term || self.all_leaders_agree(before, term, last, position))
@@ -323,9 +348,14 @@ impl TraceEvidence {
             let next = self.next(*leader, position).map(|next| &next.after);
             let then = next.filter(|next| next.term == Some(term) && next.role == Some(SeenRole::Leader));
             let log = then.unwrap_or(&self.trace.reports()[*last as usize].after);
-            (1..=last_index.0)
-                .map(LogIndex)
-                .all(|index| log.slot(index) == Slot::Empty || log.slot(index) == before.slot(index))
+            // What the server's own snapshot has is committed. For the leader's, a later entry must agree (§5.3).
+            let start = log.log_start().max(before.log_start());
+            let is_comparable =
+                start == before.log_start() || start < last_index && log.slot(start.next()) != Slot::Empty;
+            is_comparable
+                && (start.0..last_index.0)
+                    .map(|index| LogIndex(index + 1))
+                    .all(|index| log.slot(index) == Slot::Empty || log.slot(index) == before.slot(index))
         })
     }
 
@@ -364,7 +394,15 @@ impl TraceEvidence {
         let is_from_this_leader = before.is_some_and(|before| {
             before.term == Some(term) && before.commit.is_some_and(|commit| commit < index)
         });
-        let later = self.next(*leader, position).filter(|_| is_from_this_leader).map(|next| &next.after);
+        // If the request allows it, the leader's own lines are the ones in doubt.
+        let is_allowed = self.message(report).is_some_and(|letter| match letter.says {
+            Says::AppendEntries { leader_commit, .. } => index <= leader_commit && letter.reaches(index),
+            _ => letter.reaches(index),
+        });
+        let later = self
+            .next(*leader, position)
+            .filter(|_| is_from_this_leader && !is_allowed)
+            .map(|next| &next.after);
         conflicts
             || later.is_some_and(|after| {
                 after.term == Some(term)

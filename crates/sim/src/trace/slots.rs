@@ -25,6 +25,18 @@ impl Letter {
     pub(super) fn is_pre_vote(&self) -> bool {
         matches!(self.says, Says::RequestVote { pre_vote: true, .. } | Says::Vote { pre_vote: true, .. })
     }
+
+    /// Whether this is a request that has the entry at this index, or follows it.
+    pub(super) fn reaches(&self, index: LogIndex) -> bool {
+        let last = match &self.says {
+            Says::AppendEntries { prev_log_index, entries, .. } => {
+                prev_log_index.0.saturating_add(entries.count())
+            }
+            Says::InstallSnapshot { last_included_index, .. } => last_included_index.0,
+            _ => return false,
+        };
+        !self.partial && index.0 <= last
+    }
 }
 
 impl Sent {
@@ -65,19 +77,22 @@ impl SeenLog {
 }
 
 impl Seen {
-    /// Whether nothing has happened to this server yet.
-    pub(super) fn is_blank(&self) -> bool {
-        self.term == Some(Term::ZERO)
-            && self.log.as_ref().is_some_and(|log| log.last_index() == LogIndex::ZERO)
+    /// The last entry in the snapshot, or 0 if none is shown.
+    pub(crate) fn log_start(&self) -> LogIndex {
+        if let Some(SeenLog::Rest { after, .. }) = self.log { after } else { LogIndex::ZERO }
     }
 
-    /// Whether nothing is left out.
-    pub(super) fn is_whole(&self) -> bool {
-        self.role.is_some()
-            && self.term.is_some()
-            && self.voted_for.is_some()
-            && matches!(self.log, Some(SeenLog::Terms(_)))
-            && self.commit.is_some()
+    /// The last entry that it knows to be committed. After a restart, the commit index may lag behind the snapshot.
+    pub(super) fn committed(&self) -> LogIndex {
+        self.commit.unwrap_or_default().max(self.log_start())
+    }
+
+    /// Whether a later log is this one, except that a snapshot may have replaced more of it.
+    pub(super) fn has_same_entries(&self, later: &Seen) -> bool {
+        let (Some(old), Some(new)) = (&self.log, &later.log) else { return false };
+        let ((old_start, old_terms), (new_start, new_terms)) = (old.entries(), new.entries());
+        let kept = || old_terms.get(usize::try_from(new_start.checked_sub(old_start)?).ok()?..);
+        old == new || kept() == Some(new_terms)
     }
 
     pub(super) fn slot(&self, index: LogIndex) -> Slot {
@@ -103,6 +118,17 @@ impl Seen {
                 (1..).zip(terms.iter()).any(|(offset, term)| slot(offset).differs_from(*term))
             }
         }
+    }
+
+    /// Whether this log has an entry at this index, and a later one ends before it.
+    pub(super) fn loses(&self, later: &Seen, index: LogIndex) -> bool {
+        self.log.is_some() && self.slot(index) != Slot::Empty && later.slot(index) == Slot::Empty
+    }
+
+    /// Whether this log has an entry at this index, and a later one has none or another.
+    pub(super) fn loses_or_replaces(&self, later: &Seen, index: LogIndex) -> bool {
+        self.loses(later, index)
+            || matches!(self.slot(index), Slot::Entry(term) if later.slot(index).differs_from(term))
     }
 
     /// Whether a later log lacks an entry of this one.

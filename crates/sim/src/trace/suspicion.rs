@@ -5,10 +5,11 @@
 
 use raft::{LogIndex, Membership, Refusal, ServerId, ServerSet, Term};
 
+use super::complete::gaps;
 use super::evidence::TraceEvidence;
 use super::slots::{Slot, slot};
 use super::{Letter, Report, Says, Seen, SeenLog, SeenRole, Sent, Told};
-use crate::{Excuse, Mistake};
+use crate::{Excuse, Gap, Mistake};
 
 impl TraceEvidence {
     /// What would excuse a mistake that our own server found, if it is suspicious. `knows_log` is whether that server's log
@@ -26,10 +27,7 @@ impl TraceEvidence {
         let has_voted = |seen: &Seen, vote| seen.voted_for == Some(Some(vote));
         let unsaved = |is_shown: bool| is_shown.then(|| self.unsaved(previous, position)).flatten();
         let missing = |is_shown: bool| {
-            is_shown.then(|| Excuse::MissingEvent {
-                server: report.server,
-                since: self.trace.reports()[previous].line,
-            })
+            is_shown.then(|| self.incomplete(position, Some(self.trace.reports()[previous].line))).flatten()
         };
         match *mistake {
             Mistake::ForgotTerm { old, new } | Mistake::TermWentBack { old, new } => {
@@ -39,7 +37,13 @@ impl TraceEvidence {
                 unsaved(has_voted(before, old) && after.voted_for.is_some() && after.term.is_some())
             }
             Mistake::ForgotEntries { from, .. } => {
-                unsaved(before.loses(after, from) && !self.is_unsent_own_entry(report.server, position, from))
+                // It may have saved a leader's snapshot, which replaces the log, and crashed before it could log that.
+                let has_installed = before.committed() < after.log_start();
+                unsaved(
+                    before.loses(after, from)
+                        && !has_installed
+                        && !self.is_unsent_own_entry(report.server, position, from),
+                )
             }
             Mistake::GrantedVote { because: Refusal::StaleTerm { current }, .. } => {
                 unsaved(accepts && before.term == Some(current))
@@ -148,7 +152,27 @@ impl TraceEvidence {
         };
         let helps = |other: &ServerId| *other == report.server || known.contains(*other) || may_help(*other);
         let helpers: ServerSet = members.all().iter().filter(helps).collect();
-        (!members.is_quorum(helpers)).then_some(Excuse::MissingSupport)
+        if members.is_quorum(helpers) { None } else { self.incomplete(position, None) }
+    }
+
+    /// The excuse that an event is missing after the line `since`, or else that replies are, with what leaves room for that.
+    fn incomplete(&self, position: usize, since: Option<u32>) -> Option<Excuse> {
+        let Report { server, line, ref told, .. } = self.trace.reports()[position];
+        let is_without_cause = since.is_none() && !matches!(told, Told::Handle { .. });
+        if self.is_complete[position] && !is_without_cause {
+            return None;
+        }
+        let mut gaps = gaps(self.trace.reports(), position);
+        if is_without_cause {
+            gaps.add(Gap::Cause, line);
+        }
+        Some(match since {
+            _ if gaps.iter().any(|(gap, _)| gap != Gap::Numbers) => {
+                Excuse::Incomplete { server, since, gaps }
+            }
+            Some(since) => Excuse::MissingEvent { server, since },
+            None => Excuse::MissingSupport,
+        })
     }
 
     /// The last report of a server before this position, those that may be simultaneous, and the first one after it.
@@ -190,11 +214,6 @@ impl TraceEvidence {
 }
 
 impl Seen {
-    /// Whether this log has an entry at this index, and a later one ends before it.
-    fn loses(&self, later: &Seen, index: LogIndex) -> bool {
-        self.log.is_some() && self.slot(index) != Slot::Empty && later.slot(index) == Slot::Empty
-    }
-
     /// Whether nothing shows that the log has changed.
     fn keeps_log(&self, earlier: &Seen) -> bool {
         self.log.is_none() || earlier.log.is_none() || self.log == earlier.log

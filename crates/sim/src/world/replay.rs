@@ -5,6 +5,7 @@
 //! that Raft doesn't allow, the other implementation made a [`Mistake`], provided that the trace proves it (see the module
 //! `trace`). The first action that isn't part of the trace ends the replay.
 
+mod guesses;
 mod mistakes;
 mod seen;
 mod suspicions;
@@ -46,6 +47,8 @@ pub(super) struct TraceReplay {
     restarted: ServerSet,
     /// The servers that may have heard from a leader since they last started an election.
     may_hear_leader: ServerSet,
+    /// The followers that have stepped down or entered a term without a logged message.
+    stepped_down: ServerSet,
     /// Whether the trace shows which replies were handled. Otherwise, a reply may have been handled at any time.
     logs_replies: bool,
     /// For each server, how our own one decided on the last message.
@@ -142,6 +145,7 @@ impl World {
             next_surrounding: 0,
             restarted: ServerSet::EMPTY,
             may_hear_leader: ServerSet::EMPTY,
+            stepped_down: ServerSet::EMPTY,
             logs_replies: false,
             decided: vec![None; self.hosts.len()],
             harmless: Vec::new(),
@@ -248,7 +252,11 @@ impl World {
             self.network.take(id);
             self.record(EventKind::Arrived { id, packet: Packet::Raft(message.clone()) }, out);
             if !is_pre_vote(&message.body) {
-                self.note(report, Mistake::IgnoredReply { from: message.from, own, seen: message.term });
+                self.note(
+                    report,
+                    Mistake::IgnoredReply { from: message.from, own, seen: message.term },
+                    false,
+                );
             }
             self.change(server, &report.after, out);
             None
@@ -291,10 +299,10 @@ impl World {
     }
 
     /// Notes a harmless mistake, if it is the first of its kind.
-    fn note(&mut self, report: &Report, mistake: Mistake) {
+    fn note(&mut self, report: &Report, mistake: Mistake, is_guess: bool) {
         if let Some(replay) = &mut self.replay
             && replay.harmless.iter().all(|known| discriminant(&known.mistake) != discriminant(&mistake))
-            && replay.evidence.proves(replay.next - 1, &mistake)
+            && replay.evidence.proves(replay.next - 1, &mistake, is_guess)
         {
             let Report { server, line, .. } = *report;
             replay.harmless.push(HarmlessMistake { at: self.now, server, line, mistake });
@@ -376,6 +384,7 @@ impl World {
         let mut mistakes = self.mistakes(before, raft, report, &observed);
         if !mistakes.is_empty() {
             // The server did not decide as ours did.
+            let is_guess = self.is_guess(before, raft, report);
             let contradicts = |event: &Event| {
                 let withheld =
                     matches!(event.kind, EventKind::Explained { reason: Reason::WithheldCommit { .. }, .. });
@@ -384,10 +393,12 @@ impl World {
             let kept = out.drain(begun..).filter(|event| !contradicts(event)).collect::<Vec<_>>();
             out.extend(kept);
             for harmless in mistakes.extract_if(.., |mistake| mistake.is_harmless()) {
-                self.note(report, harmless);
+                self.note(report, harmless, is_guess);
             }
             let is_proven = |mistake: &&Mistake| {
-                self.replay.as_ref().is_some_and(|replay| replay.evidence.proves(replay.next - 1, mistake))
+                self.replay
+                    .as_ref()
+                    .is_some_and(|replay| replay.evidence.proves(replay.next - 1, mistake, is_guess))
             };
             match mistakes.iter().find(is_proven) {
                 Some(&mistake) => self.record(EventKind::Mistook { server, line: report.line, mistake }, out),
@@ -407,7 +418,15 @@ impl World {
                 }
             }
         }
+        self.suspect_short_restart(before, report);
         if let Some(replay) = &mut self.replay {
+            if observed.role != ObservedRole::Follower {
+                replay.stepped_down = replay.stepped_down.without(server);
+            } else if !matches!(report.told, Told::Handle { .. } | Told::Start)
+                && (!before.follows || before.term < observed.term)
+            {
+                replay.stepped_down.insert(server);
+            }
             replay.known_logs = replay.known_logs.without(server);
             if knows_log {
                 replay.known_logs.insert(server);

@@ -37,34 +37,68 @@ pub(crate) fn commits_missing_entry(
         && reports[position..].iter().find(is_later).is_some_and(is_whole)
 }
 
-/// Whether the server in `reports[position]` restarts with an empty list that is its whole log. `has_start` is whether
-/// the line says that the list begins at the start of the log.
-pub(crate) fn restarts_empty(
+/// Whether the server in `reports[position]` restarts with a list that is its whole log. `has_start` is whether the line
+/// says that the list begins at the start of the log.
+pub(crate) fn restarts_whole(
     reports: &[Report],
     handled: &[Handled],
     position: usize,
     has_start: bool,
 ) -> bool {
     let report = &reports[position];
-    if report.told != Told::Start || !list(report).is_some_and(<[Term]>::is_empty) {
-        return false;
-    }
+    let Some(restored) = list(report) else { return false };
     let own = reports[position + 1..].iter().filter(|later| later.server == report.server);
-    let mut life = own.take_while(|later| later.told != Told::Start);
+    let mut life = own.clone().take_while(|later| later.told != Told::Start);
     // “logStart” may be a constant that was copied with the logging function, so nothing else may look like a snapshot.
-    if has_start && report.after.commit == Some(LogIndex::ZERO) && !life.clone().any(is_short) {
+    if has_start
+        && report.after.commit == Some(LogIndex::ZERO)
+        && !life.any(|later| is_short(later) || handles_beyond_list(later, handled))
+    {
         return true;
     }
-    // After a snapshot, it would not list the first entries of the log again.
-    life.find(|later| list(later).is_some_and(|terms| !terms.is_empty())).is_some_and(|later| {
-        let Told::Handle { message, grants: Some(true) } = later.told else { return false };
-        let letter = &handled[message.0 as usize].letter;
-        let Says::AppendEntries { prev_log_index: LogIndex::ZERO, entries, .. } = &letter.says else {
-            return false;
-        };
-        !letter.partial
-            && list(later).is_some_and(|terms| terms.len() as u64 == last_new(LogIndex::ZERO, entries).0)
+    // After a snapshot, the list would never again be as long as the log.
+    let mut before = restored;
+    for later in own.take_while(|later| !handles_beyond_list(later, handled)) {
+        let Some(terms) = list(later) else { continue };
+        if let Some((previous, last)) = accepted(later, handled)
+            && previous.0 <= before.len() as u64
+            && previous < last
+            && terms.len() as u64 == last.0
+            && terms != before
+        {
+            return true;
+        }
+        before = terms;
+    }
+    // As a candidate, it says how long its log is.
+    handled.iter().any(|Handled { from, letter }| {
+        *from == report.server
+            && !letter.partial
+            && report.after.term.is_some_and(|term| term < letter.term)
+            && matches!(letter.says, Says::RequestVote { last_log_index, pre_vote: false, .. } if last_log_index.0 == restored.len() as u64)
     })
+}
+
+/// Whether any event looks as if its server had a snapshot.
+pub(crate) fn shows_snapshot(reports: &[Report], handled: &[Handled]) -> bool {
+    reports.iter().any(|report| is_short(report) || handles_beyond_list(report, handled))
+}
+
+/// Whether a server gets a snapshot, or accepts entries that its list is too short for.
+fn handles_beyond_list(report: &Report, handled: &[Handled]) -> bool {
+    let Told::Handle { message, .. } = report.told else { return false };
+    matches!(handled[message.0 as usize].letter.says, Says::InstallSnapshot { .. })
+        || accepted(report, handled)
+            .zip(list(report))
+            .is_some_and(|((_, last), terms)| (terms.len() as u64) < last.0)
+}
+
+/// The index before the entries that a server accepts, and that of the last one.
+fn accepted(report: &Report, handled: &[Handled]) -> Option<(LogIndex, LogIndex)> {
+    let Told::Handle { message, grants: Some(true) } = report.told else { return None };
+    let letter = &handled[message.0 as usize].letter;
+    let Says::AppendEntries { prev_log_index, entries, .. } = &letter.says else { return None };
+    (!letter.partial).then(|| (*prev_log_index, last_new(*prev_log_index, entries)))
 }
 
 /// Whether a list is shorter than what is committed.
@@ -73,7 +107,7 @@ fn is_short(report: &Report) -> bool {
 }
 
 /// The entries of a list without its placeholder.
-fn list(report: &Report) -> Option<&[Term]> {
+pub(crate) fn list(report: &Report) -> Option<&[Term]> {
     let Some(SeenLog::Terms(terms)) = &report.after.log else { return None };
     Some(terms.strip_prefix(&[Term::ZERO]).unwrap_or(terms))
 }

@@ -7,7 +7,7 @@ use sim::{Report, SeenLog, Told};
 
 use crate::Unclear;
 use crate::events::term_lists::TermListCache;
-use crate::infer::hidden_snapshots::{commits_missing_entry, restarts_empty};
+use crate::infer::hidden_snapshots::{commits_missing_entry, list, restarts_whole, shows_snapshot};
 use crate::objects::json::BEFORE_0;
 use crate::order::merge::{Handled, index};
 use crate::output::remark::Remarks;
@@ -28,12 +28,14 @@ struct ListKnowledge {
 }
 
 /// Replaces each list by its entries. The reports of each server are in order.
+///
+/// Returns the restart for [`sim::Trace::with_short_restart`], if there is one.
 pub(crate) fn name_entries(
     reports: &mut [Report],
     handled: &[Handled],
     lists: &mut TermListCache,
     remarks: &mut Remarks,
-) {
+) -> Option<(u32, LogIndex)> {
     let mut servers: Vec<ListKnowledge> = Vec::new();
     servers.resize_with(usize::from(ServerId::MAX), ListKnowledge::default);
     // Until then, the field may have been forgotten when the logging function was copied.
@@ -58,16 +60,30 @@ pub(crate) fn name_entries(
     // The others probably run the same program.
     let usual = servers.iter().find_map(|known| known.has_placeholder);
     let has_plain_rest = has_plain_rest(reports);
-    let mut is_cut = false;
+    let (mut is_cut, mut short_restart, mut has_snapshots) = (false, None, None);
     for position in 0..reports.len() {
         let known = &mut servers[index(reports[position].server)];
         if !has_log_starts
             && !is_cut
-            && known.last.is_some()
-            && restarts_empty(reports, handled, position, has_start[position])
+            && reports[position].told == Told::Start
+            && let Some([_, last]) = &known.last
+            && let Some(restored) = list(&reports[position])
+            && (restored.len() < last.len() || known.commit > Some(LogIndex(restored.len() as u64)))
         {
-            // What it has had before says nothing about its lists from now on.
-            (known.commit, known.last) = (None, None);
+            let kept = LogIndex(restored.len() as u64);
+            let is_unexplained = Some(kept) < known.commit
+                && last.starts_with(restored)
+                && !matches!(&reports[position].after.log, Some(SeenLog::Terms(written)) if known.has_other_placeholder(written))
+                && !*has_snapshots.get_or_insert_with(|| shows_snapshot(reports, handled));
+            if is_unexplained && has_start[position]
+                || Some(kept) < known.commit && !known.may_follow_snapshot(restored)
+                || restarts_whole(reports, handled, position, has_start[position])
+            {
+                // What it has had before says nothing about its lists from now on.
+                (known.commit, known.last) = (None, None);
+            } else if is_unexplained {
+                short_restart = Some((reports[position].line, kept));
+            }
         }
         known.commit = known.commit.max(reports[position].after.commit);
         if !has_log_starts
@@ -101,6 +117,7 @@ pub(crate) fn name_entries(
         }
         after.log = log;
     }
+    short_restart
 }
 
 /// Whether lists have no placeholder after a snapshot either. Some programs add it with the first one.
@@ -138,13 +155,16 @@ impl ListKnowledge {
         let entries = self.entries(written, lists);
         let is_short = self.commit.is_some_and(|commit| (entries.len() as u64) < commit.0);
         let is_short = is_short && !self.commits_wrongly && self.may_follow_snapshot(&entries);
-        let has_other_placeholder =
-            self.has_placeholder == Some(true) && written.first().is_some_and(|first| *first != Term::ZERO);
         self.is_cut |= is_short
-            || has_other_placeholder
+            || self.has_other_placeholder(written)
             || (self.commit.is_none() || *told == Told::Change) && self.lost_start(&entries);
         self.last = Some([written.clone(), entries.clone()]);
         (!self.is_cut).then_some(entries)
+    }
+
+    /// Whether the placeholder has taken the term of a snapshot.
+    fn has_other_placeholder(&self, written: &[Term]) -> bool {
+        self.has_placeholder == Some(true) && written.first().is_some_and(|first| *first != Term::ZERO)
     }
 
     /// A list without its placeholder.

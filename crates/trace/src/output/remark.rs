@@ -78,6 +78,8 @@ pub enum Unclear {
     FirstIndex,
     /// `commands` and `log` aren't lists of the same length.
     Commands,
+    /// `commitIndex` seems to count from the snapshot.
+    CommitIndex,
 }
 
 impl Unclear {
@@ -158,6 +160,11 @@ impl fmt::Display for Unclear {
             Unclear::Commands => write!(
                 f,
                 "“commands” doesn't fit “log”, so it isn't checked. Make both lists, with one command for each item of “log”"
+            ),
+            Unclear::CommitIndex => write!(
+                f,
+                "does “commitIndex” count from the snapshot? It is too low here, so it isn't checked. Log the index in \
+                 the whole log, which only a restart may lower"
             ),
             Unclear::FirstIndex => write!(
                 f,

@@ -10,6 +10,7 @@ use crate::events::term_lists::TermListCache;
 use crate::events::time::TimeReader;
 use crate::infer::first_index::count_from_1;
 use crate::infer::log_offsets::name_entries;
+use crate::infer::relative_commits::{first_relative_commit, leave_out_commits};
 use crate::infer::{changed_addresses, run_starts, second_names, server_labels};
 use crate::objects::json;
 use crate::order::arrange::in_order;
@@ -252,9 +253,15 @@ impl Draft {
         }
         // etcd/raft always counts from 1, and never lists its entries.
         let mut taken: Vec<&str> = clock.taken().into_iter().collect();
+        let mut short_restart = None;
         if etcd_servers.is_empty() {
             taken.extend(count_from_1(&mut reports, &mut handled, &mut remarks));
-            name_entries(&mut reports, &handled, &mut lists, &mut remarks);
+            let relative_commit = first_relative_commit(&reports, &handled);
+            short_restart = name_entries(&mut reports, &handled, &mut lists, &mut remarks);
+            if let Some(line) = relative_commit {
+                remarks.add(line, Unclear::CommitIndex);
+                leave_out_commits(&mut reports);
+            }
         }
         let id = |server: ServerId| ids[index(server)];
         for report in &mut reports {
@@ -271,7 +278,8 @@ impl Draft {
         let (faults, clients) = surroundings::since(begin, external);
         let commands = commands.finish(&reports, &handled);
         let trace = Trace::new(in_order(reports, handled, is_timed));
-        let trace = trace.with_surroundings(clients).with_commands(commands);
+        let trace =
+            trace.with_surroundings(clients).with_commands(commands).with_short_restart(short_restart);
         Run { name, servers, trace: kept.add_to(trace), faults, remarks: remarks.finish(), taken }
     }
 }

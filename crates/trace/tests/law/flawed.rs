@@ -9,7 +9,7 @@ use sim::{EventKind, Mistake, World};
 use super::damage::{self, without_field};
 use super::scribe::{self, Kind, Numbers};
 
-/// The flaws that short random runs show. The others concern clients, timers, snapshots, members or a slow disk, or are rare.
+/// The flaws that short random runs show. The others concern clients, timers, members or a slow disk, are rare, or need snapshots.
 const FLAWS: [Flaw; 11] = [
     Flaw::VoteTwice,
     Flaw::ForgetTerm,
@@ -154,6 +154,27 @@ fn check_flaws(flaws: &[Flaw], runs: usize) {
         counts[0], counts[1]
     );
     assert!(missed.is_empty(), "{}", missed.join("\n"));
+}
+
+/// The first runs with snapshots in which this flaw is found. Their logs are complete, so it must be proven.
+fn check_with_snapshots(flaw: Flaw, runs: usize) {
+    let kind =
+        Kind { snapshots: true, numbers: Some(Numbers::OfServer), flaw: Some(flaw), ..Kind::default() };
+    let verdicts = (0..600).map(|seed| (seed, verdict(&scribe::run(seed, kind))));
+    let found: Vec<_> = verdicts
+        .filter(|(_, verdict)| matches!(verdict, Verdict::Wrong(..) | Verdict::Suspicious(..)))
+        .take(runs)
+        .collect();
+    let is_proven = found.iter().all(|(_, verdict)| matches!(verdict, Verdict::Wrong(..)));
+    assert!(!found.is_empty() && is_proven, "{flaw:?}: {found:?}");
+}
+
+#[test]
+#[ignore = "slow"]
+fn sweep_a_flaw_is_proven_in_a_complete_log_with_snapshots() {
+    for flaw in FLAWS.into_iter().chain([Flaw::SnapshotGoesBack]) {
+        check_with_snapshots(flaw, 2);
+    }
 }
 
 /// The correct runs with a finding: when their log lacks one thing, and when it is damaged at random.

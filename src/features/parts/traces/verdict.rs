@@ -2,7 +2,7 @@
 
 use ::trace::{Remark, Run};
 use player::{OpenLog, WrongDecision};
-use scenario::{Sentence, narrate_excuse, narrate_mistake};
+use scenario::{Sentence, narrate_mistake, narrate_suspicion};
 use sim::{HarmlessMistake, Suspicion};
 
 use crate::features::prelude::*;
@@ -176,7 +176,7 @@ fn suspicious(
     player: Option<(&Player, &Callback<Command>)>,
 ) -> Html {
     let (Sentence { headline, .. }, rule) = (narrate_mistake(server, mistake), mistake.rule());
-    let (unless, settle) = narrate_excuse(excuse, &name_line);
+    let (unless, settle) = narrate_suspicion(excuse, &name_line);
     html! {
         <p class="suspicion">
             <span>

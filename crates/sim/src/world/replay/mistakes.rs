@@ -34,9 +34,14 @@ impl World {
         let decided = self.decided(report.server).filter(|_| matches!(report.told, Told::Handle { .. }));
         let decided = decided.map(|decision| decision.reason);
         let case = Case { before, raft, decided, report, observed };
-        let (election, command) =
-            self.replay.as_ref().map_or((None, None), |TraceReplay { evidence, next, .. }| {
-                (evidence.election_mistake(next - 1), evidence.other_command(next - 1))
+        let [election, snapshot, command] =
+            self.replay.as_ref().map_or([None; 3], |TraceReplay { evidence, next, .. }| {
+                let position = next - 1;
+                [
+                    evidence.election_mistake(position),
+                    evidence.kept_after_snapshot(position),
+                    evidence.other_command(position),
+                ]
             });
         if report.told == Told::Start {
             let promised = self.replay.as_ref().and_then(|TraceReplay { evidence, next, .. }| {
@@ -51,6 +56,7 @@ impl World {
             case.term(),
             case.vote(),
             case.role(),
+            snapshot,
             case.log(),
             command,
             self.commit(&case),
@@ -67,7 +73,8 @@ impl World {
     fn commit(&self, case: &Case<'_>) -> Option<Mistake> {
         let Case { raft, observed, .. } = *case;
         let index = observed.commit_index;
-        if index <= raft.state().commit_index() {
+        // What its snapshot has is committed (§7).
+        if index <= raft.state().commit_index() || index <= self.log_start_before(case.report.server) {
             return None;
         }
         let Role::Leader(leader) = raft.role() else {

@@ -15,6 +15,7 @@ pub(super) struct BeforeEvent {
     /// Whether it may have heard from a leader since it last started an election.
     pub(super) hears_leader: bool,
     pub(super) leads: bool,
+    pub(super) follows: bool,
     pub(super) last_index: LogIndex,
     /// The terms of the entries that the event may remove, and the index before them.
     tail: (LogIndex, Vec<Term>),
@@ -36,6 +37,7 @@ impl BeforeEvent {
             voted_for: state.voted_for(),
             hears_leader,
             leads: server.is_leader(),
+            follows: matches!(server.role(), Role::Follower(_)),
             last_index: log.last_index(),
             tail: (from, terms.collect()),
         }

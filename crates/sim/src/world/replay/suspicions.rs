@@ -5,7 +5,8 @@ use std::mem::discriminant;
 use raft::{LogIndex, Observed, ObservedRole, Reason, Server, Term};
 
 use super::World;
-use crate::{Mistake, Report, SeenLog, Suspicion, Told};
+use super::seen::BeforeEvent;
+use crate::{Excuse, Mistake, Report, SeenLog, Suspicion, Told};
 
 impl World {
     /// The first suspicion of each kind that the replay has come to.
@@ -26,6 +27,20 @@ impl World {
             Some(Suspicion { at, events, server, line, mistake, excuse })
         });
         replay.suspicions.extend(suspicion);
+    }
+
+    /// Notes the restart of [`Trace::with_short_restart()`](crate::Trace::with_short_restart), if this is it.
+    pub(super) fn suspect_short_restart(&mut self, before: &BeforeEvent, report: &Report) {
+        if let Some(replay) = &mut self.replay
+            && let Some((line, kept)) = replay.trace.short_restart
+            && report.line == line
+            && report.told == Told::Start
+            && kept < before.last_index
+        {
+            let mistake = Mistake::ForgotEntries { from: kept.next(), last: before.last_index };
+            let (at, events, server, excuse) = (self.now, self.events, report.server, Excuse::HiddenSnapshot);
+            replay.suspicions.push(Suspicion { at, events, server, line, mistake, excuse });
+        }
     }
 
     /// Whether the terms in a server's log follow from the lines up to this report. `raft` is our own server after the event.
