@@ -2,11 +2,12 @@
 
 use raft::{ClientId, Duration, Time};
 use scenario::Instruction;
-use sim::{Setup, World};
+use sim::{Setup, Suspicion, World};
 use swarm::{Attack, Cluster, Deed, Kind, Plan, TrialFailure, TrialOutcome, Visit};
 
 use crate::cluster::{GuestCluster, Programs};
-use crate::{Findings, Wrong, findings};
+use crate::verdict::findings_and_suspicions;
+use crate::{Findings, Wrong};
 
 /// The names of the faults, and their kinds in a plan.
 pub const FAULTS: [(&str, &[Kind]); 6] = [
@@ -43,6 +44,8 @@ pub struct Attempt {
     pub has_events: bool,
     /// The first mistake of each kind that has the same effect as a lost message.
     pub harmless: Vec<Wrong>,
+    /// The first suspicion of each kind, up to `wrong`.
+    pub suspicions: Vec<Suspicion>,
     /// What isn't understood in the log.
     pub not_understood: Vec<String>,
     /// What the programs want the user to read.
@@ -77,8 +80,13 @@ pub fn attempt(plan: &Plan, programs: &mut dyn Programs) -> Attempt {
 
 /// Runs the programs against the adversary with the [attack of this seed](Attack::of), and judges the run.
 pub fn attack(seed: u64, servers: u8, programs: &mut dyn Programs) -> Attempt {
+    attack_with(Attack::of(seed), seed, servers, programs)
+}
+
+/// Runs the programs against the adversary with this attack, and judges the run.
+pub fn attack_with(attack: Attack, seed: u64, servers: u8, programs: &mut dyn Programs) -> Attempt {
     let setup = Plan::for_guests(seed, servers, &[]).setup;
-    finish(&setup, Attack::of(seed).visit(GuestCluster::new(setup.clone(), programs)))
+    finish(&setup, attack.visit(GuestCluster::new(setup.clone(), programs)))
 }
 
 /// Runs a cluster with these actions, and repairs nothing. An action that isn't possible at its time is left out.
@@ -163,8 +171,10 @@ fn finish(setup: &Setup, visit: Visit<GuestCluster<'_>>) -> Attempt {
     let whole = RunExtent { faults, healed, end: now };
     let log = cluster.log.finish(&format!("seed {}", setup.seed), setup.servers);
     // Programs can log anything, such as ten names for three servers.
-    let unreadable = |problem| Findings { not_understood: vec![problem], ..Findings::default() };
-    let Findings { wrong, harmless, mut not_understood } = findings(&log).unwrap_or_else(unreadable);
+    let unreadable =
+        |problem| (Findings { not_understood: vec![problem], ..Findings::default() }, Vec::new());
+    let (Findings { wrong, harmless, mut not_understood }, suspicions) =
+        findings_and_suspicions(&log).unwrap_or_else(unreadable);
     let has_events = cluster.log.has_events();
     // Without events, it is clear that they lack every field.
     not_understood.retain(|remark| has_events || remark.starts_with("line "));
@@ -196,5 +206,15 @@ fn finish(setup: &Setup, visit: Visit<GuestCluster<'_>>) -> Attempt {
         events,
         end,
     };
-    Attempt { outcome, wrong, log, has_events, harmless, not_understood, notes: cluster.notes, whole }
+    Attempt {
+        outcome,
+        wrong,
+        log,
+        has_events,
+        harmless,
+        suspicions,
+        not_understood,
+        notes: cluster.notes,
+        whole,
+    }
 }

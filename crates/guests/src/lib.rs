@@ -27,7 +27,8 @@ mod roles;
 mod verdict;
 
 pub use attempt::{
-    Attempt, FAULTS, attack, attempt, direct, plan, play, repeats, shorten, start, with_fewer_actions,
+    Attempt, FAULTS, attack, attack_with, attempt, direct, plan, play, repeats, shorten, start,
+    with_fewer_actions,
 };
 pub use cluster::Programs;
 pub use verdict::{Findings, Wrong, contradiction, findings, judge};

@@ -3,7 +3,7 @@
 use check::{Exchange, Judges, Verdict};
 use raft::{ServerId, Time};
 use scenario::Sentence;
-use sim::{Answer, EventKind, Mistake, Operation, World};
+use sim::{Answer, EventKind, Mistake, Operation, Suspicion, World};
 
 /// A violation: a decision that Raft doesn't allow, or a broken guarantee.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -50,6 +50,11 @@ pub fn judge(log: &str) -> Result<Option<Wrong>, String> {
 ///
 /// If the log can't be read.
 pub fn findings(log: &str) -> Result<Findings, String> {
+    findings_and_suspicions(log).map(|(findings, _)| findings)
+}
+
+/// Like [`findings`], with the first suspicion of each kind up to what went wrong.
+pub(crate) fn findings_and_suspicions(log: &str) -> Result<(Findings, Vec<Suspicion>), String> {
     let file = trace::read(log.as_bytes()).map_err(|problem| problem.to_string())?;
     let run = &file.runs[0];
     let mut world = World::new(scenario::replayed(run)).map_err(|problem| problem.to_string())?;
@@ -64,7 +69,7 @@ pub fn findings(log: &str) -> Result<Findings, String> {
     let unread = (!run.lacks().is_empty()).then(|| run.verdict());
     let remarks = run.remarks.iter().map(|remark| format!("line {}: {remark}", remark.line));
     let not_understood = unread.into_iter().chain(remarks).collect();
-    Ok(Findings { wrong, harmless: harmless.collect(), not_understood })
+    Ok((Findings { wrong, harmless: harmless.collect(), not_understood }, world.suspicions().to_vec()))
 }
 
 /// The fewest operations in a log that contradict the answer at this time, and that answer's own. Empty if there are none.

@@ -30,6 +30,8 @@ pub enum Attack {
     VoteAcrossRestart,
     /// An AppendEntries arrives after a newer one.
     OldAppend,
+    /// A client reads at a leader that doesn't know yet that another one has committed a write (§8).
+    StaleRead,
 }
 
 /// The key of the adversary's random number stream.
@@ -46,7 +48,7 @@ const READ_BACK: &str = "x";
 const FILLER: &str = "y";
 
 impl Attack {
-    /// All attacks.
+    /// The attacks that seeds choose from. Stored results depend on what each seed does, so later attacks aren't among them.
     pub const ALL: [Attack; 4] =
         [Attack::LateReply, Attack::Figure8, Attack::VoteAcrossRestart, Attack::OldAppend];
 
@@ -64,6 +66,7 @@ impl Attack {
             Attack::Figure8 => "lets two leaders take turns, each with entries that the other lacks",
             Attack::VoteAcrossRestart => "restarts the voters between two requests of the same term",
             Attack::OldAppend => "delivers an old AppendEntries after a newer one",
+            Attack::StaleRead => "reads at a leader that was deposed without knowing it",
         }
     }
 
@@ -71,7 +74,7 @@ impl Attack {
     pub fn visit<C: Watched>(self, cluster: C) -> Visit<C> {
         let dice = Dice::keyed(cluster.world().setup().seed, &[ADVERSARY]);
         let trial = ClusterTrial { cluster, deeds: Vec::new() };
-        let mut adversary = Adversary { trial, dice, timeout: SHORTEST_TIMEOUT, requests: 0 };
+        let mut adversary = Adversary { trial, dice, timeout: SHORTEST_TIMEOUT, requests: 0, spared: None };
         // If the servers don't play along, the run ends early.
         let _ = adversary.carry_out(self);
         let Adversary { trial, .. } = adversary;
@@ -87,6 +90,8 @@ struct Adversary<C> {
     /// How long the first election took: about the shortest election timeout, and more than a heartbeat interval.
     timeout: Duration,
     requests: i64,
+    /// Links that stay when the others are cut.
+    spared: Option<Links>,
 }
 
 impl<C: Watched> Adversary<C> {
@@ -107,6 +112,7 @@ impl<C: Watched> Adversary<C> {
             Attack::Figure8 => self.figure_8(leader, &others),
             Attack::VoteAcrossRestart => self.vote_across_restart(leader, &others),
             Attack::OldAppend => self.old_append(leader, &others),
+            Attack::StaleRead => self.stale_read(leader, &others),
         }
     }
 
@@ -221,6 +227,26 @@ impl<C: Watched> Adversary<C> {
         self.read_from(followers[0], rest)
     }
 
+    fn stale_read(&mut self, leader: ServerId, others: &[ServerId]) -> Option<()> {
+        let (majority, minority) = others.split_at_checked(self.needed() + 1)?;
+        let (rival, voters) = (majority[0], &majority[1..]);
+        self.pass(2)?;
+        if self.dice.below(2) == 0 {
+            // Replies to heartbeats from before the read don't show that it still leads (thesis 6.4).
+            voters.iter().try_for_each(|voter| self.hold(*voter, Some(leader)))?;
+            self.pass(2)?;
+            self.stop_holding()?;
+        }
+        // Nor do the replies of a minority.
+        self.spared = both_ways(leader, minority);
+        self.elect(rival, voters)?;
+        self.commit(rival)?;
+        self.ask(leader, Operation::Get { key: key(READ_BACK) })?;
+        self.pass(1)?;
+        voters.iter().try_for_each(|voter| self.deliver_held(*voter))?;
+        self.wait_for_answer()
+    }
+
     // ── Their steps ──
 
     /// Makes a server the leader, with links only to these voters. If it wins an election, this returns at that moment.
@@ -295,11 +321,8 @@ impl<C: Watched> Adversary<C> {
     /// Cuts all links but those between a server and these others.
     fn connect(&mut self, center: ServerId, others: &[ServerId]) -> Option<()> {
         self.act(Action::Links(Links::ALL, LinkAction::Cut))?;
-        let (from, to) = ([center].into_iter().collect(), others.iter().copied().collect());
-        if !others.is_empty() {
-            self.act(Action::Links(Links { from, to, both_ways: true }, LinkAction::Heal))?;
-        }
-        Some(())
+        let mut kept = both_ways(center, others).into_iter().chain(self.spared);
+        kept.try_for_each(|links| self.act(Action::Links(links, LinkAction::Heal)))
     }
 
     fn hold(&mut self, from: ServerId, to: Option<ServerId>) -> Option<()> {
@@ -357,6 +380,12 @@ impl<C: Watched> Adversary<C> {
     fn needed(&self) -> usize {
         usize::from(self.trial.cluster.world().setup().servers / 2)
     }
+}
+
+/// The links between a server and these others, if there are any.
+fn both_ways(center: ServerId, others: &[ServerId]) -> Option<Links> {
+    let (from, to) = ([center].into_iter().collect(), others.iter().copied().collect());
+    (!others.is_empty()).then_some(Links { from, to, both_ways: true })
 }
 
 fn key(name: &str) -> Key {

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use guests::{Attempt, attack, repeats, shorten};
+use guests::{Attempt, attack, attack_with, repeats, shorten};
 use swarm::Attack;
 
 use crate::students::{Bug, Habits, Saves, Students};
@@ -12,6 +12,9 @@ pub(crate) fn check_correct(seeds: Range<u64>) {
         let (habits, servers) = (Habits::new(seed), [5, 5, 5, 3, 4, 7, 2, 1, 9][seed as usize % 9]);
         let Attempt { wrong, outcome, .. } = attack(seed, servers, &mut Students::new(habits));
         assert_eq!((wrong, outcome.failure), (None, None), "seed {seed}, {servers} servers, {habits:?}");
+        let failure =
+            attack_with(Attack::StaleRead, seed, servers, &mut Students::new(habits)).outcome.failure;
+        assert_eq!(failure, None, "a read in seed {seed}, {servers} servers, {habits:?}");
     }
 }
 
@@ -52,6 +55,20 @@ fn each_attack_finds_its_bug_even_if_the_servers_log_nothing() {
         );
         // Without a log, a commit shows only in an answer, and no client waits for an entry of an earlier term.
         assert!(aim == Attack::Figure8 || found(aim, bug, true).is_some(), "{aim:?} without a log");
+    }
+}
+
+#[test]
+fn a_read_at_a_deposed_leader_is_found_to_be_stale_in_every_run() {
+    for (seed, servers) in (0..6).zip([5, 3, 4].into_iter().cycle()) {
+        // An unsure answer promises nothing.
+        let habits = Habits { bug: Some(Bug::ReadsAlone), is_unsure: false, ..Habits::new(seed) };
+        let wrong = attack_with(Attack::StaleRead, seed, servers, &mut Students::new(habits)).wrong;
+        assert_eq!(
+            wrong.map(|wrong| wrong.rule),
+            Some(check::Property::Linearizability.id()),
+            "seed {seed}, {habits:?}"
+        );
     }
 }
 

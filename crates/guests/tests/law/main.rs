@@ -134,20 +134,60 @@ fn a_correct_program_is_never_accused_when_its_log_hides_its_snapshots() {
 }
 
 /// With slow disks and many crashes, some crash comes between a line and the write that follows it.
-fn check_unsaved(seeds: Range<u64>) {
-    for seed in seeds {
-        let mut plan = Plan::for_guests(seed, 3, &[Kind::Partition, Kind::Duplication]);
-        plan.shares.extend([(Kind::Crash, 12), (Kind::Restart, 20)]);
-        plan.setup.disk_latency = sim::Span::millis(20, 60);
-        let habits =
-            Habits { saves: Saves::BeforeItSends, is_silent: false, is_watched: false, ..Habits::new(seed) };
-        assert_eq!(attempt(&plan, &mut Students::new(habits)).wrong, None, "seed {seed}, {habits:?}");
-    }
+fn with_slow_disks(seed: u64, habits: Habits) -> Attempt {
+    let mut plan = Plan::for_guests(seed, 3, &[Kind::Partition, Kind::Duplication]);
+    plan.shares.extend([(Kind::Crash, 12), (Kind::Restart, 20)]);
+    plan.setup.disk_latency = sim::Span::millis(20, 60);
+    attempt(&plan, &mut Students::new(Habits { is_silent: false, is_watched: false, ..habits }))
+}
+
+/// Returns how many runs are suspicious. The advice is to log only what is on disk, and that must settle it.
+fn check_unsaved(seeds: Range<u64>) -> usize {
+    let is_suspicious = |seed: &u64| {
+        let habits = Habits { saves: Saves::BeforeItSends, ..Habits::new(*seed) };
+        let Attempt { wrong, suspicions, .. } = with_slow_disks(*seed, habits);
+        assert_eq!(wrong, None, "seed {seed}, {habits:?}");
+        for suspicion in &suspicions {
+            let (_, settle) = scenario::narrate_suspicion(suspicion.excuse, |line| line.to_string());
+            assert!(settle.contains("only after its state is on disk"), "seed {seed}, {suspicion:?}");
+        }
+        if !suspicions.is_empty() {
+            let settled = with_slow_disks(*seed, Habits { saves: Saves::BeforeItLogs, ..habits });
+            assert_eq!((settled.wrong, settled.suspicions), (None, Vec::new()), "seed {seed}, {habits:?}");
+        }
+        !suspicions.is_empty()
+    };
+    seeds.filter(is_suspicious).count()
 }
 
 #[test]
-fn a_program_that_saves_only_before_it_sends_is_never_accused() {
-    check_unsaved(0..12);
+fn a_program_that_saves_only_before_it_sends_is_never_accused_and_the_advice_ends_its_suspicions() {
+    assert!(0 < check_unsaved(0..12));
+}
+
+#[test]
+#[ignore = "slow"]
+fn sweep_the_advice_ends_the_suspicions_about_a_slow_disk_in_many_runs() {
+    assert!(0 < check_unsaved(12..60));
+}
+
+#[test]
+#[ignore = "slow"]
+fn sweep_each_bug_around_snapshots_is_proven() {
+    for (bug, snapshots, expected) in [
+        (Bug::LosesLastEntries, false, "ForgotEntries"),
+        (Bug::LosesLastEntries, true, "ForgotEntries"),
+        (Bug::LosesSnapshot, true, "ForgotEntries"),
+        (Bug::KeepsTailAfterSnapshot, true, "KeptAfterSnapshot"),
+        (Bug::InstallsOldSnapshot, true, "DeletedEntries"),
+    ] {
+        let is_found = |seed| {
+            let habits = Habits { bug: Some(bug), snapshots, is_silent: false, ..Habits::new(seed) };
+            let decision = run_seed(seed, habits).wrong.and_then(|wrong| wrong.decision);
+            decision.is_some_and(|(_, mistake)| mistake.code() == expected)
+        };
+        assert!((0..100).any(is_found), "{bug:?}");
+    }
 }
 
 #[test]

@@ -70,6 +70,8 @@ pub(crate) enum Saves {
     BeforeItReplies,
     /// Only before it sends something, so after it has logged its reply.
     BeforeItSends,
+    /// Only before it sends or logs something.
+    BeforeItLogs,
 }
 
 /// Where a log has the commands of entries.
@@ -109,6 +111,16 @@ pub(crate) enum Bug {
     CommitsOldTerm,
     /// A follower deletes all that follows the entries of a request.
     CutsAfterNewEntries,
+    /// It restarts without the last three entries.
+    LosesLastEntries,
+    /// It restarts without its snapshot and its log.
+    LosesSnapshot,
+    /// It keeps the entries after a leader's snapshot, even if they conflict with it.
+    KeepsTailAfterSnapshot,
+    /// It installs a snapshot that is older than what it has committed, and discards its log.
+    InstallsOldSnapshot,
+    /// A leader answers reads without asking a majority.
+    ReadsAlone,
 }
 
 /// Whether the log has an entry in front of the first one.
@@ -288,6 +300,12 @@ impl Raft {
         raft.vote = raft.vote.take().filter(|_| habits.bug != Some(Bug::LosesVote));
         if raft.has(Bug::LosesLog) {
             raft.log.clear();
+        }
+        if raft.has(Bug::LosesLastEntries) {
+            raft.log.truncate(raft.log.len().saturating_sub(3));
+        }
+        if raft.has(Bug::LosesSnapshot) && 0 < start {
+            (raft.start, raft.start_term, raft.commit, raft.applied, raft.log) = (0, 0, 0, 0, Vec::new());
         }
         if 0 < raft.term {
             // It may have replied to a leader just before it crashed (thesis 6.4.1).
@@ -568,10 +586,13 @@ impl Raft {
 
     fn install_snapshot(&mut self, args: &Value, data: &Value) {
         let (last, last_term) = (number(&args["lastIncludedIndex"]), number(&args["lastIncludedTerm"]));
-        if !self.follows(args) || last <= self.commit {
+        if !self.follows(args) || last <= self.commit && !self.has(Bug::InstallsOldSnapshot) {
             return;
         }
-        let has_it = self.term_at(last) == Some(last_term);
+        let has_it = self.commit < last
+            && self
+                .term_at(last)
+                .is_some_and(|term| term == last_term || self.has(Bug::KeepsTailAfterSnapshot));
         self.log = if has_it { self.log.split_off((last - self.start) as usize) } else { Vec::new() };
         (self.start, self.start_term, self.commit, self.applied) = (last, last_term, last, last);
         self.kept = list(data).iter().map(|pair| (number(&pair[0]), value(&pair[1]))).collect();
@@ -618,6 +639,14 @@ impl Raft {
             }
             if self.role != Role::Leader {
                 return self.reply(message, json!({ "type": "error", "code": 11 }));
+            }
+            if kind == "read" && self.has(Bug::ReadsAlone) && self.term_at(self.commit) == Some(self.term) {
+                let value = self.values.get(&number(&body["key"]));
+                let answer = value.map_or(
+                    json!({ "type": "error", "code": 20 }),
+                    |value| json!({ "type": "read_ok", "value": value }),
+                );
+                return self.reply(message, answer);
             }
             self.log.push((self.term, message.clone()));
             if self.habits.sends_first {
@@ -697,6 +726,9 @@ impl Raft {
     fn write_event(&mut self, event: Value) {
         if self.habits.is_silent {
             return;
+        }
+        if self.habits.saves == Saves::BeforeItLogs {
+            self.save();
         }
         let role = match self.role {
             Role::Follower => "follower",
