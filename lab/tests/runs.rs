@@ -121,6 +121,41 @@ def asked():
 }
 
 #[test]
+fn suspicions_are_listed_at_the_end() {
+    let own = r#"
+def started():
+    state = {"server": "n1", "state": "follower", "currentTerm": 2, "votedFor": None, "log": []}
+    print(json.dumps(state))
+    print(json.dumps({**state, "event": "start", "currentTerm": 1}))
+"#;
+    let (_folder, mut lab) = prepare(own, "--seeds 2 --faults none");
+    let output = lab.output().expect("it was built");
+    let told = printed(&output);
+    assert!(output.status.success() && told.starts_with("nothing went wrong in 2 runs"), "{told}");
+    for expected in ["of seed 1: S1 restarts in term 1", "only after its state is on disk", "seed-1.jsonl"] {
+        assert_eq!(told.matches(expected).count(), 1, "{told}");
+    }
+}
+
+#[test]
+#[cfg(unix)]
+fn after_ctrl_c_the_runs_that_have_passed_are_counted() {
+    // A note is printed when its run is over.
+    let own = "def started():\n    print(json.dumps({'note': 'a run is over'}))";
+    let (_folder, mut lab) = prepare(own, "--seeds 1000000 --faults none");
+    let mut lab = lab.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it was built");
+    let first = BufReader::new(lab.stderr.as_mut().expect("it is piped")).lines().next();
+    assert!(first.expect("it says something").is_ok_and(|line| line.contains("a run is over")));
+    let kill = format!("kill -INT {}", lab.id());
+    assert!(Command::new("sh").args(["-c", &kill]).status().expect("there is a shell").success());
+    let output = lab.wait_with_output().expect("it ends");
+    let told = printed(&output);
+    let count =
+        told.strip_prefix("interrupted: nothing has gone wrong in ").and_then(|rest| rest.split(' ').next());
+    assert!(output.status.code() == Some(130) && count.is_some_and(|count| count != "0"), "{told}");
+}
+
+#[test]
 #[ignore = "takes real time"]
 fn a_turn_times_out_although_the_program_writes_to_standard_error_without_end() {
     let own = "def asked():\n    while True: print('still here', file=sys.stderr); time.sleep(0.01)";

@@ -17,7 +17,7 @@ use crate::platform::{Launch, Platform};
 use crate::terminal::{Style, Terminal, sanitize};
 
 use programs::ServerProcesses;
-use report::SeedRemarks;
+use report::{PassedRuns, SeedRemarks};
 
 /// The end of the help text.
 const AFTER_HELP: &str = "\
@@ -25,18 +25,22 @@ It starts a cluster of your program in a simulated world, with faults, and looks
 that Raft doesn't allow. docs/own-raft.md tells what your program needs.
 
 The faults are crashes, pauses, partitions, messages (late, lost, doubled or reordered), disks and clocks.
-The fault adversary adds a run to every fifth seed, in which faults aim at known bugs, such as Figure 8.
+The fault adversary adds a run to three seeds in ten. It aims at known bugs, such as Figure 8 or stale reads.
 The default is all of them, and for a program without an adapter only partitions.
 
 It shortens the failed run and writes it to seed-N.jsonl. Drop that file onto the playground to see it.
 
-Ctrl-C ends the search or the shortening, and prints what was found.
+Suspicious decisions and harmless mistakes are listed at the end, and don't change the exit status.
+
+Ctrl-C ends the search or the shortening, and prints what was found, or how many runs have passed.
 
 The exit status is 0 if nothing went wrong, 1 if something did, 2 for an invalid command, and 130 after Ctrl-C.";
 
 const ADVERSARY: &str = "adversary";
 /// It shares no factor with the number of attacks, so each gets its turn.
 const SEEDS_PER_ATTACK: u64 = 5;
+/// The last digit of the seeds in which the adversary reads at a deposed leader. They have no other attack.
+const STALE_READ_DIGIT: u64 = 7;
 
 /// How long to look for a shorter run.
 const SHRINK_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(45);
@@ -96,9 +100,11 @@ impl Options {
         guests::plan(seed, self.servers.unwrap_or(3), self.seconds, |name| self.has_fault(name, is_simulated))
     }
 
-    /// Whether the seed has a second run, against the adversary.
-    fn attacks(&self, seed: u64, is_simulated: bool) -> bool {
-        seed.is_multiple_of(SEEDS_PER_ATTACK) && self.has_fault(ADVERSARY, is_simulated)
+    /// The attack in the seed's second run, if it has one.
+    fn attack(&self, seed: u64, is_simulated: bool) -> Option<Attack> {
+        let stale_read = (seed % 10 == STALE_READ_DIGIT).then_some(Attack::StaleRead);
+        let attack = seed.is_multiple_of(SEEDS_PER_ATTACK).then(|| Attack::of(seed)).or(stale_read);
+        attack.filter(|_| self.has_fault(ADVERSARY, is_simulated))
     }
 }
 
@@ -118,15 +124,17 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
         platform.announce(NO_ADAPTER);
     }
     let (has_events, remarks) = (AtomicBool::new(false), SeedRemarks::default());
-    let first_failure = Mutex::new(None::<(u64, Attempt, bool, bool)>);
+    let first_failure = Mutex::new(None::<(u64, Attempt, Option<Attack>, bool)>);
     platform.test_seeds(options.all_seeds(), &|seed| {
         let programs = &mut ServerProcesses::new(&launch, platform);
         let mut attempt = guests::attempt(&options.plan(seed, is_simulated), programs);
-        let is_attack = attempt.outcome.failure.is_none() && options.attacks(seed, is_simulated);
-        if is_attack {
+        let has_passed = attempt.outcome.failure.is_none() && !platform.is_interrupted();
+        let attack = options.attack(seed, is_simulated).filter(|_| has_passed);
+        if let Some(attack) = attack {
+            PassedRuns::add(false, platform);
             remarks.add(seed, &attempt, platform);
             // Most attacks need five servers.
-            attempt = guests::attack(seed, options.servers.unwrap_or(5), programs);
+            attempt = guests::attack_with(attack, seed, options.servers.unwrap_or(5), programs);
         }
         // Ctrl-C also ends the servers, which isn't their fault.
         if platform.is_interrupted() {
@@ -139,36 +147,35 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
             .for_each(|line| platform.announce(&sanitize(line)));
         has_events.fetch_or(attempt.has_events, Ordering::Relaxed);
         if attempt.outcome.failure.is_none() {
+            PassedRuns::add(attack.is_some(), platform);
             remarks.add(seed, &attempt, platform);
             return true;
         }
         let mut first_failure = first_failure.lock().expect("a panic aborts");
         if first_failure.as_ref().is_none_or(|(known, ..)| seed < *known) {
-            *first_failure = Some((seed, attempt, is_attack, programs.has_hung));
+            *first_failure = Some((seed, attempt, attack, programs.has_hung));
         }
         false
     });
     let first_failure = first_failure.into_inner().expect("a panic aborts");
     let is_success = first_failure.is_none();
-    if let Some((seed, attempt, is_attack, has_hung)) = first_failure {
+    let mut saved = Vec::new();
+    if let Some((seed, attempt, attack, has_hung)) = first_failure {
         let servers = attempt.outcome.setup.servers;
         let shrunk = shrink_and_report(seed, attempt, has_hung, &launch, platform, terminal);
-        if is_attack {
-            let attack = Attack::of(seed).description();
+        if let Some(attack) = attack.map(Attack::description) {
             terminal.print(&format!("  This run has {servers} servers, and an adversary that {attack}."));
         }
         remarks.add(seed, &shrunk, platform);
+        saved.push((seed, shrunk.log));
     } else if platform.is_interrupted() {
-        terminal.print("interrupted: nothing has gone wrong so far");
+        terminal.print(&format!("interrupted: nothing has gone wrong in {}", PassedRuns::count(platform)));
     } else {
         let verdict = terminal.paint(Style::Success, "nothing went wrong");
         let seconds = (platform.now() - start_time).as_secs_f64();
-        let attacks = options.all_seeds().filter(|seed| options.attacks(*seed, is_simulated)).count();
-        let more =
-            if attacks == 0 { String::new() } else { format!(", nor in {attacks} against the adversary") };
-        terminal.print(&format!("{verdict} in {} runs{more} ({seconds:.1} s)", options.seeds));
+        terminal.print(&format!("{verdict} in {} ({seconds:.1} s)", PassedRuns::count(platform)));
     }
-    SeedRemarks::print(platform, terminal);
+    SeedRemarks::print(saved, platform, terminal);
     if !has_events.into_inner() && !platform.is_interrupted() {
         terminal.print(NO_LOG);
     }

@@ -1,10 +1,13 @@
 //! Prints what `try` has found.
 
 use std::collections::BTreeMap;
+use std::fmt;
 use std::sync::Mutex;
 
 use guests::{Attempt, Wrong};
+use scenario::{Sentence, narrate_mistake, narrate_suspicion};
 use serde::{Deserialize, Serialize};
+use sim::Suspicion;
 use swarm::TrialFailure;
 
 use crate::platform::Platform;
@@ -41,11 +44,60 @@ fn reason(Wrong { detail, rule, section, .. }: &Wrong) -> String {
 
 /// Writes the log of a run, and returns a message that says how to view it.
 pub(super) fn save(seed: u64, log: &str, platform: &dyn Platform) -> String {
-    let file = format!("seed-{seed}.jsonl");
-    match platform.save(&file, log) {
+    save_as(&format!("seed-{seed}.jsonl"), log, platform)
+}
+
+fn save_as(file: &str, log: &str, platform: &dyn Platform) -> String {
+    match platform.save(file, log) {
         Ok(()) => format!("drop {file} onto the playground to see it"),
         Err(why) => format!("can't write {file}: {why}"),
     }
+}
+
+/// The number of runs in which nothing went wrong. The platform stores a mark for each, because threads may share no memory.
+pub(super) struct PassedRuns {
+    random: usize,
+    attacks: usize,
+}
+
+impl PassedRuns {
+    const RANDOM: &str = "passed";
+    const ATTACK: &str = "passed an attack";
+
+    pub(super) fn add(is_attack: bool, platform: &dyn Platform) {
+        platform.store(if is_attack { PassedRuns::ATTACK } else { PassedRuns::RANDOM });
+    }
+
+    pub(super) fn count(platform: &dyn Platform) -> PassedRuns {
+        let stored = platform.stored();
+        let count = |mark: &str| stored.iter().filter(|text| *text == mark).count();
+        PassedRuns { random: count(PassedRuns::RANDOM), attacks: count(PassedRuns::ATTACK) }
+    }
+}
+
+impl fmt::Display for PassedRuns {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", self.random, if self.random == 1 { "run" } else { "runs" })?;
+        if self.attacks == 0 { Ok(()) } else { write!(f, ", nor in {} against the adversary", self.attacks) }
+    }
+}
+
+/// The lines about a suspicious decision.
+fn suspicion_lines(seed: u64, suspicion: &Suspicion, has_events: bool) -> Vec<String> {
+    let &Suspicion { server, line, mistake, excuse, .. } = suspicion;
+    let (Sentence { headline, detail, .. }, rule) = (narrate_mistake(server, mistake), mistake.rule());
+    let (unless, settle) = narrate_suspicion(excuse, |line| format!("line {line}"));
+    // Otherwise, the lines only follow from the messages.
+    let settle = if has_events {
+        &settle
+    } else {
+        "To settle it, let your program log its events (docs/own-raft.md)."
+    };
+    vec![
+        format!("Suspicious, in line {line} of seed {seed}: {headline}"),
+        format!("{detail} ({}, {})", rule.section(), rule.name()),
+        format!("This is wrong, {unless}. {settle}"),
+    ]
 }
 
 /// Warnings that don't stop the search, printed at its end: one of each kind, from the lowest seed.
@@ -64,18 +116,21 @@ struct SeedRemark {
 }
 
 impl SeedRemarks {
-    /// Stores the harmless mistakes of a run, and what isn't understood in it.
+    /// Stores the suspicions and harmless mistakes of a run, and what isn't understood in it.
     pub(super) fn add(&self, seed: u64, attempt: &Attempt, platform: &dyn Platform) {
         let mistakes = attempt.harmless.iter().map(|wrong| {
             let headline = format!("A mistake without consequences, in seed {seed}: {}", wrong.headline);
             (wrong.rule, vec![headline, reason(wrong)])
+        });
+        let suspicions = attempt.suspicions.iter().map(|suspicion| {
+            (suspicion.mistake.code(), suspicion_lines(seed, suspicion, attempt.has_events))
         });
         let unclear = Some(&attempt.not_understood).filter(|lines| !lines.is_empty()).map(|lines| {
             let headline = format!("Not everything in the log of seed {seed} is understood:");
             ("unclear", [&[headline], &lines[..]].concat())
         });
         let mut seeds = self.seeds.lock().expect("a panic aborts");
-        for (kind, lines) in mistakes.chain(unclear) {
+        for (kind, lines) in suspicions.chain(mistakes).chain(unclear) {
             let lowest = seeds.entry(kind.to_owned()).or_insert(u64::MAX);
             if seed < *lowest {
                 *lowest = seed;
@@ -85,14 +140,24 @@ impl SeedRemarks {
         }
     }
 
-    /// Prints the remarks, and saves their runs.
-    pub(super) fn print(platform: &dyn Platform, terminal: &mut Terminal<'_>) {
+    /// Prints the remarks, and saves their runs. `saved` has the seed and the log of each run that has a file already.
+    pub(super) fn print(mut saved: Vec<(u64, String)>, platform: &dyn Platform, terminal: &mut Terminal<'_>) {
         let mut all: Vec<SeedRemark> =
             platform.stored().iter().filter_map(|text| serde_json::from_str(text).ok()).collect();
         all.sort_by_key(|remark| (remark.kind.clone(), remark.seed));
         all.dedup_by(|later, first| later.kind == first.kind);
         for SeedRemark { seed, mut lines, log, .. } in all {
-            lines.push(save(seed, &log, platform));
+            // A seed can have several runs, and none may overwrite another.
+            let run = (seed, log);
+            let earlier =
+                saved.iter().filter(|other| other.0 == seed).take_while(|other| **other != run).count();
+            lines.push(match earlier {
+                0 => save(seed, &run.1, platform),
+                _ => save_as(&format!("seed-{seed}-{}.jsonl", earlier + 1), &run.1, platform),
+            });
+            if !saved.contains(&run) {
+                saved.push(run);
+            }
             let lines: Vec<String> = lines.iter().map(|line| sanitize(line)).collect();
             terminal.print(&lines.join("\n  "));
         }
