@@ -14,6 +14,7 @@ use std::ops::Range;
 use check::Judges;
 use raft::Dice;
 use scribe::{Kind, Numbers};
+use serde_json::Value;
 use sim::{EventKind, World};
 use trace::{File, Names};
 
@@ -100,6 +101,35 @@ fn a_correct_run_is_never_accused_when_the_log_lacks_something() {
     check_damaged(0..300);
 }
 
+/// Correct runs with snapshots, from programs that log them in other ways, often with damage.
+fn check_snapshots(seeds: Range<u64>) {
+    for seed in seeds {
+        let mut dice = Dice::keyed(seed, &[5]);
+        let (is_relative, restarts_at_0) = (dice.below(3) == 0, dice.below(2) == 0);
+        let omitted = ["nothing", "nothing", "logStart", "log"][dice.below(4) as usize];
+        let rewrite = |line: String| {
+            let event: Value = serde_json::from_str(&line).expect("it is JSON");
+            let [commit, start] = ["commitIndex", "logStart"].map(|name| event[name].as_u64().expect(name));
+            let logged = match is_relative || restarts_at_0 && event["event"] == "start" {
+                true => commit - start,
+                false => commit,
+            };
+            let line =
+                line.replace(&format!("\"commitIndex\":{commit}"), &format!("\"commitIndex\":{logged}"));
+            damage::without_field(&line, omitted)
+        };
+        let kind = Kind { snapshots: true, changes_members: false, ..kind(seed) };
+        let mut lines: Vec<String> = scribe::run(seed, kind).into_iter().map(rewrite).collect();
+        let whats = if dice.below(2) == 0 { damage::some(&mut lines, &mut dice) } else { Vec::new() };
+        check(&format!("seed {seed}, relative: {is_relative}, without {omitted}, {whats:?}"), &lines);
+    }
+}
+
+#[test]
+fn a_correct_run_is_never_accused_however_it_logs_its_snapshots() {
+    check_snapshots(0..40);
+}
+
 /// Correct runs whose servers have several names, or whose indexes count from 0, often with damage.
 fn check_names(seeds: Range<u64>) {
     for seed in seeds {
@@ -170,5 +200,6 @@ fn by_hand_many_names_and_files_are_never_accused() {
     for start in (1_000..10_000_000).step_by(100) {
         check_names(start..start + 100);
         check_files(start..start + 100);
+        check_snapshots(start..start + 100);
     }
 }
