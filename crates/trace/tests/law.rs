@@ -102,7 +102,7 @@ fn a_correct_run_is_never_accused_when_the_log_lacks_something() {
 }
 
 /// Correct runs with snapshots, from programs that log them in other ways, often with damage.
-fn check_snapshots(seeds: Range<u64>) {
+fn check_snapshots(seeds: impl Iterator<Item = u64>) {
     for seed in seeds {
         let mut dice = Dice::keyed(seed, &[5]);
         let (is_relative, restarts_at_0) = (dice.below(3) == 0, dice.below(2) == 0);
@@ -127,7 +127,8 @@ fn check_snapshots(seeds: Range<u64>) {
 
 #[test]
 fn a_correct_run_is_never_accused_however_it_logs_its_snapshots() {
-    check_snapshots(0..40);
+    // In these two, only the followers show that a list and a commit index both count from a snapshot.
+    check_snapshots((0..30).chain([150, 578]));
 }
 
 /// Correct runs whose servers have several names, or whose indexes count from 0, often with damage.

@@ -688,7 +688,7 @@ impl Raft {
         if result["success"] == false && number(&args["prevLogIndex"]) < self.start {
             result["needs"] = (self.start + 1).into();
         }
-        if self.habits.saves == Saves::BeforeItReplies {
+        if self.habits.saves != Saves::BeforeItSends {
             self.save();
         }
         let event = json!({ "event": kind, "args": args, "reply": result });

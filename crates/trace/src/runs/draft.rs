@@ -256,12 +256,13 @@ impl Draft {
         let mut short_restart = None;
         if etcd_servers.is_empty() {
             taken.extend(count_from_1(&mut reports, &mut handled, &mut remarks));
-            let relative_commit = first_relative_commit(&reports, &handled);
-            short_restart = name_entries(&mut reports, &handled, &mut lists, &mut remarks);
-            if let Some(line) = relative_commit {
+            if let Some(line) = first_relative_commit(&reports, &handled) {
                 remarks.add(line, Unclear::CommitIndex);
-                leave_out_commits(&mut reports);
+                if leave_out_commits(&mut reports) {
+                    remarks.add(line, Unclear::LogStart);
+                }
             }
+            short_restart = name_entries(&mut reports, &handled, &mut lists, &mut remarks);
         }
         let id = |server: ServerId| ids[index(server)];
         for report in &mut reports {
