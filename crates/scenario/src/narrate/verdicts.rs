@@ -96,7 +96,7 @@ fn own_contradiction(server: &str, verdict: &Verdict, index: LogIndex) -> Option
     let Verdict { property, term, indexes, .. } = verdict;
     Some(match property {
         Property::LogMatching => tr!(
-            "{server} stored entry {index} of term {term} twice, but that entry or an earlier one was different."
+            "{server} had entry {index} of term {term} in two versions of its log, which differ there or earlier."
         ),
         Property::LeaderCompleteness => {
             tr!("{server} committed entry {index}, but as the leader of term {term}, it no longer has it.")
@@ -262,7 +262,7 @@ mod tests {
         check(Property::StateMachineSafety, &[1], "S1 applied two different entries 1.");
         let once = "S1 applied entry 7 twice, but executed its command only once.";
         check(Property::StateMachineSafety, &[7, 7], once);
-        let changed = "S1 stored entry 7 of term 3 twice, but that entry or an earlier one was different.";
+        let changed = "S1 had entry 7 of term 3 in two versions of its log, which differ there or earlier.";
         check(Property::LogMatching, &[7], changed);
         let lost = "S1 committed entry 7, but as the leader of term 3, it no longer has it.";
         check(Property::LeaderCompleteness, &[7], lost);
