@@ -18,6 +18,7 @@ mod complete;
 mod election_proof;
 mod elections;
 mod evidence;
+mod installs;
 mod interrupted;
 mod promises;
 mod proof;

@@ -70,8 +70,8 @@ pub(super) fn said(line: &str) -> String {
     // A level that is a word of the sentence belongs to it.
     let is_apart = |(_, end): &(Severity, usize)| {
         let head = &line[..*end];
-        !head.ends_with("panicked")
-            && !(line[*end..].starts_with([':', ' ']) && ["panic", "fatal"].contains(&body(head)))
+        !(head.ends_with("panicked")
+            || line[*end..].starts_with([':', ' ']) && ["panic", "fatal"].contains(&body(head)))
     };
     let rest = level(line.as_bytes()).filter(is_apart).map_or_else(|| body(line), |(_, end)| &line[end..]);
     let said = ["msg", "@message", "message"]
