@@ -3,7 +3,7 @@
 //! `world/replay` replays a trace and finds where it differs from our own server. A log may lack lines, fields, files or
 //! its beginning, so a difference is a `Mistake` only if no correct Raft could have written these lines:
 //!
-//! - `proof` has the rule for each mistake, and `election_proof`, `snapshots` and `commands` find those that the trace alone shows.
+//! - `proof` has the rule for each mistake, and `election_proof`, `installs` and `commands` find those that the trace alone shows.
 //! - `evidence` answers what is certain: states, votes, durable values, and what a server has later.
 //! - `complete` checks whether the events are numbered and none is missing. Then everything that a server has seen is
 //!   known, and every difference counts. Otherwise, it names the gaps.

@@ -589,7 +589,7 @@ impl<'a> InsightsBuilder<'a> {
                 only.lines.clone(),
             ),
             None if analysis.proofs.is_empty() => (
-                "The logs show no error, and no leader.".to_owned(),
+                "The logs show no error, and don't say who leads.".to_owned(),
                 analysis.remarks.iter().map(|remark| remark.line).collect(),
             ),
             None => ("The logs show no leader, and no cause.".to_owned(), lines(&analysis.proofs)),

@@ -109,7 +109,8 @@ pub(super) fn read<'a>(finder: &Finder, line: &'a str, reason: Reason) -> Option
 /// Without a time, a line proves nothing about Raft. So what it says isn't explained, and is quoted instead.
 pub(super) fn without_time(hit: &mut Hit<'_>) {
     let has = |hit: &Hit<'_>, is_it: fn(ClueKind) -> bool| hit.clues.iter().any(|clue| is_it(clue.kind));
-    if has(hit, |kind| kind == ClueKind::LostData) && !has(hit, |kind| matches!(kind, ClueKind::Complains(_)))
+    if has(hit, |kind| matches!(kind, ClueKind::LostData | ClueKind::Waits(..)))
+        && !has(hit, |kind| matches!(kind, ClueKind::Complains(_)))
     {
         let alarm = Alarm { severity: Severity::Error, weight: Weight::Named, is_explained: false };
         hit.add(ClueKind::Complains(alarm), None);

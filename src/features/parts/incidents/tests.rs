@@ -101,7 +101,7 @@ fn a_text_with_errors_is_taken_for_a_log_and_beside_open_logs_so_is_any_text() {
     run(&mut page, pasted("Error: the key of this node is too short"));
     assert!(headline(&page).contains("the key of this node is too short"));
     run(&mut page, pasted("all is well"));
-    assert_eq!(headline(&page), "The logs show no error, and no leader.");
+    assert_eq!(headline(&page), "The logs show no error, and don't say who leads.");
 }
 
 #[test]

@@ -87,7 +87,7 @@ fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command
                 </p>
                 <h2 id="headline">{ &insight.headline }</h2>
                 if !key_lines.is_empty() {
-                    <ul class="complaints key-lines" tabindex="0" aria-label="Key lines">{ for key_lines.iter().map(citation) }</ul>
+                    <ul class="complaints key-lines" aria-label="Key lines">{ for key_lines.iter().map(citation) }</ul>
                 }
                 if !insight.detail.is_empty() {
                     <p>{ &insight.detail }</p>
