@@ -203,7 +203,7 @@ impl Forecast {
                 let won = runs.iter().filter(|run| run.next.is_some_and(|won| is_there(won, next))).count();
                 (0 < won).then(|| {
                     format!(
-                        "{} {}\u{a0}%",
+                        "{}: {}\u{a0}%",
                         blueprint.site_of(next),
                         (100 * won + runs.len() / 2) / runs.len()
                     )
