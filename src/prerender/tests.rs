@@ -108,7 +108,7 @@ fn behavior(text: &str) -> Vec<(u64, Vec<String>)> {
 
 #[test]
 #[ignore = "slow"]
-fn other_words_change_nothing_that_a_lesson_does_or_draws() {
+fn sweep_other_words_change_nothing_that_a_lesson_does_or_draws() {
     for lesson in LESSONS.iter().step_by(12) {
         assert_eq!(behavior(&reworded(lesson.text())), behavior(lesson.text()), "{}", lesson.name);
     }

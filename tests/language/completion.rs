@@ -66,7 +66,7 @@ fn is_open(word: &str, before: &str) -> bool {
 
 #[test]
 #[ignore = "slow"]
-fn every_statement_can_be_written_with_completions_only() {
+fn sweep_every_statement_can_be_written_with_completions_only() {
     let mut seen = 0;
     for line in lines() {
         for (from, to) in words(line) {

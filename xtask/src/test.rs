@@ -34,6 +34,9 @@ use times::Times;
 /// The parts of `cargo xtask test quick`.
 const QUICK: [&str; 3] = ["format", "clippy", "native"];
 
+/// `.ci/run` sets this environment variable. The page as it ships compiles on one core for minutes, so it starts a group earlier.
+const RELEASE_FOLLOWS: &str = "RELEASE_FOLLOWS";
+
 /// The result of a part.
 struct Outcome {
     part: &'static str,
@@ -131,7 +134,9 @@ fn prepare(parts: &[&Part], Runner { tools, times, .. }: &mut Runner) -> Result<
     if has("clippy") && has("browser") {
         builds.extend([setup::build_tests_command(tools), suites::build_wasm_tests_command(tools)]);
     }
-    if parts.iter().any(|part| part.uses_shipped_page()) && env::var_os(dist::BUILT_PAGE).is_none() {
+    let needs_page =
+        parts.iter().any(|part| part.uses_shipped_page()) || env::var_os(RELEASE_FOLLOWS).is_some();
+    if needs_page && env::var_os(dist::BUILT_PAGE).is_none() {
         builds.push(dist::build_command(tools));
     }
     let background = builds.into_iter().filter_map(run::spawn_silently).collect();
