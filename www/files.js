@@ -53,11 +53,21 @@ export async function load(again = 0, language = "en") {
   const catalog = fetchCatalog(language);
   catalog.catch(() => {});
   const program = await import(/* @vite-ignore */ /* webpackIgnore: true */ address);
+  /** A part or a lesson arrives with its translations, or not at all. @param {URL} address @param {URL} [texts] */
+  const withTexts = async (address, texts) => {
+    const get = isPrinting && address.pathname.endsWith(".raft") ? fetchAtOnce : fetch;
+    const [file, piece] = await Promise.all([get(address), texts && language !== "en" && get(texts)]);
+    if (piece && !piece.ok) return piece;
+    if (piece) program.install_language(await piece.text());
+    return file;
+  };
   /** @param {string} name */
-  const lesson = (name) => (isPrinting ? fetchAtOnce : fetch)(new URL(`lessons/${name}.raft`, href));
+  const part = (name) => withTexts(ADDRESSES[name], ADDRESSES[`${name}.${language}.txt`]);
+  /** @param {string} name */
+  const lesson = (name) => withTexts(new URL(`lessons/${name}.raft`, href), new URL(`lessons/${name}.raft.${language}.txt`, href));
   // `cargo xtask serve` builds the program in one file.
   if (!program.start) await program.default({ module_or_path: first });
-  else await program.start(first, { part: fetchFile, lesson: FOLDER ? lesson : undefined });
+  else await program.start(first, { part, lesson: FOLDER ? lesson : undefined });
   program.install_language(await catalog);
   return program;
 }

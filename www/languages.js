@@ -31,10 +31,29 @@ function choose(language) {
   }
 }
 
+/**
+ * The single file and the npm package have one page for both languages, and `?lang=` chooses. Call this before the element is defined.
+ */
+export function followLanguageInPlace() {
+  const [header, other] = ["site", "other-header"].map((id) => document.getElementById(id));
+  if (!header || !(other instanceof HTMLTemplateElement)) return;
+  if (languageFor(new URLSearchParams(location.search).get("lang")) === other.lang) {
+    header.replaceChildren(other.content);
+    document.documentElement.lang = other.lang;
+  }
+  for (const link of /** @type {NodeListOf<HTMLAnchorElement>} */ (header.querySelectorAll("[hreflang]"))) {
+    link.addEventListener("click", () => {
+      const address = new URL(location.href);
+      address.searchParams.set("lang", link.hreflang);
+      link.href = address.href;
+    });
+  }
+}
+
 /** Lets the header's links lead to the same place in the other language, and offers that to a browser that prefers it. */
 export function followLanguage() {
   const [home, ...links] = /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll("#site > a, #site [hreflang]"));
-  if (!links.length || window !== parent) return;
+  if (!links.length || window !== parent || document.getElementById("other-header")) return;
   // Only a page that exists in both languages knows the other's top folder.
   const [own, other] = [home.href, new URL(links[0].dataset.folder ?? "", home.href).href];
   for (const link of links) {

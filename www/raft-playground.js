@@ -8,7 +8,7 @@
 
 import { controllerClass, define } from "./element.js";
 import { load, panels, style, tools } from "./files.js";
-import { followLanguage } from "./languages.js";
+import { followLanguage, followLanguageInPlace } from "./languages.js";
 import { keepOffline } from "./site.js";
 import { newerVersion, successorIn, VERSION } from "./version.js";
 
@@ -32,6 +32,7 @@ async function accompany(own) {
 }
 
 // Servers that render pages import this file, too, but have no custom elements.
+if (globalThis.customElements) followLanguageInPlace();
 if (globalThis.customElements && define("raft-playground", successor.Controller)) {
   const own = document.querySelector("raft-playground[address]");
   if (!own || window.parent !== window) accompany(own);

@@ -8,6 +8,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { asScript, bundle, minifyStyle } from "./esbuild.mjs";
+import { piecesOf } from "./language/pieces.mjs";
 import { TRANSLATED, WRITE_FOLDERS } from "./language/po.mjs";
 import { oneFile } from "./one_file.mjs";
 import { write as writeFile } from "./site/html.mjs";
@@ -34,6 +35,7 @@ const FRAME = "write/frame.html";
 /** Stands for the folder of the version, until the digest of its files is known. */
 const SOME_VERSION = "app-000000000000";
 const CATALOGS = TRANSLATED.map((language) => `${language}.txt`);
+const LESSONS = readdirSync("scenarios").filter((name) => name.endsWith(".raft"));
 const STYLES = ["playground.css", "panels.css"];
 
 const [dist, split, url] = process.argv.slice(2);
@@ -53,7 +55,7 @@ const digest = (contents) =>
     .digest("hex")
     .slice(0, 12);
 
-/** The files of the program by their names, the modules that playground.js is made of, and the files for the sandbox. */
+/** The files of the program by their names, the modules that playground.js is made of, the files for the sandbox, and the pieces of each catalog. */
 async function program() {
   /** @type {Record<string, string[]>} */
   const parts = JSON.parse(readFileSync(join(split, "parts.json"), "utf8"));
@@ -86,26 +88,36 @@ async function program() {
       export const initSync = (modules) => startWithParts(init, modules);`,
   };
   const sandbox = await bundle(dist, "sandbox.js", { modules, options: asScript("glue") });
+  const later = Object.fromEntries(stems.map((stem, index) => [nameOf(stem), others[index]]));
   /** @type {Record<string, string | Buffer>} */
   const files = {
     "playground_bg.wasm": first,
-    ...Object.fromEntries(stems.map((stem, index) => [nameOf(stem), others[index]])),
+    ...later,
     ...Object.fromEntries(["tools.css", ...CATALOGS].map((name) => [name, read(name)])),
     "sandbox.js": `${sandbox.code}const { initSync, open_simulation } = glue;`,
   };
-  return { files, modules, sandbox: `export const SANDBOX = ${JSON.stringify(["playground_bg.wasm", ...parts.sandbox.map(nameOf)])};` };
+  // The sandbox can't download further pieces.
+  const early = [first, ...parts.sandbox.map((stem) => others[stems.indexOf(stem)])];
+  return {
+    files,
+    modules,
+    sandbox: `export const SANDBOX = ${JSON.stringify(["playground_bg.wasm", ...parts.sandbox.map(nameOf)])};`,
+    pieces: TRANSLATED.map((language) => piecesOf(language, early, later, LESSONS)),
+  };
 }
 
 /** Users of bundlers copy `playground*` and panels.css (npm.md). @param {string} name */
 const fileOf = (name) => (/^(playground|panels)/.test(name) ? name : `playground-${name}`);
 
 for (const name of [...STYLES, "tools.css", "header.css", "homework.css", "write/write.css"]) write(name, minifyStyle(read(name)));
-const { files, modules, sandbox } = await program();
+const { files, modules, sandbox, pieces } = await program();
 const unversioned = `export const ADDRESSES = {}, FOLDER = "";${sandbox}`;
 write("raft-playground.html", await oneFile(dist, files, { ...modules, "addresses.js": unversioned }, url));
 
 const script = await bundle(dist, "playground.js", { modules });
-const ofProgram = { ...files, ...Object.fromEntries(STYLES.map((name) => [name, read(name)])), "playground.js": script.code };
+// The single file has each catalog whole.
+const texts = Object.fromEntries(pieces.flatMap(({ first, parts }, index) => [[CATALOGS[index], first], ...parts]));
+const ofProgram = { ...files, ...texts, ...Object.fromEntries(STYLES.map((name) => [name, read(name)])), "playground.js": script.code };
 const addresses = Object.keys(ofProgram).map((name) => `"${name}": new URL("./${fileOf(name)}", import.meta.url)`);
 // The addresses are relative to one folder, so a script in another one can't contain them.
 const how = {
@@ -114,14 +126,14 @@ const how = {
 };
 const [entries, inner] = await Promise.all([ENTRIES, INNER].map((names) => Promise.all(names.map((name) => bundle(dist, name, how)))));
 
-const lessons = readdirSync("scenarios").filter((name) => name.endsWith(".raft"));
 /** @type {(readonly [string, string | Buffer])[]} Each file by its path in the site. */
 const packed = [
   ...[
     ...Object.entries(ofProgram).map(([name, content]) => [fileOf(name), content]),
     ...INNER.map((name, index) => [name, inner[index].code.replace(/"[\w./]*frame\.html"/, `"../../${FRAME}?v=${SOME_VERSION}"`)]),
     ...LOADED.map((name) => [name, read(name)]),
-    ...lessons.map((name) => [`lessons/${name}`, readFileSync(join("scenarios", name))]),
+    ...LESSONS.map((name) => [`lessons/${name}`, readFileSync(join("scenarios", name))]),
+    ...pieces.flatMap(({ lessons }) => lessons.map(([name, texts]) => [`lessons/${name}`, texts])),
   ].map(([name, content]) => /** @type {const} */ ([`${SOME_VERSION}/${name}`, content])),
   ...ENTRIES.map(
     (name, index) => /** @type {const} */ ([name, entries[index].code.replace(/(?<=\b(import|new URL)\("\.\/)/g, `${SOME_VERSION}/`)]),

@@ -133,3 +133,15 @@ test("its policy only allows its own content", async () => {
   const policy = html.match(/Content-Security-Policy"\s+content="([^"]+)"/)[1];
   assert.match(policy, /^default-src 'none'; script-src ('sha256-[\w+/]+=*' )+'wasm-unsafe-eval'; style-src( 'sha256-[\w+/]+=*')+; connect-src data:;/);
 });
+
+test("its header changes the language, and keeps the place", async () => {
+  const { page, errors } = await newPage(browser);
+  await page.goto(`${address}?at=learn/log-figure-8/`);
+  await ready(page);
+  for (const [link, words, label] of [["中文", "图\u00a08", "学习"], ["English", "Figure 8", "Learn"]]) {
+    await page.locator("#site").getByRole("link", { name: link }).click();
+    await page.locator("#site [data-control=lessons]", { hasText: label }).waitFor();
+    await shows(page, (root, words) => root.textContent.includes(words), words);
+  }
+  assert.deepEqual(errors, []);
+});

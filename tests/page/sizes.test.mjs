@@ -24,6 +24,22 @@ function sizeOf(path) {
   return sizes.get(path);
 }
 
+/** The kilobytes that a first visit downloads until it is done, and a list of its files. */
+async function download(path, done) {
+  const { page, close } = await newPage(browser, { firstVisit: true, realFrames: true, prefetches: true });
+  const paths = new Set();
+  page.on("response", (response) => response.ok() && response.url().startsWith(site.url) && paths.add(new URL(response.url()).pathname));
+  await page.goto(site.url + path);
+  await done(page);
+  await close();
+  return [[...paths].reduce((sum, path) => sum + sizeOf(path.replace(/\/$/, "/index.html")), 0), [...paths].join(" ")];
+}
+
+test("a Chinese lesson takes at most 60 KB more than an English one", async () => {
+  const [[english], [chinese, files]] = [await download("learn/log-figure-8/", ready), await download("zh/learn/log-figure-8/", ready)];
+  assert.ok(english < chinese && chinese <= english + 60, `${Math.round(chinese - english)} KB more, in ${files}`);
+});
+
 for (const [what, path, limit, done] of [
   ["a lesson in a course page", "a-course.html", 600, ready],
   ["a link to a lesson", "?scenario=log-figure-8", 600, ready],
@@ -40,14 +56,8 @@ for (const [what, path, limit, done] of [
   ["the first exercise of Write Raft with its servers", "?write=1", 1_050, (page) => page.locator(".servers.there").waitFor()],
 ]) {
   test(`${what} takes at most ${limit} KB`, async () => {
-    const { page, close } = await newPage(browser, { firstVisit: true, realFrames: true, prefetches: true });
-    const paths = new Set();
-    page.on("response", (response) => response.ok() && response.url().startsWith(site.url) && paths.add(new URL(response.url()).pathname));
-    await page.goto(site.url + path);
-    await done(page);
-    await close();
-    const kilobytes = [...paths].reduce((sum, path) => sum + sizeOf(path.replace(/\/$/, "/index.html")), 0);
-    assert.ok(300 < kilobytes && kilobytes <= limit, `${Math.round(kilobytes)} KB in ${[...paths].join(" ")}`);
+    const [kilobytes, files] = await download(path, done);
+    assert.ok(300 < kilobytes && kilobytes <= limit, `${Math.round(kilobytes)} KB in ${files}`);
   });
 }
 

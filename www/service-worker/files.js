@@ -79,7 +79,7 @@ export function withNeeds(paths) {
  * @param {string[]} earlier
  */
 export function successorsOf(earlier) {
-  const jobOf = (/** @type {string} */ path) => path.replace(/^app-\w+\//, "").replace(/(-\d+)?\.\w+\.wasm$/, "");
+  const jobOf = (/** @type {string} */ path) => path.replace(/^app-\w+\//, "").replace(/(-\d+)?\.\w+\.wasm\b/, "");
   const jobs = new Set(earlier.map(jobOf));
   return [...KNOWN].filter((path) => jobs.has(jobOf(path)));
 }

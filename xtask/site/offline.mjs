@@ -75,7 +75,7 @@ export async function addOffline(dist, site) {
  * @param {string} path
  */
 function isFor(tag, path) {
-  const language = path.match(/\/(?:write|playground)-([a-z]{2}-\w+)(\/|\.txt)/)?.[1] ?? (/\/write\/.*\.js$/.test(path) ? "en" : tag);
+  const language = path.match(/[-.]([a-z]{2}-[A-Z]\w+)(\/|\.txt$)/)?.[1] ?? (/\/write\/.*\.js$/.test(path) ? "en" : tag);
   return language === tag && !/\/(grading\.js|past-lessons\.txt)$/.test(path);
 }
 

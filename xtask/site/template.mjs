@@ -117,6 +117,9 @@ const PARSED = liquid.parse(TEMPLATE);
  */
 export function render(site, { language = LANGUAGES[0], ...page }, source) {
   const root = page.root ?? rootOf(page.path);
+  // Without a folder for each language, one page has the header in both (www/languages.js).
+  const isBilingual = site.hasFolders === false && page.playground;
+  const inOther = isBilingual && language === LANGUAGES[0] && render(site, { ...page, language: LANGUAGES[1] });
   const html = liquid.renderSync(source ? liquid.parse(source) : PARSED, {
     program: site.version ? `${site.version}/` : "",
     hasFolders: true,
@@ -129,6 +132,8 @@ export function render(site, { language = LANGUAGES[0], ...page }, source) {
     pictureStyle: PICTURE_STYLE,
     ...page,
     language,
+    isBilingual,
+    otherHeader: inOther && part(inOther, /(?<=<header id="site"[^>]*>)[^]*?(?=<\/header>)/),
     root,
     top: page.root ? (language.folder && "../") + page.root : rootOf(language.folder + page.path),
     other: LANGUAGES.find((other) => other !== language),

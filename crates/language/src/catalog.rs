@@ -9,6 +9,8 @@ struct Catalog {
     tag: &'static str,
     /// Sorted by the hash.
     texts: Vec<(u32, &'static str)>,
+    /// The one that this piece was added to.
+    earlier: Option<&'static Catalog>,
 }
 
 thread_local! {
@@ -17,6 +19,12 @@ thread_local! {
 
 /// Sets the language of this thread, which in a browser is an instance of the program. The catalog is never freed.
 pub fn install(catalog: String) {
+    INSTALLED.set(None);
+    extend(catalog);
+}
+
+/// Adds a further piece of the installed language's catalog, such as the texts of a lesson.
+pub fn extend(catalog: String) {
     let mut lines = catalog.leak().split('\n');
     let tag = lines.next().unwrap_or_default();
     let entry = |line: &'static str| {
@@ -24,7 +32,9 @@ pub fn install(catalog: String) {
         Some((hash.chars().try_fold(0, |hash, digit| Some(hash << 4 | digit.to_digit(16)?))?, text))
     };
     let texts: Vec<_> = lines.filter_map(entry).collect();
-    INSTALLED.set((!texts.is_empty()).then(|| &*Box::leak(Box::new(Catalog { tag, texts }))));
+    if !texts.is_empty() {
+        INSTALLED.set(Some(Box::leak(Box::new(Catalog { tag, texts, earlier: INSTALLED.get() }))));
+    }
 }
 
 /// Installs a few Chinese texts by their keys, for a test. Each test has a thread, and with it a language, of its own.
@@ -51,8 +61,13 @@ pub fn tag() -> &'static str {
 }
 
 pub(crate) fn find(key: &str) -> Option<&'static str> {
-    let texts = &INSTALLED.get()?.texts;
-    Some(texts[texts.binary_search_by_key(&hash(key), |(hash, _)| *hash).ok()?].1)
+    let (mut piece, wanted) = (INSTALLED.get()?, hash(key));
+    loop {
+        match piece.texts.binary_search_by_key(&wanted, |(hash, _)| *hash) {
+            Ok(position) => return Some(piece.texts[position].1),
+            Err(_) => piece = piece.earlier?,
+        }
+    }
 }
 
 /// FNV-1a.

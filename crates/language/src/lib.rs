@@ -22,7 +22,7 @@ mod script;
 
 use std::fmt::{Display, Write};
 
-pub use catalog::{in_english, install, install_texts, tag};
+pub use catalog::{extend, in_english, install, install_texts, tag};
 pub use script::{is_wide, width, words};
 pub use tr::tr;
 
@@ -149,6 +149,14 @@ mod tests {
         assert_eq!(in_english(|| list(&["S1", "S2"])), "S1 and S2");
         assert_eq!(list(&["S1", "S2", "S3"]), "S1、S2 和 S3");
         assert_eq!((tag(), gap()), ("zh-Hans", ""));
+    }
+
+    #[test]
+    fn a_further_piece_of_the_catalog_keeps_the_earlier_ones() {
+        install_texts(&[("Next", "下一步")]);
+        // The hash of `a`.
+        extend("zh-Hans\ne40c292c甲".to_owned());
+        assert_eq!(["Next", "a", "b"].map(translated), ["下一步", "甲", "b"]);
     }
 
     #[test]
