@@ -105,7 +105,7 @@ fn Figure(FigureProps { step, server, rule, children }: &FigureProps) -> Html {
         }
     });
     html! {
-        <div ref={node} role="group" class={classes!("figure-2", step.map(|_| "still"))} aria-label="Figure 2" tabindex="0">
+        <div ref={node} role="group" class={classes!("figure-2", step.map(|_| "still"))} aria-label={translated("Figure 2")} tabindex="0">
             { children.clone() }
         </div>
     }
@@ -165,16 +165,16 @@ impl<'a> FigureView<'a> {
         html! {
             <section>
                 <h3>
-                    { "State" }
+                    { translated("State") }
                     if let Some(server) = self.server {
-                        <small>{ format!(" of {server}") }</small>
+                        <small>{ language::gap() }{ tr!("of {server}") }</small>
                     }
                 </h3>
                 if self.server.is_none() {
                     { answer_first() }
                 }
                 for (index, (name, values)) in self.values().iter().enumerate() {
-                    <h4>{ *name }</h4>
+                    <h4>{ translated(name) }</h4>
                     if index == 0 {
                         <ol class="named">{ self.draw(&self.line(&lines::ON_DISK, String::new()), on) }</ol>
                     }
@@ -193,10 +193,10 @@ impl<'a> FigureView<'a> {
         }
         html! {
             <section key={part.name}>
-                <h3>{ part.name }<small>{ " " }{ part.when }</small></h3>
+                <h3>{ translated(part.name) }<small>{ " " }{ translated(part.when) }</small></h3>
                 for (heading, lines) in groups {
                     if !heading.is_empty() {
-                        <h4>{ heading }</h4>
+                        <h4>{ translated(heading) }</h4>
                     }
                     <ol class={(part.shown == Visibility::OneByOne).then_some("named")}>
                         { for lines.iter().map(|line| self.draw(line, on)) }
@@ -208,7 +208,7 @@ impl<'a> FigureView<'a> {
 
     fn group(&self, shown: Visibility, lines: &'static [RuleLine]) -> Vec<LineView> {
         let mut mattering = lines.iter().filter(|line| line.rule.is_some_and(|rule| self.matters(rule)));
-        let name = |line: &RuleLine| line.rule.map_or("", Rule::name).to_owned();
+        let name = |line: &RuleLine| translated(line.rule.map_or("", Rule::name)).to_owned();
         match shown {
             Visibility::OneByOne => mattering.map(|line| self.line(line, name(line))).collect(),
             Visibility::With(rule) if !self.matters(rule) && mattering.next().is_none() => Vec::new(),
@@ -255,25 +255,28 @@ impl<'a> FigureView<'a> {
             is("listed", view.is_listed),
         );
         let words = if view.flaws.is_empty() {
-            html! { view.line.words }
+            html! { translated(view.line.words) }
         } else {
-            html! { <><span class="unseen">{ "Broken: " }</span><s>{ view.line.words }</s></> }
+            html! { <><span class="unseen">{ translated("Broken: ") }</span><s>{ translated(view.line.words) }</s></> }
         };
         html! {
             <li {class}>
                 <b>{ &view.label }</b>
                 <div>
                     if let (Some(rule), Some(server), Some(fired), true) = (view.line.rule, self.server, view.fired, self.is_open) {
-                        <button type="button" data-rule={rule.name()} title={format!("{}: go to where it last fired", rule.section())}
+                        <button type="button" data-rule={rule.name()} title={tr!("{}: go to where it last fired", translated(rule.section()))}
                             onclick={click(Command::ChooseRule(server, rule), on)}>
                             { words }
-                            <span class="unseen">{ screen_reader_text(fired) }</span>
+                            <span class="unseen">{ language::gap() }{ screen_reader_text(fired) }</span>
                         </button>
                     } else {
                         <span>{ words }</span>
                     }
+                    if language::tag() != "en" && !view.line.quotation.is_empty() {
+                        <p class="quotation" lang="en">{ view.line.quotation }</p>
+                    }
                     for flaw in view.flaws.iter() {
-                        <p class="became">{ text::capitalize(scenario::flaw_does(*flaw)) }{ "." }</p>
+                        <p class="became">{ tr!("{}.", text::capitalize(translated(scenario::flaw_does(*flaw)))) }</p>
                     }
                     if !view.numbers.is_empty() {
                         <p class="numbers">
@@ -285,7 +288,7 @@ impl<'a> FigureView<'a> {
                     if view.is_listed {
                         // The focus moves along, because this button goes away.
                         <button type="button" class="all" onclick={click(look::Command::OpenByKey(Tab::Why), on)}>
-                            { "List every time" }
+                            { translated("List every time") }
                         </button>
                     }
                 </div>
@@ -319,16 +322,16 @@ fn latest_step(player: &Player, server: ServerId) -> Vec<(Rule, Vec<String>)> {
 /// When a line last fired, for a screen reader.
 fn screen_reader_text(fired: Fired) -> String {
     match fired {
-        Fired::InStep(number) => format!(" Number {number} in this step."),
-        Fired::Lately => " Now.".to_owned(),
-        Fired::Before(at) => format!(" Last at {} seconds.", text::seconds(at)),
+        Fired::InStep(number) => tr!("Number {number} in this step."),
+        Fired::Lately => tr!("Now."),
+        Fired::Before(at) => tr!("Last at {} seconds.", text::seconds(at)),
     }
 }
 
 fn mark(fired: Fired) -> Html {
     match fired {
         Fired::InStep(number) => html! { <i aria-hidden="true">{ number }</i> },
-        Fired::Lately => html! { <time aria-hidden="true">{ "now" }</time> },
+        Fired::Lately => html! { <time aria-hidden="true">{ translated("now") }</time> },
         Fired::Before(at) => html! { <time aria-hidden="true">{ text::seconds(at) }</time> },
     }
 }

@@ -1,5 +1,8 @@
 //! The lines of Figure 2 and of the figures that extend it, in short words of our own.
+//!
+//! Each stands beside its source. If you change a line, read the quotation again.
 
+use language::translatable;
 use raft::{Config, Rule};
 
 /// A box of the panel.
@@ -27,19 +30,21 @@ pub(super) enum Visibility {
 pub(super) struct RuleLine {
     pub(super) rule: Option<Rule>,
     pub(super) words: &'static str,
+    /// The rule as the paper or the thesis states it, if they do. A translated page shows it below the words.
+    pub(super) quotation: &'static str,
     is_heading: bool,
 }
 
-const fn line(rule: Rule, words: &'static str) -> RuleLine {
-    RuleLine { rule: Some(rule), words, is_heading: false }
+const fn line(rule: Rule, words: &'static str, quotation: &'static str) -> RuleLine {
+    RuleLine { rule: Some(rule), words, quotation, is_heading: false }
 }
 
-const fn plain(words: &'static str) -> RuleLine {
-    RuleLine { rule: None, words, is_heading: false }
+const fn plain(words: &'static str, quotation: &'static str) -> RuleLine {
+    RuleLine { rule: None, words, quotation, is_heading: false }
 }
 
 const fn heading(words: &'static str) -> RuleLine {
-    RuleLine { rule: None, words, is_heading: true }
+    RuleLine { rule: None, words, quotation: "", is_heading: true }
 }
 
 impl FigureBox {
@@ -53,19 +58,44 @@ impl FigureBox {
 }
 
 /// The line of the *State* box.
-pub(super) const ON_DISK: RuleLine = line(Rule::PersistentState, "Write this to disk before answering.");
+pub(super) const ON_DISK: RuleLine = line(
+    Rule::PersistentState,
+    translatable("Write this to disk before answering."),
+    "Updated on stable storage before responding to RPCs",
+);
 
 /// The boxes below *State*, as in the paper.
 pub(super) const LEFT: &[FigureBox] = &[FigureBox {
     name: "AppendEntries",
-    when: "when it arrives",
+    when: translatable("when it arrives"),
     shown: Visibility::Always,
     lines: &[
-        line(Rule::AppendEntries1, "Refuse if its term is older than mine."),
-        line(Rule::AppendEntries2, "Refuse if I don’t have the entry before the new ones."),
-        line(Rule::AppendEntries3, "Delete an entry that conflicts with a new one, and all after it."),
-        line(Rule::AppendEntries4, "Append the entries that I lack."),
-        line(Rule::AppendEntries5, "Raise commitIndex to leaderCommit, but not past the last new entry."),
+        line(
+            Rule::AppendEntries1,
+            translatable("Refuse if its term is older than mine."),
+            "Reply false if term < currentTerm",
+        ),
+        line(
+            Rule::AppendEntries2,
+            translatable("Refuse if I don’t have the entry before the new ones."),
+            "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm",
+        ),
+        line(
+            Rule::AppendEntries3,
+            translatable("Delete an entry that conflicts with a new one, and all after it."),
+            "If an existing entry conflicts with a new one (same index but different terms), delete the \
+             existing entry and all that follow it",
+        ),
+        line(
+            Rule::AppendEntries4,
+            translatable("Append the entries that I lack."),
+            "Append any new entries not already in the log",
+        ),
+        line(
+            Rule::AppendEntries5,
+            translatable("Raise commitIndex to leaderCommit, but not past the last new entry."),
+            "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)",
+        ),
     ],
 }];
 
@@ -73,40 +103,99 @@ pub(super) const LEFT: &[FigureBox] = &[FigureBox {
 pub(super) const RIGHT: &[FigureBox] = &[
     FigureBox {
         name: "RequestVote",
-        when: "when it arrives",
+        when: translatable("when it arrives"),
         shown: Visibility::Always,
         lines: &[
-            line(Rule::RequestVote1, "Refuse if its term is older than mine."),
+            line(
+                Rule::RequestVote1,
+                translatable("Refuse if its term is older than mine."),
+                "Reply false if term < currentTerm",
+            ),
             line(
                 Rule::RequestVote2,
-                "Vote for it if my vote is free or already its own, and its log is at least as up-to-date as mine.",
+                translatable("Vote for it if my vote is free or already its own, and its log is at least as up-to-date as mine."),
+                "If votedFor is null or candidateId, and candidate's log is at least as up-to-date as \
+                 receiver's log, grant vote",
             ),
         ],
     },
     FigureBox {
-        name: "Rules for servers",
+        name: translatable("Rules for servers"),
         when: "",
         shown: Visibility::Always,
         lines: &[
-            heading("All servers"),
-            line(Rule::AllServers1, "Apply committed entries in order."),
-            line(Rule::AllServers2, "If a message has a higher term, adopt it and become a follower."),
-            heading("Followers"),
-            plain("Answer candidates and leaders."),
+            heading(translatable("All servers")),
+            line(
+                Rule::AllServers1,
+                translatable("Apply committed entries in order."),
+                "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state \
+                 machine",
+            ),
+            line(
+                Rule::AllServers2,
+                translatable("If a message has a higher term, adopt it and become a follower."),
+                "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert \
+                 to follower",
+            ),
+            heading(translatable("Followers")),
+            plain(
+                translatable("Answer candidates and leaders."),
+                "Respond to RPCs from candidates and leaders",
+            ),
             line(
                 Rule::Followers2,
-                "If I neither hear from a leader nor grant a vote in time, become a candidate.",
+                translatable("If I neither hear from a leader nor grant a vote in time, become a candidate."),
+                "If election timeout elapses without receiving AppendEntries RPC from current leader or \
+                 granting vote to candidate: convert to candidate",
             ),
-            heading("Candidates"),
-            line(Rule::Candidates1, "Start the next term, vote for myself, ask all others."),
-            line(Rule::Candidates2, "With votes from a majority, become leader."),
-            line(Rule::Candidates3, "If this term has a leader, follow it."),
-            line(Rule::Candidates4, "If the election takes too long, start another."),
-            heading("Leaders"),
-            line(Rule::Leaders1, "Send heartbeats, at once and when idle."),
-            line(Rule::Leaders2, "Append each command, and answer once it’s applied."),
-            line(Rule::Leaders3, "Send entries from nextIndex. If refused, go back."),
-            line(Rule::Leaders4, "Commit an entry of my term once a majority has it."),
+            heading(translatable("Candidates")),
+            line(
+                Rule::Candidates1,
+                translatable("Start the next term, vote for myself, ask all others."),
+                "On conversion to candidate, start election: Increment currentTerm. Vote for self. Reset \
+                 election timer. Send RequestVote RPCs to all other servers",
+            ),
+            line(
+                Rule::Candidates2,
+                translatable("With votes from a majority, become leader."),
+                "If votes received from majority of servers: become leader",
+            ),
+            line(
+                Rule::Candidates3,
+                translatable("If this term has a leader, follow it."),
+                "If AppendEntries RPC received from new leader: convert to follower",
+            ),
+            line(
+                Rule::Candidates4,
+                translatable("If the election takes too long, start another."),
+                "If election timeout elapses: start new election",
+            ),
+            heading(translatable("Leaders")),
+            line(
+                Rule::Leaders1,
+                translatable("Send heartbeats, at once and when idle."),
+                "Upon election: send initial empty AppendEntries RPCs (heartbeat) to each server; repeat \
+                 during idle periods to prevent election timeouts",
+            ),
+            line(
+                Rule::Leaders2,
+                translatable("Append each command, and answer once it’s applied."),
+                "If command received from client: append entry to local log, respond after entry applied \
+                 to state machine",
+            ),
+            line(
+                Rule::Leaders3,
+                translatable("Send entries from nextIndex. If refused, go back."),
+                "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries \
+                 starting at nextIndex. If successful: update nextIndex and matchIndex for follower. If \
+                 AppendEntries fails because of log inconsistency: decrement nextIndex and retry",
+            ),
+            line(
+                Rule::Leaders4,
+                translatable("Commit an entry of my term once a majority has it."),
+                "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and \
+                 log[N].term == currentTerm: set commitIndex = N",
+            ),
         ],
     },
 ];
@@ -115,57 +204,199 @@ pub(super) const RIGHT: &[FigureBox] = &[
 pub(super) const MORE: &[FigureBox] = &[
     FigureBox {
         name: "InstallSnapshot",
-        when: "when it arrives · Figure 13",
+        when: translatable("when it arrives · Figure 13"),
         shown: Visibility::With(Rule::Compaction),
         lines: &[
-            plain("Refuse if its term is older than mine."),
-            plain("Start a new snapshot with the first part."),
-            plain("Store each part at its offset."),
-            line(Rule::InstallSnapshot4, "Answer, and wait for more parts until the last one."),
-            line(Rule::InstallSnapshot5, "Keep the snapshot, and discard older ones."),
+            plain(
+                translatable("Refuse if its term is older than mine."),
+                "Reply immediately if term < currentTerm",
+            ),
+            plain(
+                translatable("Start a new snapshot with the first part."),
+                "Create new snapshot file if first chunk (offset is 0)",
+            ),
+            plain(
+                translatable("Store each part at its offset."),
+                "Write data into snapshot file at given offset",
+            ),
+            line(
+                Rule::InstallSnapshot4,
+                translatable("Answer, and wait for more parts until the last one."),
+                "Reply and wait for more data chunks if done is false",
+            ),
+            line(
+                Rule::InstallSnapshot5,
+                translatable("Keep the snapshot, and discard older ones."),
+                "Save snapshot file, discard any existing or partial snapshot with a smaller index",
+            ),
             line(
                 Rule::InstallSnapshot6,
-                "If my log has its last entry, keep the entries after that, and answer.",
+                translatable("If my log has its last entry, keep the entries after that, and answer."),
+                "If existing log entry has same index and term as snapshot's last included entry, retain \
+                 log entries following it and reply",
             ),
-            line(Rule::InstallSnapshot7, "Otherwise, discard my whole log."),
-            plain("Load the snapshot into the state machine."),
+            line(
+                Rule::InstallSnapshot7,
+                translatable("Otherwise, discard my whole log."),
+                "Discard the entire log",
+            ),
+            plain(
+                translatable("Load the snapshot into the state machine."),
+                "Reset state machine using snapshot contents (and load snapshot's cluster configuration)",
+            ),
         ],
     },
     FigureBox {
-        name: "More rules",
-        when: "from the text and the thesis",
+        name: translatable("More rules"),
+        when: translatable("from the text and the thesis"),
         shown: Visibility::OneByOne,
         lines: &[
-            heading("Terms and leaders"),
-            line(Rule::StaleTerms, "Ignore answers that are out of date."),
-            line(Rule::ElectionSafety, "A term has at most one leader."),
-            line(Rule::LeaderCompleteness, "Every later leader has every committed entry."),
-            line(Rule::PreVote, "Ask whether I would win before I start a term."),
-            line(Rule::CheckQuorum, "As leader, step down if no majority answers in time."),
-            line(Rule::LeaderStickiness, "While I hear from a leader, ignore candidates."),
-            line(Rule::Noop, "As a new leader, append an empty entry."),
-            line(Rule::Transfer, "Let another server take over once it has my whole log."),
-            heading("Clients"),
-            line(Rule::ClientRedirect, "If I’m not the leader, send clients there."),
-            line(Rule::RegisterClient3, "Open a session when its entry is applied."),
-            line(Rule::ClientRequest3, "Skip a command without a session."),
-            line(Rule::ClientRequest4, "Don’t execute a command twice. Repeat the answer."),
-            line(Rule::ClientQuery2, "Before a read, commit an entry of my term."),
-            line(Rule::ClientQuery4, "Before a read, ask a majority whether I still lead."),
-            line(Rule::ClientQuery6, "Answer a read once all entries before it are applied."),
-            line(Rule::Lease, "Don’t ask while no other leader can be elected."),
-            heading("Snapshots"),
-            line(Rule::Compaction, "Replace the start of the log with a snapshot."),
-            line(Rule::SendSnapshot, "Send it to a follower that needs deleted entries."),
-            heading("Members"),
-            line(Rule::LatestConfiguration, "Use the latest configuration in my log, committed or not."),
-            line(Rule::AddServer2, "Before a server gets a vote, let it catch up."),
-            line(Rule::AddServer3, "Before adding a server, commit the previous change."),
-            line(Rule::RemoveServer2, "Before removing a server, commit the previous change."),
-            line(Rule::MembershipChange, "Refuse changes that make no sense."),
-            line(Rule::MayCampaign, "Once my removal is committed, stop starting elections."),
-            line(Rule::RemovedLeader, "As leader, step down once my removal is committed."),
-            line(Rule::JointConsensus, "While two configurations apply, ask a majority of each."),
+            heading(translatable("Terms and leaders")),
+            line(
+                Rule::StaleTerms,
+                translatable("Ignore answers that are out of date."),
+                "If a server receives a request with a stale term number, it rejects the request. (§5.1)",
+            ),
+            line(
+                Rule::ElectionSafety,
+                translatable("A term has at most one leader."),
+                "At most one leader can be elected in a given term. (Figure 3)",
+            ),
+            line(
+                Rule::LeaderCompleteness,
+                translatable("Every later leader has every committed entry."),
+                "If a log entry is committed in a given term, then that entry will be present in the logs \
+                 of the leaders for all higher-numbered terms. (Figure 3)",
+            ),
+            line(
+                Rule::PreVote,
+                translatable("Ask whether I would win before I start a term."),
+                "A candidate only increments its term if it first learns from a majority of the cluster \
+                 that they would be willing to grant the candidate their votes. (thesis 9.6)",
+            ),
+            line(
+                Rule::CheckQuorum,
+                translatable("As leader, step down if no majority answers in time."),
+                "A leader in Raft steps down if an election timeout elapses without a successful round of \
+                 heartbeats to a majority of its cluster. (thesis 6.2)",
+            ),
+            line(
+                Rule::LeaderStickiness,
+                translatable("While I hear from a leader, ignore candidates."),
+                "If a server receives a RequestVote request within the minimum election timeout of \
+                 hearing from a current leader, it does not update its term or grant its vote. (thesis \
+                 4.2.3)",
+            ),
+            line(
+                Rule::Noop,
+                translatable("As a new leader, append an empty entry."),
+                "Upon becoming leader, append no-op entry to log. (thesis 6.4)",
+            ),
+            line(
+                Rule::Transfer,
+                translatable("Let another server take over once it has my whole log."),
+                "The prior leader fully updates the target server's log to match its own. (thesis 3.10)",
+            ),
+            heading(translatable("Clients")),
+            line(
+                Rule::ClientRedirect,
+                translatable("If I’m not the leader, send clients there."),
+                "That server will reject the client's request and supply information about the most \
+                 recent leader it has heard from. (§8)",
+            ),
+            line(
+                Rule::RegisterClient3,
+                translatable("Open a session when its entry is applied."),
+                "Apply command in log order, allocating session for new client. (thesis, Figure 6.1)",
+            ),
+            line(
+                Rule::ClientRequest3,
+                translatable("Skip a command without a session."),
+                "Reply SESSION_EXPIRED if no record of clientId … (thesis, Figure 6.1)",
+            ),
+            line(
+                Rule::ClientRequest4,
+                translatable("Don’t execute a command twice. Repeat the answer."),
+                "If sequenceNum already processed from client, reply OK with stored response. (thesis, \
+                 Figure 6.1)",
+            ),
+            line(
+                Rule::ClientQuery2,
+                translatable("Before a read, commit an entry of my term."),
+                "Wait until last committed entry is from this leader's term. (thesis, Figure 6.1)",
+            ),
+            line(
+                Rule::ClientQuery4,
+                translatable("Before a read, ask a majority whether I still lead."),
+                "Send new round of heartbeats, and wait for reply from majority of servers. (thesis, \
+                 Figure 6.1)",
+            ),
+            line(
+                Rule::ClientQuery6,
+                translatable("Answer a read once all entries before it are applied."),
+                "Wait for state machine to advance at least to the readIndex log entry. Process query. \
+                 (thesis, Figure 6.1)",
+            ),
+            line(
+                Rule::Lease,
+                translatable("Don’t ask while no other leader can be elected."),
+                "While the leader held its lease, it would service read-only queries without \
+                 communication. (thesis 6.4.1)",
+            ),
+            heading(translatable("Snapshots")),
+            line(
+                Rule::Compaction,
+                translatable("Replace the start of the log with a snapshot."),
+                "Once a server completes writing a snapshot, it may delete all log entries up through the \
+                 last included index … (§7)",
+            ),
+            line(
+                Rule::SendSnapshot,
+                translatable("Send it to a follower that needs deleted entries."),
+                "The leader must occasionally send snapshots to followers that lag behind. (§7)",
+            ),
+            heading(translatable("Members")),
+            line(
+                Rule::LatestConfiguration,
+                translatable("Use the latest configuration in my log, committed or not."),
+                "A server always uses the latest configuration in its log, regardless of whether the \
+                 entry is committed. (§6)",
+            ),
+            line(
+                Rule::AddServer2,
+                translatable("Before a server gets a vote, let it catch up."),
+                "Catch up new server for fixed number of rounds. (thesis, Figure 4.1)",
+            ),
+            line(
+                Rule::AddServer3,
+                translatable("Before adding a server, commit the previous change."),
+                "Wait until previous configuration in log is committed. (thesis, Figure 4.1)",
+            ),
+            line(
+                Rule::RemoveServer2,
+                translatable("Before removing a server, commit the previous change."),
+                "Wait until previous configuration in log is committed. (thesis, Figure 4.1)",
+            ),
+            // A rule of this program: the thesis leaves it to the reader.
+            line(Rule::MembershipChange, translatable("Refuse changes that make no sense."), ""),
+            line(
+                Rule::MayCampaign,
+                translatable("Once my removal is committed, stop starting elections."),
+                "A server that is not part of its own latest configuration should still start new \
+                 elections, as it might still be needed until the C-new entry is committed. (thesis \
+                 4.2.2)",
+            ),
+            line(
+                Rule::RemovedLeader,
+                translatable("As leader, step down once my removal is committed."),
+                "The leader waits until C-new is committed to step down. (thesis 4.2.2)",
+            ),
+            line(
+                Rule::JointConsensus,
+                translatable("While two configurations apply, ask a majority of each."),
+                "Agreement (for elections and entry commitment) requires separate majorities from both \
+                 the old and new configurations. (§6)",
+            ),
         ],
     },
 ];

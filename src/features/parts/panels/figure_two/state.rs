@@ -40,7 +40,7 @@ fn state(host: &Host) -> Groups {
     };
     let on_disk = vec![
         CardFact::new("currentTerm", host.term().to_string()),
-        CardFact::new("votedFor", text::server(host.vote())),
+        CardFact::new("votedFor", translated(&text::server(host.vote()))),
         CardFact::new("log[ ]", log(host)),
     ];
     let in_memory = vec![
@@ -51,7 +51,11 @@ fn state(host: &Host) -> Groups {
         CardFact::new("nextIndex[ ]", followers(|progress| progress.next_index)),
         CardFact::new("matchIndex[ ]", followers(|progress| progress.match_index)),
     ];
-    [("On disk", on_disk), ("In memory", in_memory), ("Leaders only", of_leaders)]
+    [
+        (translatable("On disk"), on_disk),
+        (translatable("In memory"), in_memory),
+        (translatable("Leaders only"), of_leaders),
+    ]
 }
 
 /// The terms of the last entries: *1 1 2 3 3*. If there are more entries, also their number: *… 3 3 3 (24)*.
@@ -60,7 +64,7 @@ fn log(host: &Host) -> String {
     const MAX_TERMS: usize = 6;
     let log = host.log();
     if log.last_index() == LogIndex::ZERO {
-        return "empty".to_owned();
+        return tr!("empty");
     }
     let mut terms: Vec<String> =
         log.iter().rev().take(MAX_TERMS).map(|entry| entry.term.to_string()).collect();

@@ -1,5 +1,3 @@
-mod quotes;
-
 use sim::Setting;
 
 use super::*;
