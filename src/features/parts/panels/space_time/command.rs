@@ -48,8 +48,10 @@ impl CommandHandler<State> for Command {
         match self {
             Command::Measure(..) => Availability::Enabled,
             _ if !cx.screen.is_open(Tab::SpaceTime) => Availability::Hidden,
-            Command::ZoomIn => Availability::disabled_if(!less, "This is the highest zoom"),
-            Command::ZoomOut => Availability::disabled_if(!more, "The diagram shows 30 s at most"),
+            Command::ZoomIn => Availability::disabled_if(!less, translatable("This is the highest zoom")),
+            Command::ZoomOut => {
+                Availability::disabled_if(!more, translatable("The diagram shows 30 s at most"))
+            }
             Command::ToCursor => Availability::visible_if(cx.state.is_pinned),
             _ => Availability::Enabled,
         }

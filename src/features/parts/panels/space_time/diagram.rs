@@ -74,13 +74,13 @@ pub(super) fn Diagram(DiagramProps { drawing, from, layout, words, overlay, on }
         }
     };
     html! {
-        <div class="diagram" data-strip="" ref={node} tabindex="0" role="application" aria-label="Space–time diagram"
-            aria-roledescription="diagram" aria-describedby="strip-how"
+        <div class="diagram" data-strip="" ref={node} tabindex="0" role="application" aria-label={translated("Space–time diagram")}
+            aria-roledescription={translated("diagram")} aria-describedby="strip-how"
             onpointerdown={&pointer} onpointermove={&pointer} onpointerup={&pointer} onpointercancel={&pointer}
             onpointerleave={&pointer} {onkeydown}>
             <p class="unseen" id="strip-how">
-                { "Use left and right to move between messages, up and down to move between servers, and \
-                   Enter to explain a message." }
+                { translated("Use left and right to move between messages, up and down to move between servers, and \
+                   Enter to explain a message.") }
             </p>
             <p class="unseen" aria-live="polite">{ words }</p>
             <div class="sheet" ~style={style(format!("height:{}px", layout.height().round() as i64))}>

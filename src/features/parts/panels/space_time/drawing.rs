@@ -125,7 +125,7 @@ pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
             }
             for lane in 0..layout.lanes() {
                 <text class="lane-name" x="3" y={px(layout.y(lane) - 8.0)}>
-                    { if lane + 1 == layout.lanes() { "clients".to_owned() } else { format!("S{}", lane + 1) } }
+                    { if lane + 1 == layout.lanes() { tr!("clients") } else { format!("S{}", lane + 1) } }
                 </text>
             }
         </svg>
@@ -178,7 +178,7 @@ fn marks(
             Commit(server, index) => symbol(server, "commit", format!("✓{index}"), &Term::ZERO),
             Deed { words, by_scenario: true } => add_mark(&mut lane_marks, x, words, "line"),
             Deed { words, by_scenario: false } => add_mark(&mut lane_marks, x, words, "deed"),
-            Violation(property) => add_mark(&mut lane_marks, x, property.name(), "violation"),
+            Violation(property) => add_mark(&mut lane_marks, x, translated(property.name()), "violation"),
         }
     }
     symbols.extend(bars.windows(2).filter_map(status));

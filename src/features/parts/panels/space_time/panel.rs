@@ -35,9 +35,9 @@ fn heading(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <div class="heading filters">
             <label>
-                <input type="checkbox" data-control={description.id} title={description.help}
+                <input type="checkbox" data-control={description.id} title={translated(description.about())}
                     checked={!cx.state.hides_routine} {onchange} />
-                { description.label }
+                { translated(description.label) }
             </label>
             <div class="strip-acts">
                 { cx.view.visible_buttons([ToCursor, Earlier, Later, ZoomOut], on) }
@@ -52,19 +52,19 @@ fn heading(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
 fn names(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let layout = cx.state.layout(cx.player.world());
     let at = |lane: usize| style(format!("top:{}px", (layout.y(lane) - 14.0).round() as i64));
-    let state_of = |host: &Host| if host.is_paused() { "paused" } else { host.status().name() };
+    let state_of = |host: &Host| translated(if host.is_paused() { "paused" } else { host.status().name() });
     let hosts = cx.player.world().hosts();
     html! {
         <div class="lane-names">
             for (lane, host) in hosts.iter().enumerate() {
                 <button type="button" class={classes!("plain", term_class(host.term()))} ~style={at(lane)}
                     aria-pressed={(cx.player.selected_server() == Some(host.id())).to_string()}
-                    aria-label={format!("Select {}, {}, term {}", host.id(), state_of(host), host.term())}
+                    aria-label={tr!("Select {}, {}, term {}", host.id(), state_of(host), host.term())}
                     onclick={click(look::Command::Select(host.id()), on)}>
                     { host.id().to_string() }<i>{ if host.is_paused() { "‖" } else { text::sign(host.status()) } }</i>
                 </button>
             }
-            <span ~style={at(hosts.len())}>{ "clients" }</span>
+            <span ~style={at(hosts.len())}>{ translated("clients") }</span>
         </div>
     }
 }
@@ -75,12 +75,12 @@ fn beneath(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <>
             { cx.view.slot(Slot::Causes, on) }
-            <ol class="unseen" aria-label="Events in the visible part" data-show="strip-list">
+            <ol class="unseen" aria-label={translated("Events in the visible part")} data-show="strip-list">
                 for line in &list {
                     <li>{ line }</li>
                 }
                 if list.is_empty() {
-                    <li>{ "Pause to get a description of the events." }</li>
+                    <li>{ translated("Pause to get a description of the events.") }</li>
                 }
             </ol>
         </>
@@ -104,7 +104,7 @@ impl Backdrop for SpaceTimeView {
         let words = AttrValue::from(words::pointed(&cx));
         let note = self.drawing.as_ref().map_or("", |drawing| &drawing.note);
         html! {
-            <div key="space-time" role="group" class="space-time" aria-label="Space–time diagram">
+            <div key="space-time" role="group" class="space-time" aria-label={translated("Space–time diagram")}>
                 { self.heading.show("heading") }
                 <div class="strip" ~style={style(format!("min-height:{}px", layout.min_height() as i64))}>
                     { self.names.show("names") }

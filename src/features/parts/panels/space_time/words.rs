@@ -1,6 +1,7 @@
 //! The diagram in words.
 
 use experiment::{Passage, SpaceTime, SpaceTimeMark, SpaceTimeMarkKind, Stretch, What};
+use language::translated_with;
 use raft::Time;
 use sim::{LossCause, Status};
 
@@ -20,15 +21,15 @@ pub(super) fn pointed(cx: &FeatureContext<State>) -> String {
 pub(super) fn note(diagram: &SpaceTime, layout: Layout, [all, drawn]: [usize; 2], gap: f64) -> String {
     if diagram.is_full() {
         let end = text::seconds(diagram.until().at);
-        return format!("Too many events for one picture, so it ends at {end} s. Zoom in to see more.");
+        return tr!("Too many events for one picture, so it ends at {end} s. Zoom in to see more.");
     }
     if all == drawn {
         return String::new();
     }
-    let all = text::count(all as u64, "message", "messages");
-    let drawn = text::count(drawn as u64, "arrow", "arrows");
+    // Arrows are only merged if there are hundreds, so there is no singular.
+    let [all, drawn] = [all, drawn].map(|number| text::thousands(number as u64));
     let gap = text::millis(layout.time(Time::ZERO, gap).since(Time::ZERO));
-    format!("{all} shown as {drawn}. Similar messages within {gap} share an arrow.")
+    tr!("{all} messages shown as {drawn} arrows. Similar messages within {gap} share an arrow.")
 }
 
 /// The events in the visible part, in the order of time. Marks take precedence over messages if there is
@@ -54,16 +55,18 @@ pub(super) fn list(cx: &FeatureContext<State>) -> Vec<String> {
     lines.sort_by_key(|(at, _)| *at);
     let now = cx.player.world().now();
     let line = |(at, words): &(Time, String)| {
-        let ahead = if now < *at { ", after the cursor" } else { "" };
-        format!("{} s: {words}{ahead}", text::seconds(*at))
+        let time = text::seconds(*at);
+        if now < *at { tr!("{time} s: {words}, after the cursor") } else { tr!("{time} s: {words}") }
     };
     let mut descriptions: Vec<String> = lines.iter().map(line).collect();
-    if left != 0 {
-        descriptions.push(format!("and {}", text::count(left as u64, "more message", "more messages")));
+    match left {
+        0 => {}
+        1 => descriptions.push(tr!("and 1 more message")),
+        _ => descriptions.push(tr!("and {} more messages", text::thousands(left as u64))),
     }
     if descriptions.is_empty() {
         let [from, until] = [from, until].map(text::seconds);
-        descriptions.push(format!("There are only heartbeats from {from} s to {until} s."));
+        descriptions.push(tr!("There are only heartbeats from {from} s to {until} s."));
     }
     descriptions
 }
@@ -73,76 +76,72 @@ fn stops(diagram: &SpaceTime) -> impl Iterator<Item = (Time, String)> {
     diagram.lanes().iter().zip(1..).flat_map(|(stretches, server)| {
         stretches.windows(2).filter_map(move |pair| {
             let (_, what) = change(&pair[0], &pair[1])?;
-            Some((pair[1].since, format!("S{server} {what}")))
+            Some((pair[1].since, translated_with(what, &[&format!("S{server}")])))
         })
     })
 }
 
-/// What has happened to a server between two periods, as a symbol and as a word.
+/// What has happened to a server between two periods, as a symbol and as a sentence with a hole for the server.
 pub(super) fn change(before: &Stretch, after: &Stretch) -> Option<(&'static str, &'static str)> {
     match (before.status, after.status) {
-        (old, Status::Crashed) if old != Status::Crashed => Some(("✕", "crashes")),
-        (Status::Crashed, new) if new != Status::Crashed => Some(("▸", "restarts")),
-        _ if after.is_paused && !before.is_paused => Some(("‖", "pauses")),
-        _ if before.is_paused && !after.is_paused => Some(("▸", "resumes")),
+        (old, Status::Crashed) if old != Status::Crashed => Some(("✕", translatable("{server} crashes"))),
+        (Status::Crashed, new) if new != Status::Crashed => Some(("▸", translatable("{server} restarts"))),
+        _ if after.is_paused && !before.is_paused => Some(("‖", translatable("{server} pauses"))),
+        _ if before.is_paused && !after.is_paused => Some(("▸", translatable("{server} resumes"))),
         _ => None,
     }
 }
 
 fn describe_mark(mark: &SpaceTimeMark) -> String {
     match &mark.kind {
-        SpaceTimeMarkKind::Election(server, term) => format!("{server} starts an election in term {term}"),
-        SpaceTimeMarkKind::Leads(server, term) => format!("{server} becomes the leader in term {term}"),
-        SpaceTimeMarkKind::Commit(server, index) => format!("{server} commits entry {index}"),
-        SpaceTimeMarkKind::Deed { words, by_scenario: false } => format!("you: {words}"),
-        SpaceTimeMarkKind::Deed { words, by_scenario: true } => format!("the scenario: {words}"),
-        SpaceTimeMarkKind::Violation(property) => format!("{} is broken", property.name()),
+        SpaceTimeMarkKind::Election(server, term) => tr!("{server} starts an election in term {term}"),
+        SpaceTimeMarkKind::Leads(server, term) => tr!("{server} becomes the leader in term {term}"),
+        SpaceTimeMarkKind::Commit(server, index) => tr!("{server} commits entry {index}"),
+        SpaceTimeMarkKind::Deed { words, by_scenario: false } => tr!("you: {words}"),
+        SpaceTimeMarkKind::Deed { words, by_scenario: true } => tr!("the scenario: {words}"),
+        SpaceTimeMarkKind::Violation(property) => tr!("{} is broken", translated(property.name())),
     }
 }
 
 /// A message in words: *S3 → S2: 1 entry, term 3; it arrives at 12.412 s*.
 fn describe_message(message: &Passage) -> String {
-    let (from, to) = (
-        language::in_english(|| text::endpoint(message.from)),
-        language::in_english(|| text::endpoint(message.to)),
-    );
+    let (from, to) = (text::endpoint(message.from), text::endpoint(message.to));
     let what = what(message);
-    let term =
-        if message.term == raft::Term::ZERO { String::new() } else { format!(", term {}", message.term) };
+    let what = if message.term == raft::Term::ZERO { what } else { tr!("{what}, term {}", message.term) };
     let end = match message.end.map(|end| (text::seconds(end.moment.at), end.lost)) {
-        None => "it is in flight".to_owned(),
-        Some((at, None)) => format!("it arrives at {at} s"),
-        Some((at, Some(cause))) => format!("it is lost at {at} s: {}", why(cause)),
+        None => tr!("it is in flight"),
+        Some((at, None)) => tr!("it arrives at {at} s"),
+        Some((at, Some(cause))) => tr!("it is lost at {at} s: {}", why(cause)),
     };
-    format!("{} s, {from} → {to}: {what}{term}; {end}", text::seconds(message.sent))
+    tr!("{} s, {from} → {to}: {what}; {end}", text::seconds(message.sent))
 }
 
 fn what(message: &Passage) -> String {
     match message.what {
-        What::AsksForVote { is_pre: false } => "asks for a vote".to_owned(),
-        What::AsksForVote { is_pre: true } => "asks for a pre-vote".to_owned(),
-        What::Votes(true) => "vote granted".to_owned(),
-        What::Votes(false) => "vote refused".to_owned(),
-        What::Entries(0) => "heartbeat".to_owned(),
-        What::Entries(number) => text::count(number as u64, "entry", "entries"),
-        What::Stored(Some(index)) | What::Restored(Some(index)) => format!("success up to entry {index}"),
-        What::Stored(None) => "rejected".to_owned(),
-        What::Snapshot => "part of a snapshot".to_owned(),
-        What::Restored(None) => "more of the snapshot needed".to_owned(),
-        What::TakeOver => "take over now".to_owned(),
-        What::Request => "request".to_owned(),
-        What::Answer(true) => "done".to_owned(),
-        What::Answer(false) => "not the leader".to_owned(),
+        What::AsksForVote { is_pre: false } => tr!("asks for a vote"),
+        What::AsksForVote { is_pre: true } => tr!("asks for a pre-vote"),
+        What::Votes(true) => tr!("vote granted"),
+        What::Votes(false) => tr!("vote refused"),
+        What::Entries(0) => tr!("heartbeat"),
+        What::Entries(number) => text::entries(number as u64),
+        What::Stored(Some(index)) | What::Restored(Some(index)) => tr!("success up to entry {index}"),
+        What::Stored(None) => tr!("rejected"),
+        What::Snapshot => tr!("part of a snapshot"),
+        What::Restored(None) => tr!("more of the snapshot needed"),
+        What::TakeOver => tr!("take over now"),
+        What::Request => tr!("request"),
+        What::Answer(true) => tr!("done"),
+        What::Answer(false) => tr!("not the leader"),
     }
 }
 
 fn why(cause: LossCause) -> &'static str {
-    match cause {
+    translated(match cause {
         LossCause::Dropped => "it was dropped on purpose",
         LossCause::ReceiverCrashed => "the receiver has crashed",
         LossCause::LinkCut => "the link is cut",
         LossCause::Chance => "the link is unreliable",
         LossCause::OtherCluster => "the receiver is in another cluster",
         LossCause::Intercepted => "a rule drops it",
-    }
+    })
 }

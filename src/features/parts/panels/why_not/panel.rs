@@ -20,24 +20,22 @@ pub(super) fn why_not(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
     let (question, is_asked) = (question(cx.player), cx.player.asked.is_some());
     let subjects = subjects(cx.player.world());
     let chosen = subjects.iter().copied().find(|known| subject(*known) == subject(question));
-    let who = subjects
-        .into_iter()
-        .map(|known| (language::in_english(|| text::endpoint(subject(known))), Ask(known).into()));
+    let who = subjects.into_iter().map(|known| (text::endpoint(subject(known)), Ask(known).into()));
     let what = questions_about_same_subject(cx.player.world(), question)
         .into_iter()
         .map(|known| (predicate(known), Ask(known).into()));
     html! {
         <div role="group" class="why-not" aria-label={question.to_string()}>
             <div class="heading filters">
-                <h2>{ "Why" }</h2>
-                { menu("who", "Server or client", who.collect(), Ask(chosen.unwrap_or(question)), on) }
-                { menu("what", "Question", what.collect(), Ask(question), on) }
+                <h2>{ translated("Why") }</h2>
+                { menu("who", translatable("Server or client"), who.collect(), Ask(chosen.unwrap_or(question)), on) }
+                { menu("what", translatable("Question"), what.collect(), Ask(question), on) }
                 <span class="grow" />
                 if is_asked {
                     { button(AskOfChoice, None, on) }
                 }
             </div>
-            <ol class="answer" lang={language::tag()}>
+            <ol class="answer">
                 for sentence in answer(cx) {
                     <li>
                         <strong>{ tr!("{}.", sentence.headline) }</strong>
@@ -50,8 +48,8 @@ pub(super) fn why_not(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
             </ol>
             if !is_asked {
                 <p class="note">
-                    { "The question follows your selection: a server, an entry in the logs, or a client's \
-                       message." }
+                    { translated("The question follows your selection: a server, an entry in the logs, or a client's \
+                       message.") }
                 </p>
             }
         </div>
@@ -60,10 +58,10 @@ pub(super) fn why_not(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
 
 fn predicate(question: Question) -> String {
     match question {
-        Question::Leads(_) => "is not the leader".to_owned(),
-        Question::Stands(_) => "does not start an election".to_owned(),
-        Question::Commits(_, index) => format!("has not marked entry {index} as committed"),
-        Question::Answers(_) => "has no answer".to_owned(),
+        Question::Leads(_) => tr!("is not the leader"),
+        Question::Stands(_) => tr!("does not start an election"),
+        Question::Commits(_, index) => tr!("has not marked entry {index} as committed"),
+        Question::Answers(_) => tr!("has no answer"),
     }
 }
 
