@@ -1,5 +1,7 @@
 //! The input for a request.
 
+use sim::OperationError;
+
 use crate::features::prelude::*;
 use crate::features::shared::draw::field;
 
@@ -11,6 +13,30 @@ pub(crate) fn form(
     on: &Callback<Command>,
 ) -> Html {
     let (command, refusal) = cx.checked(command);
-    let error = cx.player.request.error().map(|error| error.to_string());
+    let error = cx.player.request.error().map(error_text);
     field("Request", &cx.player.request.text, error.as_deref(), command, refusal, typed, on)
+}
+
+/// The error as `sim` words it, but in the reader's language, which `sim` doesn't know.
+fn error_text(error: OperationError) -> String {
+    match error {
+        OperationError::NotAnOperation(text) => {
+            tr!("“{text}” is not a request: write “set x 1”, “add x 5”, “cas x 1 2” or “get x”")
+        }
+        OperationError::BadKey(key) => tr!("“{key}” cannot be a key: use 1 to 8 letters or digits"),
+        OperationError::BadValue(value) => {
+            tr!("“{value}” cannot be a value: use a whole number of at most 18 digits")
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn errors_have_the_words_of_the_terminal() {
+        for request in ["jump", "get much-too-long", "set x y"] {
+            let error = sim::Operation::parse(request).unwrap_err();
+            assert_eq!(error.to_string(), super::error_text(error));
+        }
+    }
 }

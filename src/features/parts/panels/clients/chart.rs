@@ -87,27 +87,31 @@ fn label(asked: &Asked) -> String {
             (Operation::Swap { expected, .. }, Some(value)) if value != expected => format!("{asks} ✕"),
             _ => asks,
         },
-        Some((_, End::Answered(_))) => format!("{asks}: no session"),
+        Some((_, End::Answered(_))) => tr!("{asks}: no session"),
     }
 }
 
 fn description(asked: &Asked, witness: Option<usize>) -> String {
-    let client = language::in_english(|| scenario::client_name(asked.client));
+    let client = scenario::client_name(asked.client);
     let mut description = match asked.end {
-        None => format!("{client} is waiting: {}", asked.operation),
-        Some((_, End::GaveUp)) => format!("{client} gave up: {}", asked.operation),
+        None => tr!("{client} is waiting: {}", asked.operation),
+        Some((_, End::GaveUp)) => tr!("{client} gave up: {}", asked.operation),
         Some((_, End::Answered(_))) => scenario::narrate_exchange(&asked.exchange()),
     };
-    description += &format!(", {}", verdict::when(asked));
-    description.extend((1 < asked.times).then(|| format!(", {} attempts", asked.times)));
+    description = tr!("{description}, {}", verdict::when(asked));
+    if 1 < asked.times {
+        description = tr!("{description}, {} attempts", asked.times);
+    }
     for effect in asked.effects.iter() {
         let at = text::seconds(effect.moment.at);
-        description += &match effect.index {
-            Some(index) => format!(", took effect at {at} s on {} as entry {index}", effect.server),
-            None => format!(", read at {at} s on {}", effect.server),
+        description = match effect.index {
+            Some(index) => tr!("{description}, took effect at {at} s on {} as entry {index}", effect.server),
+            None => tr!("{description}, read at {at} s on {}", effect.server),
         };
     }
-    description.extend(witness.map(|number| format!(". Contradicting operation {number}")));
+    if let Some(number) = witness {
+        description = tr!("{description}. Contradicting operation {number}");
+    }
     text::capitalize(&description)
 }
 
@@ -118,7 +122,7 @@ pub(super) fn chart(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
     html! {
         <>
             <div class="history" role="group" tabindex="0"
-                aria-label="Requests of each client, newest last">
+                aria-label={translated("Requests of each client, newest last")}>
                 <ul ~style={style(format!("--columns: {}", columns + 1))}>
                     for (client, lane) in &chart.lanes {
                         <li key={client.0} class="lane">
@@ -135,17 +139,17 @@ pub(super) fn chart(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
                             <i ~style={style(format!("grid-column: {}", column + 2))}>{ text::seconds(moment.at) }</i>
                         }
                         if cx.state.until.is_none() {
-                            <b ~style={style(format!("grid-column: {}", columns + 2))}>{ "now" }</b>
+                            <b ~style={style(format!("grid-column: {}", columns + 2))}>{ translated("now") }</b>
                         }
                     </li>
                 </ul>
             </div>
             <p class="legend">
-                <i class="effect" /><span>{ "took effect" }</span>
-                <i class="retry" /><span>{ "retried" }</span>
-                <i class="open" /><span>{ "waits" }</span>
-                <i class="left" /><span>{ "gave up" }</span>
-                <span>{ "Each column is one event. Durations are not to scale." }</span>
+                <i class="effect" /><span>{ translated("took effect") }</span>
+                <i class="retry" /><span>{ translated("retried") }</span>
+                <i class="open" /><span>{ translated("waits") }</span>
+                <i class="left" /><span>{ translated("gave up") }</span>
+                <span>{ translated("Each column is one event. Durations are not to scale.") }</span>
             </p>
         </>
     }
@@ -209,7 +213,7 @@ fn focus_neighbor(event: KeyboardEvent) {
 
 /// The short name of a client: *C3*, or *load*.
 pub(super) fn short_name(client: ClientId) -> String {
-    if client == World::LOAD { "load".to_owned() } else { format!("C{}", client.0) }
+    if client == World::LOAD { tr!("load") } else { format!("C{}", client.0) }
 }
 
 #[cfg(test)]

@@ -31,7 +31,7 @@ impl CommandHandler<State> for Command {
             Command::Ask => Availability::of(cx.player.check(cx.player.request.ask(cx.state.via))),
             Command::Earlier => {
                 let none = cx.state.earlier_operation(cx.player).is_none();
-                Availability::disabled_if(none, "There are no older operations in memory")
+                Availability::disabled_if(none, translatable("There are no older operations in memory"))
             }
             Command::Newest => Availability::visible_if(cx.state.until.is_some()),
             _ => Availability::Enabled,

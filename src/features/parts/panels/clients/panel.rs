@@ -14,13 +14,13 @@ use crate::features::{clients, cluster, server};
 /// The Clients panel.
 pub(super) fn clients(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
-        <div role="group" class="clients" aria-label="Clients" tabindex="0">
+        <div role="group" class="clients" aria-label={translated("Clients")} tabindex="0">
             { verdict::verdict(cx, on) }
             { ask(cx, on) }
             { table(cx.player.world().clients(), on) }
             if !cx.state.shown_operations(cx.player).is_empty() {
                 <div class="acts">
-                    <h2>{ "Requests over time" }</h2>
+                    <h2>{ translated("Requests over time") }</h2>
                     { cx.view.button(clients::Command::Earlier, on) }
                     { cx.view.visible_buttons([clients::Command::Newest], on) }
                 </div>
@@ -38,7 +38,7 @@ fn ask(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let clients = (1..=World::MAX_CLIENTS).map(|id| (format!("C{id}"), As(ClientId(id)).into()));
     let servers =
         cx.player.world().hosts().iter().map(|host| (host.id().to_string(), Via(Some(host.id())).into()));
-    let receivers = [("the leader".to_owned(), Via(None).into())].into_iter().chain(servers);
+    let receivers = [(tr!("the leader"), Via(None).into())].into_iter().chain(servers);
     let words: Vec<&str> = request.split_whitespace().collect();
     let (key, value) = (words.get(1).unwrap_or(&"x"), words.get(2).unwrap_or(&"1"));
     // The request with another verb.
@@ -52,13 +52,14 @@ fn ask(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     };
     let verbs = ["set", "add", "cas", "get"].map(|verb| (verb.to_owned(), with(verb).into()));
     let verb = with(words.first().unwrap_or(&""));
+    // The spaces tell the words between the menus from the same words elsewhere, which have other translations.
     html! {
         <div class="acts ask">
-            { menu("client", "Client", clients.collect(), As(*client), on) }
-            <span>{ "asks" }</span>
-            { menu("via", "Send to", receivers.collect(), Via(*via), on) }
-            <span>{ "to" }</span>
-            { menu("verb", "Operation", verbs.into(), verb, on) }
+            { menu("client", translatable("Client"), clients.collect(), As(*client), on) }
+            <span>{ translated(" asks ") }</span>
+            { menu("via", translatable("Send to"), receivers.collect(), Via(*via), on) }
+            <span>{ translated(" to ") }</span>
+            { menu("verb", translatable("Operation"), verbs.into(), verb, on) }
             { request::form(&cx.view, Ask, on.reform(|text| server::Command::TypeRequest(text).into()), on) }
         </div>
     }
@@ -72,12 +73,12 @@ fn table(all: &[Client], on: &Callback<Command>) -> Html {
         <table>
             <thead>
                 <tr>
-                    <th scope="col"><span class="unseen">{ "Client" }</span></th>
-                    <th scope="col">{ "waiting for" }</th>
-                    <th scope="col" title="The server that it asks, and the number of attempts">{ "asks" }</th>
-                    <th scope="col" title="The session that the client uses (thesis 6.3)">{ "session" }</th>
-                    <th scope="col" title="The number of queued operations">{ "queued" }</th>
-                    <th scope="col"><span class="unseen">{ "Give up" }</span></th>
+                    <th scope="col"><span class="unseen">{ translated("Client") }</span></th>
+                    <th scope="col">{ translated("waiting for") }</th>
+                    <th scope="col" title={translated("The server that it asks, and the number of attempts")}>{ translated("asks") }</th>
+                    <th scope="col" title={translated("The session that the client uses (thesis 6.3)")}>{ translated("session") }</th>
+                    <th scope="col" title={translated("The number of queued operations")}>{ translated("queued") }</th>
+                    <th scope="col"><span class="unseen">{ translated("Give up") }</span></th>
                 </tr>
             </thead>
             <tbody>{ for all.iter().map(|client| row(client, on)) }</tbody>
@@ -87,14 +88,19 @@ fn table(all: &[Client], on: &Callback<Command>) -> Html {
 
 /// What a client waits for.
 fn row(client: &Client, on: &Callback<Command>) -> Html {
-    let (name, call) = (short_name(client.id()), client.call());
-    let times = call.map(|call| format!(", {}", text::count(call.attempts.into(), "time", "times")));
+    let (server, call) = (client.asks(), client.call());
+    let asks = match call.map(|call| call.attempts) {
+        None => server.to_string(),
+        Some(1) => tr!("{server}, 1 time"),
+        Some(times) => tr!("{server}, {} times", text::thousands(times.into())),
+    };
+    let id = language::in_english(|| short_name(client.id()));
     html! {
-        <tr key={client.id().0} data-client={name.clone()}>
-            <th scope="row">{ name }</th>
+        <tr key={client.id().0} data-client={id}>
+            <th scope="row">{ short_name(client.id()) }</th>
             <td>{ call.map_or("—".to_owned(), |call| text::operation(call.operation)) }</td>
-            <td>{ client.asks().to_string() }{ times }</td>
-            <td>{ client.session().map_or("none".to_owned(), |session| format!("entry {}", session.0)) }</td>
+            <td>{ asks }</td>
+            <td>{ client.session().map_or(tr!("none"), |session| tr!("entry {}", session.0)) }</td>
             <td>{ client.waiting() }</td>
             <td>{ call.map(|_| button(cluster::Command::GiveUp(client.id()), None, on)) }</td>
         </tr>

@@ -24,7 +24,7 @@ pub(super) fn verdict(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
                 { broken(contradiction, is_ahead(contradiction), on) }
             }
             for (key, why) in unjudged.filter(|(_, why)| *why != Unjudged::Broken) {
-                <p class="unjudged">{ format!("{key} is no longer checked: {}.", because(why)) }</p>
+                <p class="unjudged">{ tr!("{key} is no longer checked: {}.", because(why)) }</p>
             }
         </div>
     }
@@ -32,18 +32,24 @@ pub(super) fn verdict(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
 
 fn so_far(operations: u64, judged: usize) -> String {
     match (operations, judged) {
-        (0, _) => "No client has sent a request yet.".to_owned(),
-        (_, 0) => "Client answers are no longer checked.".to_owned(),
-        _ => format!(
-            "Linearizable so far: {} on {}.",
-            text::count(operations, "operation", "operations"),
-            text::count(judged as u64, "key", "keys")
-        ),
+        (0, _) => tr!("No client has sent a request yet."),
+        (_, 0) => tr!("Client answers are no longer checked."),
+        _ => {
+            let operations = match operations {
+                1 => tr!("1 operation"),
+                _ => tr!("{} operations", text::thousands(operations)),
+            };
+            let keys = match judged {
+                1 => tr!("1 key"),
+                _ => tr!("{} keys", text::thousands(judged as u64)),
+            };
+            tr!("Linearizable so far: {operations} on {keys}.")
+        }
     }
 }
 
 fn because(why: Unjudged) -> &'static str {
-    match why {
+    translated(match why {
         Unjudged::Broken => "its answers are not linearizable",
         Unjudged::SentTwice => {
             "a command was sent twice without a session and may take effect twice, which Raft does not \
@@ -55,7 +61,7 @@ fn because(why: Unjudged) -> &'static str {
         Unjudged::StateSet => "the state of a server was changed by hand",
         Unjudged::TooManyOpen => "too many operations have no answer and may still take effect",
         Unjudged::TooMuchPossible => "there are too many possible orders of its operations",
-    }
+    })
 }
 
 /// A violation of linearizability, with the contradicting operations.
@@ -63,26 +69,27 @@ fn broken(contradiction: &Arc<Contradiction>, is_ahead: bool, on: &Callback<Comm
     let exchanges: Vec<Exchange> = contradiction.operations.iter().map(|asked| asked.exchange()).collect();
     let sentence = scenario::narrate_contradiction(&exchanges);
     let key = contradiction.misplaced.operation.key();
-    let unknown = || (format!("No order of the operations on {key} explains an answer"), String::new());
+    let unknown = || (tr!("No order of the operations on {key} explains an answer"), String::new());
     let (headline, detail) = sentence.map_or_else(unknown, |sentence| (sentence.headline, sentence.detail));
     let follow = |moment| click(clients::Command::Follow(contradiction.clone(), moment), on);
-    let stamp = if is_ahead { "Not linearizable later" } else { "Not linearizable" };
+    let at = text::seconds(contradiction.moment.at);
+    let stamp = if is_ahead { tr!("Not linearizable later, {at} s") } else { tr!("Not linearizable, {at} s") };
     html! {
         <div class="contradiction">
             <p>
-                <button type="button" class="small" title="Go to the impossible answer" onclick={follow(contradiction.moment)}>
-                    { format!("{stamp}, {} s", text::seconds(contradiction.moment.at)) }
+                <button type="button" class="small" title={translated("Go to the impossible answer")} onclick={follow(contradiction.moment)}>
+                    { stamp }
                 </button>
-                <strong>{ headline }{ "." }</strong>
+                <strong>{ tr!("{}.", headline) }</strong>
             </p>
             if !contradiction.operations.is_empty() {
-                <ol aria-label="Contradicting operations">
+                <ol aria-label={translated("Contradicting operations")}>
                     for (number, asked) in (1..).zip(&contradiction.operations) {
                         <li>
                             <b class="witness" aria-hidden="true">{ number }</b>
                             <span>{ witness(asked) }</span>
                             <button type="button" class="small" data-witness={number.to_string()}
-                                title="Go to this moment" onclick={follow(asked.moment())}>
+                                title={translated("Go to this moment")} onclick={follow(asked.moment())}>
                                 { when(asked) }
                             </button>
                         </li>
@@ -95,16 +102,15 @@ fn broken(contradiction: &Arc<Contradiction>, is_ahead: bool, on: &Callback<Comm
 }
 
 fn witness(asked: &Asked) -> String {
-    let times = asked.effects.len();
-    let twice = if 1 < times { format!(" It took effect {times} times.") } else { String::new() };
-    format!("{}.{twice}", scenario::narrate_exchange(&asked.exchange()))
+    let (exchange, times) = (scenario::narrate_exchange(&asked.exchange()), asked.effects.len());
+    if 1 < times { tr!("{exchange}. It took effect {times} times.") } else { tr!("{}.", exchange) }
 }
 
 /// The time span of an operation: *1.204 s to 1.236 s*.
 pub(super) fn when(asked: &Asked) -> String {
     let called = text::seconds(asked.called.at);
     match asked.end {
-        Some((end, _)) => format!("{called} s to {} s", text::seconds(end.at)),
-        None => format!("since {called} s"),
+        Some((end, _)) => tr!("{called} s to {} s", text::seconds(end.at)),
+        None => tr!("since {called} s"),
     }
 }
