@@ -1,5 +1,6 @@
 //! A slider with an input for the exact value.
 
+use language::tr;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -105,7 +106,7 @@ fn exact(InputView { id, label, error, .. }: &InputView, text: &str, on: &Callba
     html! {
         <>
             <input id={id.clone()} value={text.to_owned()} maxlength="40" autocomplete="off" spellcheck="false"
-                aria-label={format!("{label}, exact value")} aria-invalid={error.is_some().to_string()}
+                aria-label={tr!("{label}, exact value")} aria-invalid={error.is_some().to_string()}
                 aria-describedby={error.is_some().then(|| error_id.clone())} {oninput} {onchange} {onkeydown} />
             if let Some(error) = error {
                 <p class="error" id={error_id} role="alert">{ error }</p>

@@ -232,7 +232,7 @@ pub enum ConfigError {
 
 impl fmt::Display for ConfigError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
+        f.write_str(crate::translatable(match self {
             ConfigError::NoHeartbeatInterval => "the heartbeat interval is 0: make it at least 1 us",
             ConfigError::TimeoutWithinHeartbeat => {
                 "the shortest election timeout must be longer than the heartbeat interval (§5.6)"
@@ -246,7 +246,7 @@ impl fmt::Display for ConfigError {
             ConfigError::LeaseWithTicks => {
                 "lease-reads needs ticks off: a timer could fire while a lease holds"
             }
-        })
+        }))
     }
 }
 

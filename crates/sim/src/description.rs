@@ -46,12 +46,16 @@ pub struct SettingValue {
     pub max: u64,
 }
 
+/// The page shows only the sentences of the switches, so only those have the mark `translatable` for translators.
 macro_rules! describe {
-    ($($kind:ident($type:ty) = $name:literal, $unit:ident, $range:expr, $source:literal, $sentence:literal;)*) => {
+    ($(
+        $kind:ident($type:ty) = $name:literal, $unit:ident, $range:expr, $source:literal,
+        $($sentence:literal)? $(translatable($shown:literal))?;
+    )*) => {
         /// A [`Setting`] without its value. Flaws are not among them.
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
         pub enum SettingKind {
-            $(#[doc = concat!("`", $name, "`: ", $sentence, ".")] $kind,)*
+            $(#[doc = concat!("`", $name, "`: ", $($sentence)? $($shown)?, ".")] $kind,)*
         }
 
         impl SettingKind {
@@ -67,7 +71,7 @@ macro_rules! describe {
                         unit: SettingUnit::$unit,
                         can_be_off: <$type>::CAN_BE_OFF,
                         range: $range,
-                        sentence: $sentence,
+                        sentence: $($sentence)? $($shown)?,
                         source: $source,
                     },)*
                 }
@@ -107,15 +111,21 @@ describe! {
     MaxInFlight(u32) = "max-in-flight", Count, (1, 100), "thesis 10.2.2",
         "the most unanswered AppendEntries per follower";
     SnapshotChunk(u32) = "snapshot-chunk", Count, (1, 10_000), "Figure 13", "the most bytes in one InstallSnapshot";
-    Backtracking(bool) = "backtracking", Switch, (1, 1), "§5.3", "after a mismatch, leaders skip the whole term";
-    NoOp(bool) = "no-op", Switch, (1, 1), "§8", "a new leader adds an empty entry at once";
-    PreVote(bool) = "pre-vote", Switch, (1, 1), "thesis 9.6", "candidates first ask whether they could win";
-    CheckQuorum(bool) = "check-quorum", Switch, (1, 1), "thesis 6.2", "a leader without a majority steps down";
+    Backtracking(bool) = "backtracking", Switch, (1, 1), "§5.3",
+        translatable("after a mismatch, leaders skip the whole term");
+    NoOp(bool) = "no-op", Switch, (1, 1), "§8",
+        translatable("a new leader adds an empty entry at once");
+    PreVote(bool) = "pre-vote", Switch, (1, 1), "thesis 9.6",
+        translatable("candidates first ask whether they could win");
+    CheckQuorum(bool) = "check-quorum", Switch, (1, 1), "thesis 6.2",
+        translatable("a leader without a majority steps down");
     LeaderStickiness(bool) = "leader-stickiness", Switch, (1, 1), "thesis 4.2.3",
-        "servers with a leader ignore candidates";
-    Sessions(bool) = "sessions", Switch, (1, 1), "thesis 6.3", "each command takes effect only once";
+        translatable("servers with a leader ignore candidates");
+    Sessions(bool) = "sessions", Switch, (1, 1), "thesis 6.3",
+        translatable("each command takes effect only once");
     MaxSessions(u32) = "max-sessions", Count, (1, 1_000), "", "how many clients can have a session";
-    LeaseReads(bool) = "lease-reads", Switch, (1, 1), "thesis 6.4.1", "reads rely on a clock, not on a majority";
+    LeaseReads(bool) = "lease-reads", Switch, (1, 1), "thesis 6.4.1",
+        translatable("reads rely on a clock, not on a majority");
     ClockDriftBound(u32) = "clock-drift-bound", Percent, (0, 300), "",
         "for leases: how much faster one clock can be than another";
     ClientPatience(Duration) = "client-patience", Duration, (10 * MS, 10 * S), "",
@@ -126,24 +136,29 @@ describe! {
         "the time between automatic client requests";
     CompactAfter(Option<u32>) = "compact-after", Count, (1, 1_000), "",
         "a server takes a snapshot after applying this many entries";
-    Ticks(bool) = "ticks", Switch, (1, 1), "§5.2", "timeouts are whole heartbeat intervals, drawn once in a term";
+    Ticks(bool) = "ticks", Switch, (1, 1), "§5.2",
+        translatable("timeouts are whole heartbeat intervals, drawn once in a term");
     QuorumWindows(bool) = "quorum-windows", Switch, (1, 1), "thesis 6.2",
-        "check-quorum counts in fixed windows of the shortest election timeout";
+        translatable("check-quorum counts in fixed windows of the shortest election timeout");
     LeaderWaits(bool) = "leader-waits", Switch, (1, 1), "thesis 10.2.1",
-        "a leader sends no heartbeats and commits nothing while it waits for its own disk";
-    LatePreVotes(bool) = "late-pre-votes", Switch, (1, 1), "thesis 9.6", "a Pre-Vote counts even if it answers an earlier request";
-    InOrder(bool) = "in-order", Switch, (1, 1), "§5.1", "no message between two servers overtakes another, as with TCP";
+        translatable("a leader sends no heartbeats and commits nothing while it waits for its own disk");
+    LatePreVotes(bool) = "late-pre-votes", Switch, (1, 1), "thesis 9.6",
+        translatable("a Pre-Vote counts even if it answers an earlier request");
+    InOrder(bool) = "in-order", Switch, (1, 1), "§5.1",
+        translatable("no message between two servers overtakes another, as with TCP");
     ClientLatency(Option<Span>) = "client-latency", Span, (MS / 10, S), "",
         "how long a message takes between a client and a server, which is half of a ping";
     DiskTail(Option<Duration>) = "disk-tail", Duration, (MS, 10 * S), "", "one write in a hundred takes longer than this";
     ApplyTime(Option<Duration>) = "apply-time", Duration, (MS, 10 * S), "§5.3",
         "how long the state machine takes for each entry; answers and reads wait for it";
-    Safeguards(bool) = "safeguards", Switch, (1, 1), "", "a new cluster has its own ID, and witnesses aren't left without data";
-    ForceTruncates(bool) = "force-truncates", Switch, (1, 1), "", "a forced cluster drops the entries after its commit index";
+    Safeguards(bool) = "safeguards", Switch, (1, 1), "",
+        translatable("a new cluster has its own ID, and witnesses aren't left without data");
+    ForceTruncates(bool) = "force-truncates", Switch, (1, 1), "",
+        translatable("a forced cluster drops the entries after its commit index");
     PeriodicTimer(bool) = "periodic-timer", Switch, (1, 1), "§5.2",
-        "a follower looks at random intervals whether its leader is silent";
+        translatable("a follower looks at random intervals whether its leader is silent");
     StickyUntilTimeout(bool) = "sticky-until-timeout", Switch, (1, 1), "thesis 4.2.3",
-        "servers with a leader ignore candidates until they time out";
+        translatable("servers with a leader ignore candidates until they time out");
     LeaderLease(Option<Duration>) = "leader-lease", Duration, (10 * MS, 100 * S), "thesis 6.2",
         "a leader without a majority steps down after this time";
 }

@@ -224,7 +224,7 @@ impl fmt::Display for SetupError {
                 write!(f, "a cluster can't have {n} servers: choose 1 to {}", MAX_SERVERS)
             }
             SetupError::NoPause => f.write_str(
-                "a client's patience, the pause between requests and apply-time must be longer than 0",
+                raft::translatable("a client's patience, the pause between requests and apply-time must be longer than 0"),
             ),
             SetupError::NoAttempt => f.write_str("a client must ask at least once"),
             SetupError::SpanCrossed(Span { min, max }) => {

@@ -1,5 +1,6 @@
 //! The settings of the World panel, each with its unit, its slider and its actions.
 
+use language::{tr, translatable, translated};
 use player::servers::all_servers;
 use raft::{ServerId, ServerSet};
 use sim::{
@@ -53,7 +54,7 @@ pub struct SettingValue {
 
 const RATES: &[u64] =
     &[0, 1, 2, 5, 10, 20, 30, 50, 70, 100, 150, 200, 250, 300, 400, 500, 600, 700, 800, 900, 1_000];
-const CLOCK: &str = "enter a percentage from 10 to 1000 %, where 100 % is normal speed";
+const CLOCK: &str = translatable("enter a percentage from 10 to 1000 %, where 100 % is normal speed");
 
 impl WorldSetting {
     fn unit(self) -> SettingUnit {
@@ -70,12 +71,12 @@ impl WorldSetting {
     /// The word for no value, if that is possible.
     fn off(self) -> Option<&'static str> {
         let can_be = matches!(self, WorldSetting::Of(kind) if kind.description().can_be_off);
-        can_be.then_some(if self.unit() == SettingUnit::Count { "never" } else { "off" })
+        can_be.then_some(translatable(if self.unit() == SettingUnit::Count { "never" } else { "off" }))
     }
 
     /// The error message that says which values are valid.
     fn expected(self) -> &'static str {
-        match (self.unit(), self.off()) {
+        translated(match (self.unit(), self.off()) {
             (SettingUnit::Span, _) => "enter a duration or a range, such as 20 ms, 10–20 ms or 1.5 s",
             (SettingUnit::Duration, None) => "enter a duration, such as 50 ms or 1.5 s",
             (SettingUnit::Duration, _) => "enter a duration, such as 250 ms, or off",
@@ -83,7 +84,7 @@ impl WorldSetting {
             (SettingUnit::Percent, _) => "enter a percentage from 0 to 100 %, such as 2.5 %",
             (_, None) => "enter a whole number, 1 or more",
             (_, Some(_)) => "enter a whole number, 1 or more, or never",
-        }
+        })
     }
 
     /// The value of this setting in a world.
@@ -144,7 +145,7 @@ impl WorldSetting {
 
     /// A value as people write it.
     pub fn write(self, value: Option<Value>) -> String {
-        value.map_or_else(|| self.off().unwrap_or_default().to_owned(), |value| write(self.unit(), value))
+        value.map_or_else(|| translated(self.off().unwrap_or_default()).to_owned(), |value| write(self.unit(), value))
     }
 
     /// Parses what the visitor has typed.
@@ -153,7 +154,7 @@ impl WorldSetting {
     ///
     /// What to enter instead.
     pub fn parse(self, text: &str) -> Result<Option<Value>, &'static str> {
-        if self.off().is_some_and(|off| off.eq_ignore_ascii_case(text.trim())) {
+        if self.off().is_some_and(|off| off.eq_ignore_ascii_case(text.trim()) || translated(off) == text.trim()) {
             return Ok(None);
         }
         read(self.unit(), text).map(Some).ok_or(self.expected())
@@ -203,17 +204,15 @@ impl WorldSetting {
 
 /// The faults of a link in words: *20 % lost, 30–40 ms*. Defaults are left out.
 pub fn faults(link: &Link, usual: Span) -> String {
-    let rate = |rate: Permille, what: &str| {
-        (rate != Permille::ZERO).then(|| format!("{} {what}", write(SettingUnit::Percent, permille(rate))))
-    };
+    let rate = |rate: Permille| (rate != Permille::ZERO).then(|| write(SettingUnit::Percent, permille(rate)));
     let slow = link.latency.filter(|latency| *latency != usual);
     let faults = [
-        rate(link.loss, "lost"),
+        rate(link.loss).map(|share| tr!("{share} lost")),
         slow.map(|latency| write(SettingUnit::Span, latency.into())),
-        rate(link.duplication, "duplicated"),
-        rate(link.reordering, "reordered"),
+        rate(link.duplication).map(|share| tr!("{share} duplicated")),
+        rate(link.reordering).map(|share| tr!("{share} reordered")),
     ];
-    faults.into_iter().flatten().collect::<Vec<_>>().join(", ")
+    faults.into_iter().flatten().collect::<Vec<_>>().join(translated(", "))
 }
 
 impl SettingValue {
@@ -248,9 +247,9 @@ impl LinkSelection {
     /// The name: *all links*, *S1 → S3*.
     pub fn name(self) -> String {
         match self {
-            LinkSelection::All => "all links".to_owned(),
-            LinkSelection::From(server) => format!("from {server}"),
-            LinkSelection::To(server) => format!("to {server}"),
+            LinkSelection::All => tr!("all links"),
+            LinkSelection::From(server) => tr!("from {server}"),
+            LinkSelection::To(server) => tr!("to {server}"),
             LinkSelection::One(from, to) => format!("{from} → {to}"),
         }
     }

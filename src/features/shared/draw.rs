@@ -199,7 +199,7 @@ pub(crate) fn switch(
             <input type="checkbox" role="switch" data-control={command.id()} checked={is_on}
                 aria-disabled={is_refused.then_some("true")} {onclick} />
             <span class="says">{ label }</span>
-            <span class="state" aria-hidden="true">{ if is_on { "on" } else { "off" } }</span>
+            <span class="state" aria-hidden="true">{ translated(if is_on { "on" } else { "off" }) }</span>
         </label>
     }
 }

@@ -80,7 +80,7 @@ fn actions_for(
 ) -> Result<Vec<Action>, String> {
     value.and_then(|value| setting.actions(value, player.world())).map_err(|expected| match text.trim() {
         "" => text::capitalize(expected),
-        text => format!("“{text}” is not valid: {expected}"),
+        text => tr!("“{text}” is not valid: {expected}"),
     })
 }
 

@@ -40,7 +40,7 @@ pub fn flaw_does(flaw: Flaw) -> &'static str {
 /// The rule that a flaw breaks, in a few words.
 #[must_use]
 pub fn rule_broken_by(flaw: Flaw) -> &'static str {
-    match flaw {
+    translatable(match flaw {
         Flaw::VoteTwice => "write votedFor to disk before answering",
         Flaw::ForgetTerm => "write currentTerm to disk before answering",
         Flaw::SkipElectionRestriction => "vote only for a log that is at least as up-to-date",
@@ -66,7 +66,7 @@ pub fn rule_broken_by(flaw: Flaw) -> &'static str {
         Flaw::ClearVoteOnHeartbeat => "vote for one candidate per term",
         Flaw::RestartTimerOnAnyMessage => "only the leader, or granting a vote, restarts the timer",
         Flaw::LeaderDropsUncommitted => "a leader only appends to its log",
-    }
+    })
 }
 
 #[cfg(test)]

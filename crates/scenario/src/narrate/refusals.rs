@@ -71,7 +71,17 @@ pub fn narrate_refusal(refused: Refused) -> String {
                 "{server}'s configuration: a server can't be both voter and learner, and a joint configuration needs voters on both sides"
             )
         }
-        Refused::BadSetting(error) => error.to_string(),
+        // `sim` can't translate, so its errors with holes are repeated here.
+        Refused::BadSetting(SetupError::SpanCrossed(span)) => {
+            let [min, max] = [span.min, span.max].map(|end| format!("{end:?}"));
+            tr!("from {min} to {max}: the longest must not be shorter than the shortest")
+        }
+        Refused::BadSetting(SetupError::LeaseAcrossTimeouts(server)) => {
+            tr!(
+                "lease-reads needs the same shortest election timeout everywhere, and {server} has another (thesis 6.4.1)"
+            )
+        }
+        Refused::BadSetting(error) => translated(&error.to_string()).to_owned(),
         Refused::TooLate => {
             tr!(
                 "this can only be set before the first entry, because all servers must execute entries the same way"

@@ -67,22 +67,22 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
 fn panel(cx: &FeatureContext<State>, on: &Callback<crate::features::Command>) -> Html {
     let all = LinkSelection::All;
     let common = [
-        (WorldSetting::Of(SettingKind::ElectionTimeout), ["election-timeout", "election timeout", ""]),
-        (WorldSetting::Of(SettingKind::HeartbeatInterval), ["heartbeat", "heartbeat", ""]),
-        (WorldSetting::Latency(all), ["each-way", "message latency", "all links"]),
-        (WorldSetting::Loss(all), ["all-loss", "lost messages", "all links"]),
-        (WorldSetting::Of(SettingKind::LoadInterval), ["load", "a request every", "automatic requests"]),
+        (WorldSetting::Of(SettingKind::ElectionTimeout), ["election-timeout", translated("election timeout"), ""]),
+        (WorldSetting::Of(SettingKind::HeartbeatInterval), ["heartbeat", translated("heartbeat"), ""]),
+        (WorldSetting::Latency(all), ["each-way", translated("message latency"), translated("all links")]),
+        (WorldSetting::Loss(all), ["all-loss", translated("lost messages"), translated("all links")]),
+        (WorldSetting::Of(SettingKind::LoadInterval), ["load", translated("a request every"), translated("automatic requests")]),
     ];
     let sections = [
-        ("Timing", axis::timing(cx, on), false),
-        ("Single links", network::network(cx, on), false),
-        ("Disks, clocks and clients", machines::machines(cx, on), false),
-        ("Raft's options", options::options(&cx.view, on), false),
+        (translated("Timing"), axis::timing(cx, on), false),
+        (translated("Single links"), network::network(cx, on), false),
+        (translated("Disks, clocks and clients"), machines::machines(cx, on), false),
+        (translated("Raft's options"), options::options(&cx.view, on), false),
         // The stamp of a modified Raft leads to its switch.
-        ("Deliberate bugs", flaws::flaws(&cx.view, on), cx.state.has_seen_flaws),
+        (translated("Deliberate bugs"), flaws::flaws(&cx.view, on), cx.state.has_seen_flaws),
     ];
     html! {
-        <div role="group" class="world" aria-label="World" tabindex="0">
+        <div role="group" class="world" aria-label={translated("World")} tabindex="0">
             { preset::presets(cx.player, on) }
             <section class="common">{ for common.map(|(setting, words)| slider::slider(cx, setting, words, on)) }</section>
             for (title, section, open) in sections {

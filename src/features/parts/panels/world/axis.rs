@@ -62,63 +62,63 @@ fn Axis(AxisProps { timing, on }: &AxisProps) -> Html {
     html! {
         <>
             <div class="heading">
-                <h3>{ "Timing" }</h3>
+                <h3>{ translated("Timing") }</h3>
                 <b class={classes!("pill", class)} data-timing={class}>{ symbol }{ " " }{ word }</b>
-                <small>{ "§5.6: broadcast ≪ election timeout ≪ time between crashes" }</small>
+                <small>{ translated("§5.6: broadcast ≪ election timeout ≪ time between crashes") }</small>
             </div>
             <div class="axis">
-                <svg ref={node.clone()} height={HEIGHT.to_string()} role="group" aria-label="Timing, from 1 ms to 100 s">
+                <svg ref={node.clone()} height={HEIGHT.to_string()} role="group" aria-label={translated("Timing, from 1 ms to 100 s")}>
                     { scale() }
                     { gap(shown) }
-                    { band(0, "broadcast", shown.broadcast()) }
-                    { band(1, "heartbeat", Value::one(shown.heartbeat)) }
-                    { band(2, "election timeout", shown.timeout) }
+                    { band(0, translated("broadcast"), shown.broadcast()) }
+                    { band(1, translated("heartbeat"), Value::one(shown.heartbeat)) }
+                    { band(2, translated("election timeout"), shown.timeout) }
                     { for HANDLES.map(handle) }
                 </svg>
             </div>
             <p class="note">
-                { why }
-                { " A broadcast is a round trip to the fastest majority, plus a disk write. Crashes only happen when you cause them." }
+                { why }{ language::gap() }
+                { translated("A broadcast is a round trip to the fastest majority, plus a disk write. Crashes only happen when you cause them.") }
             </p>
         </>
     }
 }
 
 /// The verdict of §5.6: its class and symbol, its name, and the reason.
-const fn describe_verdict(verdict: TimingVerdict) -> ([&'static str; 2], &'static str, &'static str) {
+fn describe_verdict(verdict: TimingVerdict) -> ([&'static str; 2], &'static str, &'static str) {
     let (steady, tight, broken) = (["steady", "✓"], ["tight", "!"], ["cannot-hold", "✕"]);
     match verdict {
         TimingVerdict::Steady => (
             steady,
-            "steady",
-            "An election timeout is at least ten broadcasts long, so a leader stays until it crashes.",
+            translated("steady"),
+            translated("An election timeout is at least ten broadcasts long, so a leader stays until it crashes."),
         ),
         TimingVerdict::Tight => (
             tight,
-            "tight",
-            "An election timeout should be at least ten broadcasts long. Votes may split, or heartbeats \
-             may arrive too late.",
+            translated("tight"),
+            translated("An election timeout should be at least ten broadcasts long. Votes may split, or heartbeats \
+             may arrive too late."),
         ),
         TimingVerdict::OnlyThisOne => (
             tight,
-            "no second leader",
-            "The leader stays while its heartbeats arrive in time. If it crashes, messages or disks are too slow \
-             to elect another one that stays.",
+            translated("no second leader"),
+            translated("The leader stays while its heartbeats arrive in time. If it crashes, messages or disks are too slow \
+             to elect another one that stays."),
         ),
         TimingVerdict::Disturbed => (
             broken,
-            "no stable leader",
-            "A message from the leader to one server takes longer than its election timeout, so this server \
-             starts elections again and again. Pre-Vote prevents that.",
+            translated("no stable leader"),
+            translated("A message from the leader to one server takes longer than its election timeout, so this server \
+             starts elections again and again. Pre-Vote prevents that."),
         ),
         TimingVerdict::NoMajority => {
-            (broken, "no majority", "Too few voters run and reach each other, so no leader can be elected.")
+            (broken, translated("no majority"), translated("Too few voters run and reach each other, so no leader can be elected."))
         }
         TimingVerdict::CannotHold => (
             broken,
-            "no stable leader",
-            "An average broadcast takes as long as an average timeout, so most candidates give up before \
-             their votes arrive.",
+            translated("no stable leader"),
+            translated("An average broadcast takes as long as an average timeout, so most candidates give up before \
+             their votes arrive."),
         ),
     }
 }
@@ -224,10 +224,10 @@ fn draw_handle(
     let onfocusout = release.reform(|_: FocusEvent| ());
     html! {
         <svg class="handle" x={percent(position(at))} y={(ROWS[row] + BAND / 2).to_string()} overflow="visible">
-            <g role="slider" tabindex="0" data-handle={id} aria-label={name} aria-valuemin={millis(MIN_US)}
+            <g role="slider" tabindex="0" data-handle={id} aria-label={translated(name)} aria-valuemin={millis(MIN_US)}
                 aria-valuemax={millis(MAX_US)} aria-valuenow={millis(at.clamp(MIN_US, MAX_US))} aria-valuetext={value_text(handle, shown)}
                 {onpointerdown} {onpointermove} {onpointerup} {onpointercancel} {onkeydown} {onkeyup} {onfocusout}>
-                <title>{ name }</title>
+                <title>{ translated(name) }</title>
                 <rect class="grip" x={grip} y="-12" width="9" height="24" rx="3.5" />
                 <rect class="hit" x={hit} y="-21" width="30" height="42" />
             </g>
@@ -246,24 +246,24 @@ type HandleSpec = (Handle, &'static str, &'static str, usize, [&'static str; 2])
 
 /// All handles, from left to right.
 pub(super) const HANDLES: [HandleSpec; 5] = [
-    (Handle::BroadcastMin, "broadcast-min", "Fastest broadcast", 0, BEFORE),
-    (Handle::BroadcastMax, "broadcast-max", "Slowest broadcast", 0, AFTER),
-    (Handle::Heartbeat, "heartbeat", "Heartbeat", 1, CENTERED),
-    (Handle::TimeoutMin, "timeout-min", "Shortest election timeout", 2, BEFORE),
-    (Handle::TimeoutMax, "timeout-max", "Longest election timeout", 2, AFTER),
+    (Handle::BroadcastMin, "broadcast-min", translatable("Fastest broadcast"), 0, BEFORE),
+    (Handle::BroadcastMax, "broadcast-max", translatable("Slowest broadcast"), 0, AFTER),
+    (Handle::Heartbeat, "heartbeat", translatable("Heartbeat"), 1, CENTERED),
+    (Handle::TimeoutMin, "timeout-min", translatable("Shortest election timeout"), 2, BEFORE),
+    (Handle::TimeoutMax, "timeout-max", translatable("Longest election timeout"), 2, AFTER),
 ];
 
 /// The value of a handle and its effect, for screen readers.
 fn value_text(handle: Handle, timing: Timing) -> String {
     let length = |micros| write(SettingUnit::Span, Value::one(micros));
-    let parts = |travels, writes| format!(": {} each way and {} to write", length(travels), length(writes));
-    let made_of = match handle {
-        Handle::BroadcastMin => parts(timing.latency.min, timing.disk.min),
-        Handle::BroadcastMax => parts(timing.latency.max, timing.disk.max),
-        _ => String::new(),
-    };
+    let value = length(timing.value_of(handle));
     let (_, verdict, _) = describe_verdict(timing.verdict());
-    format!("{}{made_of}; {verdict}", length(timing.value_of(handle)))
+    let (travels, writes) = match handle {
+        Handle::BroadcastMin => (timing.latency.min, timing.disk.min),
+        Handle::BroadcastMax => (timing.latency.max, timing.disk.max),
+        _ => return tr!("{value}; {verdict}"),
+    };
+    tr!("{value}: {} each way and {} to write; {verdict}", length(travels), length(writes))
 }
 
 /// The value that a key moves a handle to: the next round number, or five further.

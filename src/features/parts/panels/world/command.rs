@@ -3,7 +3,7 @@
 use player::fresh;
 use raft::Config;
 use scenario::Scenario;
-use sim::{Action, LinkAction, Setting, Setup};
+use sim::{Action, LinkAction, Refused, Setting, Setup};
 
 use super::State;
 use super::preset::Preset;
@@ -97,12 +97,12 @@ impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         if *self == Command::Complete {
             let are_all_on = missing_options(cx.player).next().is_none();
-            return Availability::disabled_if(are_all_on, "All production options are on already");
+            return Availability::disabled_if(are_all_on, translatable("All production options are on already"));
         }
         if let Some(product) = self.product() {
             return Availability::disabled_if(
                 changes_to_match(product, cx.player.world()).is_empty(),
-                "The cluster has these options already",
+                translatable("The cluster has these options already"),
             );
         }
         // Applying a preset twice is harmless.
@@ -156,7 +156,7 @@ fn start_with(setting: Setting, player: &mut Player) {
     });
     match run {
         Ok(run) => player.begin(run),
-        Err(error) => player.notify(text::capitalize(&error.to_string())),
+        Err(error) => player.notify(Unavailable::World(Refused::BadSetting(error)).sentence()),
     }
 }
 

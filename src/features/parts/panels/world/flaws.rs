@@ -12,7 +12,7 @@ use crate::features::shared::draw::switch;
 /// The groups of flaws, in the order of the paper.
 const GROUPS: [(&str, &[Flaw]); 5] = [
     (
-        "Elections",
+        translatable("Elections"),
         &[
             Flaw::VoteTwice,
             Flaw::ForgetTerm,
@@ -25,7 +25,7 @@ const GROUPS: [(&str, &[Flaw]); 5] = [
         ],
     ),
     (
-        "Replication and commit",
+        translatable("Replication and commit"),
         &[
             Flaw::CommitWithoutQuorum,
             Flaw::CommitOldTerm,
@@ -38,12 +38,12 @@ const GROUPS: [(&str, &[Flaw]); 5] = [
             Flaw::LeaderDropsUncommitted,
         ],
     ),
-    ("Membership", &[Flaw::ChangeMembershipBeforeOwnCommit, Flaw::ChangeTwoServersAtOnce]),
+    (translatable("Membership"), &[Flaw::ChangeMembershipBeforeOwnCommit, Flaw::ChangeTwoServersAtOnce]),
     (
-        "Clients",
+        translatable("Clients"),
         &[Flaw::ReadWithoutQuorum, Flaw::ReadBeforeOwnCommit, Flaw::NoSessions, Flaw::ReuseSessionId],
     ),
-    ("Snapshots", &[Flaw::SnapshotGoesBack, Flaw::SnapshotForgetsSessions]),
+    (translatable("Snapshots"), &[Flaw::SnapshotGoesBack, Flaw::SnapshotForgetsSessions]),
 ];
 
 /// The Flaws section.
@@ -54,9 +54,9 @@ pub(super) fn flaws(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
     html! {
         <section class="flaws">
-            <h3>{ "Flaws" }<small>{ " each breaks one rule" }</small></h3>
+            <h3>{ translated("Flaws") }<small>{ translated(" each breaks one rule") }</small></h3>
             for (title, flaws) in GROUPS {
-                <h4>{ title }</h4>
+                <h4>{ translated(title) }</h4>
                 <ul class="switches">
                     for flaw in flaws {
                         { row(cx, *flaw, on) }
@@ -71,17 +71,17 @@ fn row(cx: &ViewContext, flaw: Flaw, on: &Callback<Command>) -> Html {
     let setup = cx.player.world().setup();
     let is_on = setup.flaws().has(flaw);
     let (control, refusal) = cx.checked(evidence::Command::Switch(flaw, !is_on));
-    let endangered = Property::endangered_by(flaw).map_or("availability only", Property::name);
+    let endangered = Property::endangered_by(flaw).map_or(translatable("availability only"), Property::name);
     let words = html! {
         <>
             <b>{ flaw.name() }</b>
-            <small>{ flaw_does(flaw) }</small>
+            <small>{ translated(flaw_does(flaw)) }</small>
             <small class="breaks">
-                { "breaks: " }{ rule_broken_by(flaw) }{ " · " }{ flaw.rule().name() }{ " · " }{ flaw.section() }
+                { translated("breaks: ") }{ translated(rule_broken_by(flaw)) }{ " · " }{ translated(flaw.rule().name()) }{ " · " }{ translated(flaw.section()) }
             </small>
-            <small>{ "endangers: " }{ endangered }</small>
+            <small>{ translated("endangers: ") }{ translated(endangered) }</small>
             if !flaw.matters(&setup.config) {
-                <small class="idle">{ "has no effect while " }{ needs(flaw).description().name }{ " is off" }</small>
+                <small class="idle">{ tr!("has no effect while {} is off", needs(flaw).description().name) }</small>
             }
         </>
     };

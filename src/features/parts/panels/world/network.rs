@@ -28,13 +28,13 @@ fn cell(player: &Player, from: ServerId, to: ServerId) -> (String, String, &'sta
     ];
     let mut symbols = symbols.into_iter().flatten();
     let (symbol, description, class) = match (link.cut, symbols.next()) {
-        (true, _) => ("✕".to_owned(), "cut", "cut"),
+        (true, _) => ("✕".to_owned(), translated("cut"), "cut"),
         (false, Some(first)) => (first + if symbols.next().is_some() { "+" } else { "" }, "", "faulty"),
-        (false, None) => ("·".to_owned(), "default", ""),
+        (false, None) => ("·".to_owned(), translated("default"), ""),
     };
     let description =
-        [description, &faults].into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ");
-    (symbol, format!("{from} to {to}: {description}"), class)
+        [description, &faults].into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(translated(", "));
+    (symbol, tr!("{from} to {to}: {description}"), class)
 }
 
 /// The Network section.
@@ -44,19 +44,19 @@ pub(super) fn network(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
     html! {
         <section class="network">
             <div class="heading">
-                <h3>{ "Network" }</h3>
+                <h3>{ translated("Network") }</h3>
                 { links(cx, on) }
             </div>
-            { slider(cx, WorldSetting::Loss(ways), ["loss", "loss", &of], on) }
-            { slider(cx, WorldSetting::Duplication(ways), ["duplication", "duplication", &of], on) }
-            { slider(cx, WorldSetting::Reordering(ways), ["reordering", "reordering", &of], on) }
-            { slider(cx, WorldSetting::Latency(ways), ["latency", "latency", &of], on) }
+            { slider(cx, WorldSetting::Loss(ways), ["loss", translated("loss"), &of], on) }
+            { slider(cx, WorldSetting::Duplication(ways), ["duplication", translated("duplication"), &of], on) }
+            { slider(cx, WorldSetting::Reordering(ways), ["reordering", translated("reordering"), &of], on) }
+            { slider(cx, WorldSetting::Latency(ways), ["latency", translated("latency"), &of], on) }
             <div class="links">
                 { table(cx, on) }
                 <div>
-                    <p>{ "Select a cell for one link, or a name for all links from or to a server. " }
-                        <b>{ "✕" }</b>{ " cut, " }<b>{ "20%" }</b>{ " lost, " }<b>{ "30" }</b>{ " ms, " }
-                        <b>{ "2×" }</b>{ " duplicated, " }<b>{ "⇄" }</b>{ " reordered, " }<b>{ "+" }</b>{ " more." }</p>
+                    <p>{ translated("Select a cell for one link, or a name for all links from or to a server. ") }
+                        <b>{ "✕" }</b>{ translated(" cut, ") }<b>{ "20%" }</b>{ translated(" lost, ") }<b>{ "30" }</b>{ translated(" ms, ") }
+                        <b>{ "2×" }</b>{ translated(" duplicated, ") }<b>{ "⇄" }</b>{ translated(" reordered, ") }<b>{ "+" }</b>{ translated(" more.") }</p>
                     <div class="turns" role="group" aria-label={of.clone()}>
                         <span>{ of }</span>
                         { cx.view.buttons([world::Command::Cut, world::Command::Heal], on) }
@@ -76,7 +76,7 @@ fn links(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
         ways.push(chosen);
     }
     let items = ways.into_iter().map(|ways| (ways.name(), world::Command::ChooseLinks(ways).into()));
-    menu("links", "Links to change", items.collect(), world::Command::ChooseLinks(chosen), on)
+    menu("links", translatable("Links to change"), items.collect(), world::Command::ChooseLinks(chosen), on)
 }
 
 /// The table of all links.
@@ -103,7 +103,9 @@ fn table(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
         }
     };
     let name = |ways: LinkSelection, server: ServerId| {
-        button(ways, text::capitalize(&format!("all {}", ways.name())), classes!("name"), server.to_string())
+        let is_sender = ways == LinkSelection::From(server);
+        let label = if is_sender { tr!("All from {server}") } else { tr!("All to {server}") };
+        button(ways, label, classes!("name"), server.to_string())
     };
     let link = |from: ServerId, to: ServerId| {
         let (symbol, description, class) = cell(cx.player, from, to);
@@ -116,10 +118,10 @@ fn table(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
         )
     };
     html! {
-        <table class="ways" aria-label="Faults of the links between servers" {onkeydown}>
+        <table class="ways" aria-label={translated("Faults of the links between servers")} {onkeydown}>
             <thead>
                 <tr>
-                    <td>{ "from ↓ to →" }</td>
+                    <td>{ translated("from ↓ to →") }</td>
                     for to in servers.iter() {
                         <th scope="col">{ name(LinkSelection::To(to), to) }</th>
                     }

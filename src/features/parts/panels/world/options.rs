@@ -37,7 +37,7 @@ pub(super) fn options(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <section class="options">
             <div class="heading">
-                <h3>{ "Raft options" }</h3>
+                <h3>{ translated("Raft options") }</h3>
                 { cx.buttons([world::Command::Complete, world::Command::LikeEtcd, world::Command::LikeHashicorp], on) }
             </div>
             if !are_locked {
@@ -52,6 +52,7 @@ fn row(cx: &ViewContext, kind: SettingKind, on: &Callback<Command>) -> Html {
     let is_on = cx.player.world().setup().value(kind).is_some();
     let setting = kind.switched(!is_on);
     let (control, refusal) = cx.checked(world::Command::Switch(setting));
+    let (sentence, source) = (translated(sentence), translated(source));
     let about = refusal.map_or_else(|| format!("{sentence} · {source}"), Unavailable::sentence);
     let words = html! { <><b>{ name }</b><small>{ about }</small></> };
     html! {

@@ -84,13 +84,13 @@ pub(super) fn presets(player: &Player, on: &Callback<Command>) -> Html {
         html! {
             <button type="button" data-control={description.id} aria-pressed={(chosen == Some(preset)).to_string()}
                 onclick={click(control, on)}>
-                <b>{ description.label }</b>
-                <span>{ description.help }</span>
+                <b>{ translated(description.label) }</b>
+                <span>{ translated(description.help) }</span>
             </button>
         }
     };
     html! {
-        <section class="presets" role="group" aria-label="Presets">
+        <section class="presets" role="group" aria-label={translated("Presets")}>
             { for Preset::ALL.map(button) }
         </section>
     }
