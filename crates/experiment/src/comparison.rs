@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use language::tr;
 use scenario::{Sentence, Weight, narrate, weigh};
 use sim::{BranchError, BranchId, Difference, Event, Moment};
 
@@ -102,11 +103,12 @@ impl fmt::Display for Comparison {
                 let at = |narrated: &Option<Told>| match narrated {
                     Some(Told { moment, sentence }) => {
                         let millis = moment.at.as_micros() / 1_000;
-                        format!("{} (at {}.{:03} s)", sentence.headline, millis / 1_000, millis % 1_000)
+                        let seconds = format!("{}.{:03}", millis / 1_000, millis % 1_000);
+                        tr!("{} (at {seconds} s)", sentence.headline)
                     }
-                    None => "everything continues as before".to_owned(),
+                    None => tr!("everything continues as before"),
                 };
-                write!(f, "On {one}, {}; on {other}, {}", at(first), at(second))
+                f.write_str(&tr!("On {one}, {}; on {other}, {}", at(first), at(second)))
             }
             None if self.gave_up => {
                 write!(f, "The first difference between {one} and {other} is too far away to be found")

@@ -43,29 +43,29 @@ fn comparison(player: &Player) -> Option<(&BranchComparison, [String; 2])> {
 
 fn difference(found: &Comparison, names: &[String; 2], ends: [Time; 2]) -> String {
     let shorter = usize::from(ends[1] < ends[0]);
+    let (name, end) = (&names[shorter], text::seconds(ends[shorter]));
     // An action that differs is no difference between the branches until something follows from it.
-    let same = if found.actions_differ { "Only the actions differ" } else { "There is no difference" };
-    match &found.difference {
-        Some(_) => format!("{found}."),
-        None if found.gave_up => "The first difference is too far away to be found.".to_owned(),
-        None if ends[0] == ends[1] => format!("{same} so far."),
+    match (&found.difference, found.actions_differ) {
+        (Some(_), _) => tr!("{}.", found),
+        _ if found.gave_up => tr!("The first difference is too far away to be found."),
+        (_, true) if ends[0] == ends[1] => tr!("Only the actions differ so far."),
+        (_, false) if ends[0] == ends[1] => tr!("There is no difference so far."),
         // Later differences only exist because one of the branches continues.
-        None => {
-            let end = text::seconds(ends[shorter]);
-            format!("{} ends at {end} s. {same} up to that time.", names[shorter])
-        }
+        (_, true) => tr!("{name} ends at {end} s. Only the actions differ up to that time."),
+        (_, false) => tr!("{name} ends at {end} s. There is no difference up to that time."),
     }
 }
 
 fn describe_host(host: Option<&Host>) -> String {
     let Some(host) = host else {
-        return "does not exist".to_owned();
+        return tr!("does not exist");
     };
-    let log = text::count(host.log().last_index().0, "entry", "entries");
-    let committed = host.server().map(|server| format!(", {} committed", server.state().commit_index()));
-    let (symbol, status, term) = (text::sign(host.status()), host.status().name(), host.term());
-    let description = format!("{symbol} {status}, term {term}, {log}{}", committed.unwrap_or_default());
-    description.trim_start().to_owned()
+    let status = format!("{} {}", text::sign(host.status()), translated(host.status().name()));
+    let (status, term, log) = (status.trim_start(), host.term(), text::entries(host.log().last_index().0));
+    match host.server().map(|server| server.state().commit_index()) {
+        Some(committed) => tr!("{status}, term {term}, {log}, {committed} committed"),
+        None => tr!("{status}, term {term}, {log}"),
+    }
 }
 
 /// The comparison: first the current branch, then the other one.
@@ -74,7 +74,7 @@ fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
     let Some((compare, names)) = comparison(player) else {
         return html! {
             <div class="uncompared">
-                <p>{ "If you go back in time and change something, the run splits into two branches. Here you can see where they differ." }</p>
+                <p>{ translated("If you go back in time and change something, the run splits into two branches. Here you can see where they differ.") }</p>
                 { cx.button(Command::CompareLast, on) }
             </div>
         };
@@ -86,22 +86,22 @@ fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
     let differ: Vec<_> = versus.filter(|(_, sides)| sides[0] != sides[1]).collect();
     // When each has this state, if that isn't now.
     let times = worlds.map(|world| match world.now() < player.world().now() {
-        true => format!(" at {} s", text::seconds(world.now())),
+        true => tr!(" at {} s", text::seconds(world.now())),
         false => String::new(),
     });
     html! {
-        <div role="group" class="compare" aria-label="Branch comparison">
+        <div role="group" class="compare" aria-label={translated("Branch comparison")}>
             <div class="heading">
-                <h2>{ format!("Since the split at {} s", text::seconds(found.parted.at)) }</h2>
+                <h2>{ tr!("Since the split at {} s", text::seconds(found.parted.at)) }</h2>
                 { button(Command::CompareNone, None, on) }
             </div>
-            <div class="compare-scroller" tabindex="0" role="group" aria-label="Differences">
+            <div class="compare-scroller" tabindex="0" role="group" aria-label={translated("Differences")}>
                 <p class="difference">{ difference(found, &names, [player.run.end().at, other.end().at]) }</p>
                 if !differ.is_empty() {
                     <table>
                         <thead>
                             <tr>
-                                <th scope="col">{ "now" }</th>
+                                <th scope="col">{ translated("now") }</th>
                                 for (name, time) in names.iter().zip(times) {
                                     <th scope="col">{ name }{ time }</th>
                                 }
@@ -134,10 +134,10 @@ fn events_since_split<'a>(name: &str, items: impl Iterator<Item = &'a Item>, par
     let lines = events.filter_map(|item| Some((item, text::sentence(item)?.headline)));
     let lines: Vec<_> = lines.take(MAX_LINES).collect();
     html! {
-        <section aria-label={format!("On {name}")}>
+        <section aria-label={tr!("On {name}")}>
             <h3>{ name }</h3>
             if lines.is_empty() {
-                <p>{ "Nothing but routine messages." }</p>
+                <p>{ translated("Nothing but routine messages.") }</p>
             }
             <ul>
                 for (item, headline) in lines {

@@ -15,8 +15,8 @@ pub(super) fn cluster(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
     let (leader, members) = (text::server(world.leader()), text::configuration(membership(world)));
     let chosen = text::configuration(Membership::of(cx.state.chosen_voters(cx.player)));
     html! {
-        <div role="group" class="cluster" aria-label="Members and timers" tabindex="0">
-            <h2>{ format!("Leader: {leader}. Members: {members}") }</h2>
+        <div role="group" class="cluster" aria-label={translated("Members and timers")} tabindex="0">
+            <h2>{ tr!("Leader: {}. Members: {members}", translated(&leader)) }</h2>
             <ul class="members">
                 for server in world.hosts().iter().map(Host::id).chain(newcomers(cx)) {
                     { member(cx, server, on) }
@@ -24,12 +24,12 @@ pub(super) fn cluster(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
             </ul>
             <div class="acts">
                 { cx.view.button(members::Command::ReplaceVoters, on) }
-                <span>{ "with " }{ chosen }{ ", through a joint configuration" }</span>
+                <span>{ tr!("with {chosen}, through a joint configuration") }</span>
             </div>
-            <h3>{ "Election timers" }</h3>
+            <h3>{ translated("Election timers") }</h3>
             <div class="acts">{ cx.view.buttons([SpreadTimers, LineUpTimers], on) }</div>
             if !world.rules().is_empty() {
-                <h3>{ "Rules for messages" }</h3>
+                <h3>{ translated("Rules for messages") }</h3>
                 <ul class="waiting">
                     for (pattern, how) in world.rules() {
                         <li>
@@ -62,7 +62,7 @@ fn member(cx: &FeatureContext<State>, server: ServerId, on: &Callback<Command>) 
     use cluster::Command::*;
     let (membership, host) = (membership(cx.player.world()), cx.player.world().host(server));
     let learns = membership.learners.contains(server);
-    let role = match (membership.voters.contains(server), membership.outgoing.contains(server)) {
+    let role = translated(match (membership.voters.contains(server), membership.outgoing.contains(server)) {
         (true, true) => "voter, old and new",
         (true, false) if membership.is_joint() => "voter, new",
         (true, false) => "voter",
@@ -70,7 +70,7 @@ fn member(cx: &FeatureContext<State>, server: ServerId, on: &Callback<Command>) 
         (false, false) if learns => "learner",
         (false, false) if host.is_none() => "not created",
         (false, false) => "not a member",
-    };
+    });
     let controls = if membership.is_voter(server) {
         vec![HandOver(server), Demote(server), Remove(server)]
     } else if learns {
@@ -84,7 +84,7 @@ fn member(cx: &FeatureContext<State>, server: ServerId, on: &Callback<Command>) 
     html! {
         <li data-member={server.number().to_string()} key={server.number()}>
             <input type="checkbox" data-control={id} checked={cx.state.chosen_voters(cx.player).contains(server)}
-                aria-label={format!("{server} is a new voter")} {onchange} />
+                aria-label={tr!("{server} is a new voter")} {onchange} />
             <b>{ server.to_string() }</b>
             <span>{ role }</span>
             <span class="uses">{ host.map(uses) }</span>
@@ -97,14 +97,14 @@ fn member(cx: &FeatureContext<State>, server: ServerId, on: &Callback<Command>) 
 fn uses(host: &Host) -> String {
     let members = text::configuration(host.membership());
     let Some(server) = host.server() else {
-        return format!("uses {members}, on disk");
+        return tr!("uses {members}, on disk");
     };
     let state = server.state();
     match state.log().membership_index() {
-        LogIndex::ZERO if host.membership() == Membership::default() => "no configuration yet".to_owned(),
-        LogIndex::ZERO => format!("uses {members}, from the start"),
-        index if index <= state.commit_index() => format!("uses {members}, entry {index} ✓"),
-        index => format!("uses {members}, entry {index}, not marked committed"),
+        LogIndex::ZERO if host.membership() == Membership::default() => tr!("no configuration yet"),
+        LogIndex::ZERO => tr!("uses {members}, from the start"),
+        index if index <= state.commit_index() => tr!("uses {members}, entry {index} ✓"),
+        index => tr!("uses {members}, entry {index}, not marked committed"),
     }
 }
 
