@@ -16,7 +16,7 @@ pub(crate) type HostNumber = u32;
 pub(crate) type MessageNumber = u16;
 
 /// A compact form of [`HostInput`].
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) enum Move {
     Campaign,
     Heartbeat,
@@ -95,6 +95,14 @@ impl StateInterner {
 
     pub(crate) fn message(&self, number: MessageNumber) -> &Message {
         &self.messages[usize::from(number)]
+    }
+
+    /// A fingerprint of a server's move that is the same in every search, unlike the number of a message.
+    pub(crate) fn move_print(&self, server: usize, action: Move) -> u64 {
+        match action {
+            Move::Receive(number) => fingerprint(self.message(number)),
+            _ => fingerprint(&(server, action)),
+        }
     }
 
     /// The fingerprints of all hosts in ascending order.

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use language::translatable;
 use raft::{Entry, LogIndex, ServerId, Term};
 
 use crate::committed_prefix::CommittedPrefix;
@@ -182,13 +183,13 @@ pub(crate) fn monotonicity(before: &HostState, after: &HostState, step: Move) ->
 
 impl fmt::Display for Law {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
+        f.write_str(translatable(match self {
             Law::ElectionSafety => "Election Safety",
             Law::LogMatching => "Log Matching",
             Law::LeaderCompleteness => "Leader Completeness",
             Law::StateMachineSafety => "State Machine Safety",
             Law::CommitNeverGoesBack => "A commit index never decreases",
             Law::PersistentState => "Persistent state is never undone",
-        })
+        }))
     }
 }

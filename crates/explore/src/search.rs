@@ -20,6 +20,8 @@ pub struct Counterexample {
     pub law: Law,
     /// What happens, one sentence for each step.
     pub story: Vec<String>,
+    /// The same steps as numbers, for [`Search::retell`].
+    pub moves: Vec<u64>,
 }
 
 /// A search, which visits all states within its bounds or stops at the first that violates a property.
@@ -77,11 +79,30 @@ impl Search {
             };
             self.depth = distance;
             if let Err(law) = self.try_moves(from, &cluster) {
-                let story = story::describe(&mut self.interner, &self.beginning, &self.steps);
-                self.broken = Some(Counterexample { law, story });
+                let path = story::path(&self.steps);
+                let story = story::describe(&mut self.interner, &self.beginning, &path);
+                let moves = path.iter().map(|step| self.interner.move_print(step.server.into(), step.action));
+                self.broken = Some(Counterexample { law, story, moves: moves.collect() });
                 self.frontier.clear();
             }
         }
+    }
+
+    /// The story of a counterexample that another search from the same start has found, without searching again. The page
+    /// needs it because its worker knows only English. None if one of the moves is impossible.
+    #[must_use]
+    pub fn retell(self, moves: &[u64]) -> Option<Vec<String>> {
+        let Search { bounds, mut interner, beginning, mut next, .. } = self;
+        let (mut cluster, mut path) = (beginning.clone(), Vec::new());
+        for (from, print) in (0_u32..).zip(moves) {
+            let mut possible = cluster.moves(&interner, &bounds).into_iter();
+            let (server, action) = possible.find(|&(server, action)| interner.move_print(server, action) == *print)?;
+            let effect = interner.effect(cluster.hosts[server], action);
+            cluster.after(&interner, &bounds, (server, action), &effect, &mut next);
+            cluster.clone_from(&next);
+            path.push(FirstReached { from, server: server as u8, action });
+        }
+        Some(story::describe(&mut interner, &beginning, &path))
     }
 
     fn try_moves(&mut self, from: u32, cluster: &ClusterState) -> Result<(), Law> {

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use language::tr;
 use raft::{Config, Flaws, Message, Server, ServerId, ServerSet};
 use sim::{Packet, World};
 
@@ -26,7 +27,7 @@ pub enum StartError {
 impl fmt::Display for StartError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let StartError::Snapshot(server) = self;
-        write!(f, "{server} has a snapshot. Start from a moment before the first one")
+        f.write_str(&tr!("{server} has a snapshot. Start from a moment before the first one"))
     }
 }
 

@@ -1,65 +1,61 @@
 //! Describes a path through the model in words.
 
-use std::fmt;
-
+use language::{tr, translated};
 use raft::{Body, Reason, ServerId, Time};
 use sim::{Event, EventKind};
 
 use crate::cluster::ClusterState;
 use crate::interner::{FirstReached, Move, StateInterner};
 
-/// Describes the steps that lead to the last state.
-pub(crate) fn describe(
-    interner: &mut StateInterner,
-    beginning: &ClusterState,
-    steps: &[Option<FirstReached>],
-) -> Vec<String> {
+/// The steps that lead to the last state.
+pub(crate) fn path(steps: &[Option<FirstReached>]) -> Vec<FirstReached> {
     let mut path = Vec::new();
     let mut last = steps.last();
     while let Some(Some(step)) = last {
         path.push(*step);
         last = steps.get(step.from as usize);
     }
+    path.reverse();
+    path
+}
+
+/// Describes each step of a path.
+pub(crate) fn describe(
+    interner: &mut StateInterner,
+    beginning: &ClusterState,
+    path: &[FirstReached],
+) -> Vec<String> {
     let mut hosts = beginning.hosts.clone();
     let mut story = Vec::new();
-    for FirstReached { server, action, .. } in path.into_iter().rev() {
+    for &FirstReached { server, action, .. } in path {
         let position = usize::from(server);
         let effect = interner.effect(hosts[position], action);
         hosts[position] = effect.host;
         let id = ServerId::new(server + 1);
-        story.push(format!("{}. {}", MoveDescription { interner, id, action }, because(id, &effect.reasons)));
+        story.push(tr!("{}. {}", describe_move(interner, id, action), because(id, &effect.reasons)));
     }
     story
 }
 
-struct MoveDescription<'a> {
-    interner: &'a StateInterner,
-    id: ServerId,
-    action: Move,
-}
-
-impl fmt::Display for MoveDescription<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let id = self.id;
-        let number = match self.action {
-            Move::Campaign => return write!(f, "{id} times out"),
-            Move::Heartbeat => return write!(f, "{id}'s heartbeat timer expires"),
-            Move::Propose(number) => return write!(f, "{id} receives command {number}"),
-            Move::Sync => return write!(f, "{id}'s disk completes its oldest write"),
-            Move::Restart => return write!(f, "{id} crashes and restarts"),
-            Move::Start => return write!(f, "{id} starts again"),
-            Move::Receive(number) => number,
-        };
-        let message = self.interner.message(number);
-        let name = match message.body {
-            Body::RequestVote(_) => "RequestVote",
-            Body::RequestVoteReply(_) => "the answer to RequestVote",
-            Body::AppendEntries(_) => "AppendEntries",
-            Body::AppendEntriesReply(_) => "the answer to AppendEntries",
-            _ => "a message",
-        };
-        write!(f, "{id} gets {name} of term {} from {}", message.term, message.from)
-    }
+fn describe_move(interner: &StateInterner, id: ServerId, action: Move) -> String {
+    let number = match action {
+        Move::Campaign => return tr!("{id} times out"),
+        Move::Heartbeat => return tr!("{id}'s heartbeat timer expires"),
+        Move::Propose(number) => return tr!("{id} receives command {number}"),
+        Move::Sync => return tr!("{id}'s disk completes its oldest write"),
+        Move::Restart => return tr!("{id} crashes and restarts"),
+        Move::Start => return tr!("{id} starts again"),
+        Move::Receive(number) => number,
+    };
+    let message = interner.message(number);
+    let name = match message.body {
+        Body::RequestVote(_) => "RequestVote",
+        Body::RequestVoteReply(_) => translated("the answer to RequestVote"),
+        Body::AppendEntries(_) => "AppendEntries",
+        Body::AppendEntriesReply(_) => translated("the answer to AppendEntries"),
+        _ => translated("a message"),
+    };
+    tr!("{id} gets {name} of term {} from {}", message.term, message.from)
 }
 
 fn because(server: ServerId, reasons: &[Reason]) -> String {
@@ -69,5 +65,5 @@ fn because(server: ServerId, reasons: &[Reason]) -> String {
     };
     let headlines: Vec<String> =
         reasons.iter().filter_map(sentence).map(|sentence| sentence.headline).collect();
-    headlines.join("; ")
+    headlines.join(translated("; "))
 }

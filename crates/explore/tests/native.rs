@@ -178,6 +178,8 @@ fn each_flaw_violates_the_expected_property() {
         let (name, count) = (flaw.name(), broken.story.len());
         println!("\n{name} breaks {:?} after {count} steps:\n{}", broken.law, broken.story.join("\n"));
         assert_eq!((broken.law, count), (law, steps), "{name}");
+        let retold = Search::new(fresh(config, slow), bounds.clone()).retell(&broken.moves);
+        assert_eq!(retold.map(|story| story.len()), Some(steps), "{name}");
         // Without the flaw, the same bounds are safe. One case is skipped because it has too many states.
         if flaw != Flaw::SkipConsistencyCheck {
             check_from(fresh(self::config(), slow), &format!("without {name}"), &bounds, 1_000);

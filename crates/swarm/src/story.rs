@@ -1,5 +1,6 @@
 //! A failing run as a scenario, and its failure in words.
 
+use language::tr;
 use scenario::{Claim, ClientFact, Condition, Fact, Scenario, Statement, Text, narrate_verdict, scenario_of};
 use sim::{Action, ClusterAction};
 
@@ -12,22 +13,22 @@ impl TrialFailure {
         match self {
             TrialFailure::Violation(verdict) => {
                 let sentence = narrate_verdict(verdict);
-                format!("{}: {}", sentence.headline, sentence.detail)
+                tr!("{}: {}", sentence.headline, sentence.detail)
             }
             TrialFailure::Stuck { waited } => {
-                format!("no client got an answer within {} ms after healing", waited.as_millis())
+                tr!("no client got an answer within {} ms after healing", waited.as_millis())
             }
             TrialFailure::WaitsInVain { leader, to } => {
-                format!(
+                tr!(
                     "{leader} keeps transferring leadership to {to}, which is not a voter, and doesn't accept requests"
                 )
             }
             TrialFailure::LeftBehind { server, waited } => {
-                format!("{server} did not catch up within {} ms after healing", waited.as_millis())
+                tr!("{server} did not catch up within {} ms after healing", waited.as_millis())
             }
             TrialFailure::Guests { told, .. } => told.clone(),
             TrialFailure::LatePreVote { candidate, voter } => {
-                format!("{candidate} starts an election, but {voter} has not granted its last pre-vote")
+                tr!("{candidate} starts an election, but {voter} has not granted its last pre-vote")
             }
         }
     }

@@ -1,5 +1,6 @@
 //! The curves of a diagram: which clusters are measured.
 
+use language::{in_english, tr};
 use scenario::{Instruction, Scenario, Statement};
 use sim::{LinkAction, ServerAction, Setting, Setup, Span};
 
@@ -9,8 +10,10 @@ use crate::question::{Question, tenths};
 /// A line in the diagram.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Curve {
-    /// What it stands for, such as a range of timeouts.
+    /// What it stands for, such as a range of timeouts. It is English, because it goes into files.
     pub name: String,
+    /// The name in the reader's language.
+    pub label: String,
     /// Its points, from left to right.
     pub points: Vec<Point>,
 }
@@ -23,6 +26,12 @@ pub struct Point {
     cluster: Scenario,
     /// The values with their seeds, the smallest first.
     pub values: Vec<(u64, u64)>,
+}
+
+impl Curve {
+    fn new(name: impl Fn() -> String, points: Vec<Point>) -> Curve {
+        Curve { name: in_english(&name), label: name(), points }
+    }
 }
 
 impl Point {
@@ -66,7 +75,6 @@ const DISKS: [u64; 4] = [0, 1, 5, 20];
 
 /// The curves of a question, starting from a cluster.
 pub(crate) fn curves(question: Question, base: &Scenario) -> Vec<Curve> {
-    let curve = |name: String, points: Vec<Point>| Curve { name, points };
     let min_timeout = base.setup.config.election_timeout_min.as_micros();
     let width = |share| min_timeout * share / 150;
     let here = base.setup.servers;
@@ -75,16 +83,16 @@ pub(crate) fn curves(question: Question, base: &Scenario) -> Vec<Curve> {
             let base = for_any_timeout(base);
             let one = |share| {
                 let point = Point::new(width(share), base.clone());
-                curve(range(min_timeout, width(share)), vec![point])
+                Curve::new(|| range(min_timeout, width(share)), vec![point])
             };
             WIDTHS.map(one).into()
         }
         Question::SplitVote => {
             let base = for_any_timeout(base);
-            let at = |servers| {
+            let at = |servers: u8| {
                 let cluster = resized(&base, servers);
                 let points = WIDTHS.map(|share| Point::new(width(share), cluster.clone()));
-                curve(format!("{servers} servers"), points.into())
+                Curve::new(|| tr!("{servers} servers"), points.into())
             };
             // With two servers, the other one can't win.
             sizes_with([3, 5, 9], here.max(3)).into_iter().map(at).collect()
@@ -95,23 +103,23 @@ pub(crate) fn curves(question: Question, base: &Scenario) -> Vec<Curve> {
             };
             let base = without(base, loss);
             let points = LOSSES.map(|percent| Point::new(percent, base.clone()));
-            vec![curve(format!("{here} servers"), points.into())]
+            vec![Curve::new(|| tr!("{here} servers"), points.into())]
         }
         Question::Commit => {
             let of = |cluster: &Scenario| {
                 let sizes = sizes_with(SIZES, here).into_iter();
                 sizes.map(|servers| Point::new(servers.into(), resized(cluster, servers))).collect()
             };
-            let one = |millis| {
+            let one = |millis: u64| {
                 let disk = |line: &Statement| {
                     let sets = |action: &ServerAction| matches!(action, ServerAction::SetDiskLatency(_));
                     matches!(line, Statement::Do(Instruction::Servers(action, _)) if sets(action))
                 };
                 let cluster = without(base, disk);
                 let setup = Setup { disk_latency: Span::millis(millis, millis), ..cluster.setup.clone() };
-                curve(format!("{millis} ms for each write"), of(&Scenario { setup, ..cluster }))
+                Curve::new(|| tr!("{millis} ms for each write"), of(&Scenario { setup, ..cluster }))
             };
-            let now = curve("the disks as they are".to_owned(), of(base));
+            let now = Curve::new(|| tr!("the disks as they are"), of(base));
             [now].into_iter().chain(DISKS.map(one)).collect()
         }
     }

@@ -1,5 +1,7 @@
 //! What can be measured.
 
+use language::{tr, translatable, translated};
+
 /// A question that many runs answer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Question {
@@ -48,21 +50,21 @@ impl Question {
         }
     }
 
-    /// The question.
+    /// The question in English, as the title of a trial.
     #[must_use]
     pub const fn title(self) -> &'static str {
-        match self {
+        translatable(match self {
             Question::Takeover => "How much randomness does an election need?",
             Question::SplitVote => "How often does the first election fail?",
             Question::Loss => "How many messages may get lost?",
             Question::Commit => "What does a slow disk cost?",
-        }
+        })
     }
 
     /// What happens in each trial, and what is measured.
     #[must_use]
-    pub const fn method(self) -> &'static str {
-        match self {
+    pub fn method(self) -> &'static str {
+        translated(match self {
             Question::Takeover => {
                 "The leader crashes. Each line shows how many runs have a new leader after this time, for one range of election timeouts."
             }
@@ -75,28 +77,30 @@ impl Question {
             Question::Commit => {
                 "A client sends a request. The lines show how long it waits for the answer, with disks of different speeds."
             }
-        }
+        })
     }
 
     /// What the values are called.
     #[must_use]
-    pub const fn measures(self) -> &'static str {
-        match self {
+    pub fn measures(self) -> &'static str {
+        translated(match self {
             Question::Takeover => "time without a leader",
             Question::SplitVote => "failed first elections",
             Question::Loss => "time with a leader",
             Question::Commit => "time until the answer",
-        }
+        })
     }
 
     /// What differs between the points of a curve. None if a curve shows the values of a single point, sorted.
     #[must_use]
-    pub const fn varies(self) -> Option<&'static str> {
+    pub fn varies(self) -> Option<&'static str> {
         match self {
             Question::Takeover => None,
-            Question::SplitVote => Some("width of the range of election timeouts"),
-            Question::Loss => Some("lost messages"),
-            Question::Commit => Some("servers"),
+            Question::SplitVote => Some(translated("width of the range of election timeouts")),
+            Question::Loss => Some(translated("lost messages")),
+            // The translation of this word alone is a unit, which follows a number.
+            Question::Commit if language::tag() == "en" => Some("servers"),
+            Question::Commit => Some(translated("number of servers")),
         }
     }
 
@@ -125,7 +129,7 @@ impl Unit {
     #[must_use]
     pub fn show(self, value: u64) -> String {
         match self {
-            Unit::Time if LIMIT_US <= value => format!("over {} s", LIMIT_US / 1_000_000),
+            Unit::Time if LIMIT_US <= value => tr!("over {} s", LIMIT_US / 1_000_000),
             Unit::Time if 1_000_000 <= value => format!("{} s", tenths(value / 100_000)),
             Unit::Time => format!("{} ms", value / 1_000),
             Unit::Share => format!("{} %", tenths(value)),

@@ -2,6 +2,7 @@
 
 use std::fmt::Write;
 
+use language::{translatable, translated};
 use scenario::Scenario;
 use sim::Setup;
 
@@ -109,7 +110,7 @@ impl Survey {
     /// The results as a table: a row of headings, and a row for each curve.
     #[must_use]
     pub fn table(&self) -> Vec<Vec<String>> {
-        const SHARES: [(u64, &str); 3] = [(500, "half within"), (900, "90 % within"), (1_000, "all within")];
+        const SHARES: [(u64, &str); 3] = [(500, translatable("half within")), (900, translatable("90 % within")), (1_000, translatable("all within"))];
         let show =
             |value: Option<u64>| value.map_or("–".to_owned(), |value| self.question.unit().show(value));
         let row = |curve: &Curve| {
@@ -117,15 +118,15 @@ impl Survey {
                 [only] => SHARES.map(|(share, _)| show(only.quantile(share))).into(),
                 points => points.iter().map(|point| show(point.average())).collect(),
             };
-            [curve.name.clone()].into_iter().chain(cells).collect()
+            [curve.label.clone()].into_iter().chain(cells).collect()
         };
         let head: Vec<String> = match (self.question.varies(), self.curves.first()) {
             (Some(_), Some(curve)) => {
                 curve.points.iter().map(|point| self.question.place(point.at)).collect()
             }
-            _ => SHARES.map(|(_, name)| name.to_owned()).into(),
+            _ => SHARES.map(|(_, name)| translated(name).to_owned()).into(),
         };
-        let corner = self.question.varies().unwrap_or("election timeout").to_owned();
+        let corner = self.question.varies().unwrap_or(translated("election timeout")).to_owned();
         let head = [corner].into_iter().chain(head).collect();
         [head].into_iter().chain(self.curves.iter().map(row)).collect()
     }

@@ -5,47 +5,42 @@ use trials::Question;
 
 use super::task::open_trial;
 use super::{Job, State};
-use crate::control::{Control, button};
 use crate::features::prelude::*;
-
-const fn panel_button(id: &'static str, label: &'static str, name: &'static str) -> Control {
-    button(id, label, name).leads_to("experiments")
-}
 
 commands! {
     "experiments", "Experiments" {
         /// Start measuring.
-        Measure = panel_button("measure", "Measure", "Measure").help("Run this experiment with the cluster as it is now");
+        Measure = button("measure", "Measure", "Measure").leads_to("experiments").help("Run this experiment with the cluster as it is now");
         /// Stop measuring.
-        StopMeasuring = panel_button("stop-measuring", "Stop", "Stop measuring").always();
+        StopMeasuring = button("stop-measuring", "Stop", "Stop measuring").leads_to("experiments").always();
         /// Save the diagram.
-        SaveCurves = panel_button("save-curves", "Save SVG", "Save the diagram");
+        SaveCurves = button("save-curves", "Save SVG", "Save the diagram").leads_to("experiments");
         /// Save all values.
-        SaveValues = panel_button("save-values", "Save CSV", "Save the value of every run");
+        SaveValues = button("save-values", "Save CSV", "Save the value of every run").leads_to("experiments");
         /// Search for a violation.
-        Search = panel_button("search", "Search", "Search for a violation")
+        Search = button("search", "Search", "Search for a violation").leads_to("experiments")
             .help("Run random clusters with random faults until a guarantee breaks");
         /// Stop searching.
-        StopSearch = panel_button("stop-search", "Stop", "Stop searching").always();
+        StopSearch = button("stop-search", "Stop", "Stop searching").leads_to("experiments").always();
         /// Open the run with the violation, at the violation.
-        WatchFound = panel_button("watch-found", "Watch it", "Watch it").help("Open this run where the guarantee breaks");
+        WatchFound = button("watch-found", "Watch it", "Watch it").leads_to("experiments").help("Open this run where the guarantee breaks");
         /// Let random faults keep coming while time passes.
-        StartFaults = panel_button("trouble", "Random faults", "Random faults")
+        StartFaults = button("trouble", "Random faults", "Random faults").leads_to("experiments")
             .help("Servers crash and links break by themselves while time passes");
         /// Stop the random faults.
-        StopFaults = panel_button("end-trouble", "End the faults", "End the faults").always();
+        StopFaults = button("end-trouble", "End the faults", "End the faults").leads_to("experiments").always();
         /// Search all states that are reachable from here.
-        Explore = panel_button("explore", "Try every order", "Try every order")
+        Explore = button("explore", "Try every order", "Try every order").leads_to("experiments")
             .help("Visit every state that can be reached from here, and check each one");
         /// Stop the exhaustive search.
-        StopExploring = panel_button("stop-exploring", "Stop", "Stop visiting").always();
+        StopExploring = button("stop-exploring", "Stop", "Stop visiting").leads_to("experiments").always();
         /// Find out when something was decided.
-        Decide = panel_button("decide", "Find the moment", "Find out when it was decided")
+        Decide = button("decide", "Find the moment", "Find out when it was decided").leads_to("experiments")
             .help("Go back to earlier moments, and let each go on two hundred times");
         /// Stop tracing back.
-        StopDeciding = panel_button("stop-deciding", "Stop", "Stop tracing back").always();
+        StopDeciding = button("stop-deciding", "Stop", "Stop tracing back").leads_to("experiments").always();
         /// Go to the event that decided the outcome.
-        ToDecision = panel_button("to-decision", "Show the event", "Show the event")
+        ToDecision = button("to-decision", "Show the event", "Show the event").leads_to("experiments")
             .help("Go to the event that made the difference");
         /// Open a run: on this curve, at this point, with this seed.
         OpenTrial(usize, usize, u64) = button("open-trial", "", "Open a run of an experiment");

@@ -1,5 +1,6 @@
 //! The diagram of an experiment.
 
+use language::translated_with;
 use trials::{Chance, Point, Survey, Unit};
 
 use super::decision::PastChances;
@@ -58,7 +59,7 @@ impl Diagram {
         let x = |at: u64| (at - from) * SCALE / (until - from).max(1);
         let dot = |chance: &Chance| Dot {
             at: (x(at(chance)), chance.permille * SCALE / 1_000),
-            label: format!("{} s: {}", text::seconds(chance.moment.at), Unit::Share.show(chance.permille)),
+            label: tr!("{} s: {}", text::seconds(chance.moment.at), Unit::Share.show(chance.permille)),
             on_click: time::Command::GoTo(chance.moment).into(),
         };
         let dots: Vec<Dot> = known.iter().map(dot).collect();
@@ -71,17 +72,20 @@ impl Diagram {
             lines: vec![Polyline { name: decision.outcome.clone(), path, dots }],
             x_ticks: if until == from { Vec::new() } else { (0..=4).map(tick).collect() },
             y_ticks: [0, 1, 2].map(|half| (half * SCALE / 2, Unit::Share.show(half * 500))).into(),
-            axis_labels: ["time of the run".to_owned(), "chance".to_owned()],
-            hint: "Select a point to read its value. Click it to go there.",
+            axis_labels: [tr!("time of the run"), tr!("chance")],
+            hint: translatable("Select a point to read its value. Click it to go there."),
         }
     }
 }
 
-const OPEN_HINT: &str = "Select a point to read its value. Click it to open one of its runs.";
+const OPEN_HINT: &str = translatable("Select a point to read its value. Click it to open one of its runs.");
 
 /// For each time, the share of runs that took no longer (Figure 16).
 fn distributions(survey: &Survey) -> Diagram {
-    const MARKED_QUANTILES: [(u64, &str); 2] = [(500, "half"), (900, "90 %")];
+    const MARKED_QUANTILES: [(u64, &str); 2] = [
+        (500, translatable("{curve}: half of the runs within {time}")),
+        (900, translatable("{curve}: 90 % of the runs within {time}")),
+    ];
     let question = survey.question();
     let line = |(index, curve): (usize, &trials::Curve)| {
         let point = &curve.points[0];
@@ -93,16 +97,16 @@ fn distributions(survey: &Survey) -> Diagram {
             path.push((time_to_x(*value), (share - 1) * SCALE / count));
             path.push((time_to_x(*value), share * SCALE / count));
         }
-        let dot = |(share, name): (u64, &str)| {
+        let dot = |(share, label): (u64, &str)| {
             let value = point.quantile(share).filter(|value| *value < TIME_RANGE_US[1])?;
             Some(Dot {
                 at: (time_to_x(value), share * SCALE / 1_000),
-                label: format!("{}: {name} of the runs within {}", curve.name, question.unit().show(value)),
+                label: translated_with(label, &[&curve.label, &question.unit().show(value)]),
                 on_click: open(index, 0, point, share),
             })
         };
         Polyline {
-            name: curve.name.clone(),
+            name: curve.label.clone(),
             path,
             dots: MARKED_QUANTILES.into_iter().filter_map(dot).collect(),
         }
@@ -112,8 +116,8 @@ fn distributions(survey: &Survey) -> Diagram {
     Diagram {
         lines: survey.curves().iter().enumerate().map(line).collect(),
         x_ticks: x_ticks.into(),
-        y_ticks: vec![(0, "0".to_owned()), (SCALE / 2, "half".to_owned()), (SCALE, "all".to_owned())],
-        axis_labels: [question.measures().to_owned(), "runs".to_owned()],
+        y_ticks: vec![(0, "0".to_owned()), (SCALE / 2, tr!("half")), (SCALE, tr!("all"))],
+        axis_labels: [question.measures().to_owned(), tr!("runs")],
         hint: OPEN_HINT,
     }
 }
@@ -135,12 +139,12 @@ fn averages(survey: &Survey, varies: &str) -> Diagram {
             let (value, at) = (question.unit().show(average), question.place(point.at));
             Some(Dot {
                 at: (x(index), average * SCALE / max),
-                label: format!("{}, {varies} {at}: {value} {}", curve.name, question.measures()),
+                label: tr!("{}, {varies} {at}: {value} {}", curve.label, question.measures()),
                 on_click: open(number, index, point, 500),
             })
         };
         let dots: Vec<Dot> = curve.points.iter().enumerate().filter_map(dot).collect();
-        Polyline { name: curve.name.clone(), path: dots.iter().map(|dot| dot.at).collect(), dots }
+        Polyline { name: curve.label.clone(), path: dots.iter().map(|dot| dot.at).collect(), dots }
     };
     let x_ticks = survey.curves().first().into_iter().flat_map(|curve| &curve.points).enumerate();
     Diagram {
@@ -224,11 +228,11 @@ pub(super) fn Curves(CurvesProps { diagram, on }: &CurvesProps) -> Html {
     let choose = chosen.setter();
     let onpointerleave = move |_: PointerEvent| choose.set(None);
     html! {
-        <div class="curves" ref={node} tabindex="0" role="application" aria-label="Diagram: use the arrow keys to read its points, and Enter for the same as a click"
+        <div class="curves" ref={node} tabindex="0" role="application" aria-label={translated("Diagram: use the arrow keys to read its points, and Enter for the same as a click")}
             {onkeydown} {onpointerleave}>
             { draw(diagram, width.saturating_sub(LEFT + RIGHT).max(100), &chosen, on) }
             <p class="reading" aria-live="polite">
-                { selected_dot.map_or(diagram.hint, |dot| &dot.label) }
+                { selected_dot.map_or(translated(diagram.hint), |dot| &dot.label) }
             </p>
         </div>
     }
@@ -267,7 +271,7 @@ fn draw(diagram: &Diagram, width: u64, chosen: &ChosenPoint, on: &Callback<Comma
         }
     };
     html! {
-        <svg viewBox={size} role="img" aria-label={format!("{} and {}", diagram.axis_labels[0], diagram.axis_labels[1])}>
+        <svg viewBox={size} role="img" aria-label={language::list(&diagram.axis_labels)}>
             for (at, name) in diagram.x_ticks.iter() {
                 <line class="grid" x1={x(*at).to_string()} x2={x(*at).to_string()} y1={TOP.to_string()} y2={bottom.to_string()} />
                 if has_room(x(*at), name) {
@@ -293,7 +297,7 @@ fn draw(diagram: &Diagram, width: u64, chosen: &ChosenPoint, on: &Callback<Comma
 
 /// The width of a label in a wide font, with a gap to the next one.
 fn room_for(label: &str) -> u64 {
-    7 * label.chars().count() as u64 + 8
+    7 * language::width(label) as u64 + 8
 }
 
 /// The name of a curve, with a piece of its line.

@@ -24,8 +24,8 @@ pub struct PastChances {
 pub(crate) fn outcomes(player: &Player) -> Vec<(String, String)> {
     let world = player.world();
     let mut found = vec![match world.leader() {
-        Some(leader) => (format!("{leader} leads"), format!("{leader} leads")),
-        None => ("there is no leader".to_owned(), "not a leader".to_owned()),
+        Some(leader) => (tr!("{leader} leads"), format!("{leader} leads")),
+        None => (tr!("there is no leader"), "not a leader".to_owned()),
     }];
     // The latest entry that any server knows to be committed.
     let servers = world.hosts().iter().filter_map(Host::server).map(Server::state);
@@ -33,7 +33,7 @@ pub(crate) fn outcomes(player: &Player) -> Vec<(String, String)> {
     if let Some(entry) = latest.and_then(|state| state.log().entry(state.commit_index())) {
         let (index, term) = (entry.index, entry.term);
         found.push((
-            format!("entry {index} is safe on a majority"),
+            tr!("entry {index} is safe on a majority"),
             format!("majority entry {index} term {term}"),
         ));
     }
@@ -88,7 +88,7 @@ impl State {
 pub(super) fn run_up_to_here(player: &mut Player) -> Option<String> {
     let scenario = player.actions_as_scenario();
     if scenario.is_none() {
-        player.notify("The beginning of this run is no longer in memory. Start a new run".to_owned());
+        player.notify(tr!("The beginning of this run is no longer in memory. Start a new run"));
     }
     scenario
 }

@@ -1,7 +1,8 @@
 //! Long work, such as an experiment, done piece by piece.
 //!
 //! Requests and answers are text, so any instance of the program can answer one. `app::worker` sends it to a web worker
-//! (`www/worker.js`), or does the work on the page where there can't be a worker.
+//! (`www/worker.js`), or does the work on the page where there can't be a worker. A worker knows only English, so for
+//! another language the page repeats the one run that was found, and describes it itself.
 
 use std::cell::Cell;
 
@@ -9,7 +10,7 @@ use experiment::Experiment;
 use explore::{Bounds, Start};
 use raft::{Flaw, ServerId, ServerSet};
 use scenario::{Condition, Scenario};
-use swarm::{Hunt, Plan};
+use swarm::{Hunt, Plan, TrialFailure};
 use trials::{Chance, Past, Question, Survey};
 
 /// Works on a request until `is_late` returns true, but for at least one run. Returns the answer as text.
@@ -65,7 +66,8 @@ thread_local! {
 const MAX_STATES: usize = 1_000_000;
 
 /// Continues a search, or begins it: *more 120000 17 2 3* with the numbers of the servers that can be elected, *whole* or
-/// *large* with the same, *broken 812 9 1* with a counterexample in the next lines, or *not* with the reason.
+/// *large* with the same, *broken 812 9 1* with a counterexample in the next lines (its property, its moves
+/// and its story), or *not* with the reason.
 fn continue_exploring(request: &str, scenario: &str, limits: [u8; 3], is_late: impl Fn() -> bool) -> String {
     let known = CURRENT_SEARCH.take().filter(|(known, _)| known == request);
     let mut search = match known.map_or_else(|| start_exploring(scenario, limits), |(_, search)| Ok(search)) {
@@ -81,7 +83,10 @@ fn continue_exploring(request: &str, scenario: &str, limits: [u8; 3], is_late: i
     let elected: String = search.elected().iter().map(|server| format!(" {}", server.number())).collect();
     let found = format!("{} {}{elected}", search.states(), search.depth());
     match search.broken() {
-        Some(broken) => format!("broken {found}\n{}\n{}", broken.law, broken.story.join("\n")),
+        Some(broken) => {
+            let moves: Vec<String> = broken.moves.iter().map(u64::to_string).collect();
+            format!("broken {found}\n{}\n{}\n{}", broken.law, moves.join(" "), broken.story.join("\n"))
+        }
         None if search.is_over() => format!("whole {found}"),
         None if MAX_STATES <= search.states() => format!("large {found}"),
         None => {
@@ -114,6 +119,8 @@ pub struct Explored {
     pub elected: ServerSet,
     /// The result, if the search is over.
     pub end: Option<ExploreEnd>,
+    /// The moves of the counterexample, if there is one.
+    moves: Vec<u64>,
 }
 
 /// The result of an exhaustive search.
@@ -133,20 +140,39 @@ impl Explored {
     pub(crate) fn parse(answer: &str) -> Option<Explored> {
         let (first, rest) = first_line(answer);
         let (word, numbers) = first.split_once(' ')?;
-        let mut found = values(numbers);
+        let (mut found, mut moves) = (values(numbers), Vec::new());
         let end = match word {
             "more" => None,
             "whole" => Some(ExploreEnd::Safe),
             "large" => Some(ExploreEnd::TooMany),
             "broken" => {
-                let mut lines = rest.lines().map(str::to_owned);
-                Some(ExploreEnd::Broken(lines.next()?, lines.collect()))
+                let mut lines = rest.lines();
+                let law = lines.next()?.to_owned();
+                moves.extend(values(lines.next()?));
+                Some(ExploreEnd::Broken(law, lines.map(str::to_owned).collect()))
             }
             _ => Some(ExploreEnd::Impossible(numbers.to_owned())),
         };
         let (states, depth) = (found.next().unwrap_or(0), found.next().unwrap_or(0));
         let elected = found.filter_map(|number| Some(ServerId::new(u8::try_from(number).ok()?))).collect();
-        Some(Explored { states, depth, elected, end })
+        Some(Explored { states, depth, elected, end, moves })
+    }
+
+    /// Makes the sentences of the result again, in the reader's language.
+    pub(super) fn translate(&mut self, scenario: &str, limits: [u8; 3]) {
+        if language::tag() == "en" {
+            return;
+        }
+        let start = || start_exploring(scenario, limits);
+        let end = match &self.end {
+            Some(ExploreEnd::Broken(law, _)) => {
+                let story = start().ok().and_then(|search| search.retell(&self.moves));
+                story.map(|story| ExploreEnd::Broken(law.clone(), story))
+            }
+            Some(ExploreEnd::Impossible(_)) => start().err().map(ExploreEnd::Impossible),
+            _ => None,
+        };
+        self.end = end.or(self.end.take());
     }
 }
 
@@ -160,14 +186,13 @@ const MAX_REPLAYED_EVENTS: u64 = 1_000_000;
 fn search(flaw: Option<Flaw>, from: u64, is_late: impl Fn() -> bool) -> String {
     let mut events = 0;
     for seed in from.. {
-        let plan = flaw.map_or_else(|| Plan::new(seed), |flaw| Hunt { flaw }.plan_until_harm(seed));
-        let outcome = plan.run();
+        let outcome = plan(flaw, seed).run();
         events += outcome.events;
         if let Some(failure) = &outcome.failure {
             let replays = MAX_REPLAYED_EVENTS / outcome.events.max(1);
             let shrunk = outcome.shrink_within(u32::try_from(replays).unwrap_or(u32::MAX).max(50));
-            let scenario =
-                shrunk.scenario(&failure.told()).map_or(String::new(), |scenario| scenario.to_string());
+            let title = language::in_english(|| failure.told());
+            let scenario = shrunk.scenario(&title).map_or(String::new(), |scenario| scenario.to_string());
             return format!("found {} {}\n{scenario}", seed - from + 1, outcome.deeds.len());
         }
         if is_late() {
@@ -175,6 +200,15 @@ fn search(flaw: Option<Flaw>, from: u64, is_late: impl Fn() -> bool) -> String {
         }
     }
     String::new()
+}
+
+fn plan(flaw: Option<Flaw>, seed: u64) -> Plan {
+    flaw.map_or_else(|| Plan::new(seed), |flaw| Hunt { flaw }.plan_until_harm(seed))
+}
+
+/// How the run with this seed fails. None in English, where the title of its scenario says that.
+pub(super) fn failure_to_translate(flaw: Option<Flaw>, seed: u64) -> Option<TrialFailure> {
+    if language::tag() == "en" { None } else { plan(flaw, seed).run().failure }
 }
 
 /// The numbers in an answer.

@@ -2,6 +2,7 @@
 
 use raft::Flaw;
 use scenario::{Statement, flaw_does};
+use swarm::TrialFailure;
 use trials::{Chance, Question, Survey};
 
 use super::curves::{Curves, Diagram};
@@ -19,13 +20,13 @@ pub(super) fn experiments(cx: &FeatureContext<State>, on: &Callback<Command>) ->
     use experiments::Command::*;
     let state = cx.state;
     let questions =
-        Question::ALL.map(|question| (question.title().to_owned(), ChooseQuestion(question).into()));
+        Question::ALL.map(|question| (translated(question.title()).to_owned(), ChooseQuestion(question).into()));
     let survey = state.survey.as_ref().filter(|survey| 0 < survey.done());
     let (words, due) = announcement(cx);
     html! {
-        <div role="group" class="experiments" aria-label="Experiments" tabindex="0">
+        <div role="group" class="experiments" aria-label={translated("Experiments")} tabindex="0">
             <div class="unseen" role="status">{ aloud(words, due) }</div>
-            { menu("question", "Question", questions.into(), ChooseQuestion(state.question), on) }
+            { menu("question", translatable("Question"), questions.into(), ChooseQuestion(state.question), on) }
             <p>{ state.question.method() }</p>
             if let Some(survey) = survey {
                 <Curves diagram={Rc::new(Diagram::new(survey))} {on} />
@@ -33,7 +34,7 @@ pub(super) fn experiments(cx: &FeatureContext<State>, on: &Callback<Command>) ->
             <div class="acts">
                 { cx.view.visible_buttons([Measure, StopMeasuring, SaveCurves, SaveValues], on) }
                 if let Some(survey) = state.survey.as_ref().filter(|_| state.task == Some(Job::Measure)) {
-                    <progress value={survey.done().to_string()} max={survey.count().to_string()} aria-label="Runs" />
+                    <progress value={survey.done().to_string()} max={survey.count().to_string()} aria-label={translated("Runs")} />
                     <span>{ progress(state) }</span>
                 }
             </div>
@@ -54,10 +55,10 @@ fn announcement(cx: &FeatureContext<State>) -> (String, (Option<Job>, u64)) {
     let state = cx.state;
     let (prefix, result) = match state.latest {
         None => ("", String::new()),
-        Some(Job::Measure) => ("Measuring. ", progress(state)),
-        Some(Job::Search) => ("Searching. ", search_summary(cx)),
-        Some(Job::Decide) => ("Going back. ", decision_summary(cx)),
-        Some(Job::Explore) => ("Trying every order. ", exploration_summary(cx)),
+        Some(Job::Measure) => (translated("Measuring. "), progress(state)),
+        Some(Job::Search) => (translated("Searching. "), search_summary(cx)),
+        Some(Job::Decide) => (translated("Going back. "), decision_summary(cx)),
+        Some(Job::Explore) => (translated("Trying every order. "), exploration_summary(cx)),
     };
     let prefix = if state.task.is_some() { prefix } else { "" };
     (format!("{prefix}{result}"), (state.task, state.spent_ms / ANNOUNCEMENT_INTERVAL_MS))
@@ -68,40 +69,47 @@ fn progress(state: &State) -> String {
     let Some(survey) = &state.survey else { return String::new() };
     let (done, all) = (survey.done(), survey.count());
     if state.task != Some(Job::Measure) {
-        return format!("{} measured.", text::count(done, "run", "runs"));
+        return tr!("{} measured.", count_runs(done));
     }
     let left_ms = (state.spent_ms * (all - done)).checked_div(done);
-    let left = left_ms.map_or(String::new(), |ms| format!(", {} s left", ms.div_ceil(1_000)));
-    format!("{} of {} runs{left}", text::thousands(done), text::thousands(all))
+    let runs = tr!("{} of {} runs", text::thousands(done), text::thousands(all));
+    match left_ms {
+        Some(ms) => tr!("{runs}, {} s left", ms.div_ceil(1_000)),
+        None => runs,
+    }
+}
+
+fn count_runs(number: u64) -> String {
+    if number == 1 { tr!("1 run") } else { tr!("{} runs", text::thousands(number)) }
 }
 
 /// The progress or the result of the exhaustive search, in words.
 fn exploration_summary(cx: &FeatureContext<State>) -> String {
-    let Some((Explored { states, depth, elected, end }, from)) = cx.state.explored(cx.player) else {
+    let Some((Explored { states, depth, elected, end, .. }, from)) = cx.state.explored(cx.player) else {
         return String::new();
     };
     let now = cx.player.run.moment();
-    let here = if from == now { String::new() } else { format!("From {} s on: ", text::seconds(from.at)) };
-    let states = text::count(*states, "state", "states");
+    let here = if from == now { String::new() } else { tr!("From {} s on: ", text::seconds(from.at)) };
+    let states = if *states == 1 { tr!("1 state") } else { tr!("{} states", text::thousands(*states)) };
     let leaders = match elected.len() {
-        0 => "No server can be elected".to_owned(),
-        1 => format!("Only {} can be elected", language::in_english(|| text::servers(*elected))),
-        _ => format!("{} can be elected", language::in_english(|| text::servers(*elected))),
+        0 => tr!("No server can be elected"),
+        1 => tr!("Only {} can be elected", text::servers(*elected)),
+        _ => tr!("{} can be elected", text::servers(*elected)),
     };
     here + &match end {
-        None => format!("{states} so far, and no property breaks."),
+        None => tr!("{states} so far, and no property breaks."),
         Some(ExploreEnd::Safe) => {
-            format!(
+            tr!(
                 "{states}, up to {depth} steps away. Within these limits, no property can be broken. {leaders}."
             )
         }
-        Some(ExploreEnd::TooMany) => format!(
+        Some(ExploreEnd::TooMany) => tr!(
             "{states}, with all that are up to {depth} steps away. None of them breaks a property. Choose smaller numbers to visit the others, too."
         ),
         Some(ExploreEnd::Broken(law, story)) => {
-            format!("{law} can be broken in {} steps. The shortest example:", story.len())
+            tr!("{} can be broken in {} steps. The shortest example:", translated(law), story.len())
         }
-        Some(ExploreEnd::Impossible(why)) => format!("{}.", text::capitalize(why)),
+        Some(ExploreEnd::Impossible(why)) => tr!("{}.", text::capitalize(why)),
     }
 }
 
@@ -112,12 +120,12 @@ fn decision_summary(cx: &FeatureContext<State>) -> String {
     };
     let percent = |chance: Chance| chance.permille / 10;
     match decision.chances.step() {
-        Some([before, _]) if before.moment.events == 0 => format!(
+        Some([before, _]) if before.moment.events == 0 => tr!(
             "It was decided at the beginning, when the servers set their timers. Before that, the chance that {} was {} %.",
             decision.outcome,
             percent(before)
         ),
-        Some([before, after]) => format!(
+        Some([before, after]) => tr!(
             "At {} s, one event raised the chance that {} from {} % to {} %.",
             text::seconds(after.moment.at),
             decision.outcome,
@@ -125,24 +133,27 @@ fn decision_summary(cx: &FeatureContext<State>) -> String {
             percent(after)
         ),
         None if decision.chances.known().len() < 2 => String::new(),
-        None => "It was decided all the time.".to_owned(),
+        None => tr!("It was decided all the time."),
     }
 }
 
 /// The progress or the result of the search for a violation, in words.
 fn search_summary(cx: &FeatureContext<State>) -> String {
     let search = &cx.state.search;
-    let runs = text::count(search.runs, "run", "runs");
+    let runs = count_runs(search.runs);
     match &search.found {
         Some(found) => {
             let title = found.scenario.title.as_ref().map_or("", |title| title.as_str());
+            let failure = found.failure.as_ref().map_or_else(|| title.to_owned(), TrialFailure::told);
             let (before, now) = (found.actions, found.actions().count() as u64);
-            let shortened =
-                if now < before { format!(", then shortened from {before} to {now}") } else { String::new() };
-            format!("{title} Found after {runs}{shortened}.")
+            let effort = match now < before {
+                true => tr!("Found after {runs}, then shortened from {before} to {now}."),
+                false => tr!("Found after {runs}."),
+            };
+            [failure, effort].join(language::gap())
         }
         None if search.runs == 0 => String::new(),
-        None => format!("{runs} with {} events, and no violation.", text::thousands(search.events)),
+        None => tr!("{runs} with {} events, and no violation.", text::thousands(search.events)),
     }
 }
 
@@ -154,7 +165,7 @@ fn action_lines(found: &FoundRun) -> Vec<String> {
     let line = |statement: &Statement| statement.to_string().split_whitespace().collect::<Vec<_>>().join(" ");
     let mut action_lines: Vec<String> = found.actions().take(MAX_LISTED_ACTIONS).map(line).collect();
     let more = found.actions().count() - action_lines.len();
-    action_lines.extend((0 < more).then(|| format!("… and {more} more")));
+    action_lines.extend((0 < more).then(|| tr!("… and {more} more")));
     action_lines
 }
 
@@ -188,10 +199,10 @@ fn trace_back(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let chosen = ChooseOutcome(cx.state.outcome.min(outcomes.len() - 1));
     html! {
         <section>
-            <h2>{ "When was it decided?" }</h2>
-            <p>{ "Goes back to earlier moments, and replays from each one two hundred times, with new random timeouts and delays." }</p>
+            <h2>{ translated("When was it decided?") }</h2>
+            <p>{ translated("Goes back to earlier moments, and replays from each one two hundred times, with new random timeouts and delays.") }</p>
             <div class="acts">
-                { menu("outcome", "Outcome", outcomes, chosen, on) }
+                { menu("outcome", translatable("Outcome"), outcomes, chosen, on) }
                 { cx.view.visible_buttons([Decide, StopDeciding, ToDecision], on) }
             </div>
             if let Some(decision) = cx.state.decision_here(cx.player) {
@@ -203,19 +214,19 @@ fn trace_back(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
 }
 
 /// The name and the maximum of each limit of the exhaustive search.
-const LIMITS: [(&str, u8); 3] = [("timeouts", 4), ("requests", 3), ("crashes", 3)];
+const LIMITS: [(&str, u8); 3] = [(translatable("timeouts"), 4), (translatable("requests"), 3), (translatable("crashes"), 3)];
 
 fn explore(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use experiments::Command::{Explore, SetLimit, StopExploring};
     let limit = |(index, (name, max)): (usize, (&'static str, u8))| {
         let items = (0..=max).map(|count| (count.to_string(), SetLimit(index, count).into()));
         let chosen = SetLimit(index, cx.state.limits()[index]);
-        html! { <>{ menu(name, name, items.collect(), chosen, on) }<span>{ name }</span></> }
+        html! { <>{ menu(name, name, items.collect(), chosen, on) }<span>{ translated(name) }</span></> }
     };
     html! {
         <section>
-            <h2>{ "What can happen from here?" }</h2>
-            <p>{ "Tries every order of events from this moment on, with messages lost, late or doubled. More servers and larger numbers take much longer." }</p>
+            <h2>{ translated("What can happen from here?") }</h2>
+            <p>{ translated("Tries every order of events from this moment on, with messages lost, late or doubled. More servers and larger numbers take much longer.") }</p>
             <div class="acts">
                 { for LIMITS.into_iter().enumerate().map(limit) }
                 { cx.view.visible_buttons([Explore, StopExploring], on) }
@@ -230,20 +241,20 @@ fn explore(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
 
 fn search(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use experiments::Command::{ChooseFlaw, Search, StartFaults, StopFaults, StopSearch, WatchFound};
-    let name = |flaw: Option<Flaw>| flaw.map_or("none", Flaw::name).replace('-', " ");
+    let name = |flaw: Option<Flaw>| flaw.map_or(translated("none"), Flaw::name).replace('-', " ");
     let flaws = [None].into_iter().chain(Flaw::ALL.map(Some));
     let flaws = flaws.map(|flaw| (name(flaw), ChooseFlaw(flaw).into()));
     html! {
         <section>
-            <h2>{ "Break it" }</h2>
-            <p>{ "Tests other clusters, with random faults, until a guarantee breaks. Choose a flaw to add a bug. Without one, nothing should ever break." }</p>
+            <h2>{ translated("Break it") }</h2>
+            <p>{ translated("Tests other clusters, with random faults, until a guarantee breaks. Choose a flaw to add a bug. Without one, nothing should ever break.") }</p>
             <div class="acts">
-                <span>{ "Flaw" }</span>
-                { menu("suspect", "Flaw", flaws.collect(), ChooseFlaw(cx.state.flaw), on) }
+                <span>{ translated("Flaw") }</span>
+                { menu("suspect", translatable("Flaw"), flaws.collect(), ChooseFlaw(cx.state.flaw), on) }
                 { cx.view.visible_buttons([Search, StopSearch, WatchFound, StartFaults, StopFaults], on) }
             </div>
             if let Some(flaw) = cx.state.flaw {
-                <p>{ text::capitalize(flaw_does(flaw)) }{ "." }</p>
+                <p>{ tr!("{}.", text::capitalize(translated(flaw_does(flaw)))) }</p>
             }
             <p>{ search_summary(cx) }</p>
             if let Some(found) = &cx.state.search.found {

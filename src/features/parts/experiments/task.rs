@@ -4,7 +4,7 @@ use player::{Place, Spotlight};
 use raft::{Flaw, Flaws};
 use scenario::{Scenario, Statement};
 use sim::BranchId;
-use swarm::Trouble;
+use swarm::{TrialFailure, Trouble};
 use trials::{Chance, Question, Survey, cluster_of};
 
 use super::decision::{PastChances, run_up_to_here};
@@ -51,6 +51,8 @@ pub struct FoundRun {
     pub scenario: Scenario,
     /// The number of actions before it was shortened.
     pub actions: u64,
+    /// How it fails, if the reader needs that in another language than the scenario's title has.
+    pub failure: Option<TrialFailure>,
 }
 
 impl FoundRun {
@@ -230,7 +232,9 @@ impl State {
                     return Some(Job::Search);
                 }
                 let scenario = Scenario::parse(scenario).ok();
-                self.search.found = scenario.map(|scenario| FoundRun { scenario, actions: number });
+                // The seeds count from 1.
+                let failure = job::failure_to_translate(self.flaw, self.search.runs);
+                self.search.found = scenario.map(|scenario| FoundRun { scenario, actions: number, failure });
                 None
             }
         }
@@ -240,6 +244,7 @@ impl State {
     fn record_exploration(&mut self, mut explored: Explored) -> bool {
         let Some(exploration_start) = &mut self.exploration_start else { return false };
         let limits = exploration_start.limits;
+        explored.translate(&exploration_start.scenario, limits);
         let larger = DEFAULT_LIMITS.iter().skip_while(|known| **known != limits).nth(1);
         let is_late = MAX_EXPLORE_MS <= self.spent_ms;
         let continues = match (&explored.end, larger) {

@@ -177,6 +177,26 @@ fn the_first_click_breaks_a_property_if_a_flaw_is_on() {
 }
 
 #[test]
+fn what_an_english_worker_finds_is_told_in_the_language_of_the_page() {
+    use experiments::Command::{Answered, ChooseFlaw, Explore, Search};
+    let mut page = after(3, 200);
+    page.act(sim::Action::Set(sim::Setting::Flaw(Flaw::VoteTwice, true)));
+    language::install_texts(&[("\x10 crashes and restarts", "\x10 崩溃并重启"), ("\x10 is broken", "\x10被破坏")]);
+    for command in [Explore, ChooseFlaw(Some(Flaw::VoteTwice)), Search] {
+        let mut effects = Vec::new();
+        page.update(command, &mut effects);
+        while let Some(SideEffect::Request(request, text)) = effects.pop() {
+            let answer = language::in_english(|| work(&text, || true));
+            page.update(Answered(request, answer, 10), &mut effects);
+        }
+    }
+    let explored = format!("{:?}", page.state::<experiments::State>().explored(&page.player));
+    assert!(explored.contains("崩溃并重启"), "{explored}");
+    let found = search_summary(&page.view_context().for_feature());
+    assert!(found.contains("被破坏"), "{found}");
+}
+
+#[test]
 fn a_search_of_a_large_cluster_ends_with_what_is_certain() {
     let mut page = after(9, 300);
     act_within(&mut page, experiments::Command::Explore, 1_000);
