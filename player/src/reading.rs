@@ -74,6 +74,8 @@ pub(crate) struct OpenScenario {
     pub(crate) lacks_annotations: bool,
     /// Whether it is a practice question.
     pub(crate) practice: Option<Practice>,
+    /// For a practice question, the session's line `practice KIND LEVEL SEED`, from which it can be written in any language.
+    pub(crate) recipe: Option<String>,
     /// Its questions that came back, if it was opened for them.
     pub(crate) reviewed: Vec<ReviewItem>,
     /// The student whose variant it is.

@@ -35,6 +35,7 @@ impl Player {
         view.extend(self.asked.map(line_of));
         view.extend(self.is_playing().then(|| "plays".to_owned()));
         view.extend(self.lesson().map(|name| format!("lesson {name}")));
+        view.extend(self.reading.opened.as_ref().and_then(|opened| opened.recipe.clone()));
         view.extend(self.current_stop().map(|step| format!("step {step}")));
         view.extend(self.is_presenting.then(|| "presents".to_owned()));
         view.extend((self.scene != Scene::Frame).then(|| format!("scene {}", self.scene.name())));
@@ -80,6 +81,11 @@ impl Player {
                 ("note", note) if !source.is_restore() => {
                     let note: String = note.chars().take(MAX_NOTE_LENGTH).collect();
                     self.show_sender_note(format!("The sender writes: “{note}”"));
+                }
+                ("practice", _) => {
+                    if let Some(opened) = &mut self.reading.opened {
+                        opened.recipe = Some(line.clone());
+                    }
                 }
                 _ if !source.is_restore() && !has_scene => {}
                 ("lesson", name) => self.recognize_lesson(name),

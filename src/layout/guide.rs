@@ -7,7 +7,6 @@ use crate::features::lesson::review::due;
 use crate::features::lesson::step::{self, OFF_COURSE, StepText, flaws, has_words, is_led, live, said};
 use crate::features::lesson::{class, question, task};
 use crate::features::prelude::*;
-use crate::features::shared::draw::english;
 use crate::features::stage::{plain, state, toolbar};
 use crate::ui::{aloud, memo};
 use crate::words::Looks;
@@ -110,7 +109,7 @@ fn sentence(cx: &ViewContext, is_plain: bool) -> Html {
     let is_new = prompt(player) == Prompt::Step && (player.is_at_step() || player.sentence().is_none());
     html! {
         <div class="lesson" role="group" aria-labelledby="sentence" tabindex="-1">
-            <div id="sentence" lang={english(prompt(player) != Prompt::Event && player.practice().is_some())} aria-live={if is_new { live(player) } else { "off" }}>
+            <div id="sentence" aria-live={if is_new { live(player) } else { "off" }}>
                 if is_plain {
                     <p class="sentence" data-sentence="" aria-atomic="true">{ looks.text(&text) }</p>
                 } else {

@@ -7,6 +7,7 @@
 //! | `translated("Next")` | a text without holes, as a `&str` |
 //! | `translatable("Next")`, and `translated(label)` or [`translated_with`] where it is shown | a text in a table |
 //! | [`lesson_line`] | a text from a scenario |
+//! | [`provide_line`] | a text in a scenario that the program writes |
 //!
 //! # Invariants
 //!
@@ -18,11 +19,13 @@
 extern crate self as language;
 
 mod catalog;
+mod provided;
 mod script;
 
 use std::fmt::{Display, Write};
 
 pub use catalog::{extend, in_english, install, install_texts, tag};
+pub use provided::provide_line;
 pub use script::{is_wide, width, words};
 pub use tr::tr;
 
@@ -96,7 +99,7 @@ pub fn lesson_line(line: &str) -> String {
         Some(translation) => {
             translation.chars().map(|character| server(character).unwrap_or(character)).collect()
         }
-        None => line.to_owned(),
+        None => provided::find(line).unwrap_or_else(|| line.to_owned()),
     }
 }
 

@@ -15,6 +15,7 @@ mod snapshots;
 #[cfg(test)]
 mod tests;
 
+use language::{in_english, provide_line, translatable, translated};
 use raft::Dice;
 use script::{Script, add};
 
@@ -64,10 +65,10 @@ impl Practice {
         ["win", "safe", "commit", "value", "read", "retry", "membership", "snapshot", "disk"][self as usize]
     }
 
-    /// The title of its questions.
+    /// The title of its questions, in English.
     #[must_use]
     pub fn title(self) -> &'static str {
-        match self {
+        translatable(match self {
             Practice::Win => "Who could win?",
             Practice::Safe => "Which entries are safe?",
             Practice::Commit => "How far does the leader commit?",
@@ -77,20 +78,28 @@ impl Practice {
             Practice::Membership => "Which majority counts?",
             Practice::Snapshot => "What does the snapshot do?",
             Practice::Disk => "What if it isn't on disk?",
-        }
+        })
     }
 
-    /// A question, as a scenario. Higher levels have more servers, a longer history and more situations.
+    /// A question, as an English scenario. Higher levels have more servers, a longer history and more situations.
     #[must_use]
     pub fn question(self, level: u64, seed: u64) -> String {
-        self.script(level, seed).text
+        in_english(|| self.script(level, seed).text)
+    }
+
+    /// Makes [`language::lesson_line`] translate the lines of a question.
+    pub fn translate(self, level: u64, seed: u64) {
+        let english = Script { text: self.question(level, seed), answers: Vec::new() };
+        for (line, translation) in english.prose().zip(self.script(level, seed).prose()) {
+            provide_line(line, translation);
+        }
     }
 
     fn script(self, level: u64, seed: u64) -> Script {
         let mut dice = Dice::keyed(seed, &[self as u64, level]);
         let servers = [3, 5, 5, 7, 7][level.min(Practice::HARDEST) as usize];
         let mut text = Script::default();
-        add!(text, "title {}\nservers {servers}\nseed {}", self.title(), dice.below(1_000_000));
+        add!(text, "title {}\nservers {servers}\nseed {}", translated(self.title()), dice.below(1_000_000));
         let write = match self {
             Practice::Win => elections::win,
             Practice::Safe => elections::safe,

@@ -19,15 +19,34 @@ impl Player {
         self.open_practice(practice, Vec::new());
     }
 
+    /// Translates the practice question of a session that was opened, if it has one.
+    pub fn translate_practice(&self) {
+        let recipe = self.reading.opened.as_ref().and_then(|opened| opened.recipe.as_deref());
+        let words: Vec<&str> = recipe.unwrap_or_default().split(' ').collect();
+        if let [_, name, level, seed] = words[..]
+            && let Some(practice) = Practice::ALL.into_iter().find(|kind| kind.name() == name)
+            && let (Ok(level), Ok(seed)) = (level.parse(), seed.parse())
+        {
+            practice.translate(level, seed);
+        }
+    }
+
     pub(super) fn open_practice(&mut self, practice: Practice, reviewed: Vec<ReviewItem>) {
         // The start page has the same seed every day.
         let seed =
             Dice::keyed(self.world().setup().seed ^ u64::from(self.progress.reviews.today), &[self.runs])
                 .roll();
-        let text = practice.question(self.lesson.levels[practice as usize], seed);
+        let level = self.lesson.levels[practice as usize];
+        let text = practice.question(level, seed);
+        practice.translate(level, seed);
         let scenario = Scenario::parse(&text).expect("a test parses such questions");
-        let opened =
-            OpenScenario { text: text.into(), practice: Some(practice), reviewed, ..OpenScenario::default() };
+        let opened = OpenScenario {
+            text: text.into(),
+            practice: Some(practice),
+            recipe: Some(format!("practice {} {level} {seed}", practice.name())),
+            reviewed,
+            ..OpenScenario::default()
+        };
         self.begin_scenario(scenario, Some(opened));
         self.enter_frame(true);
     }

@@ -9,7 +9,7 @@ use sim::Operation;
 
 use crate::features::lesson;
 use crate::features::prelude::*;
-use crate::features::shared::draw::{english, field};
+use crate::features::shared::draw::field;
 use crate::ui::source;
 use crate::words::Looks;
 
@@ -113,7 +113,7 @@ pub(crate) fn try_it(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> O
 pub(crate) fn explained(player: &Player, quiz: &Quiz) -> Html {
     html! {
         <>
-            <p class="asked" lang={english(player.practice().is_some())} aria-atomic="true">{ Looks::of(player.world()).text(&lesson_line(quiz.question.text.as_str())) }</p>
+            <p class="asked" aria-atomic="true">{ Looks::of(player.world()).text(&lesson_line(quiz.question.text.as_str())) }</p>
             if quiz.stage != QuizStage::Open {
                 { graded(player, quiz) }
             }

@@ -8,15 +8,21 @@ use crate::features::prelude::*;
 #[derive(Default)]
 pub struct State;
 
-impl Feature for State {}
+impl Feature for State {
+    fn on_event(&mut self, event: &PlayerEvent, player: &mut Player, _: &mut Screen) {
+        if let PlayerEvent::Reopened(..) = event {
+            player.translate_practice();
+        }
+    }
+}
 
 commands! {
     "scenario", "Lessons" {
         /// Ask the questions of a finished lesson again.
-        AskAgain = button("ask-again", translatable("Ask me again"), translatable("Ask me again"))
-            .help(translatable("Repeat a question with other servers")).always();
+        AskAgain = button("ask-again", "Ask me again", "Ask me again")
+            .help("Repeat a question with other servers").always();
         /// Ask the next question that is due.
-        Review = button("review", translatable("Next question"), translatable("Answer earlier questions again")).always();
+        Review = button("review", "Next question", "Answer earlier questions again").always();
         /// Ask a question about a new cluster.
         Practice(Practice) = button("practice", "", "Answer a question about a new cluster").always();
     }

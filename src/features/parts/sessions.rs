@@ -26,6 +26,10 @@ impl CommandHandler<State> for Command {
             false => cx.screen.allowed.needs_for_text(text),
         };
         needs.extend(Player::lesson_in_session(text).map(Need::Lesson));
+        // Only the part that has written a practice question can translate it.
+        if language::tag() != "en" && text.lines().any(|line| line.starts_with("practice ")) {
+            needs.push(Need::Part(Part::Practice));
+        }
         needs
     }
 

@@ -123,7 +123,7 @@ impl Route {
         match self {
             Route::Library(page) => page.title(),
             Route::Lesson(lesson) => lesson_line(lesson.title()),
-            Route::Practice(practice) => practice.title().to_owned(),
+            Route::Practice(practice) => translated(practice.title()).to_owned(),
             Route::Tool(tab) => translated(tab.entry().control.name).to_owned(),
             _ => translated(self.named().1).to_owned(),
         }

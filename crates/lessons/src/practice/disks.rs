@@ -1,9 +1,10 @@
 //! Only what is on disk counts for a commit, and survives a crash (Figure 2).
 
+use language::{gap, tr, translated};
 use raft::Dice;
 
 use super::script::{
-    LONG_TIMEOUTS, Script, add, ask, below, copies, names, on_majority, pick, reply, servers_where,
+    LONG_TIMEOUTS, Script, add, below, copies, names, on_majority, pick, servers_where,
 };
 
 /// What the question asks, in the order in which the levels add it.
@@ -66,92 +67,80 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
             format_args!("request C{entry} S{s} set x {}", 1 + below(dice, 9)),
         );
     }
-    let disk = |server: &usize| {
-        let is = if *server == stuck[0] { " disk is stuck" } else { "" };
-        format!("S{}'s{is} after entry {}", server + 1, saved[*server])
+    let ends: Vec<(usize, usize)> = stuck.iter().map(|server| (server + 1, saved[*server])).collect();
+    let disks = match ends[..] {
+        [(a, i)] => tr!("S{a}'s disk is stuck after entry {i}."),
+        [(a, i), (b, j)] => tr!("S{a}'s disk is stuck after entry {i} and S{b}'s after entry {j}."),
+        [(a, i), (b, j), (c, k)] => {
+            tr!("S{a}'s disk is stuck after entry {i}, S{b}'s after entry {j} and S{c}'s after entry {k}.")
+        }
+        _ => unreachable!("one to three disks are stuck"),
     };
-    let disks = formats::list(&stuck.iter().map(disk).collect::<Vec<_>>());
     let next = match asked {
-        Commit => "All other writes have finished.".to_owned(),
-        Wiped => format!("Now all servers lose power, and S{s}'s disk is erased."),
-        _ => "Now all servers lose power.".to_owned(),
+        Commit => tr!("All other writes have finished."),
+        Wiped => tr!("Now all servers lose power, and S{s}'s disk is erased."),
+        _ => tr!("Now all servers lose power."),
     };
-    add!(text, "wait 30ms\nsay {disks}. {next}\nexpect S{s} leads and {} log {last}", names(&stuck));
+    add!(text, "wait 30ms");
+    text.say(&[disks, next].join(gap()));
+    add!(text, "expect S{s} leads and {} log {last}", names(&stuck));
 
     let (answer, agreed) = (solve(&saved), on_majority(&saved, &all));
     if asked == Commit {
-        let on = |entry| format!("Entry {entry} is on {} of {servers} disks", copies(&saved, &all, entry));
-        ask!(text, answer, "What is S{s}'s last committed entry?");
-        add!(text, "reply other: S{s} commits up to the last entry that is on a majority of the disks.");
+        let on = |entry: usize| tr!("Entry {entry} is on {} of {servers} disks", copies(&saved, &all, entry));
+        text.ask(&answer, &tr!("What is S{s}'s last committed entry?"));
+        text.reply_to_others(&tr!("S{s} commits up to the last entry that is on a majority of the disks."));
         for entry in 1..agreed {
-            reply!(text, entry, "{}, and that's enough.", on(agreed));
+            text.reply(&entry, &tr!("{}, and that's enough.", on(agreed)));
         }
         for entry in agreed..=last {
-            reply!(text, entry, "{}, and it takes {majority}. Copies in memory don't count.", on(entry));
+            text.reply(&entry, &tr!("{}, and it takes {majority}. Copies in memory don't count.", on(entry)));
         }
-        reply!(text, 0, "S{s} doesn't wait for every disk. A majority is enough.");
-        add!(
-            text,
-            "decide S{s} commit\nsay A follower confirms an entry only when it's on disk. {}, so it's committed.",
-            on(agreed)
-        );
+        text.reply(&0, &tr!("S{s} doesn't wait for every disk. A majority is enough."));
+        add!(text, "decide S{s} commit");
+        text.say(&tr!("A follower confirms an entry only when it's on disk. {}, so it's committed.", on(agreed)));
         add!(text, "expect S{s} commit {agreed}");
         for server in servers_where(servers, &|server| server != leader) {
             add!(text, "expect S{s} match S{} {}", server + 1, saved[server]);
         }
         return;
     }
-    let forgets = "A crash erases memory, so a stuck server loses the entries that its disk hasn't written.";
+    let forgets = translated("A crash erases memory, so a stuck server loses the entries that its disk hasn't written.");
     let (decision, why) = if asked == Copies {
         let count = copies(&saved, &all, entry);
-        ask!(text, answer, "How many servers will have entry {entry} when they restart?");
-        add!(text, "reply other: A server has the entry after a restart only if its disk had written it.");
+        text.ask(&answer, &tr!("How many servers will have entry {entry} when they restart?"));
+        text.reply_to_others(translated("A server has the entry after a restart only if its disk had written it."));
         for wrong in 0..=servers {
             let why = if wrong < count {
-                "An entry that is on disk survives a crash, whether or not it's committed."
+                translated("An entry that is on disk survives a crash, whether or not it's committed.")
             } else if wrong <= copies(&memory, &all, entry) {
                 forgets
             } else {
-                "Not that many servers have received this entry."
+                translated("Not that many servers have received this entry.")
             };
-            reply!(text, wrong, "{why}");
+            text.reply(&wrong, why);
         }
         (
             format!("how many servers log >= {entry}"),
-            format!("Entry {entry} was on {count} of {servers} disks."),
+            tr!("Entry {entry} was on {count} of {servers} disks."),
         )
     } else {
-        ask!(
-            text,
-            answer,
-            "They restart, and all links work again. Which servers could win the next election?"
-        );
-        add!(
-            text,
-            "reply other: Only the disks count. A candidate needs a majority of the servers to have no more entries on disk than it has."
-        );
-        reply!(
-            text,
-            solve(&memory),
-            "{}",
-            if asked == Wiped {
-                "Compare what is on the disks, not in memory. An erased disk has no entries at all."
-            } else {
-                forgets
-            }
-        );
+        text.ask(&answer, translated("They restart, and all links work again. Which servers could win the next election?"));
+        text.reply_to_others(translated("Only the disks count. A candidate needs a majority of the servers to have no more entries on disk than it has."));
+        let in_memory = if asked == Wiped {
+            translated("Compare what is on the disks, not in memory. An erased disk has no entries at all.")
+        } else {
+            forgets
+        };
+        text.reply(&solve(&memory), in_memory);
         let longest = servers_where(servers, &|server| copies(&saved, &all, saved[server] + 1) == 0);
         for wrong in [&longest[..], &[]] {
-            reply!(
-                text,
-                names(wrong),
-                "A candidate needs {majority} of {servers} votes, not the best log. Entry {agreed} is enough for that."
-            );
+            text.reply(&names(wrong), &tr!("A candidate needs {majority} of {servers} votes, not the best log. Entry {agreed} is enough for that."));
         }
-        reply!(text, names(&all), "A server doesn't vote for a candidate whose log is shorter than its own.");
+        text.reply(&names(&all), translated("A server doesn't vote for a candidate whose log is shorter than its own."));
         (
             "which servers could win".to_owned(),
-            format!(
+            tr!(
                 "A candidate needs {majority} of {servers} votes, and gets them only if it has entry {agreed}."
             ),
         )
@@ -160,6 +149,7 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
     if asked == Wiped {
         add!(text, "wipe S{s}");
     }
-    add!(text, "restart all\ndecide {decision}\nsay Each server has only what was on its disk. {why}");
+    add!(text, "restart all\ndecide {decision}");
+    text.say(&tr!("Each server has only what was on its disk. {why}"));
     text.expect_copies(&saved, &all, last);
 }

@@ -1,9 +1,10 @@
 //! Which servers count while the membership changes (§6, thesis chapter 4).
 
+use language::{gap, tr, translated};
 use raft::Dice;
 
 use super::script::{
-    LONG_TIMEOUTS, Script, add, ask, below, copies, list, names, on_majority, pick, reply, servers_where,
+    LONG_TIMEOUTS, Script, add, below, copies, list, names, on_majority, pick, servers_where,
 };
 
 pub(super) fn change(text: &mut Script, servers: usize, level: u64, dice: &mut Dice) {
@@ -30,14 +31,18 @@ pub(super) fn change(text: &mut Script, servers: usize, level: u64, dice: &mut D
         joining.contains(&server) || old.contains(&server) && !leaving.contains(&server)
     });
     let (j, l) = (list(&joining), list(&leaving));
-    let (action, change) = match situation {
-        0 => (format!("add {j}"), format!("makes {j} a voter")),
-        2 => (format!("demote {l}"), format!("makes {l} a learner")),
-        1 | 3 => (format!("remove {l}"), format!("removes {l} from the cluster")),
-        _ => (
-            format!("replace {}", names(&new)),
-            format!("is a joint configuration in which they replace {l}"),
-        ),
+    let action = match situation {
+        0 => format!("add {}", names(&joining)),
+        2 => format!("demote {}", names(&leaving)),
+        1 | 3 => format!("remove {}", names(&leaving)),
+        _ => format!("replace {}", names(&new)),
+    };
+    let change = match situation {
+        0 if count == 1 => tr!("{j} was a learner, and entry {last} makes {j} a voter."),
+        0 => tr!("{} were learners, and entry {last} makes {j} a voter.", list(&learners)),
+        2 => tr!("Entry {last} makes {l} a learner."),
+        1 | 3 => tr!("Entry {last} removes {l} from the cluster."),
+        _ => tr!("{j} were learners, and entry {last} is a joint configuration in which they replace {l}."),
     };
 
     // The change must matter: counting one configuration or all servers gives another answer.
@@ -71,12 +76,7 @@ pub(super) fn change(text: &mut Script, servers: usize, level: u64, dice: &mut D
         );
     }
     text.replicate(leader, &lengths, last, format_args!("{action}"));
-    let begin = match count {
-        0 => "Entry".to_owned(),
-        1 => format!("{j} was a learner, and entry"),
-        _ => format!("{} were learners, and entry", list(&learners)),
-    };
-    add!(text, "say {begin} {last} {change}. The replies to S{s} are delayed.");
+    text.say(&[change, tr!("The replies to S{s} are delayed.")].join(gap()));
     add!(text, "expect S{s} commit 1 and {}joint", if is_joint { "" } else { "not " });
     if !is_joint {
         add!(text, "expect voters {}", names(&new));
@@ -85,36 +85,26 @@ pub(super) fn change(text: &mut Script, servers: usize, level: u64, dice: &mut D
         text.expect_copies(&lengths, group, last);
     }
 
-    let on = |entry, group: &[usize], age| {
-        format!("{} of the {} {age} voters", copies(&lengths, group, entry), group.len())
-    };
+    let on_old = |entry: usize| tr!("{} of the {} old voters", copies(&lengths, &old, entry), old.len());
+    let on_new = |entry: usize| tr!("{} of the {} new voters", copies(&lengths, &new, entry), new.len());
     let (rule, enough) = if is_joint {
         (
-            "It takes a majority of each configuration.",
-            format!("{} and {}", on(answer, &old, "old"), on(answer, &new, "new")),
+            translated("It takes a majority of each configuration."),
+            language::list(&[on_old(answer), on_new(answer)]),
         )
     } else if situation == 3 {
-        ("A leader that removes itself doesn't count itself.", on(answer, &new, "new"))
+        (translated("A leader that removes itself doesn't count itself."), on_new(answer))
     } else {
-        ("A configuration counts as soon as it's in the log.", on(answer, &new, "new"))
+        (translated("A configuration counts as soon as it's in the log."), on_new(answer))
     };
-    ask!(text, answer, "What will be S{s}'s last committed entry when all replies have arrived?");
-    add!(
-        text,
-        "reply other: S{s} commits up to the last entry that is on a majority of each configuration that counts."
-    );
+    text.ask(&answer, &tr!("What will be S{s}'s last committed entry when all replies have arrived?"));
+    text.reply_to_others(&tr!("S{s} commits up to the last entry that is on a majority of each configuration that counts."));
     for entry in 1..=last {
         if entry < answer {
-            reply!(text, entry, "Entry {answer} is on {enough}, and that's enough.");
+            text.reply(&entry, &tr!("Entry {answer} is on {enough}, and that's enough."));
         } else {
-            let (group, age) =
-                if entry <= on_majority(&lengths, &new) { (&old, "old") } else { (&new, "new") };
-            reply!(
-                text,
-                entry,
-                "{rule} Entry {entry} is on {}, and that's no majority.",
-                on(entry, group, age)
-            );
+            let too_few = if entry <= on_majority(&lengths, &new) { on_old(entry) } else { on_new(entry) };
+            text.reply(&entry, &tr!("{rule} Entry {entry} is on {too_few}, and that's no majority."));
         }
     }
     // Otherwise, the leader could go on to commit the entry that ends a joint configuration.
@@ -122,6 +112,6 @@ pub(super) fn change(text: &mut Script, servers: usize, level: u64, dice: &mut D
         text,
         "intercept off\nintercept drop from S{s} AppendEntries\nrelease all\nwait 50ms\ndecide S{s} commit"
     );
-    add!(text, "say {rule} Entry {answer} is on {enough}, so it's committed.");
+    text.say(&tr!("{rule} Entry {answer} is on {enough}, so it's committed."));
     add!(text, "expect S{s} commit {answer} and no violation");
 }

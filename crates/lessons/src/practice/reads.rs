@@ -1,8 +1,9 @@
 //! What a read returns while the network is split (§8, thesis 6.4).
 
+use language::{gap, tr, translated};
 use raft::Dice;
 
-use super::script::{LONG_TIMEOUTS, Script, add, ask, below, list, names, pick, reply, servers_where};
+use super::script::{LONG_TIMEOUTS, Script, add, below, list, names, pick, servers_where};
 
 /// What has happened since the split, in the order in which the levels add it.
 #[derive(Clone, Copy, PartialEq)]
@@ -51,9 +52,12 @@ pub(super) fn read(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
         add!(text, "request C3 S{n} set x {third}");
     }
     add!(text, "wait 150ms");
-    let lease = if since == Lease { " The leader still has a lease for reads." } else { "" };
     let smaller = if since == Majority { &far } else { &near };
-    add!(text, "say The network is split: {} can't reach the other servers.{lease}", list(smaller));
+    let mut split = vec![tr!("The network is split: {} can't reach the other servers.", list(smaller))];
+    if since == Lease {
+        split.push(tr!("The leader still has a lease for reads."));
+    }
+    text.say(&split.join(gap()));
     add!(text, "expect {} log 2 and {} term {}", names(&near), names(&far), 1 + u8::from(has_new));
 
     // At first, clients only ask leaders.
@@ -62,16 +66,16 @@ pub(super) fn read(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
     let (a, s, side) = if is_new { (asked + 1, n, size) } else { (asked + 1, o, near.len()) };
     let (value, why) = match since {
         Lease => {
-            (Some(first), format!("S{s} answers alone, because no other server can lead during its lease."))
+            (Some(first), tr!("S{s} answers alone, because no other server can lead during its lease."))
         }
         _ if side < majority => (
             None,
-            format!(
+            tr!(
                 "S{s} can't confirm that it still leads: it takes {majority} of {servers} servers, and its side has {side}."
             ),
         ),
         Election => {
-            (None, format!("S{s} can't be sure what is committed until it commits an entry of term 2."))
+            (None, tr!("S{s} can't be sure what is committed until it commits an entry of term 2."))
         }
         _ => (
             Some(if since == Majority {
@@ -81,41 +85,31 @@ pub(super) fn read(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
             } else {
                 first
             }),
-            format!("S{s} confirms that it still leads: its side has {side} of {servers} servers."),
+            tr!("S{s} confirms that it still leads: its side has {side} of {servers} servers."),
         ),
     };
     let answer = value.map_or("none".to_owned(), |value| value.to_string());
-    ask!(text, answer, "A client asks S{a} for x. Which value does it get within 300 ms, if any?");
-    add!(
-        text,
-        "reply other: A read returns only the latest committed value of x, and only if the leader can be sure of it."
-    );
-    reply!(text, "none", "{why}");
-    let stale = "That value is out of date. A read must return the latest committed write.";
+    text.ask(&answer, &tr!("A client asks S{a} for x. Which value does it get within 300 ms, if any?"));
+    text.reply_to_others(translated("A read returns only the latest committed value of x, and only if the leader can be sure of it."));
+    text.reply(&"none", &why);
+    let stale = translated("That value is out of date. A read must return the latest committed write.");
     if since != Majority {
-        reply!(
-            text,
-            second,
-            "S{o} can't commit that write without a majority, and a read only returns committed values."
-        );
+        text.reply(&second, &tr!("S{o} can't commit that write without a majority, and a read only returns committed values."));
     }
     if since == Write {
-        reply!(
-            text,
-            third,
-            "S{n} has committed that value, but the read goes to S{o}, which can't reach S{n}."
-        );
+        text.reply(&third, &tr!("S{n} has committed that value, but the read goes to S{o}, which can't reach S{n}."));
     }
-    reply!(text, first, "{}", if matches!(since, Majority | Write) { stale } else { &why });
+    text.reply(&first, if matches!(since, Majority | Write) { stale } else { &why });
     add!(text, "request C4 S{a} get x\nwait 300ms\ndecide C4 answer");
 
-    let redirect = if a == s { String::new() } else { format!("S{a} redirects the client. ") };
+    let why = if a == s { why } else { tr!("S{a} redirects the client. {why}") };
     if let Some(value) = value {
-        add!(text, "say {redirect}{why} It returns its committed value, {value}.");
+        text.say(&tr!("{why} It returns its committed value, {value}."));
         add!(text, "expect S{s} said served-read and S{s} value x {value} and C4 answered {value}");
     } else {
         let reason = if side < majority { "began-read" } else { "delayed-read" };
-        add!(text, "say {redirect}{why} So the client waits.\nexpect S{s} said {reason} and C4 waits");
+        text.say(&tr!("{why} So the client waits."));
+        add!(text, "expect S{s} said {reason} and C4 waits");
     }
     let not = if a == s { "not " } else { "" };
     add!(text, "expect S{s} leads and {not}S{a} said refused-command and no violation");

@@ -1,8 +1,9 @@
 //! What a leader commits, and which writes survive it (§5.3).
 
+use language::{tr, translated};
 use raft::Dice;
 
-use super::script::{Script, add, ask, names, reply, servers_where};
+use super::script::{Script, add, names, servers_where};
 
 /// A leader whose entries reach fewer and fewer followers. Returns the leader, and who has each entry.
 fn shrinking_replication(
@@ -53,10 +54,7 @@ pub(super) fn commit(text: &mut Script, servers: usize, level: u64, dice: &mut D
         write_to(text, leader, followers, &before, index + 1, dice.below(9) + 1);
         before.clone_from(followers);
     }
-    add!(
-        text,
-        "say S{s} leads term 1 and has written {writes} entries. The followers have sent their replies, but S{s} hasn't received them yet."
-    );
+    text.say(&tr!("S{s} leads term 1 and has written {writes} entries. The followers have sent their replies, but S{s} hasn't received them yet."));
     add!(text, "expect S{s} leads term 1 and S{s} log {writes} and S{s} commit 0");
     let length =
         |server| reached.iter().filter(|followers| server == leader || followers.contains(&server)).count();
@@ -65,32 +63,18 @@ pub(super) fn commit(text: &mut Script, servers: usize, level: u64, dice: &mut D
     let majority = servers / 2 + 1;
     let copies: Vec<usize> = reached.iter().map(|followers| followers.len() + 1).collect();
     let answer = copies.iter().filter(|count| majority <= **count).count();
-    ask!(text, answer, "What will be S{s}'s last committed entry when all replies have arrived?");
-    add!(text, "reply other: S{s} commits up to the last entry that a majority has, its own copy included.");
+    text.ask(&answer, &tr!("What will be S{s}'s last committed entry when all replies have arrived?"));
+    text.reply_to_others(&tr!("S{s} commits up to the last entry that a majority has, its own copy included."));
     for (index, count) in copies.iter().enumerate() {
         let entry = index + 1;
         if entry < answer {
-            reply!(
-                text,
-                entry,
-                "Entry {} is on {} of {servers} servers, and {majority} are enough.",
-                entry + 1,
-                copies[index + 1]
-            );
+            text.reply(&entry, &tr!("Entry {} is on {} of {servers} servers, and {majority} are enough.", entry + 1, copies[index + 1]));
         } else {
-            reply!(
-                text,
-                entry,
-                "Entry {entry} is on only {count} of {servers} servers, and it takes {majority}."
-            );
+            text.reply(&entry, &tr!("Entry {entry} is on only {count} of {servers} servers, and it takes {majority}."));
         }
     }
     add!(text, "intercept off\nrelease all\nwait 50ms\ndecide S{s} commit");
-    add!(
-        text,
-        "say Entry {answer} is on {} of {servers} servers, so S{s} has committed it and all entries before it.",
-        copies[answer - 1]
-    );
+    text.say(&tr!("Entry {answer} is on {} of {servers} servers, so S{s} has committed it and all entries before it.", copies[answer - 1]));
     add!(text, "expect S{s} commit {answer} and no violation");
 }
 
@@ -121,36 +105,19 @@ pub(super) fn value(text: &mut Script, servers: usize, level: u64, dice: &mut Di
     let next = winners[dice.below(winners.len() as u64) as usize];
     let answer = values[entries(next) - 1];
     add!(text, "crash S{s}");
-    add!(text, "say S{s} was the leader. It crashed before it heard which servers have its latest entries.");
+    text.say(&tr!("S{s} was the leader. It crashed before it heard which servers have its latest entries."));
     add!(text, "expect S{s} is crashed and S{} log {}", next + 1, entries(next));
-    ask!(
-        text,
-        answer,
-        "S{} will be the next leader. What will x be once it has committed an entry of its own?",
-        next + 1
-    );
-    add!(
-        text,
-        "reply other: The new leader commits all entries in its log, so x has the value from the last of them that sets x."
-    );
+    text.ask(&answer, &tr!("S{} will be the next leader. What will x be once it has committed an entry of its own?", next + 1));
+    text.reply_to_others(translated("The new leader commits all entries in its log, so x has the value from the last of them that sets x."));
     for (index, wrong) in values.iter().enumerate() {
         if index < entries(next) {
-            reply!(
-                text,
-                wrong,
-                "S{} has a later entry that sets x to {answer}, and it commits all entries in its log.",
-                next + 1
-            );
+            text.reply(wrong, &tr!("S{} has a later entry that sets x to {answer}, and it commits all entries in its log.", next + 1));
         } else {
-            reply!(text, wrong, "S{} doesn't have the entry that sets x to {wrong}.", next + 1);
+            text.reply(wrong, &tr!("S{} doesn't have the entry that sets x to {wrong}.", next + 1));
         }
     }
     add!(text, "elect S{} term 2\nrequest C9 S{} set y 1\nuntil C9 answered within 1s", next + 1, next + 1);
     add!(text, "decide S{} value x", next + 1);
-    add!(
-        text,
-        "say S{} has committed an entry of its own term, and with it all earlier entries in its log. The last of them sets x to {answer}.",
-        next + 1
-    );
+    text.say(&tr!("S{} has committed an entry of its own term, and with it all earlier entries in its log. The last of them sets x to {answer}.", next + 1));
     add!(text, "expect S{} value x {answer} and no violation", next + 1);
 }

@@ -1,8 +1,9 @@
 //! Which retries take effect, with and without sessions (§8, thesis 6.3).
 
+use language::{gap, list, tr};
 use raft::Dice;
 
-use super::script::{LONG_TIMEOUTS, Script, add, ask, below, pick, reply, servers_where};
+use super::script::{LONG_TIMEOUTS, Script, add, below, pick, servers_where};
 
 pub(super) fn retry(text: &mut Script, servers: usize, level: u64, dice: &mut Dice) {
     let clients = if level == 0 { 2 } else { 3 };
@@ -48,12 +49,14 @@ pub(super) fn retry(text: &mut Script, servers: usize, level: u64, dice: &mut Di
     let expired = lost[0] + 1;
     let sessions = if expires {
         add!(text, "request C4 S{s} set y 1\nuntil C4 answered");
-        format!("sessions, but client {expired}'s has expired")
+        tr!("They have sessions, but client {expired}'s has expired.")
+    } else if has_sessions {
+        tr!("They have sessions.")
     } else {
-        (if has_sessions { "sessions" } else { "no sessions" }).to_owned()
+        tr!("They have no sessions.")
     };
-    let who = if clients == 2 { "1 and 2" } else { "1, 2 and 3" };
-    add!(text, "say Clients {who} got no answer, so they will ask again. They have {sessions}.");
+    let who = list(&["1", "2", "3"][..clients]);
+    text.say(&[tr!("Clients {who} got no answer, so they will ask again."), sessions].join(gap()));
     add!(text, "expect S{s} leads and S{s} value x {before}");
     for c in 1..=clients {
         add!(text, "expect C{c} waits");
@@ -63,45 +66,42 @@ pub(super) fn retry(text: &mut Script, servers: usize, level: u64, dice: &mut Di
     let (answer, why) = if expires {
         (
             once - amounts[lost[0]],
-            format!(
+            tr!(
                 "S{s} skips repeats, and rejects client {expired}: without the session, its command could be a repeat."
             ),
         )
     } else if has_sessions {
         (
             once,
-            format!(
+            tr!(
                 "With sessions, S{s} skips the commands that it has already executed, and executes the others."
             ),
         )
     } else {
         (
             before + once,
-            format!("Without sessions, S{s} can't recognize a repeat, so it executes every retry."),
+            tr!("Without sessions, S{s} can't recognize a repeat, so it executes every retry."),
         )
     };
-    let amounts_text = formats::list(&amounts.iter().map(usize::to_string).collect::<Vec<_>>());
-    ask!(text, answer, "They want to add {amounts_text} to x, respectively. What will x be in the end?");
-    add!(text, "reply other: {why}");
+    let amounts_text = list(&amounts.iter().map(usize::to_string).collect::<Vec<_>>());
+    text.ask(&answer, &tr!("They want to add {amounts_text} to x, respectively. What will x be in the end?"));
+    text.reply_to_others(&why);
     for wrong in [once, before + once, before] {
-        reply!(text, wrong, "{why}");
+        text.reply(&wrong, &why);
     }
     if crashes && !has_sessions {
-        reply!(
-            text,
-            before + once + amounts[lost[0]],
-            "S{old}'s last entry reached no other server, so it was never executed."
-        );
+        text.reply(&(before + once + amounts[lost[0]]), &tr!("S{old}'s last entry reached no other server, so it was never executed."));
     }
-    reply!(text, 2 * once, "A command that isn't in S{s}'s log was never executed, so it can't count twice.");
+    text.reply(&(2 * once), &tr!("A command that isn't in S{s}'s log was never executed, so it can't count twice."));
     for c in 1..=clients {
         add!(text, "until C{c} idle");
     }
-    add!(
-        text,
-        "decide S{s} value x\nsay {why} So x {}.",
-        if answer == before { format!("stays {answer}") } else { format!("goes from {before} to {answer}") }
-    );
+    add!(text, "decide S{s} value x");
+    if answer == before {
+        text.say(&tr!("{why} So x stays {answer}."));
+    } else {
+        text.say(&tr!("{why} So x goes from {before} to {answer}."));
+    }
     add!(text, "expect S{s} value x {answer} and no violation");
     if expires {
         add!(text, "expect C{expired} answered no-session");

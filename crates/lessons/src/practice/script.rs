@@ -17,17 +17,7 @@ macro_rules! add {
     ($text:ident, $($line:tt)*) => { $text.add(format_args!($($line)*)) };
 }
 
-/// Adds the question. The scenario doesn't contain the model's answer: the run decides.
-macro_rules! ask {
-    ($text:ident, $right:expr, $($line:tt)*) => { $text.ask(&$right, format_args!($($line)*)) };
-}
-
-/// Adds the reply to an answer, unless that answer is right or already has one.
-macro_rules! reply {
-    ($text:ident, $wrong:expr, $($line:tt)*) => { $text.reply(&$wrong, format_args!($($line)*)) };
-}
-
-pub(super) use {add, ask, reply};
+pub(super) use add;
 
 /// Options with which no timer fires during a question, and a leader keeps sending without replies.
 pub(super) const LONG_TIMEOUTS: &str =
@@ -39,17 +29,37 @@ impl Script {
         _ = writeln!(self.text, "{line}");
     }
 
-    pub(super) fn ask(&mut self, right: &dyn Display, question: Arguments<'_>) {
+    pub(super) fn say(&mut self, words: &str) {
+        add!(self, "say {words}");
+    }
+
+    /// Adds the question. The scenario doesn't contain the model's answer: the run decides.
+    pub(super) fn ask(&mut self, right: &dyn Display, question: &str) {
         self.answers.push(right.to_string());
         add!(self, "ask {question}");
     }
 
-    pub(super) fn reply(&mut self, wrong: &dyn Display, why: Arguments<'_>) {
+    /// Adds the reply to an answer, unless that answer is right or already has one.
+    pub(super) fn reply(&mut self, wrong: &dyn Display, why: &str) {
         let wrong = wrong.to_string();
         if !self.answers.contains(&wrong) {
             add!(self, "reply {wrong}: {why}");
             self.answers.push(wrong);
         }
+    }
+
+    /// Adds the reply to the wrong answers that have none of their own.
+    pub(super) fn reply_to_others(&mut self, why: &str) {
+        add!(self, "reply other: {why}");
+    }
+
+    /// What the reader sees of its lines.
+    pub(super) fn prose(&self) -> impl Iterator<Item = &str> {
+        self.text.lines().filter_map(|line| match line.split_once(' ')? {
+            ("title" | "say" | "ask", words) => Some(words),
+            ("reply", reply) => reply.split_once(": ").map(|(_, why)| why),
+            _ => None,
+        })
     }
 
     /// Runs an action that makes the leader add an entry. It reaches only the servers whose logs are to be that long.
@@ -126,5 +136,5 @@ pub(super) fn names(servers: &[usize]) -> String {
 
 /// Formats servers for a sentence: `S1, S3 and S4`.
 pub(super) fn list(servers: &[usize]) -> String {
-    formats::list(&names(servers).split(' ').collect::<Vec<_>>())
+    language::list(&names(servers).split(' ').collect::<Vec<_>>())
 }

@@ -1,8 +1,9 @@
 //! What a snapshot contains, and when a server installs it (§7).
 
+use language::{tr, translated};
 use raft::Dice;
 
-use super::script::{LONG_TIMEOUTS, Script, add, ask, below, names, reply, servers_where};
+use super::script::{LONG_TIMEOUTS, Script, add, below, names, servers_where};
 
 /// A leader that adds to x, and the follower that the question is about. Both count from 1.
 struct Additions<'a> {
@@ -58,24 +59,21 @@ impl Additions<'_> {
         self.text.add(format_args!("cut S{s} -> S{f}\nwait 5ms\nintercept off\nrelease all"));
         let (committed, _) = self.write("leader commit");
         let text = self.text;
-        add!(text, "say S{s} has committed entry {committed}, but its latest messages to S{f} were lost.");
+        text.say(&tr!("S{s} has committed entry {committed}, but its latest messages to S{f} were lost."));
         add!(text, "expect S{s} commit {committed} and S{f} log {stored} and S{f} applied {applied}");
-        ask!(text, applied, "S{f} takes a snapshot now. What is the last entry that it replaces?");
-        add!(text, "reply other: A snapshot ends with the last entry that its server has applied.");
+        text.ask(&applied, &tr!("S{f} takes a snapshot now. What is the last entry that it replaces?"));
+        text.reply_to_others(translated("A snapshot ends with the last entry that its server has applied."));
         for entry in applied..=committed {
             let why = if entry <= stored {
-                "hasn't heard that this entry is committed"
+                tr!("S{f} hasn't heard that this entry is committed, so it hasn't applied it.")
             } else {
-                "doesn't have this entry"
+                tr!("S{f} doesn't have this entry, so it hasn't applied it.")
             };
-            reply!(text, entry, "S{f} {why}, so it hasn't applied it.");
+            text.reply(&entry, &why);
         }
-        reply!(text, 0, "A follower takes snapshots on its own, without the leader.");
+        text.reply(&0, translated("A follower takes snapshots on its own, without the leader."));
         add!(text, "compact S{f}\ndecide S{f} snapshot");
-        add!(
-            text,
-            "say A snapshot is a copy of the server's own state machine, and S{f} has applied the log up to entry {applied}."
-        );
+        text.say(&tr!("A snapshot is a copy of the server's own state machine, and S{f} has applied the log up to entry {applied}."));
         add!(text, "expect S{f} snapshot {applied} and S{f} log {stored} and no violation");
     }
 
@@ -91,30 +89,17 @@ impl Additions<'_> {
             self.text.add(format_args!("expect S{s} snapshot {later}"));
         }
         let Additions { text, x, last, .. } = self;
-        add!(
-            text,
-            "say x is {x} on all servers, and S{f}'s snapshot ends with entry {entry}. S{f} is about to crash."
-        );
+        text.say(&tr!("x is {x} on all servers, and S{f}'s snapshot ends with entry {entry}. S{f} is about to crash."));
         add!(text, "expect all value x {x} and S{f} snapshot {entry}");
-        ask!(text, saved, "What will x be on S{f} when it restarts, before it hears from S{s}?");
-        add!(
-            text,
-            "reply other: S{f} starts with exactly the value in its own snapshot, and applies nothing until it hears from the leader."
-        );
-        reply!(
-            text,
-            x,
-            "S{f} still has the entries after its snapshot, but it has forgotten that they are committed."
-        );
-        reply!(text, other, "That's the value in S{s}'s snapshot. Each server restarts from its own.");
+        text.ask(&saved, &tr!("What will x be on S{f} when it restarts, before it hears from S{s}?"));
+        text.reply_to_others(&tr!("S{f} starts with exactly the value in its own snapshot, and applies nothing until it hears from the leader."));
+        text.reply(&x, &tr!("S{f} still has the entries after its snapshot, but it has forgotten that they are committed."));
+        text.reply(&other, &tr!("That's the value in S{s}'s snapshot. Each server restarts from its own."));
         for wrong in ["none", "0"] {
-            reply!(text, wrong, "The snapshot is on S{f}'s disk, and S{f} loads it when it starts.");
+            text.reply(&wrong, &tr!("The snapshot is on S{f}'s disk, and S{f} loads it when it starts."));
         }
         add!(text, "crash S{f}\nrestart S{f}\ndecide S{f} value x");
-        add!(
-            text,
-            "say S{f} has loaded its snapshot, in which x is {saved}. It applies the rest once it hears that they are committed."
-        );
+        text.say(&tr!("S{f} has loaded its snapshot, in which x is {saved}. It applies the rest once it hears that they are committed."));
         add!(
             text,
             "expect S{f} value x {saved} and S{f} applied {entry} and S{f} log {last} and no violation"
@@ -134,40 +119,34 @@ impl Additions<'_> {
         add!(text, "state S{s} term 3 log{} snapshot {base} commit {last}", log(" 3", last - shared));
         add!(text, "state S{f} term 3 log{} snapshot {own} commit {own}", log(" 2", extra));
         add!(text, "crash S{f}\noption no-op on\nelect S{s} term 4\nuntil S{s} commit {}", last + 1);
-        add!(
-            text,
-            "say S{s}'s snapshot ends with entry {base}, and S{f}'s with entry {own}. S{f} is about to restart."
-        );
+        text.say(&tr!("S{s}'s snapshot ends with entry {base}, and S{f}'s with entry {own}. S{f} is about to restart."));
         add!(text, "expect S{s} snapshot {base} and S{f} snapshot {own} and S{f} entry {shared} term 1");
         let next = shared + 1;
         add!(text, "expect {others} entry {next} term 3 and not S{f} entry {next} term 3");
         let (answer, why) = if shared < base {
             (
                 base,
-                format!(
+                tr!(
                     "S{f} needs S{s}'s entry {next}, which is only in the snapshot. So S{s} sends the snapshot."
                 ),
             )
         } else {
             (
                 own,
-                format!(
+                tr!(
                     "The logs match up to entry {shared}, and S{s} still has all later entries. So it sends no snapshot."
                 ),
             )
         };
-        ask!(text, answer, "What will be the last entry in S{f}'s snapshot when it has caught up?");
-        add!(text, "reply other: {why}");
+        text.ask(&answer, &tr!("What will be the last entry in S{f}'s snapshot when it has caught up?"));
+        text.reply_to_others(&why);
         for wrong in [base, own] {
-            reply!(text, wrong, "{why}");
+            text.reply(&wrong, &why);
         }
-        reply!(
-            text,
-            last + 1,
-            "S{s} sends the entries after its snapshot as usual, and they stay in S{f}'s log."
-        );
+        text.reply(&(last + 1), &tr!("S{s} sends the entries after its snapshot as usual, and they stay in S{f}'s log."));
         add!(text, "restart S{f}\nuntil S{f} commit {} within 1s\ndecide S{f} snapshot", last + 1);
-        add!(text, "say {why}\nexpect S{f} snapshot {answer} and no violation");
+        text.say(&why);
+        add!(text, "expect S{f} snapshot {answer} and no violation");
     }
 
     /// A delayed snapshot reaches a follower, which may have caught up in the meantime.
@@ -184,36 +163,30 @@ impl Additions<'_> {
         self.text.add(format_args!("intercept drop to S{f}"));
         self.write("leader applied");
         let (Additions { text, x, .. }, (applied, before)) = (self, own);
-        add!(
-            text,
-            "say A delayed snapshot that ends with entry {entry} is about to reach S{f}. All other messages to S{f} are lost."
-        );
+        text.say(&tr!("A delayed snapshot that ends with entry {entry} is about to reach S{f}. All other messages to S{f} are lost."));
         add!(text, "expect S{s} snapshot {entry} and S{f} applied {applied} and S{f} value x {before}");
         let (answer, reason, why) = if is_old {
             (
                 before,
                 "ignored-old-snapshot",
-                format!("S{f} has already applied entry {applied}, so it ignores the older snapshot."),
+                tr!("S{f} has already applied entry {applied}, so it ignores the older snapshot."),
             )
         } else {
             (
                 saved,
                 "installed-snapshot",
-                format!("S{f} has only applied entry {applied}, so it replaces its state with the snapshot."),
+                tr!("S{f} has only applied entry {applied}, so it replaces its state with the snapshot."),
             )
         };
-        ask!(text, answer, "What will x be on S{f} once the snapshot has arrived?");
-        add!(text, "reply other: {why}");
-        reply!(text, x, "That's the value on S{s} now. The snapshot only has the value after entry {entry}.");
+        text.ask(&answer, &tr!("What will x be on S{f} once the snapshot has arrived?"));
+        text.reply_to_others(&why);
+        text.reply(&x, &tr!("That's the value on S{s} now. The snapshot only has the value after entry {entry}."));
         for wrong in [before, saved] {
-            reply!(text, wrong, "{why}");
+            text.reply(&wrong, &why);
         }
-        reply!(
-            text,
-            before + saved,
-            "A snapshot is a whole state, not a command. It's never added to another state."
-        );
-        add!(text, "release all\nwait 30ms\ndecide S{f} value x\nsay {why} Now x is {answer} there.");
+        text.reply(&(before + saved), translated("A snapshot is a whole state, not a command. It's never added to another state."));
+        add!(text, "release all\nwait 30ms\ndecide S{f} value x");
+        text.say(&tr!("{why} Now x is {answer} there."));
         add!(text, "expect S{f} said {reason} and S{f} value x {answer} and no violation");
     }
 }

@@ -7,7 +7,6 @@ use super::way::entry;
 use super::{State, chapter, end, map};
 use crate::features::prelude::*;
 use crate::features::scenarios;
-use crate::features::shared::draw::english;
 use crate::features::shared::notes;
 use crate::ui::input_value;
 
@@ -67,9 +66,9 @@ pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
 
 fn practice(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
-        <ul class="lessons" lang={english(true)}>
+        <ul class="lessons">
             for practice in Practice::ALL {
-                <li>{ cx.link(Route::Practice(practice), practice.title(), on) }</li>
+                <li>{ cx.link(Route::Practice(practice), translated(practice.title()), on) }</li>
             }
         </ul>
     }
