@@ -2,6 +2,7 @@
 
 use std::fmt::{self, Display, Formatter};
 
+use language::tr;
 use raft::Time;
 use scenario::{Failure, Scenario, ScenarioErrors};
 
@@ -85,11 +86,10 @@ impl Display for Verdict {
         match self {
             Verdict::Invalid(errors) => errors.fmt(f),
             Verdict::FailsOnCorrect(failed) => failed.fmt(f),
-            Verdict::Stopped(failure) => write!(
-                f,
+            Verdict::Stopped(failure) => f.write_str(&tr!(
                 "the run on the broken servers ends before your expectation: {failure}. If that shows the flaw, end with \
                  an `expect` or `until` that says so"
-            ),
+            )),
             Verdict::Unnoticed => f.write_str("passes on the broken servers, too"),
             Verdict::Caught(Catch { failure, .. }) => write!(f, "caught: {failure}"),
         }

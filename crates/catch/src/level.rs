@@ -1,22 +1,20 @@
-//! The levels, from `levels.txt`.
+//! A level of the game.
 
+use language::{tr, translated};
 use raft::Flaw;
 use scenario::flaw_does;
 
 use crate::Effort;
-
-/// A section for each level, in order of difficulty: `=== FLAW`, the title, three hints, and the sample solution.
-const LEVELS: &str = include_str!("../levels.txt");
-const SECTION_PREFIX: &str = "=== ";
+use crate::levels::LEVELS;
 
 /// A flaw to catch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Level {
     /// The flaw. Its name identifies the level.
     pub flaw: Flaw,
-    /// The title.
+    /// The title, in English.
     pub title: &'static str,
-    /// The hints, from a question to almost the answer.
+    /// The hints in English, from a question to almost the answer.
     pub hints: [&'static str; 3],
     /// The shortest known solution.
     pub solution: &'static str,
@@ -25,18 +23,7 @@ pub struct Level {
 impl Level {
     /// All levels, in an order in which each one needs little more than those before it.
     pub fn all() -> impl Iterator<Item = Level> {
-        LEVELS.split(SECTION_PREFIX).skip(1).filter_map(Level::read)
-    }
-
-    fn read(section: &'static str) -> Option<Level> {
-        let mut parts = section.splitn(6, '\n');
-        let mut next = || parts.next();
-        Some(Level {
-            flaw: Flaw::named(next()?)?,
-            title: next()?,
-            hints: [next()?, next()?, next()?],
-            solution: next()?.trim(),
-        })
+        LEVELS.iter().copied()
     }
 
     /// The level of a flaw.
@@ -58,9 +45,12 @@ impl Level {
     /// What the broken servers do wrong, as a sentence.
     #[must_use]
     pub fn task(&self) -> String {
-        let text = flaw_does(self.flaw);
-        let (first, rest) = text.split_at(1);
-        format!("{}{rest}.", first.to_ascii_uppercase())
+        let mut text = translated(flaw_does(self.flaw)).to_owned();
+        // A Chinese character has several bytes, and no capital.
+        if let Some(first) = text.get_mut(..1) {
+            first.make_ascii_uppercase();
+        }
+        tr!("{text}.")
     }
 
     /// The starter text: the cluster of the sample solution, with the options that the flaw needs.

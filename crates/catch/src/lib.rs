@@ -18,6 +18,7 @@
 mod attempt;
 mod effort;
 mod level;
+mod levels;
 mod play;
 mod rules;
 mod suite;

@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 
 use check::Judges;
 use experiment::{Experiment, Ran, Unchecked};
+use language::tr;
 use raft::{Flaw, Time};
 use scenario::{Failure, Scenario, Sentence, narrate_verdict};
 
@@ -31,7 +32,7 @@ pub struct Failed {
 impl Display for Failed {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         let Failed { seed, failure, .. } = self;
-        write!(f, "fails on correct Raft with seed {seed}: {failure}")
+        f.write_str(&tr!("fails on correct Raft with seed {seed}: {failure}"))
     }
 }
 
@@ -98,7 +99,7 @@ fn once_on_correct(scenario: Scenario) -> Result<(), Failed> {
     }
     if let Some(verdict) = judges.violations().first() {
         let detail = narrate_verdict(verdict).detail;
-        return failed(0, format!("these faults are more than Raft can survive: {detail}"));
+        return failed(0, tr!("these faults are more than Raft can survive: {detail}"));
     }
     Ok(())
 }
@@ -145,7 +146,7 @@ fn finish(
         });
         if ran == Ran::OutOfSteps {
             let line = run.watch().director().line().map_or(0, |line| line.number);
-            let message = format!("the run takes more than {MOST_EVENTS} events");
+            let message = tr!("the run takes more than {MOST_EVENTS} events");
             return Err(Failed { seed, no_op, failure: Failure { line, message }, why: Vec::new() });
         }
     }

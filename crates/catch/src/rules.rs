@@ -1,16 +1,17 @@
 //! What a solution may contain.
 
+use language::{translatable, translated};
 use scenario::{Fact, Instruction, Line, Scenario, ScenarioError, ScenarioErrors, ServerFact, Statement};
 use sim::{ServerAction, Setting};
 
 const NO_VIOLATION: &str =
-    "say what you expect from the servers or clients instead, such as `expect S1 leads`";
-const NO_REASON: &str = "say what the servers do, not why: a test of another Raft couldn't see their reasons";
-const NO_FLAW: &str = "a test can't switch flaws: it runs once without and once with the flaw";
-const NO_TRACE: &str = "a test can't replay a log, because the servers in it don't decide anything";
-const NO_QUESTION: &str = "a test has no questions";
+    translatable("say what you expect from the servers or clients instead, such as `expect S1 leads`");
+const NO_REASON: &str = translatable("say what the servers do, not why: a test of another Raft couldn't see their reasons");
+const NO_FLAW: &str = translatable("a test can't switch flaws: it runs once without and once with the flaw");
+const NO_TRACE: &str = translatable("a test can't replay a log, because the servers in it don't decide anything");
+const NO_QUESTION: &str = translatable("a test has no questions");
 const NO_EXPECTATION: &str =
-    "end with what you expect from correct Raft, such as `expect S1 leads`; only that can catch the flaw";
+    translatable("end with what you expect from correct Raft, such as `expect S1 leads`; only that can catch the flaw");
 
 /// Parses and validates a solution.
 ///
@@ -86,7 +87,7 @@ fn error(text: &str, line: u32, word: &str, problem: &str) -> ScenarioError {
         line,
         column: before.chars().count() as u32 + 1,
         found: word.to_owned(),
-        problem: problem.to_owned(),
+        problem: translated(problem).to_owned(),
         words: Vec::new(),
         nearest: None,
     }

@@ -2,6 +2,7 @@
 
 use std::fmt::{self, Display, Formatter};
 
+use language::tr;
 use raft::Flaw;
 use scenario::{Scenario, ScenarioError, ScenarioErrors};
 
@@ -94,7 +95,7 @@ fn has_statement(text: &str) -> bool {
 }
 
 fn too_many(line: u32) -> ScenarioError {
-    let problem = format!("only the first {} scenarios count", Suite::MOST_TESTS);
+    let problem = tr!("only the first {} scenarios count", Suite::MOST_TESTS);
     ScenarioError { line, column: 1, found: String::new(), problem, words: Vec::new(), nearest: None }
 }
 

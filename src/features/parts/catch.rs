@@ -25,6 +25,8 @@ pub struct State {
     checked: Option<suite::SuiteCheck>,
     /// The student's number for the completion code, as typed.
     number: String,
+    /// Whether the words in the scenarios of the levels have their translations.
+    is_translated: bool,
 }
 
 /// What the panel shows.
@@ -45,6 +47,9 @@ impl Feature for State {
     }
 
     fn sync(&mut self, player: &Player, screen: &mut Screen) {
+        if !std::mem::replace(&mut self.is_translated, true) {
+            attempt::translate_scenarios();
+        }
         screen.tools.keeps_secret = self.keeps_secret(player);
         screen.tools.shows_both_runs = self.shows_both_runs(player, screen);
     }

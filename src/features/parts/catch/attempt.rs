@@ -11,6 +11,18 @@ use super::suite::initial_tests;
 use super::{Open, State};
 use crate::features::prelude::*;
 
+const TRY: &str = translatable("These servers are broken. Try what could show it, and then write a test.");
+const BOTH: &str = translatable("This is your test, on broken and on correct servers.");
+const BROKEN: &str = translatable("broken servers");
+const CORRECT: &str = translatable("correct servers");
+
+/// A run keeps its title, its sentences and the names of its branches in English, because it can be shared.
+pub(super) fn translate_scenarios() {
+    for line in Level::all().map(|level| level.title).chain([TRY, BOTH, BROKEN, CORRECT]) {
+        language::provide_line(line, translated(line));
+    }
+}
+
 /// What the latest test did.
 pub(super) struct AttemptResult {
     pub(super) verdict: Verdict,
@@ -59,7 +71,7 @@ impl State {
         self.show(Open::Level(flaw), screen);
         let level = Level::of(flaw);
         let text = format!(
-            "title {}\n{}flaw {}\nsay These servers are broken. Try what could show it, and then write a test.\n",
+            "title {}\n{}flaw {}\nsay {TRY}\n",
             level.title,
             level.start(),
             flaw.name()
@@ -107,16 +119,16 @@ impl State {
 /// the test.
 fn show_both(mut broken: Scenario, level: Level, text: Rc<str>, player: &mut Player) -> Option<()> {
     broken.title = Text::new(level.title);
-    let caption = Text::new("This is your test, on broken and on correct servers.")?;
+    let caption = Text::new(BOTH)?;
     broken.lines.insert(0, Line { number: 0, statement: Statement::Say(caption) });
     let mut run = Experiment::new(broken).ok()?;
     let on_broken = run.branch().id();
-    run.rename(on_broken, "broken servers").ok()?;
+    run.rename(on_broken, BROKEN).ok()?;
     finish(&mut run);
     run.go(Destination::Beginning).ok()?;
     run.act(Action::Set(Setting::Flaw(level.flaw, false))).ok()?;
     let on_correct = run.branch().id();
-    run.rename(on_correct, "correct servers").ok()?;
+    run.rename(on_correct, CORRECT).ok()?;
     finish(&mut run);
     run.go(Destination::Branch(on_broken)).ok()?;
 

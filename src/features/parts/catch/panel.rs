@@ -25,16 +25,16 @@ fn levels(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <div class="library catch">
             <p>
-                { "Each of these clusters has one bug. Write a test that correct Raft passes and the broken one fails." }
+                { translated("Each of these clusters has one bug. Write a test that correct Raft passes and the broken one fails.") }
             </p>
             { switch(CatchCommand::KeepSecret(!cx.state.is_secret), cx.state.is_secret, None,
-                html! { "For experts: don’t tell me the bug" }, on) }
-            <p role="status">{ format!("{solved} of {} caught", Level::all().count()) }</p>
+                translated("For experts: don’t tell me the bug").into(), on) }
+            <p role="status">{ tr!("{solved} of {} caught", Level::all().count()) }</p>
             <ol class="lessons">
                 for level in Level::all() {
                     <li key={level.flaw.name()}>
                         <button type="button" data-control="catch-level" data-lesson={level.flaw.name()}
-                            onclick={click(CatchCommand::Open(level.flaw), on)}>{ level.title }</button>
+                            onclick={click(CatchCommand::Open(level.flaw), on)}>{ translated(level.title) }</button>
                         { draw_stars(stars(&level)) }
                         if !cx.state.is_secret {
                             <p>{ level.task() }</p>
@@ -42,7 +42,7 @@ fn levels(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
                     </li>
                 }
             </ol>
-            <p>{ "How many can you catch with one text? You can also hand it in as homework." }</p>
+            <p>{ translated("How many can you catch with one text? You can also hand it in as homework.") }</p>
             { cx.view.button(CatchCommand::OpenAll, on) }
         </div>
     }
@@ -60,9 +60,14 @@ fn with_code_spans(text: &str) -> Html {
     text.split('`').enumerate().map(part).collect()
 }
 
+fn as_sentence(clause: &str) -> Html {
+    with_code_spans(&tr!("{}.", text::capitalize(clause)))
+}
+
 /// A rating in stars, with a label for screen readers.
 fn draw_stars(stars: u8) -> Html {
-    let (label, symbols) = (text::count(stars.into(), "star", "stars"), "★".repeat(stars.into()));
+    let label = if stars == 1 { tr!("1 star") } else { tr!("{stars} stars") };
+    let symbols = "★".repeat(stars.into());
     html! {
         if 0 < stars {
             <span class="stars" role="img" aria-label={label}>{ symbols }</span>
@@ -78,22 +83,22 @@ fn level(cx: &FeatureContext<State>, level: Level, on: &Callback<Command>) -> Ht
     };
     html! {
         <div class="text catch">
-            <div class="text-acts">{ cx.view.button(CatchCommand::Leave, on) }<h3>{ level.title }</h3></div>
+            <div class="text-acts">{ cx.view.button(CatchCommand::Leave, on) }<h3>{ translated(level.title) }</h3></div>
             <p>
                 if cx.state.keeps_secret(cx.player) {
-                    { "These servers have a bug. " }
-                    { labeled_button(CatchCommand::KeepSecret(false), "What is it?", on) }
+                    { translated("These servers have a bug. ") }
+                    { labeled_button(CatchCommand::KeepSecret(false), translatable("What is it?"), on) }
                 } else {
-                    { "The bug: " }<b>{ level.task() }</b>
+                    { translated("The bug: ") }<b>{ level.task() }</b>
                 }
             </p>
             <p>
-                { "Write what happens, and end with what you expect. Correct Raft must pass, and the broken servers must fail. " }
-                { "New leaders add an empty entry (§8) only if your test needs it." }
+                { translated("Write what happens, and end with what you expect. Correct Raft must pass, and the broken servers must fail. ") }
+                { translated("New leaders add an empty entry (§8) only if your test needs it.") }
             </p>
-            <Editor label="Your test" text={cx.state.test_text(cx.player)} {errors}
+            <Editor label={translated("Your test")} text={cx.state.test_text(cx.player)} {errors}
                 on_input={on.reform(|text| CatchCommand::Type(text).into())} />
-            <div class="text-acts" role="group" aria-label="Test">
+            <div class="text-acts" role="group" aria-label={translated("Test")}>
                 { cx.view.buttons([CatchCommand::Play, CatchCommand::TakeActions], on) }
                 { cx.view.visible_buttons([CatchCommand::TakeOther, CatchCommand::Hint], on) }
             </div>
@@ -103,9 +108,9 @@ fn level(cx: &FeatureContext<State>, level: Level, on: &Callback<Command>) -> Ht
                 }
             </div>
             if 0 < cx.state.hints {
-                <ol class="hints" aria-label="Hints" aria-live="polite">
+                <ol class="hints" aria-label={translated("Hints")} aria-live="polite">
                     for hint in level.hints.iter().take(cx.state.hints) {
-                        <li>{ with_code_spans(hint) }</li>
+                        <li>{ with_code_spans(translated(hint)) }</li>
                     }
                 </ol>
             }
@@ -118,38 +123,38 @@ fn verdict(player: &Player, verdict: &Verdict, level: Level, on: &Callback<Comma
         Verdict::Invalid(errors) => html! {
             <ul class="errors" id="text-errors">
                 for (line, _, message) in text_errors(&errors.0) {
-                    <li><b>{ format!("line {line}") }</b>{ " " }{ with_code_spans(&message) }</li>
+                    <li><b>{ tr!("line {line}") }</b>{ " " }{ with_code_spans(&message) }</li>
                 }
             </ul>
         },
         Verdict::FailsOnCorrect(failed) => html! {
             <>
-                <p class="missed"><b>{ "Your expectation is wrong. " }</b>{ with_code_spans(&text::capitalize(&failed.to_string())) }{ "." }</p>
+                <p class="missed"><b>{ translated("Your expectation is wrong. ") }</b>{ as_sentence(&failed.to_string()) }</p>
                 for sentence in &failed.why {
-                    <p>{ &sentence.headline }{ ". " }{ &sentence.detail }</p>
+                    <p>{ tr!("{}. {}", sentence.headline, sentence.detail) }</p>
                 }
             </>
         },
         Verdict::Stopped(_) => {
-            html! { <p class="missed">{ with_code_spans(&text::capitalize(&verdict.to_string())) }{ "." }</p> }
+            html! { <p class="missed">{ as_sentence(&verdict.to_string()) }</p> }
         }
         Verdict::Unnoticed => html! {
             <p class="missed">
-                <b>{ "Not caught. " }</b>{ "The broken servers pass your test, too. Both runs are on the stage." }
+                <b>{ translated("Not caught. ") }</b>{ translated("The broken servers pass your test, too. Both runs are on the stage.") }
             </p>
         },
         Verdict::Caught(Catch { failure, effort, stars, parted }) => html! {
             <>
-                <p class="caught"><b>{ "Caught! " }</b>{ draw_stars(*stars) }</p>
-                <p>{ format!("On the broken servers, {failure}.") }</p>
+                <p class="caught"><b>{ translated("Caught! ") }</b>{ draw_stars(*stars) }</p>
+                <p>{ tr!("On the broken servers, {failure}.") }</p>
                 <p>
-                    { format!("The two runs differ from {} s on. ", text::seconds(*parted)) }
-                    { labeled_button(branches::Command::GoTo(player.run.branch().id(), Some(*parted)), "Go there", on) }
+                    { tr!("The two runs differ from {} s on. ", text::seconds(*parted)) }
+                    { labeled_button(branches::Command::GoTo(player.run.branch().id(), Some(*parted)), translatable("Go there"), on) }
                 </p>
-                <p>{ format!("Your test has {} points, and the shortest known one has {}. Each step is one point, and each fault one more.",
+                <p>{ tr!("Your test has {} points, and the shortest known one has {}. Each step is one point, and each fault one more.",
                     effort.points(), level.shortest().points()) }</p>
                 if let Some(next) = level.next() {
-                    { labeled_button(CatchCommand::Open(next.flaw), "Next bug", on) }
+                    { labeled_button(CatchCommand::Open(next.flaw), translatable("Next bug"), on) }
                 }
             </>
         },
@@ -165,9 +170,9 @@ fn all(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
         });
     html! {
         <div class="text catch">
-            <div class="text-acts">{ cx.view.button(CatchCommand::Leave, on) }<h3>{ "One text for all" }</h3></div>
-            <p>{ "Write several tests, each with a title. How many bugs do they catch?" }</p>
-            <Editor label="Your test" text={cx.state.test_text(cx.player)} errors={errors.flatten().collect::<Vec<_>>()}
+            <div class="text-acts">{ cx.view.button(CatchCommand::Leave, on) }<h3>{ translated("One text for all") }</h3></div>
+            <p>{ translated("Write several tests, each with a title. How many bugs do they catch?") }</p>
+            <Editor label={translated("Your test")} text={cx.state.test_text(cx.player)} errors={errors.flatten().collect::<Vec<_>>()}
                 on_input={on.reform(|text| CatchCommand::Type(text).into())} />
             <div class="text-acts">{ cx.view.visible_buttons([CatchCommand::Check, CatchCommand::TakeOther], on) }</div>
             if let Some(checked) = checked {
@@ -188,29 +193,29 @@ fn suite_results(
         <>
             for test in &suite.tests {
                 if let Err(fault) = &test.scenario {
-                    <p class="missed"><b>{ format!("{}: ", test_name(&test.title, test.line)) }</b>{ with_code_spans(&fault.to_string()) }</p>
+                    <p class="missed"><b>{ test_name(&test.title, test.line) }{ translated(": ") }</b>{ with_code_spans(&fault.to_string()) }</p>
                 }
             }
             <p role="status">
                 if cx.state.is_checking() {
-                    { "Checking …" }
+                    { translated("Checking …") }
                 } else {
-                    <b>{ format!("{caught} of {} caught", found.len()) }</b>
+                    <b>{ tr!("{caught} of {} caught", found.len()) }</b>
                 }
             </p>
             <table>
                 for (level, by) in found {
                     <tr>
-                        <th scope="row">{ if cx.state.is_secret { level.title.to_owned() } else { level.task() } }</th>
+                        <th scope="row">{ if cx.state.is_secret { translated(level.title).to_owned() } else { level.task() } }</th>
                         <td>{ by.map_or("–".to_owned(), |index| test_name(&suite.tests[index].title, suite.tests[index].line)) }</td>
                     </tr>
                 }
             </table>
             if 0 < caught && !cx.state.is_checking() {
-                <p>{ "Is this your homework? The completion code contains your tests." }</p>
+                <p>{ translated("Is this your homework? The completion code contains your tests.") }</p>
                 if cx.player.student().is_none() {
                     <label class="field">
-                        <span>{ "Your student number" }</span>
+                        <span>{ translated("Your student number") }</span>
                         <input value={cx.state.number.clone()} maxlength="40" autocomplete="off" oninput={typed} />
                     </label>
                 }
@@ -224,5 +229,5 @@ fn suite_results(
 
 /// The title of a test, or its line if it has none.
 fn test_name(title: &str, line: u32) -> String {
-    if title.is_empty() { format!("line {line}") } else { title.to_owned() }
+    if title.is_empty() { tr!("line {line}") } else { lesson_line(title) }
 }
