@@ -3,6 +3,7 @@
 mod events;
 
 use experiment::{Feed, Item, News};
+use language::translatable;
 use scenario::{Sentence, Weight};
 use sim::{Action, EventKind};
 
@@ -52,12 +53,12 @@ impl Verbosity {
 
     /// Its name, which is also stored as a preference.
     pub const fn name(self) -> &'static str {
-        match self {
+        translatable(match self {
             Verbosity::Everything => "everything",
             Verbosity::Decisions => "decisions",
             Verbosity::Changes => "only leaders and faults",
             Verbosity::Nothing => "nothing",
-        }
+        })
     }
 
     fn admits(self, weight: Weight) -> bool {

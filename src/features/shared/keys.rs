@@ -48,6 +48,8 @@ pub struct HelpLine {
     pub last: Option<&'static str>,
     /// What the keys do.
     pub text: String,
+    /// The parts of that text, in English.
+    names: Vec<&'static str>,
 }
 
 /// The shortcuts for the help, by section. Locked ones are left out. Each key has one line, even if it belongs to several
@@ -70,23 +72,24 @@ pub fn shortcuts(allowed: &Allowed) -> Vec<(&'static str, Vec<HelpLine>)> {
 }
 
 /// Adds a key and what it does. Further keys for the same are left out, unless they also do something else.
-fn add_line(sections: &mut [(&str, Vec<HelpLine>)], key: &'static str, is_first: bool, text: &str) {
+fn add_line(sections: &mut [(&str, Vec<HelpLine>)], key: &'static str, is_first: bool, name: &'static str) {
     let mut known = sections.iter_mut().flat_map(|(_, lines)| lines);
     if let Some(line) = known.find(|line| line.first == key) {
-        if !line.text.to_ascii_lowercase().contains(&text.to_ascii_lowercase()) {
-            line.text = format!("{} or {}", line.text, lowercase_first(text));
+        if !line.names.iter().any(|known| known.to_ascii_lowercase().contains(&name.to_ascii_lowercase())) {
+            line.text = tr!("{} or {}", line.text, lowercase_first(translated(name)));
+            line.names.push(name);
         }
     } else if let Some((_, lines)) = sections.last_mut().filter(|_| is_first) {
         match lines.last_mut() {
-            Some(line) if line.text == text => line.last = Some(key),
-            _ => lines.push(HelpLine { first: key, last: None, text: text.to_owned() }),
+            Some(line) if line.names == [name] => line.last = Some(key),
+            _ => lines.push(HelpLine { first: key, last: None, text: translated(name).to_owned(), names: vec![name] }),
         }
     }
 }
 
 /// The text in the help for the key of a control.
 fn help_text(control: &Control) -> &'static str {
-    if control.id == "close" { "Close, cancel, or leave a text field" } else { control.name }
+    if control.id == "close" { translatable("Close, cancel, or leave a text field") } else { control.name }
 }
 
 /// The text with a small first letter, for the middle of a sentence.
@@ -98,7 +101,7 @@ fn lowercase_first(text: &str) -> String {
 }
 
 /// The sections of the help. If several commands share a key, the first section comes first.
-const SECTIONS: [&str; 10] = [
+const SECTIONS: [&str; 10] = translatable([
     "Time",
     "View",
     "Selected server",
@@ -109,4 +112,4 @@ const SECTIONS: [&str; 10] = [
     "Space–time",
     "Broken guarantees",
     "Sharing",
-];
+]);

@@ -18,16 +18,16 @@ use crate::ui::point::ORIGIN;
 type Symbol = (&'static str, fn(&Player) -> Option<Html>);
 
 const SYMBOLS: [Symbol; 6] = [
-    ("Leader. The color stands for its term.", |player| draw_host(player, Status::Leader)),
-    ("Follower. The ring is its timer: how long it will still wait for a leader.", |player| {
+    (translatable("Leader. The color stands for its term."), |player| draw_host(player, Status::Leader)),
+    (translatable("Follower. The ring is its timer: how long it will still wait for a leader."), |player| {
         player.world().leader().and_then(|_| draw_host(player, Status::Follower))
     }),
-    ("Candidate. It asks the others for their votes.", |player| draw_host(player, Status::Candidate)),
-    ("Crashed server.", |player| draw_host(player, Status::Crashed)),
-    ("Requests are dark. Click one for its name and its fields in the paper.", |player| {
+    (translatable("Candidate. It asks the others for their votes."), |player| draw_host(player, Status::Candidate)),
+    (translatable("Crashed server."), |player| draw_host(player, Status::Crashed)),
+    (translatable("Requests are dark. Click one for its name and its fields in the paper."), |player| {
         draw_flight(player, "ask heartbeat")
     }),
-    ("Replies are light. Without room for its words, a message is a dot.", |player| {
+    (translatable("Replies are light. Without room for its words, a message is a dot."), |player| {
         draw_flight(player, "yes")
     }),
 ];
@@ -36,7 +36,7 @@ const SYMBOLS: [Symbol; 6] = [
 pub(crate) fn symbols() -> Html {
     html! {
         for (drawing, meaning) in drawn() {
-            <li>{ drawing }<span>{ meaning }</span></li>
+            <li>{ drawing }<span>{ translated(meaning) }</span></li>
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::features::prelude::*;
 commands! {
     "look", "View" {
         /// Show or hide the shortcuts.
-        Toggle = button("help", "", translatable("Keyboard shortcuts")).icon(icon::HELP).help(translatable("Show or hide the keyboard shortcuts")).keys(&["?"]);
+        Toggle = button("help", "", "Keyboard shortcuts").icon(icon::HELP).help("Show or hide the keyboard shortcuts").keys(&["?"]);
         /// Switch single-character shortcuts on or off.
         Shortcuts = button("shortcuts", "", "Single-key shortcuts").always();
         /// Choose how much a screen reader announces.

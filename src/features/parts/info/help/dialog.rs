@@ -12,64 +12,65 @@ use crate::features::shared::route::PAGES;
 use crate::features::shared::route::page_href;
 use crate::features::{help, lesson, look};
 use crate::words::glossary::{GlossaryWord, WORDS};
+use crate::words::name_of;
 
 /// The touch gestures and their effects.
-const GESTURES: [(&str, &str); 5] = [
-    ("Tap a server or a message", "See what is in it, and act on it"),
-    ("Tap a line between two servers", "Cut or heal their connection"),
-    ("Tap an event", "Go to its moment"),
-    ("Tap a dotted word", "Read what it means"),
-    ("Drag along the timeline", "Go back and forward in time"),
-];
+const GESTURES: [[&str; 2]; 5] = translatable([
+    ["Tap a server or a message", "See what is in it, and act on it"],
+    ["Tap a line between two servers", "Cut or heal their connection"],
+    ["Tap an event", "Go to its moment"],
+    ["Tap a dotted word", "Read what it means"],
+    ["Drag along the timeline", "Go back and forward in time"],
+]);
 
 /// The help dialog: symbols and words, and then keys or gestures. The browser keeps the focus in the dialog while it is
 /// open.
 pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let allowed = &cx.screen.allowed;
     let levels =
-        Verbosity::ALL.map(|level| (level.name().to_owned(), help::Command::SetVerbosity(level).into()));
+        Verbosity::ALL.map(|level| (translated(level.name()).to_owned(), help::Command::SetVerbosity(level).into()));
     // The browser has other ways to close the dialog, so the model is told.
     let onclose = on.reform(|_: Event| Command::Help(help::Command::Toggle));
     let about = html! {
         <>
-            <b>{ "Single-key shortcuts" }</b>
-            <small>{ "Turn them off if they interfere with a screen reader or speech input. This browser \
-                 remembers your choice." }</small>
+            <b>{ translated("Single-key shortcuts") }</b>
+            <small>{ translated("Turn them off if they interfere with a screen reader or speech input. This browser \
+                 remembers your choice.") }</small>
         </>
     };
     html! {
         <dialog class="help" aria-labelledby="help-title" {onclose}>
-            <div class="card-top"><h2 id="help-title">{ "Help" }</h2>{ button(look::Command::Close, None, on) }</div>
+            <div class="card-top"><h2 id="help-title">{ translated("Help") }</h2>{ button(look::Command::Close, None, on) }</div>
             if let Some(root) = cx.screen.root() {
-                <p class="also">{ for PAGES.map(|(path, title, _)| html! { <a href={page_href(path, root, &cx.screen.location.address)}>{ title }</a> }) }</p>
+                <p class="also">{ for PAGES.map(|(path, title, _)| html! { <a href={page_href(path, root, &cx.screen.location.address)}>{ translated(title) }</a> }) }</p>
             }
-            <h3>{ "Symbols" }</h3>
+            <h3>{ translated("Symbols") }</h3>
             <ul class="symbols">
                 { cx.slot(Slot::Symbols, on) }
-                <li><i class="swatch done" /><span>{ "Committed entry in a log. The color is its term." }</span></li>
-                <li><i class="swatch open" /><span>{ "Entry that this server doesn't know to be committed." }</span></li>
+                <li><i class="swatch done" /><span>{ translated("Committed entry in a log. The color is its term.") }</span></li>
+                <li><i class="swatch open" /><span>{ translated("Entry that this server doesn't know to be committed.") }</span></li>
             </ul>
-            <h3>{ "Words" }</h3>
+            <h3>{ translated("Words") }</h3>
             <dl class="glossary">
                 for word in WORDS {
                     { glossary_entry(word, allowed, on) }
                 }
             </dl>
             <div class="gestures">
-                <h3>{ "Gestures" }</h3>
+                <h3>{ translated("Gestures") }</h3>
                 <dl>
-                    for (gesture, effect) in GESTURES {
-                        { line(html! { gesture }, html! { effect }) }
+                    for [gesture, effect] in GESTURES {
+                        { line(translated(gesture).into(), translated(effect).into()) }
                     }
                 </dl>
             </div>
             <div class="keys">
-                <h3>{ "Keyboard shortcuts" }</h3>
+                <h3>{ translated("Keyboard shortcuts") }</h3>
                 { switch(help::Command::Shortcuts, !cx.screen.preferences.ignores_characters, None, about, on) }
                 { shortcut_groups(allowed) }
             </div>
-            <label class="say">{ "Screen reader announces " }
-                { menu("say", "What a screen reader announces", levels.into(), help::Command::SetVerbosity(cx.player.caption.verbosity), on) }
+            <label class="say">{ translated("Screen reader announces ") }
+                { menu("say", translatable("What a screen reader announces"), levels.into(), help::Command::SetVerbosity(cx.player.caption.verbosity), on) }
             </label>
         </dialog>
     }
@@ -85,9 +86,9 @@ fn glossary_entry(word: &GlossaryWord, allowed: &Allowed, on: &Callback<Command>
             on.emit(help::Command::Toggle.into());
             on.emit(open(lesson));
         };
-        html! { <button type="button" data-lesson={lesson.name} {onclick}>{ "Lesson: " }{ lesson.title() }</button> }
+        html! { <button type="button" data-lesson={lesson.name} {onclick}>{ tr!("Lesson: {}", lesson_line(lesson.title())) }</button> }
     });
-    line(html! { word.name }, html! { <>{ word.meaning }{ lesson }</> })
+    line(name_of(word).into(), html! { <>{ translated(word.meaning) }{ lesson }</> })
 }
 
 /// A line of a list: a word, gesture or key, and what it means or does.
@@ -101,14 +102,14 @@ fn shortcut_groups(allowed: &Allowed) -> Html {
         <div class="groups">
             for (title, lines) in shortcuts(allowed) {
                 <section>
-                    <h4>{ title }</h4>
+                    <h4>{ translated(title) }</h4>
                     <dl>
-                        for HelpLine { first, last, text } in lines {
+                        for HelpLine { first, last, text, .. } in lines {
                             { line(html! {
                                 <>
                                     <kbd>{ first }</kbd>
                                     if let Some(last) = last {
-                                        { " to " }<kbd>{ last }</kbd>
+                                        { translated(" to ") }<kbd>{ last }</kbd>
                                     }
                                 </>
                             }, html! { text }) }

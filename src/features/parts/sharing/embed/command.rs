@@ -10,7 +10,7 @@ use crate::features::prelude::*;
 commands! {
     "share", "Sharing" {
         /// Open the dialog.
-        Open = button("embed", "Embed", "Embed this playground")
+        Open = button("embed", "Embed", translatable("Embed this playground"))
             .help("Create a tag, a frame or a link for your own page, with a preview").keys(&["<"]);
         /// Close the dialog.
         Close = button("close-embed", "", "Close").icon(icon::CLOSE).always();
