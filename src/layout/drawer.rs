@@ -4,7 +4,6 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use crate::features::prelude::*;
-use crate::features::shared::draw::english;
 use crate::features::{look, scenarios};
 use crate::ui::memo;
 
@@ -73,17 +72,14 @@ pub(super) fn drawer(
     beside: Html,
     on: &Callback<Command>,
 ) -> Html {
-    let (has_tabs, name) = (1 < tabs.len(), chosen(cx).control().name);
-    // Of the tools, only the events are translated.
-    let lang = english(!cx.screen.is_open(Tab::Why));
-    let name = if lang.is_some() { name } else { translated(name) };
+    let (has_tabs, name) = (1 < tabs.len(), translated(chosen(cx).control().name));
     html! {
         <div class="drawer">
             if has_tabs {
                 { memo(lists, TabsProps { tabs, chosen: chosen(cx), on: on.clone() }) }
             }
             { card }
-            <div class="panel" {lang} id={PANEL} tabindex="-1" role={if has_tabs { "tabpanel" } else { "group" }} aria-label={name}>
+            <div class="panel" id={PANEL} tabindex="-1" role={if has_tabs { "tabpanel" } else { "group" }} aria-label={name}>
                 <h2 class="unseen">{ name }</h2>
                 { panel }
                 if matches!(cx.screen.open_panel(), Tab::Compare | Tab::Scenario) {

@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use language::translatable;
 use scenario::{Scenario, ScenarioError, Statement};
 
 /// Statements from the host page, one per line.
@@ -22,9 +23,9 @@ pub struct HostRequest {
 /// The maximum number of statements in a request.
 const MAX_STATEMENTS: usize = 200;
 const NOTHING: &str = "there is nothing to run: write a statement, such as crash leader";
-const IN_A_SCENARIO: &str = "This statement only works in a scenario. Add it to the text and run that";
-const IN_THE_SETUP: &str = "This line sets up a new cluster, and this one is already running. Add it to the text of a scenario and \
-     run that";
+const IN_A_SCENARIO: &str = translatable("This statement only works in a scenario. Add it to the text and run that");
+const IN_THE_SETUP: &str = translatable("This line sets up a new cluster, and this one is already running. Add it to the text of a scenario and \
+     run that");
 
 impl HostRequest {
     /// Makes the request fail at the first statement for which `lock` has a reason, unless it comes from the author.
@@ -72,7 +73,7 @@ impl HostRequest {
 
 /// Why a line cannot run.
 pub enum StatementError {
-    /// It belongs somewhere else, as this sentence says.
+    /// It belongs somewhere else, as this English sentence says.
     Elsewhere(&'static str),
     /// It is not a statement.
     Wrong(ScenarioError),

@@ -1,6 +1,7 @@
 //! Running a statement at the current moment, for the console or the host page.
 
 use experiment::Item;
+use language::tr;
 use raft::Time;
 use scenario::{Sentence, Statement, narrate_refusal};
 
@@ -50,7 +51,7 @@ impl Player {
 
     /// Cancels the running statement.
     pub(super) fn cancel(&mut self, running: Running) {
-        self.conclude(running, StatementResult::Refused(format!("Canceled at {}", self.formatted_time())));
+        self.conclude(running, StatementResult::Refused(tr!("Canceled at {}", self.formatted_time())));
     }
 
     fn conclude(
@@ -87,18 +88,20 @@ impl Player {
         let has_acted = running.statement_run.has_acted();
         match &running.statement {
             Statement::Say(prose) => vec![prose.as_str().to_owned()],
-            Statement::Expect(_) => vec!["This is true".to_owned()],
-            Statement::ExpectRefused(_) if !has_acted => vec!["This was refused, as expected".to_owned()],
+            Statement::Expect(_) => vec![tr!("This is true")],
+            Statement::ExpectRefused(_) if !has_acted => vec![tr!("This was refused, as expected")],
             Statement::Try(_) if !has_acted => {
-                let nothing = "Nothing happened, because nothing matches the statement";
-                vec![refused.unwrap_or_else(|| nothing.to_owned())]
+                vec![refused.unwrap_or_else(|| tr!("Nothing happened, because nothing matches the statement"))]
             }
             Statement::Elect { .. } | Statement::Wait(_) | Statement::Until { .. } | Statement::At { .. } => {
                 let now = self.world().now();
                 let sentences = self.sentences_since(running.feed_count, Some(now));
                 let heaviest = sentences.into_iter().rev().max_by_key(|sentence| sentence.weight);
-                let suffix = heaviest.map_or_else(String::new, |sentence| format!(": {}", sentence.headline));
-                vec![format!("At {}{suffix}", self.formatted_time())]
+                let time = self.formatted_time();
+                vec![match heaviest {
+                    Some(sentence) => tr!("At {time}: {}", sentence.headline),
+                    None => tr!("At {time}"),
+                }]
             }
             Statement::Do(_) | Statement::Try(_) | Statement::ExpectRefused(_) => {
                 let mut sentences: Vec<_> =
@@ -106,9 +109,9 @@ impl Player {
                 let more = sentences.len().saturating_sub(MAX_SENTENCES);
                 sentences.truncate(MAX_SENTENCES);
                 if 0 < more {
-                    sentences.push(format!("{more} more events"));
+                    sentences.push(tr!("{more} more events"));
                 }
-                if sentences.is_empty() { vec!["Done".to_owned()] } else { sentences }
+                if sentences.is_empty() { vec![tr!("Done")] } else { sentences }
             }
             Statement::Never(_)
             | Statement::Goal(_)
@@ -133,5 +136,5 @@ impl Player {
 
 /// The headline and the reason.
 fn full_text(Sentence { headline, detail, .. }: Sentence) -> String {
-    if detail.is_empty() { headline } else { format!("{headline}. {detail}") }
+    if detail.is_empty() { headline } else { tr!("{headline}. {detail}") }
 }

@@ -1,6 +1,7 @@
 //! What the host page has locked.
 
 use super::lists;
+use language::{tr, translated};
 use player::LOCKED;
 
 use crate::control::Control;
@@ -74,12 +75,12 @@ impl Allowed {
 
 /// The notice for a locked action, with the id of the locked control.
 pub(crate) fn locked(id: &'static str) -> String {
-    format!("{LOCKED}: “{id}” is locked")
+    tr!("{}: “{id}” is locked", translated(LOCKED))
 }
 
 /// The reason for rejecting a text or a session that uses the locked control with this id.
 pub(crate) fn locked_content(id: &'static str) -> String {
-    format!("it uses “{id}”, which this page has locked")
+    tr!("it uses “{id}”, which this page has locked")
 }
 
 #[cfg(test)]

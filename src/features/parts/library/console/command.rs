@@ -7,7 +7,7 @@ use crate::features::prelude::*;
 use crate::features::scenarios;
 
 const FORGOTTEN: &str =
-    "This run is so long that its beginning is no longer in memory. Start again to record your actions";
+    translatable("This run is so long that its beginning is no longer in memory. Start again to record your actions");
 
 const fn panel_button(id: &'static str, label: &'static str, name: &'static str) -> Control {
     button(id, label, name).leads_to("scenario")
@@ -16,14 +16,14 @@ const fn panel_button(id: &'static str, label: &'static str, name: &'static str)
 commands! {
     "console", "Lessons" {
         /// Focus the input.
-        GoTo = panel_button("console", ":", "Focus the console").keys(&[":"]);
+        GoTo = panel_button("console", ":", translatable("Focus the console")).keys(&[":"]);
         /// Run the line, or accept the suggestion that the visitor selected.
-        Enter = panel_button("carry-out", "Run", "Run the statement");
+        Enter = panel_button("carry-out", translatable("Run"), translatable("Run the statement"));
         /// Open the visitor's actions as a scenario text.
-        WhatIDid = panel_button("what-i-did", "My actions", "Show my actions")
+        WhatIDid = panel_button("what-i-did", translatable("My actions"), translatable("Show my actions"))
             .help("Turn your actions in this run into a scenario that replays them");
         /// Save the visitor's actions as a file.
-        SaveWhatIDid = panel_button("save-what-i-did", "Save", "Save my actions as a file");
+        SaveWhatIDid = panel_button("save-what-i-did", translatable("Save"), translatable("Save my actions as a file"));
         /// Edit the line. The number is the position of the cursor, in bytes.
         Type(String, usize);
         /// Select the next suggestion, or go forward in the history.
@@ -44,7 +44,7 @@ impl CommandHandler<State> for Command {
         match self {
             Command::Enter => {
                 let is_empty = cx.state.line.text().trim().is_empty();
-                Availability::disabled_if(is_empty, "Type a statement first, such as crash S1")
+                Availability::disabled_if(is_empty, translatable("Type a statement first, such as crash S1"))
             }
             _ => Availability::Enabled,
         }
@@ -63,7 +63,7 @@ impl CommandHandler<State> for Command {
                     let name = "what-i-did.raft".to_owned();
                     screen.effects.push(SideEffect::Save(Download { name, kind: "text/plain", text }));
                 }
-                None => player.notify(FORGOTTEN.to_owned()),
+                None => player.notify(translated(FORGOTTEN).to_owned()),
             },
             Command::Type(text, cursor) => line.type_line(text, cursor, player),
             Command::Down => line.step_selection(true, screen),

@@ -40,7 +40,7 @@ pub(crate) struct LineResult {
 const MAX_LINES: usize = 100;
 /// The maximum number of results that are shown.
 const MAX_ANSWERS: usize = 20;
-const A_COMMENT: &str = "This is a comment, so nothing was run";
+const A_COMMENT: &str = translatable("This is a comment, so nothing was run");
 
 impl Prompt {
     /// The text of the line.
@@ -196,8 +196,8 @@ impl Prompt {
                     return player.run_typed(statement);
                 }
             },
-            Ok(None) => StatementResult::Done(vec![A_COMMENT.to_owned()]),
-            Err(StatementError::Elsewhere(why)) => StatementResult::Refused(why.to_owned()),
+            Ok(None) => StatementResult::Done(vec![translated(A_COMMENT).to_owned()]),
+            Err(StatementError::Elsewhere(why)) => StatementResult::Refused(translated(why).to_owned()),
             Err(StatementError::Wrong(error)) => error_result(&line, &error),
         };
         // A line with an error stays, so that it can be corrected.

@@ -22,10 +22,10 @@ pub(crate) fn console(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
         submit.emit(console::Command::Enter.into());
     };
     html! {
-        <section class="console" aria-label="Console">
+        <section class="console" aria-label={translated("Console")}>
             <form {onsubmit}>
                 <label>
-                    <span>{ "Statement" }</span>
+                    <span>{ translated("Statement") }</span>
                     { field(line, on) }
                 </label>
                 { cx.view.button(console::Command::Enter, on) }
@@ -36,7 +36,7 @@ pub(crate) fn console(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
                 <Words words={Rc::from(line.words())} chosen={line.chosen()} {on} />
                 <p class="hint" id={HINT}>{ hint(line) }</p>
             </div>
-            <div class="answers" role="log" aria-label="Results" tabindex="0">
+            <div class="answers" role="log" aria-label={translated("Results")} tabindex="0">
                 // The newest comes first, because it is right below the input.
                 for answer in line.answers().rev() {
                     { draw_result(answer) }
@@ -124,7 +124,7 @@ fn Words(WordsProps { words, chosen, on }: &WordsProps) -> Html {
     // The focus stays in the input.
     let onmousedown = |event: MouseEvent| event.prevent_default();
     html! {
-        <ul ref={list} id={WORDS} role="listbox" aria-label="Suggestions" hidden={words.is_empty()} {onmousedown}>
+        <ul ref={list} id={WORDS} role="listbox" aria-label={translated("Suggestions")} hidden={words.is_empty()} {onmousedown}>
             for (index, word) in words.iter().enumerate() {
                 <li ref={if Some(index) == *chosen { here.clone() } else { NodeRef::default() }} key={index}
                     id={word_id(index)} role="option" aria-selected={(Some(index) == *chosen).to_string()}
@@ -140,7 +140,7 @@ fn Words(WordsProps { words, chosen, on }: &WordsProps) -> Html {
 fn hint(line: &Prompt) -> &str {
     match line.text() {
         _ if !line.words().is_empty() => "",
-        "" => "Type any statement. Tab accepts a suggestion, and ↑ brings back earlier lines",
+        "" => translated("Type any statement. Tab accepts a suggestion, and ↑ brings back earlier lines"),
         _ => line.problem().unwrap_or_default(),
     }
 }

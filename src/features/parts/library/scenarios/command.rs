@@ -61,7 +61,7 @@ impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
             Command::Revert => {
-                Availability::disabled_if(cx.state.edited.is_none(), "You have not changed the text")
+                Availability::disabled_if(cx.state.edited.is_none(), translatable("You have not changed the text"))
             }
             Command::BringBack => Availability::visible_if(cx.state.kept.is_some()),
             _ => Availability::Enabled,

@@ -21,6 +21,14 @@ expect one leader
 say The others elect a new leader.
 ";
 
+/// What the guide shows of that text.
+const INITIAL_LINES: [&str; 4] = translatable([
+    "My scenario",
+    "Five servers have just started. Which one becomes the leader?",
+    "One of them is the leader. Now it crashes.",
+    "The others elect a new leader.",
+]);
+
 /// After a pause of this length the errors are announced.
 const ANNOUNCE_DELAY_US: u64 = 1_000_000;
 
@@ -37,7 +45,7 @@ impl State {
             self.announcement = match &self.errors[..] {
                 [] => String::new(),
                 [error] => error.to_string(),
-                [first, ..] => format!("{} errors, the first in {first}", self.errors.len()),
+                [first, ..] => tr!("{} errors, the first in {first}", self.errors.len()),
             };
         }
     }
@@ -49,7 +57,7 @@ impl State {
             (self.edited, self.errors) = (None, Vec::new());
         } else if played.is_some() && played != Some(before.unwrap_or(INITIAL_TEXT)) && self.keep() {
             self.errors.clear();
-            player.inform("Your text is kept. Choose Restore under Text and console to get it back");
+            player.inform(translated("Your text is kept. Choose Restore under Text and console to get it back"));
         }
     }
 
@@ -110,14 +118,17 @@ impl State {
         if self.edited.is_some()
             && let Some(right) = screen.allowed.missing_for_text(&text, player)
         {
-            return player.notify(format!("Can't run this text: {}", locked_content(right)));
+            return player.notify(tr!("Can't run this text: {}", locked_content(right)));
+        }
+        for line in INITIAL_LINES {
+            language::provide_line(line, translated(line));
         }
         match player.begin_text(&text) {
             Ok(()) if player.sentence().is_none() && player.has_next_step() => player.next_step(),
             Ok(()) => {}
             Err(errors) => {
                 if let Some(first) = errors.0.first() {
-                    player.notify(format!("The text has an error in {first}"));
+                    player.notify(tr!("The text has an error in {first}"));
                 }
                 self.go_to_error(0, player, screen);
             }
@@ -183,5 +194,6 @@ mod tests {
         let scenario = Scenario::parse(INITIAL_TEXT).expect("it can be read");
         let outcome = experiment::run(&scenario, &mut |_, _| {}).expect("it can work");
         assert_eq!(outcome.failures, []);
+        assert!(INITIAL_LINES.iter().all(|line| INITIAL_TEXT.contains(&format!(" {line}\n"))));
     }
 }

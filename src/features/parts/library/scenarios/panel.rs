@@ -12,7 +12,7 @@ pub(crate) fn scenario(cx: &FeatureContext<State>, on: &Callback<Command>) -> Ht
         <div class="scenario">
             if cx.state.kept.is_some() {
                 <p class="kept">
-                    { "Your earlier text is kept." }
+                    { translated("Your earlier text is kept.") }
                     { button(scenarios::Command::BringBack, None, on) }
                 </p>
             }

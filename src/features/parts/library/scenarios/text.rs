@@ -21,24 +21,24 @@ pub(super) fn text(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let (is_edited, errors) = (cx.state.edited.is_some(), errors(cx));
     let under_way = cx.player.current_line_number().filter(|_| !is_edited);
     let status = match under_way {
-        _ if is_edited && errors.is_empty() => "Changed. Run it to see the result",
-        _ if is_edited => "Changed, with errors",
-        Some(_) => "▸ current line",
+        _ if is_edited && errors.is_empty() => translated("Changed. Run it to see the result"),
+        _ if is_edited => translated("Changed, with errors"),
+        Some(_) => translated("▸ current line"),
         None => "",
     };
     html! {
         <div class="text">
-            <div class="text-acts" role="group" aria-label="Text">
+            <div class="text-acts" role="group" aria-label={translated("Text")}>
                 { cx.view.buttons([Run, Copy, Revert], on) }
                 <span>{ status }</span>
             </div>
-            <Editor label="Scenario text" text={cx.state.text(cx.player)} {under_way} errors={errors.clone()}
+            <Editor label={translated("Scenario text")} text={cx.state.text(cx.player)} {under_way} errors={errors.clone()}
                 on_input={on.reform(|text| super::Command::Type(text).into())} />
             // They are not updated with every key.
             <p class="unseen" role="status">{ &cx.state.announcement }</p>
             if !errors.is_empty() {
                 // The text of the open scenario is valid, so an error there comes from running it.
-                <ul class="errors" id="text-errors" aria-label="Errors">
+                <ul class="errors" id="text-errors" aria-label={translated("Errors")}>
                     for (index, (line, _, message)) in errors.iter().enumerate() {
                         { error(if is_edited { ToError(index) } else { ToLine(*line) }, *line, message, on) }
                     }
@@ -53,8 +53,8 @@ fn error(go: scenarios::Command, line: u32, message: &str, on: &Callback<Command
     let control = go.control();
     html! {
         <li>
-            <button type="button" data-control={control.id} title={control.name} onclick={click(go, on)}>
-                <b>{ format!("line {line}") }</b>{ " " }{ message }
+            <button type="button" data-control={control.id} title={translated(control.name)} onclick={click(go, on)}>
+                <b>{ tr!("line {line}") }</b>{ " " }{ message }
             </button>
         </li>
     }

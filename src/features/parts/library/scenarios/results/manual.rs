@@ -13,6 +13,7 @@ use yew::platform::spawn_local;
 use yew::platform::time::sleep;
 
 use crate::features::prelude::*;
+use crate::features::shared::draw::english;
 
 /// The browser handles keys between two batches.
 const SECTIONS_PER_BATCH: usize = 25;
@@ -59,7 +60,7 @@ pub(super) fn ManualResults(Props { words, root }: &Props) -> Html {
         <raft-manual>
             if !found.is_empty() {
                 <h3>{ translated("To read") }</h3>
-                <ul class="lessons">
+                <ul class="lessons" lang={english(true)}>
                     for Section { address, page, heading, text } in found {
                         <li>
                             <a href={format!("{root}{address}")}>{ &heading }</a>
