@@ -1,5 +1,7 @@
 //! Short texts that several views share.
 
+use experiment::translated_branch_name;
+use language::tr;
 use raft::Duration;
 use sim::{BranchId, Host, Status};
 
@@ -75,7 +77,7 @@ pub(crate) fn letter(branch: BranchId) -> String {
 
 /// The name of a branch with its letter: *B: crash S1 instead*.
 pub(crate) fn full_name(branch: BranchId, name: &str) -> String {
-    format!("{}: {name}", letter(branch))
+    tr!("{}: {}", letter(branch), translated_branch_name(name))
 }
 
 #[cfg(test)]

@@ -73,7 +73,7 @@ impl Player {
     }
 
     fn refusal_of(&self, error: BranchError) -> String {
-        let name = |branch| format!("“{}”", self.branch_name(branch));
+        let name = |branch| format!("“{}”", experiment::translated_branch_name(self.branch_name(branch)));
         match error {
             BranchError::CursorIsThere(branch) => {
                 format!("Can't delete {}, because it is open. Switch to another branch first", name(branch))

@@ -15,7 +15,7 @@ use crate::feed::{Item, moment_of};
 pub struct Comparison {
     /// Their last common moment.
     pub parted: Moment,
-    /// Their names.
+    /// Their names, translated.
     pub names: [String; 2],
     /// The number of events on each since then, including actions.
     pub events: [u64; 2],
@@ -64,7 +64,7 @@ impl Experiment {
         let name = |id| branches.iter().find(|branch| branch.id() == id).map_or("", |branch| branch.name());
         Ok(Comparison {
             parted: found.parted,
-            names: [one, other].map(|id| name(id).to_owned()),
+            names: [one, other].map(|id| crate::translated_branch_name(name(id))),
             events: [found.sides[0].events, found.sides[1].events],
             ends: [found.sides[0].end, found.sides[1].end],
             difference,

@@ -1,6 +1,7 @@
 //! The experiment and its main loop.
 
 use check::Judges;
+use language::translatable;
 use raft::Time;
 use scenario::{Director, Failure, Instruction, Scenario, scenario_of};
 use sim::{Action, Branch, BranchError, BranchId, Event, History, Moment, Refused, Setup, SetupError, World};
@@ -64,7 +65,7 @@ impl Experiment {
     }
 
     /// The name of the first branch.
-    pub const FIRST_BRANCH: &str = "the first run";
+    pub const FIRST_BRANCH: &str = translatable("the first run");
 
     // ── Queries at the cursor ──
 

@@ -6,6 +6,7 @@ use sim::{
     TimedAction,
 };
 
+use crate::branch_name::CORRECT_RAFT;
 use crate::destination::Seek;
 use crate::experiment::Experiment;
 use crate::{Arrival, Destination};
@@ -80,7 +81,7 @@ impl Redo {
     #[must_use]
     pub fn name(&self) -> String {
         if self.flaws.is_empty() {
-            return "correct Raft".to_owned();
+            return CORRECT_RAFT.to_owned();
         }
         let names: Vec<&str> = self.flaws.iter().map(Flaw::name).collect();
         format!("without {}", names.join(", "))

@@ -1,5 +1,6 @@
 //! The name of a branch: a button to switch to it, and an input to rename it.
 
+use experiment::translated_branch_name;
 use sim::BranchId;
 use web_sys::HtmlInputElement;
 
@@ -42,7 +43,7 @@ pub(super) fn Label(props: &LabelProps) -> Html {
             <button type="button" class="plain" data-control={go_to.id()} title={full_name.clone()}
                 aria-label={tr!("Switch to branch {full_name}")} aria-pressed={is_shown.to_string()}
                 onclick={click(&go_to, on)}>
-                { dot }<b>{ text::letter(*branch) }</b><span>{ name }</span>
+                { dot }<b>{ text::letter(*branch) }</b><span>{ translated_branch_name(name) }</span>
             </button>
             <button type="button" class="plain" data-control="rename-branch" title={translated("Rename this branch")}
                 aria-label={translated("Rename this branch")} onclick={move |_| is_edited.set(true)}>
