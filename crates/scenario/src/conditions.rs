@@ -1,6 +1,7 @@
 //! Evaluates conditions, and explains those that don't hold.
 
 use check::{Judges, Property};
+use language::{tr, translatable, translated};
 use raft::{ClientId, LogIndex, Membership, Pace, Progress, Reason, Role, Server, ServerId, ServerSet};
 use sim::{Action, Answer, ClusterAction, Event, EventKind, Host, Status, World};
 
@@ -90,7 +91,7 @@ impl RecordExcerpt {
         if sentences.is_empty() {
             String::new()
         } else {
-            format!(". Refused in the meantime: {}", sentences.join(" "))
+            tr!(". Refused in the meantime: {}", sentences.join(" "))
         }
     }
 
@@ -129,7 +130,7 @@ fn is_denial(reason: &Reason) -> bool {
 /// Describes a refusal: *S1 refuses to add S4 as a voter: As far as it knows, the previous change is not committed yet.*
 pub(crate) fn describe_refusal(server: ServerId, reason: &Reason) -> String {
     let Sentence { headline, detail, .. } = narrate_reason(server, reason);
-    format!("{headline}: {detail}")
+    tr!("{headline}: {detail}")
 }
 
 /// The leader's configuration. Without a leader, that of the running server with the most up-to-date log.
@@ -429,7 +430,7 @@ impl<'a> View<'a> {
                 let logs = self.world.hosts().iter().filter(|host| host.server().is_some());
                 join(logs.map(|host| {
                     let log = host.log();
-                    format!(
+                    tr!(
                         "{}'s log ends at entry {} of term {}",
                         host.id(),
                         log.last_index(),
@@ -437,14 +438,14 @@ impl<'a> View<'a> {
                     )
                 }))
             }
-            Fact::Voters(_) | Fact::Joint => format!("the {}", describe_voters(membership(self.world))),
-            Fact::Cuts(..) => format!("the number of cut links is {}", self.cuts()),
-            Fact::Learners(_) => format!("the learners are {}", List(membership(self.world).learners)),
+            Fact::Voters(_) | Fact::Joint => tr!("the voters are {}", describe_voters(membership(self.world))),
+            Fact::Cuts(..) => tr!("the number of cut links is {}", self.cuts()),
+            Fact::Learners(_) => tr!("the learners are {}", List(membership(self.world).learners)),
             Fact::InFlight(selection) | Fact::Messages(selection, ..) => {
                 match selection.find(self.world).count() {
-                    0 => "none is in flight".to_owned(),
-                    1 => "1 is in flight".to_owned(),
-                    n => format!("{n} are in flight"),
+                    0 => tr!("none is in flight"),
+                    1 => tr!("1 is in flight"),
+                    n => tr!("{n} are in flight"),
                 }
             }
             Fact::Violation(_) | Fact::NoViolation => {
@@ -453,9 +454,9 @@ impl<'a> View<'a> {
                 };
                 let broken: Vec<_> = Property::ALL.into_iter().filter(is_broken).map(Property::id).collect();
                 if broken.is_empty() {
-                    "no property is broken".to_owned()
+                    tr!("no property is broken")
                 } else {
-                    format!("found: {}", broken.join(", "))
+                    tr!("found: {}", broken.join(", "))
                 }
             }
         }
@@ -464,10 +465,10 @@ impl<'a> View<'a> {
     fn describe_servers(self, servers: Servers, fact: ServerFact) -> String {
         let named = self.named(servers);
         if named.is_empty() {
-            return format!("“{servers}” matches no server at the moment");
+            return tr!("“{servers}” matches no server at the moment");
         }
         if let Some(unknown) = named.iter().find(|id| self.world.host(*id).is_none()) {
-            return format!("there is no {unknown} in this cluster");
+            return tr!("there is no {unknown} in this cluster");
         }
         join(named.iter().filter_map(|id| self.world.host(id)).map(|host| self.describe_server(host, fact)))
     }
@@ -475,52 +476,50 @@ impl<'a> View<'a> {
     fn describe_server(self, host: &Host, fact: ServerFact) -> String {
         let id = host.id();
         let number = |name: &str| match number(host, fact) {
-            Some(n) => format!("{id}'s {name} is {n}"),
-            None => format!("{id} has no such entry"),
+            Some(n) => tr!("{id}'s {} is {n}", translated(name)),
+            None => tr!("{id} has no such entry"),
         };
         match fact {
             ServerFact::Leads(_) | ServerFact::Is(_) => {
-                let article = if host.status() == Status::Crashed { "" } else { "a " };
-                format!("{id} is {article}{} in term {}", host.status().name(), host.term())
+                let (status, term) = (host.status(), host.term());
+                if status == Status::Crashed {
+                    tr!("{id} is crashed in term {term}")
+                } else {
+                    tr!("{id} is a {} in term {term}", translated(status.name()))
+                }
             }
-            ServerFact::Term(..) => number("term"),
-            ServerFact::Log(..) => number("last index"),
-            ServerFact::LastTerm(..) => number("last term"),
-            ServerFact::Entry(index, ..) => number(&format!("term of entry {index}")),
-            ServerFact::Commit(..) => number("commit index"),
-            ServerFact::Applied(..) => number("last applied index"),
-            ServerFact::Snapshot(..) => number("snapshot index"),
+            ServerFact::Term(..) => number(translatable("term")),
+            ServerFact::Log(..) => number(translatable("last index")),
+            ServerFact::LastTerm(..) => number(translatable("last term")),
+            ServerFact::Entry(index, ..) => number(&tr!("term of entry {index}")),
+            ServerFact::Commit(..) => number(translatable("commit index")),
+            ServerFact::Applied(..) => number(translatable("last applied index")),
+            ServerFact::Snapshot(..) => number(translatable("snapshot index")),
             ServerFact::Vote(_) => match host.vote() {
-                Some(candidate) => format!("{id}'s vote is {candidate}"),
-                None => format!("{id}'s vote is none"),
+                Some(candidate) => tr!("{id}'s vote is {candidate}"),
+                None => tr!("{id}'s vote is none"),
             },
             ServerFact::Value(key, ..) | ServerFact::NoValue(key) => match host.key_value().get(key) {
-                Some(value) => format!("{id}'s value of {key} is {value}"),
-                None if host.is_witness() => format!("{id} is a witness, so it has no values"),
-                None => format!("{id}'s value of {key} is none"),
+                Some(value) => tr!("{id}'s value of {key} is {value}"),
+                None if host.is_witness() => tr!("{id} is a witness, so it has no values"),
+                None => tr!("{id}'s value of {key} is none"),
             },
-            ServerFact::Votes => {
-                let votes = membership(self.world).is_voter(id);
-                format!("{id} {}", if votes { "is a voter" } else { "is not a voter" })
-            }
+            ServerFact::Votes if membership(self.world).is_voter(id) => tr!("{id} is a voter"),
+            ServerFact::Votes => tr!("{id} is not a voter"),
             ServerFact::Voters(_) | ServerFact::Joint => {
-                format!("{id}'s {}", describe_voters(host.membership()))
+                tr!("{id}'s voters are {}", describe_voters(host.membership()))
             }
-            ServerFact::Learners(_) => format!("{id}'s learners are {}", List(host.membership().learners)),
-            ServerFact::Lease => {
-                format!("{id} has {} lease", if self.has_lease(host) { "a" } else { "no" })
-            }
-            ServerFact::Next(to, ..) => self.describe_progress(host, to, fact, "next index"),
-            ServerFact::Match(to, ..) => self.describe_progress(host, to, fact, "match index"),
-            ServerFact::InFlight(to, ..) => self.describe_progress(host, to, fact, "in-flight count"),
-            ServerFact::Reaches(..) => format!("{id} reaches {}, itself included", self.reached_by(host)),
+            ServerFact::Learners(_) => tr!("{id}'s learners are {}", List(host.membership().learners)),
+            ServerFact::Lease if self.has_lease(host) => tr!("{id} has a lease"),
+            ServerFact::Lease => tr!("{id} has no lease"),
+            ServerFact::Next(to, ..) => self.describe_progress(host, to, fact, translatable("next index")),
+            ServerFact::Match(to, ..) => self.describe_progress(host, to, fact, translatable("match index")),
+            ServerFact::InFlight(to, ..) => self.describe_progress(host, to, fact, translatable("in-flight count")),
+            ServerFact::Reaches(..) => tr!("{id} reaches {}, itself included", self.reached_by(host)),
             ServerFact::Said(_) => {
                 let kinds = ReasonKind::ALL.iter().filter(|kind| self.excerpt.has_reason(id, **kind));
                 let kinds: Vec<_> = kinds.map(|kind| kind.name()).collect();
-                format!(
-                    "{id} said {}",
-                    if kinds.is_empty() { "nothing".to_owned() } else { kinds.join(", ") }
-                )
+                if kinds.is_empty() { tr!("{id} said nothing") } else { tr!("{id} said {}", kinds.join(", ")) }
             }
         }
     }
@@ -528,36 +527,36 @@ impl<'a> View<'a> {
     fn describe_progress(self, host: &Host, of: Who, fact: ServerFact, name: &str) -> String {
         let id = host.id();
         match self.progress(host, of) {
-            Some(progress) => format!("{id}'s {name} for {of} is {}", progress_number(progress, fact)),
-            None if leads(host) => format!("{id} sends nothing to {of}"),
-            None => format!("{id} is not the leader"),
+            Some(progress) => tr!("{id}'s {} for {of} is {}", translated(name), progress_number(progress, fact)),
+            None if leads(host) => tr!("{id} sends nothing to {of}"),
+            None => tr!("{id} is not the leader"),
         }
     }
 
     fn describe_leaders(self) -> String {
         let leaders: ServerSet = self.world.hosts().iter().filter(|host| leads(host)).map(Host::id).collect();
         if leaders.is_empty() {
-            "there is no leader".to_owned()
+            tr!("there is no leader")
         } else {
-            format!("leading: {}", List(leaders))
+            tr!("leading: {}", List(leaders))
         }
     }
 
     fn describe_client(self, client: ClientId) -> String {
         let client_name = ClientName(client);
         match self.excerpt.answer(client) {
-            _ if self.waits(client) => format!("{client_name} is waiting"),
-            None if self.excerpt.gave_up.contains(&client) => format!("{client_name} gave up"),
-            None => format!("{client_name} got no answer"),
-            Some(Answer::Done { value: Some(value) }) => format!("{client_name} got the answer {value}"),
-            Some(Answer::Done { value: None }) => format!("{client_name} got the answer none"),
-            Some(_) => format!("{client_name} got the answer no-session"),
+            _ if self.waits(client) => tr!("{client_name} is waiting"),
+            None if self.excerpt.gave_up.contains(&client) => tr!("{client_name} gave up"),
+            None => tr!("{client_name} got no answer"),
+            Some(Answer::Done { value: Some(value) }) => tr!("{client_name} got the answer {value}"),
+            Some(Answer::Done { value: None }) => tr!("{client_name} got the answer none"),
+            Some(_) => tr!("{client_name} got the answer no-session"),
         }
     }
 }
 
 fn join(parts: impl Iterator<Item = String>) -> String {
-    parts.collect::<Vec<_>>().join("; ")
+    parts.collect::<Vec<_>>().join(translated("; "))
 }
 
 /// Whether exactly these are the voters, outside of a joint configuration.
@@ -566,9 +565,8 @@ fn are_voters(voters: ServerSet, membership: Membership) -> bool {
 }
 
 fn describe_voters(Membership { voters, outgoing, .. }: Membership) -> String {
-    let joint =
-        if outgoing.is_empty() { String::new() } else { format!(", jointly with {}", List(outgoing)) };
-    format!("voters are {}{joint}", List(voters))
+    let voters = List(voters);
+    if outgoing.is_empty() { voters.to_string() } else { tr!("{voters}, jointly with {}", List(outgoing)) }
 }
 
 fn progress_number(progress: &Progress, fact: ServerFact) -> u64 {

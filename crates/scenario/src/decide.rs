@@ -1,5 +1,6 @@
 //! Finds the answers to a scenario's questions.
 
+use language::tr;
 use raft::{LogIndex, ServerSet};
 use sim::Host;
 
@@ -10,7 +11,7 @@ use crate::{Decision, Quantity, QuizAnswer, QuizQuestion, Servers, Traits, Who};
 
 impl From<OutOfEvents> for String {
     fn from(OutOfEvents: OutOfEvents) -> String {
-        format!("the questions of this scenario take more than {} events to answer", Lookahead::MAX_EVENTS)
+        tr!("the questions of this scenario take more than {} events to answer", Lookahead::MAX_EVENTS)
     }
 }
 
@@ -36,7 +37,7 @@ impl View<'_> {
                 match self.with_traits(traits, lookahead)? {
                     ServerSet::EMPTY => QuizAnswer::None,
                     servers if question.accepts(QuizAnswer::Servers(servers)) => QuizAnswer::Servers(servers),
-                    several => return Err(format!("expected one server, but found {}", List(several))),
+                    several => return Err(tr!("expected one server, but found {}", List(several))),
                 }
             }
         })
@@ -46,9 +47,9 @@ impl View<'_> {
         let mut right = (0..).zip(&question.choices).filter(|(_, (condition, _))| self.holds(condition));
         match (right.next(), right.next()) {
             (Some((index, _)), None) => Ok(QuizAnswer::Choice(index)),
-            (None, _) => Err("expected one of the choices to be true, but none is".to_owned()),
+            (None, _) => Err(tr!("expected one of the choices to be true, but none is")),
             (Some((_, (one, _))), Some((_, (other, _)))) => {
-                Err(format!("expected only one of the choices to be true, but both are: {one}; {other}"))
+                Err(tr!("expected only one of the choices to be true, but both are: {one}; {other}"))
             }
         }
     }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::vec;
 
 use check::{Clash, Judges, Property, Unreachable};
-use language::tr;
+use language::{tr, translated};
 use raft::{Body, Role, ServerId, ServerSet, Term, Time, VotePurpose};
 use sim::{Action, Event, EventKind, MessageAction, MessageId, Packet, Refused, ServerAction, World};
 
@@ -292,7 +292,7 @@ impl Director {
                 return Next::Fail(failure);
             }
             if Director::MAX_EVENTS <= world.events() {
-                self.fail(format!("the scenario takes more than {} events", Director::MAX_EVENTS));
+                self.fail(tr!("the scenario takes more than {} events", Director::MAX_EVENTS));
                 continue;
             }
             let next = match std::mem::replace(&mut self.task, DirectorTask::Ready) {
@@ -364,7 +364,7 @@ impl Director {
         self.next += 1;
         self.begun += 1;
         if Director::MAX_BEGUN < self.begun {
-            self.fail(format!("the scenario executes more than {} lines", Director::MAX_BEGUN));
+            self.fail(tr!("the scenario executes more than {} lines", Director::MAX_BEGUN));
             return None;
         }
         self.task = DirectorTask::Begun(line.statement.clone());
@@ -415,7 +415,7 @@ impl Director {
                 let view = View { world, judges, excerpt: &self.excerpt };
                 if !view.holds(&condition) {
                     let found = view.found(&condition);
-                    self.fail(format!("expected {condition}, but {found}"));
+                    self.fail(tr!("expected {condition}, but {found}"));
                 }
             }
             Statement::ExpectRefused(instruction) => self.expect_refused(&instruction, world),
@@ -455,7 +455,7 @@ impl Director {
             self.excerpt.forget_reasons();
             self.task = DirectorTask::Act(actions.into_iter(), OnRefusal::Required);
         } else {
-            self.fail(format!("expected “{instruction}” to be refused, but it is possible"));
+            self.fail(tr!("expected “{instruction}” to be refused, but it is possible"));
         }
     }
 
@@ -486,7 +486,7 @@ impl Director {
         match (meaning, refusal) {
             (OnRefusal::Fails, Some(refusal)) => self.fail(refusal),
             (OnRefusal::Required, None) => {
-                self.fail("expected the server to refuse this, but it accepted".to_owned());
+                self.fail(tr!("expected the server to refuse this, but it accepted"));
             }
             _ => {}
         }
@@ -515,7 +515,7 @@ impl Director {
 
     fn begin_never(&mut self, condition: Condition, world: &World, judges: &Judges) {
         if (View { world, judges, excerpt: &self.excerpt }).holds(&condition) {
-            self.fail(format!("this must never happen, but it is already the case: {condition}"));
+            self.fail(tr!("this must never happen, but it is already the case: {condition}"));
         }
         let line = self.line_number();
         // A repeated block adds it only once.
@@ -537,7 +537,7 @@ impl Director {
         match question.map(|question| view.answer(&question, &mut self.lookahead)) {
             Some(Ok(right)) => self.questions.last_mut().expect("it was asked").1 = Some(right),
             Some(Err(problem)) => self.fail(problem),
-            None => self.fail("this “decide” has no “ask”".to_owned()),
+            None => self.fail(tr!("this “decide” has no “ask”")),
         }
     }
 
@@ -550,7 +550,7 @@ impl Director {
                 *left -= 1;
                 self.next = *start;
             }
-            None => self.fail("this “end” has no “repeat”".to_owned()),
+            None => self.fail(tr!("this “end” has no “repeat”")),
         }
     }
 
@@ -578,7 +578,7 @@ impl Director {
         if next.is_none() {
             let found = view.found(&condition);
             let refused = self.excerpt.refused_meanwhile();
-            self.fail(format!("timed out waiting until {condition}: {found}{refused}"));
+            self.fail(tr!("timed out waiting until {condition}: {found}{refused}"));
         }
         self.task = DirectorTask::Until(condition, deadline);
         next
@@ -587,18 +587,18 @@ impl Director {
     fn go_to(&mut self, time: Time, event: Option<u64>, world: &World) -> Option<Next> {
         let (now, events) = (world.now(), world.events());
         if time < now {
-            self.fail(format!("it is already {}", moment(now)));
+            self.fail(tr!("it is already {}", moment(now)));
             return None;
         }
         let next = match event {
             None => advance_until(time, world),
             Some(event) if event < events => {
-                self.fail(format!("{events} events have already happened"));
+                self.fail(tr!("{events} events have already happened"));
                 return None;
             }
             Some(event) if event == events => {
                 if let Some(due) = world.next_event_at().filter(|due| *due < time) {
-                    self.fail(format!("event {} happens before that, at {}", events + 1, moment(due)));
+                    self.fail(tr!("event {} happens before that, at {}", events + 1, moment(due)));
                     return None;
                 }
                 (now < time).then_some(Next::Rest(time))
@@ -606,7 +606,7 @@ impl Director {
             Some(event) => match world.next_event_at() {
                 Some(due) if due <= time => Some(Next::Step),
                 _ => {
-                    self.fail(format!("by then, only {events} events have happened, not {event}"));
+                    self.fail(tr!("by then, only {events} events have happened, not {event}"));
                     return None;
                 }
             },
@@ -626,7 +626,7 @@ impl Director {
         }
         let server = election.server;
         let Some(running) = world.server(server) else {
-            self.fail(format!("{server} has crashed or does not exist"));
+            self.fail(tr!("{server} has crashed or does not exist"));
             return None;
         };
         let term = running.state().current_term();
@@ -637,13 +637,13 @@ impl Director {
         if let Some(wanted) = election.term
             && wanted < term
         {
-            self.fail(format!("{server} is already in term {term}"));
+            self.fail(tr!("{server} is already in term {term}"));
             return None;
         }
         if let Some(wanted) = election.term
             && Director::MAX_ELECTIONS < wanted.0 - term.0
         {
-            self.fail(format!(
+            self.fail(tr!(
                 "{server} is in term {term}, more than {} elections away; start it in a higher term with `state`",
                 Director::MAX_ELECTIONS
             ));
@@ -681,7 +681,7 @@ impl Director {
     /// Fails if too many messages are in flight: duplicates of duplicates could exhaust the memory.
     fn bound_flights(&mut self, world: &World) {
         if Director::MAX_FLIGHTS < world.flights().count() {
-            self.fail(format!("there are more than {} messages in flight", Director::MAX_FLIGHTS));
+            self.fail(tr!("there are more than {} messages in flight", Director::MAX_FLIGHTS));
         }
     }
 }
@@ -724,18 +724,22 @@ impl Election {
                 let membership = running.state().membership();
                 // Servers that hear from a leader don't answer at all.
                 let silent = membership.voters.union(membership.outgoing).difference(granted.union(refused));
-                let has = [("votes from", granted), ("refusals from", refused), ("no answer from", silent)];
+                let has = [
+                    (translated("votes from"), granted),
+                    (translated("refusals from"), refused),
+                    (translated("no answer from"), silent),
+                ];
                 let has = has.into_iter().filter(|(_, whose)| !whose.is_empty());
                 let has: Vec<_> = has.map(|(what, whose)| format!("{what} {}", List(whose))).collect();
-                format!(
+                tr!(
                     "{server} did not win within an election timeout: in term {term} it has {}",
-                    has.join(", ")
+                    has.join(translated(", "))
                 )
             }
             Role::Follower(_) => {
-                format!("{server} did not win within an election timeout: it is a follower in term {term}")
+                tr!("{server} did not win within an election timeout: it is a follower in term {term}")
             }
-            Role::Leader(_) => format!("{server} is the leader of term {term}"),
+            Role::Leader(_) => tr!("{server} is the leader of term {term}"),
         }
     }
 }

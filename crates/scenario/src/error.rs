@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use language::tr;
+
 /// The errors in a scenario's text, in line order: one for each line, and at most
 /// [`ScenarioErrors::MAX`].
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -45,20 +47,22 @@ impl ScenarioError {
     #[must_use]
     pub fn message(&self) -> String {
         let ScenarioError { column, found, problem, nearest, .. } = self;
-        let found = match found.as_str() {
-            // The error is about the whole line.
-            "" if *column == 1 => String::new(),
-            "" => "end of line: ".to_owned(),
-            found => format!("“{found}”: "),
+        let problem = match nearest {
+            Some(word) => tr!("{problem}; did you mean “{word}”?"),
+            None => problem.clone(),
         };
-        let nearest = nearest.map_or(String::new(), |word| format!("; did you mean “{word}”?"));
-        format!("{found}{problem}{nearest}")
+        match found.as_str() {
+            // The error is about the whole line.
+            "" if *column == 1 => problem,
+            "" => tr!("end of line: {problem}"),
+            found => tr!("“{found}”: {problem}"),
+        }
     }
 }
 
 impl fmt::Display for ScenarioError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}, column {}: {}", self.line, self.column, self.message())
+        f.write_str(&tr!("line {}, column {}: {}", self.line, self.column, self.message()))
     }
 }
 

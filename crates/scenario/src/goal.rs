@@ -1,5 +1,7 @@
 //! Goals of a scenario, and failures.
 
+use language::tr;
+
 use crate::Condition;
 
 /// Something that the visitor should make happen.
@@ -26,7 +28,7 @@ impl std::fmt::Display for Failure {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Failure { line: 0, message } => f.write_str(message),
-            Failure { line, message } => write!(f, "line {line}: {message}"),
+            Failure { line, message } => f.write_str(&tr!("line {line}: {message}")),
         }
     }
 }

@@ -1,5 +1,6 @@
 //! Turns instructions into actions for the current world.
 
+use language::tr;
 use raft::{Change, Role, ServerId, ServerSet};
 use sim::{
     Action, ClusterAction, Endpoint, Flight, Links, MessageAction, MessageId, MessagePattern, Packet,
@@ -100,7 +101,7 @@ impl Who {
     pub(crate) fn find(self, world: &World) -> Result<ServerId, String> {
         match self {
             Who::Server(server) => Ok(server),
-            Who::Leader => world.leader().ok_or_else(|| "there is no leader".to_owned()),
+            Who::Leader => world.leader().ok_or_else(|| tr!("there is no leader")),
         }
     }
 }
@@ -123,7 +124,7 @@ impl Servers {
             Servers::Majority => ids().filter(|id| !minority(world).contains(*id)).collect(),
         };
         if found.is_empty() {
-            Err(format!("“{self}” matches no server at the moment"))
+            Err(tr!("“{}” matches no server at the moment", self))
         } else {
             Ok(found)
         }
@@ -186,7 +187,7 @@ impl Pick {
         };
         let matching: Vec<Action> = selection.find(world).map(|id| Action::Message(id, action)).collect();
         let Some(first) = matching.first().cloned() else {
-            return Err(format!("no matching message is in flight: {selection}"));
+            return Err(tr!("no matching message is in flight: {selection}"));
         };
         let sensible = matching.into_iter().filter(|action| world.check(action).is_ok());
         let picked: Vec<Action> = sensible.take(limit).collect();

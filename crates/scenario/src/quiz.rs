@@ -155,12 +155,12 @@ impl Decision {
 
 impl Display for AnswerKind {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
+        f.write_str(language::translated(match self {
             AnswerKind::YesOrNo => "yes or no",
             AnswerKind::Number => "a number, or none",
             AnswerKind::Server => "a server, or none",
             AnswerKind::Servers => "servers, or none",
             AnswerKind::Choice => "one of the choices",
-        })
+        }))
     }
 }

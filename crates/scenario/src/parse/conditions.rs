@@ -1,6 +1,7 @@
 //! Parses conditions: the part after `until`, `expect`, `never` and `goal`.
 
 use check::Property;
+use language::translatable;
 
 use super::values;
 use super::words::{Expected, Parsed, Words};
@@ -43,7 +44,7 @@ impl Words<'_> {
             claims.push(self.claim()?);
         }
         if self.peek().text == "or" {
-            return Err(self.error("conditions have no “or”, only “and” and “not”"));
+            return Err(self.error(translatable("conditions have no “or”, only “and” and “not”")));
         }
         Ok(Condition(claims))
     }
@@ -76,7 +77,7 @@ impl Words<'_> {
         ];
         if !words.contains(&first.text) {
             let all: Vec<_> = words.into_iter().chain(["not"]).chain(words_of(&names::SERVERS)).collect();
-            let problem = "expected a condition, such as S1 leads, a leader, all commit >= 3, C1 answered 5";
+            let problem = translatable("expected a condition, such as S1 leads, a leader, all commit >= 3, C1 answered 5");
             self.note_expected(Expected::Server);
             return Err(self.error(problem).with_words(&all));
         }
@@ -206,6 +207,6 @@ impl Words<'_> {
     fn reason(&mut self) -> Parsed<ReasonKind> {
         let named = |text: &str| ReasonKind::ALL.iter().copied().find(|kind| kind.name() == text);
         let words: Vec<_> = ReasonKind::ALL.iter().map(|kind| kind.name()).collect();
-        self.take_if(named).ok_or_else(|| self.error("unknown reason").with_words(&words))
+        self.take_if(named).ok_or_else(|| self.error(translatable("unknown reason")).with_words(&words))
     }
 }

@@ -1,5 +1,6 @@
 //! Parses the setup: the lines before the first statement.
 
+use language::translatable;
 use raft::{Config, Flaw};
 use sim::{Description, Setting, SettingKind, SettingUnit, Setup, SetupError};
 
@@ -39,10 +40,10 @@ impl Header {
             _ => return Ok(false),
         };
         if self.closed {
-            return Err(words.error("this belongs in the setup, before the first statement"));
+            return Err(words.error(translatable("this belongs in the setup, before the first statement")));
         }
         if self.seen.contains(&only_here) {
-            return Err(words.error("this is already set"));
+            return Err(words.error(translatable("this is already set")));
         }
         words.next();
         match only_here {
@@ -55,7 +56,7 @@ impl Header {
             "title" => self.title = Some(words.text()?),
             "servers" => {
                 let max = Setup::MAX_SERVERS.into();
-                self.setup.servers = words.number_from(1, max, "the number of servers")? as u8;
+                self.setup.servers = words.number_from(1, max, translatable("the number of servers"))? as u8;
             }
             "seed" => self.setup.seed = words.number()?,
             _ => self.close(),
@@ -142,10 +143,10 @@ impl Words<'_> {
         let Some(kind) = self.take_if(|word| SettingKind::ALL.iter().find(|kind| name(kind) == word)) else {
             if PRESETS.contains(&self.peek().text) {
                 let word = self.next();
-                return Err(self.error_at(word, "this belongs in the setup, before the first statement"));
+                return Err(self.error_at(word, translatable("this belongs in the setup, before the first statement")));
             }
             let names: Vec<_> = PRESETS.into_iter().chain(SettingKind::ALL.iter().map(name)).collect();
-            return Err(self.error("unknown option").with_words(&names));
+            return Err(self.error(translatable("unknown option")).with_words(&names));
         };
         let Description { unit, can_be_off, .. } = *kind.description();
         let value = match unit {
@@ -162,7 +163,7 @@ impl Words<'_> {
     /// A flaw's name, and whether it is on.
     pub(super) fn flaw(&mut self) -> Result<Setting, ScenarioError> {
         let flaw = self.take_if(Flaw::named);
-        let flaw = flaw.ok_or_else(|| self.error("unknown flaw").with_words(&Flaw::ALL.map(Flaw::name)))?;
+        let flaw = flaw.ok_or_else(|| self.error(translatable("unknown flaw")).with_words(&Flaw::ALL.map(Flaw::name)))?;
         let on = self.at_end() || self.on_or_off()?;
         Ok(Setting::Flaw(flaw, on))
     }

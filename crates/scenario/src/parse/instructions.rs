@@ -1,5 +1,6 @@
 //! Parses instructions.
 
+use language::translatable;
 use raft::{ClientId, LogIndex, Membership, ServerSet};
 use sim::{
     Interception, LinkAction, MessageAction, MessageId, Operation, PlacedState, ServerAction, Setting,
@@ -227,7 +228,7 @@ impl Words<'_> {
             return Ok(self.selection()?.unwrap_or_default());
         }
         if self.peek().text.starts_with('#') {
-            return Err(self.error("expected the messages to intercept, such as S1->S3 AppendEntries"));
+            return Err(self.error(translatable("expected the messages to intercept, such as S1->S3 AppendEntries")));
         }
         self.selection_or_any()
     }
@@ -239,7 +240,7 @@ impl Words<'_> {
         }
         let selection = self.selection()?;
         selection
-            .ok_or_else(|| self.error("expected a message, such as S1->S3 AppendEntries, from S2, or #17"))
+            .ok_or_else(|| self.error(translatable("expected a message, such as S1->S3 AppendEntries, from S2, or #17")))
     }
 
     /// A message pattern, if there is one.
@@ -257,14 +258,14 @@ impl Words<'_> {
         }
         selection.kind = self.take_named(&names::KINDS);
         if selection.kind.is_none() && self.peek().text.starts_with(|c: char| c.is_ascii_uppercase()) {
-            return Err(self.error("unknown message type"));
+            return Err(self.error(translatable("unknown message type")));
         }
         Ok((selection != Selection::default()).then_some(selection))
     }
 
     fn party(&mut self) -> Parsed<Party> {
         let party = self.take_party();
-        party.ok_or_else(|| self.error("expected a server, such as S1, leader, or a client, such as C1"))
+        party.ok_or_else(|| self.error(translatable("expected a server, such as S1, leader, or a client, such as C1")))
     }
 
     fn take_party(&mut self) -> Option<Party> {
@@ -297,7 +298,7 @@ impl Words<'_> {
     }
 
     fn give_up(&mut self) -> Parsed<Instruction> {
-        self.take_client().map(Instruction::GiveUp).ok_or_else(|| self.error("expected a client, such as C1"))
+        self.take_client().map(Instruction::GiveUp).ok_or_else(|| self.error(translatable("expected a client, such as C1")))
     }
 
     fn change(&mut self, read: fn(&mut Self) -> Parsed<MemberChange>) -> Parsed<Instruction> {

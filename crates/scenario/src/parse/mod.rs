@@ -10,6 +10,7 @@ mod words;
 
 use std::str::FromStr;
 
+use language::{tr, translatable};
 use raft::Duration;
 
 use self::header::Header;
@@ -57,7 +58,7 @@ impl Scenario {
         let mut reader = Parser::default();
         if Scenario::MAX_BYTES < text.len() {
             let words = Words::new(1, "");
-            let problem = format!("a scenario can have at most {} bytes", Scenario::MAX_BYTES);
+            let problem = tr!("a scenario can have at most {} bytes", Scenario::MAX_BYTES);
             return Err(ScenarioErrors(vec![words.error(problem)]));
         }
         let text = with_newlines(text.strip_prefix('\u{feff}').unwrap_or(text));
@@ -117,7 +118,7 @@ impl Condition {
     pub fn parse(text: &str) -> Result<Condition, ScenarioError> {
         let mut words = Words::new(1, text);
         if Scenario::MAX_LINE < text.len() {
-            return Err(words.error(format!("a line can have at most {} bytes", Scenario::MAX_LINE)));
+            return Err(words.error(tr!("a line can have at most {} bytes", Scenario::MAX_LINE)));
         }
         let condition = words.condition()?;
         words.finish().map(|()| condition)
@@ -176,11 +177,11 @@ impl Parser {
             return Ok(());
         }
         if Scenario::MAX_LINE < line.len() {
-            return Err(words.error(format!("a line can have at most {} bytes", Scenario::MAX_LINE)));
+            return Err(words.error(tr!("a line can have at most {} bytes", Scenario::MAX_LINE)));
         }
         if self.lines.len() == Scenario::MAX_STATEMENTS {
             return Err(
-                words.error(format!("a scenario can have at most {} statements", Scenario::MAX_STATEMENTS))
+                words.error(tr!("a scenario can have at most {} statements", Scenario::MAX_STATEMENTS))
             );
         }
         self.read_words(number, &mut words)
@@ -197,14 +198,14 @@ impl Parser {
         match statement {
             Statement::Repeat(_) if self.open.len() == Scenario::MAX_DEPTH => {
                 return Err(words
-                    .error_at(first, format!("blocks can be at most {} levels deep", Scenario::MAX_DEPTH)));
+                    .error_at(first, tr!("blocks can be at most {} levels deep", Scenario::MAX_DEPTH)));
             }
             Statement::Repeat(_) => self.open.push(number),
             Statement::Solution if !self.open.is_empty() => {
-                return Err(words.error_at(first, "a solution can't begin inside a “repeat” block"));
+                return Err(words.error_at(first, translatable("a solution can't begin inside a “repeat” block")));
             }
             Statement::End if self.open.pop().is_none() => {
-                return Err(words.error_at(first, "this “end” has no “repeat”"));
+                return Err(words.error_at(first, translatable("this “end” has no “repeat”")));
             }
             _ => {}
         }
@@ -219,7 +220,7 @@ impl Parser {
 
     fn finish(mut self) -> Result<Scenario, ScenarioErrors> {
         let unclosed =
-            |line: u32| Words::new(line, "repeat").error("this block has no end: add a line “end”");
+            |line: u32| Words::new(line, "repeat").error(translatable("this block has no end: add a line “end”"));
         let mut late: Vec<_> = self.open.into_iter().map(unclosed).chain(self.header.check()).collect();
         if self.errors.is_empty() && late.is_empty() {
             late = questions::check(&self.lines);
@@ -246,7 +247,7 @@ impl Words<'_> {
         }
         self.next();
         Ok(match verb.text {
-            "try" => Statement::Try(self.tried("expected an instruction to try, such as add S4")?),
+            "try" => Statement::Try(self.tried(translatable("expected an instruction to try, such as add S4"))?),
             "elect" => self.elect()?,
             "wait" => Statement::Wait(self.duration()?),
             "until" => {
@@ -264,7 +265,7 @@ impl Words<'_> {
                 Statement::Show(self.take_named(&SYMBOLS).ok_or_else(|| self.expected(&words_of(&SYMBOLS)))?)
             }
             "expect" if self.take("refused") => {
-                Statement::ExpectRefused(self.tried("expected an instruction, such as crash S1")?)
+                Statement::ExpectRefused(self.tried(translatable("expected an instruction, such as crash S1"))?)
             }
             "expect" => Statement::Expect(self.condition()?),
             "never" => Statement::Never(self.condition()?),
@@ -278,12 +279,12 @@ impl Words<'_> {
             "reply" => Statement::Quiz(self.reply()?),
             "decide" => Statement::Quiz(QuizLine::Decide(self.decision()?)),
             "repeat" => {
-                Statement::Repeat(self.number_from(1, Scenario::MAX_REPEATS, "the number of repetitions")?)
+                Statement::Repeat(self.number_from(1, Scenario::MAX_REPEATS, translatable("the number of repetitions"))?)
             }
             "end" => Statement::End,
-            "" => return Err(self.error("expected a statement")),
+            "" => return Err(self.error(translatable("expected a statement"))),
             _ => {
-                let error = self.error_at(verb, "unknown statement");
+                let error = self.error_at(verb, translatable("unknown statement"));
                 return Err(error.with_words(&statements()));
             }
         })
@@ -304,18 +305,18 @@ impl Words<'_> {
         if let Some(client) = self.take_client() {
             return Ok(Subject::Client(client));
         }
-        let expected = |words: &Self| words.error("expected what to name, such as C1, seat 1 or answered 0");
+        let expected = |words: &Self| words.error(translatable("expected what to name, such as C1, seat 1 or answered 0"));
         let key = if self.take("answered") { None } else { Some(self.key().map_err(|_| expected(self))?) };
         let value = self.take_if(values::value).ok_or_else(|| expected(self))?;
         Ok(key.map_or(Subject::Answer(value), |key| Subject::Value(key, value)))
     }
 
     fn text(&mut self) -> Result<Text, ScenarioError> {
-        Text::new(self.prose()).ok_or_else(|| self.error("expected some text"))
+        Text::new(self.prose()).ok_or_else(|| self.error(translatable("expected some text")))
     }
 
     /// Expects the end of the line.
     fn finish(&self) -> Result<(), ScenarioError> {
-        if self.at_end() { Ok(()) } else { Err(self.error("expected the end of the line")) }
+        if self.at_end() { Ok(()) } else { Err(self.error(translatable("expected the end of the line"))) }
     }
 }

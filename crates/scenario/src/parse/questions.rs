@@ -2,6 +2,8 @@
 
 use std::cmp::Ordering;
 
+use language::{tr, translatable};
+
 use super::words::{Expected, Parsed, Words};
 use super::{conditions, values};
 use crate::names::{ANSWERS, words_of};
@@ -44,7 +46,7 @@ impl Words<'_> {
         }
         self.note_expected(Expected::Server);
         let number = self.take_if(values::value).map(QuizAnswer::Number);
-        let expected = "expected an answer, such as yes, 3, none, S1 or A";
+        let expected = translatable("expected an answer, such as yes, 3, none, S1 or A");
         number.ok_or_else(|| self.error(expected).with_words(&words_of(&ANSWERS)))
     }
 
@@ -151,24 +153,24 @@ pub(super) fn check(lines: &[Line]) -> Vec<ScenarioError> {
             Statement::Repeat(_) => depth += 1,
             Statement::End => depth -= 1,
             Statement::Quiz(_) if 0 < depth => {
-                report(*number, "a question can't be in a “repeat” block".to_owned());
+                report(*number, translatable("a question can't be in a “repeat” block").to_owned());
             }
             Statement::Quiz(QuizLine::Ask(_)) => match QuizQuestion::at(lines, index) {
                 Some(question) => problems(&question).for_each(|(line, problem)| report(line, problem)),
-                None => report(*number, "this question has no answer: add a “decide” line".to_owned()),
+                None => report(*number, translatable("this question has no answer: add a “decide” line").to_owned()),
             },
             Statement::Quiz(QuizLine::Choice(..) | QuizLine::Reply(..) | QuizLine::OtherReply(_))
                 if !is_asking =>
             {
-                report(*number, "this belongs directly after a question".to_owned());
+                report(*number, translatable("this belongs directly after a question").to_owned());
             }
             Statement::Quiz(QuizLine::Decide(_)) if !is_open => {
-                report(*number, "this “decide” has no “ask”".to_owned());
+                report(*number, translatable("this “decide” has no “ask”").to_owned());
             }
             Statement::Label(_) if !can_be_labeled => {
                 report(
                     *number,
-                    "this belongs directly after a “goal” or a “never”, or after an action of the solution"
+                    translatable("this belongs directly after a “goal” or a “never”, or after an action of the solution")
                         .to_owned(),
                 );
             }
@@ -188,15 +190,15 @@ fn problems(question: &QuizQuestion) -> impl Iterator<Item = (u32, String)> {
     let QuizQuestion { line, kind, choices, replies, decision: (decides, _), .. } = question;
     let mismatch = match (kind, choices.len()) {
         (AnswerKind::Choice, 0) => {
-            Some((*decides, "expected what decides the answer, such as S1 leads".to_owned()))
+            Some((*decides, translatable("expected what decides the answer, such as S1 leads").to_owned()))
         }
         (AnswerKind::Choice, 1..=QuizAnswer::MAX_CHOICES) | (_, 0) => None,
         (AnswerKind::Choice, _) => {
-            Some((*line, format!("a question can have at most {} choices", QuizAnswer::MAX_CHOICES)))
+            Some((*line, tr!("a question can have at most {} choices", QuizAnswer::MAX_CHOICES)))
         }
-        _ => Some((*decides, "the choices decide the answer: use only “decide”".to_owned())),
+        _ => Some((*decides, translatable("the choices decide the answer: use only “decide”").to_owned())),
     };
     let misfits = replies.iter().filter(|(_, answer, _)| !question.accepts(*answer));
-    let misfit = move |(line, ..): &(u32, _, _)| (*line, format!("the answer to this question is {kind}"));
+    let misfit = move |(line, ..): &(u32, _, _)| (*line, tr!("the answer to this question is {kind}"));
     mismatch.into_iter().chain(misfits.map(misfit))
 }

@@ -1,5 +1,6 @@
 //! Parses numbers, times, probabilities, servers and clients.
 
+use language::{tr, translatable, translated};
 use raft::{ClientId, Duration, ServerId, ServerSet, Term};
 use sim::{ClockRate, Key, Permille, Span};
 
@@ -12,37 +13,37 @@ const MAX_TIME: Duration = Duration::from_millis(24 * 60 * 60 * 1_000);
 impl Words<'_> {
     /// A whole number.
     pub(super) fn number(&mut self) -> Parsed<u64> {
-        self.whole("a whole number, such as 3")
+        self.whole(translatable("expected a whole number, such as 3"))
     }
 
     /// A whole number of at most 32 bits.
     pub(super) fn small_number(&mut self) -> Parsed<u32> {
-        self.whole("a whole number, such as 3, of at most 4294967295")
+        self.whole(translatable("expected a whole number, such as 3, of at most 4294967295"))
     }
 
     pub(super) fn term(&mut self) -> Parsed<Term> {
         let term = self.take_if(term);
-        term.ok_or_else(|| self.error("expected a term: a whole number of at most 18 digits, such as 3"))
+        term.ok_or_else(|| self.error(translatable("expected a term: a whole number of at most 18 digits, such as 3")))
     }
 
-    fn whole<T: std::str::FromStr>(&mut self, what: &str) -> Parsed<T> {
-        self.take_if(digits).ok_or_else(|| self.error(format!("expected {what}")))
+    fn whole<T: std::str::FromStr>(&mut self, problem: &str) -> Parsed<T> {
+        self.take_if(digits).ok_or_else(|| self.error(problem))
     }
 
     /// A whole number within a range.
     pub(super) fn number_from(&mut self, min: u32, max: u32, what: &str) -> Parsed<u32> {
         let fits = |text: &str| digits(text).filter(|number| (min..=max).contains(number));
-        self.take_if(fits).ok_or_else(|| self.error(format!("expected {what}, from {min} to {max}")))
+        self.take_if(fits).ok_or_else(|| self.error(tr!("expected {}, from {min} to {max}", translated(what))))
     }
 
     /// A value of a key: a whole number, possibly negative.
     pub(super) fn value(&mut self) -> Parsed<i64> {
-        self.take_if(value).ok_or_else(|| self.error("expected a value: a whole number of at most 18 digits"))
+        self.take_if(value).ok_or_else(|| self.error(translatable("expected a value: a whole number of at most 18 digits")))
     }
 
     pub(super) fn key(&mut self) -> Parsed<Key> {
         let key = self.take_if(|text| Key::new(text).ok());
-        key.ok_or_else(|| self.error("expected a key: 1 to 8 letters or digits, such as x"))
+        key.ok_or_else(|| self.error(translatable("expected a key: 1 to 8 letters or digits, such as x")))
     }
 
     pub(super) fn on_or_off(&mut self) -> Parsed<bool> {
@@ -67,20 +68,20 @@ impl Words<'_> {
     /// A probability.
     pub(super) fn permille(&mut self) -> Parsed<Permille> {
         let fits = |text: &str| thousandths(text).and_then(|n| Permille::new(u16::try_from(n).ok()?));
-        self.take_if(fits).ok_or_else(|| self.error("expected a percentage from 0% to 100%, such as 12.5%"))
+        self.take_if(fits).ok_or_else(|| self.error(translatable("expected a percentage from 0% to 100%, such as 12.5%")))
     }
 
     /// The rate of a clock.
     pub(super) fn clock_rate(&mut self) -> Parsed<ClockRate> {
         let fits = |text: &str| thousandths(text).and_then(|n| ClockRate::new(u16::try_from(n).ok()?));
         self.take_if(fits).ok_or_else(|| {
-            self.error("expected a percentage from 10% to 1000%, such as 110%, or a jump, such as back 1s")
+            self.error(translatable("expected a percentage from 10% to 1000%, such as 110%, or a jump, such as back 1s"))
         })
     }
 
     /// A percentage, in thousandths.
     pub(super) fn thousandths(&mut self) -> Parsed<u32> {
-        self.take_if(thousandths).ok_or_else(|| self.error("expected a percentage, such as 12.5%"))
+        self.take_if(thousandths).ok_or_else(|| self.error(translatable("expected a percentage, such as 12.5%")))
     }
 
     /// A server by its number.
@@ -95,7 +96,7 @@ impl Words<'_> {
 
     fn server_as(&mut self, expectation: Expected) -> Parsed<ServerId> {
         self.note_expected(expectation);
-        self.take_if(server).ok_or_else(|| self.no_server("a server, such as S1"))
+        self.take_if(server).ok_or_else(|| self.no_server(translatable("expected a server, such as S1")))
     }
 
     /// Servers by their numbers, or `none`.
@@ -123,7 +124,7 @@ impl Words<'_> {
 
     /// One server by number or role.
     pub(super) fn who(&mut self) -> Parsed<Who> {
-        self.take_who().ok_or_else(|| self.no_server("a server, such as S1, or leader"))
+        self.take_who().ok_or_else(|| self.no_server(translatable("expected a server, such as S1, or leader")))
     }
 
     /// One server by number or role, if the next word is one.
@@ -165,14 +166,14 @@ impl Words<'_> {
             return self.server_list_of(expectation).map(Servers::These);
         }
         Err(self
-            .error("expected servers, such as S1 S2, leader, followers, majority, minority, members or all"))
+            .error(translatable("expected servers, such as S1 S2, leader, followers, majority, minority, members or all")))
     }
 
-    fn no_server(&self, what: &str) -> ScenarioError {
+    fn no_server(&self, problem: &str) -> ScenarioError {
         if looks_like_server(self.peek().text) {
-            self.error(format!("servers are S1 to S{}", ServerId::MAX))
+            self.error(tr!("servers are S1 to S{}", ServerId::MAX))
         } else {
-            self.error(format!("expected {what}"))
+            self.error(problem)
         }
     }
 }
@@ -218,13 +219,13 @@ fn span(text: &str) -> Result<Span, String> {
     let (min, max) = text.split_once("..").unwrap_or((text, text));
     let (min, max) = (duration(min)?, duration(max)?);
     if max < min {
-        return Err("the second time of a range can't be shorter than the first".to_owned());
+        return Err(translatable("the second time of a range can't be shorter than the first").to_owned());
     }
     Ok(Span { min, max })
 }
 
 fn duration(text: &str) -> Result<Duration, String> {
-    const EXAMPLE: &str = "expected a time with its unit, such as 150ms, 1.5s or 20us";
+    const EXAMPLE: &str = translatable("expected a time with its unit, such as 150ms, 1.5s or 20us");
     let unit = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
     let (number, unit) = text.split_at(unit);
     let decimals = match unit {
@@ -234,9 +235,9 @@ fn duration(text: &str) -> Result<Duration, String> {
         _ => return Err(EXAMPLE.to_owned()),
     };
     let micros =
-        decimal(number, decimals).ok_or_else(|| format!("{EXAMPLE}; at most a day, in steps of 1us"))?;
+        decimal(number, decimals).ok_or_else(|| tr!("{}; at most a day, in steps of 1us", translated(EXAMPLE)))?;
     let length = Duration::from_micros(micros);
-    if length <= MAX_TIME { Ok(length) } else { Err("a time can be at most a day, 86400s".to_owned()) }
+    if length <= MAX_TIME { Ok(length) } else { Err(translatable("a time can be at most a day, 86400s").to_owned()) }
 }
 
 /// `12.5%` is 125 thousandths.

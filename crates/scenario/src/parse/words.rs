@@ -1,5 +1,7 @@
 //! The tokenizer: splits a line into words.
 
+use language::{tr, translated};
+
 use crate::ScenarioError;
 use crate::names::value_of;
 use crate::nearest::nearest;
@@ -160,11 +162,13 @@ impl<'a> Words<'a> {
     /// An error at a word.
     pub(super) fn error_at(&self, word: Word<'_>, problem: impl Into<String>) -> ScenarioError {
         let Word { text, column } = word;
+        let problem: String = problem.into();
         let error = ScenarioError {
             line: self.line,
             column,
             found: shown(text),
-            problem: problem.into(),
+            // A problem without holes is only marked where it stands, which takes less code.
+            problem: translated(&problem).to_owned(),
             words: Vec::new(),
             nearest: None,
         };
@@ -176,9 +180,9 @@ impl<'a> Words<'a> {
     /// The error that the next word is not one of the expected ones.
     pub(super) fn expected(&self, words: &[&'static str]) -> ScenarioError {
         let problem = match words {
-            [word] => format!("expected “{word}”"),
-            _ if words.len() <= MAX_LISTED_WORDS => format!("expected one of {}", words.join(", ")),
-            _ => format!(
+            [word] => tr!("expected “{word}”"),
+            _ if words.len() <= MAX_LISTED_WORDS => tr!("expected one of {}", words.join(", ")),
+            _ => tr!(
                 "expected one of {} and {} more",
                 words[..MAX_LISTED_WORDS].join(", "),
                 words.len() - MAX_LISTED_WORDS
