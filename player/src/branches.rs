@@ -4,6 +4,7 @@ mod compare;
 mod without;
 
 use experiment::Destination;
+use language::tr;
 use raft::Time;
 use sim::{Branch, BranchError, BranchId, Target};
 
@@ -76,10 +77,10 @@ impl Player {
         let name = |branch| format!("“{}”", experiment::translated_branch_name(self.branch_name(branch)));
         match error {
             BranchError::CursorIsThere(branch) => {
-                format!("Can't delete {}, because it is open. Switch to another branch first", name(branch))
+                tr!("Can't delete {}, because it is open. Switch to another branch first", name(branch))
             }
             BranchError::HasBranch { branch, child } => {
-                format!("{} splits off from {}. Delete that branch first", name(child), name(branch))
+                tr!("{} splits off from {}. Delete that branch first", name(child), name(branch))
             }
             error => error.to_string(),
         }
