@@ -109,7 +109,7 @@ fn shortcut_groups(allowed: &Allowed) -> Html {
                                 <>
                                     <kbd>{ first }</kbd>
                                     if let Some(last) = last {
-                                        { translated(" to ") }<kbd>{ last }</kbd>
+                                        { " " }{ translated("to") }{ " " }<kbd>{ last }</kbd>
                                     }
                                 </>
                             }, html! { text }) }
