@@ -10,7 +10,7 @@ import { parseArgs } from "node:util";
 import { bundle } from "./esbuild.mjs";
 import { translatedModules } from "./language/scripts.mjs";
 import { read, write } from "./site/html.mjs";
-import { addGlossary, addManual } from "./site/manual.mjs";
+import { addManual, addTranslatedPages } from "./site/manual.mjs";
 import { addNotFound } from "./site/not_found.mjs";
 import { addOffline } from "./site/offline.mjs";
 import { addPlaces, addTeachersPages } from "./site/places.mjs";
@@ -41,6 +41,6 @@ for (const language of LANGUAGES) {
   write(join(scripts, "text.css"), styleOf("site/text"));
   for (const name of ["texts.js", "keep.js", "offline.js"]) write(join(scripts, name), (await bundle("www/site", name, { modules })).code);
   addPlaces(dist, site, language, drawn[tag]);
-  if (folder) addGlossary(dist, site, language, drawn[tag]?.glossary ?? read("docs/glossary.md"));
+  if (folder) addTranslatedPages(dist, site, language, drawn[tag]?.glossary ?? read("docs/glossary.md"));
 }
 if (version) await addOffline(dist, { ...site, version });

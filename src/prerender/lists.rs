@@ -104,7 +104,8 @@ fn lessons(chapter: Chapter, site: &Site) -> Html {
     }
 }
 
-/// The entries of `docs/glossary.md`, in the order of the alphabet. A translated one has its English name, too.
+/// The entries of `docs/glossary.md`, in the order of the alphabet. A translated one has its English name, too, and
+/// `xtask/site/manual.mjs` sorts those again.
 pub fn glossary() -> String {
     let mut words: Vec<_> = WORDS.iter().collect();
     words.sort_by_key(|word| word.name.to_lowercase());

@@ -41,6 +41,19 @@ test("each planted fault of a translation is found, and so is a changed sentence
   }
 });
 
+test("only a last sentence may name the word of other books", () => {
+  const faults = (translation) => problemsOf("zh-Hans", [], [{ text: "The leader.", context: "", translation, files: [] }]).faults.length;
+  assert.deepEqual(["领导者。也称领导人。", "领导人。也称主节点。", "也称领导人。领导者。"].map(faults), [0, 1, 1]);
+});
+
+test("a translated page has the sections, the lessons and the numbers of its original", () => {
+  const outline = (file) => {
+    const sections = readFileSync(file, "utf8").split(/^#+ /m);
+    return sections.map((section) => section.match(/[\w-]+\.raft|\d+(\.\d+)*/g)?.sort());
+  };
+  for (const language of TRANSLATED) assert.deepEqual(outline(`docs/${language}/paxos.md`), outline("docs/paxos.md"));
+});
+
 test("updating the file lists a changed text, and keeps its old translation to start from", (t) => {
   const cwd = mkdtempSync(join(tmpdir(), "translate-"));
   t.after(() => rmSync(cwd, { recursive: true }));

@@ -161,6 +161,25 @@ test("the search and the links to the glossary need no spaces, and the search kn
   assert.match(await page.getByRole("tooltip").innerText(), /^任期（term）/);
 });
 
+test("Raft and Paxos is Chinese, and a link to an English page says so", async () => {
+  const { page } = await open("zh/learn/log-figure-8/", FIRST);
+  assert.deepEqual(await page.locator("#site a:has(small)").allTextContents(), ["你的集群（英文）", "教学（英文）"]);
+  await page.locator("#text").getByRole("link", { name: "手册（英文）" }).waitFor();
+  await page.locator("#text").getByRole("link", { name: "Raft 与 Paxos" }).click();
+  await page.getByRole("heading", { name: "相同之处" }).waitFor();
+  assert.equal(pathOf(page), "zh/paxos/");
+  await page.getByRole("link", { name: "帮忙纠正（英文）" }).click();
+  assert.equal(pathOf(page), "manual/translating/");
+  const sections = readFileSync(`${DIST}zh/site/sections.txt`, "utf8");
+  assert.match(sections, /^paxos\/\tRaft 与 Paxos\t/m);
+  assert.match(sections, /^\.\.\/manual\/\tManual（英文）\tManual（英文）\t/m);
+});
+
+test("the glossary is sorted by pinyin, and names the other usual word", () => {
+  const html = readFileSync(`${DIST}zh/glossary/index.html`, "utf8");
+  assert.match(html, />持久（[^]*>多数派（[^]*也称大多数[^]*>领导者（[^]*也称领导人[^]*>租约（[^]*>AppendEntries</);
+});
+
 test("Write Raft words its task and its verdict in Chinese, and leaves the learner's file as it is", async () => {
   const { page, errors } = await newPage(browser, { ...FIRST, realFrames: true });
   await page.goto(`${site.url}zh/?write=1`);

@@ -36,6 +36,9 @@ function proudPicture(survived, runs, counts, lines) {
   return canvas;
 }
 
+/** A translation adds that the link leads to an English page. */
+const toEnglish = (/** @type {string} */ linkToEnglish) => tr(`${linkToEnglish}`);
+
 /** @param {string | null} page */
 function nextStep(page) {
   const install = "cargo install --path lab";
@@ -52,7 +55,7 @@ function nextStep(page) {
       { className: "code" },
       make("code", {}, install),
       copying(tr("Copy"), () => install),
-      page && make("a", { href: `${page}?at=test/` }, tr("More")),
+      page && make("a", { href: `${page}?at=test/` }, toEnglish(tr("More"))),
     ),
   );
 }

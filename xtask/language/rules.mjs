@@ -33,6 +33,8 @@ const TERMS = [
 ];
 /** Words of other books, which the search accepts, but which the page doesn't use. */
 const OTHER_TERMS = /领导人|主节点|从节点|追随者|候选者|节点|选主|宕机|日志项|定时器|半数以上|脏读|硬盘/;
+/** A last sentence that names another usual word, as in the glossary. */
+const ALSO_CALLED = /也称[^。]+。$/;
 const HAN = "\\p{Script=Han}";
 const SIGNS = "[，。：；？！（）、]";
 /** @type {[RegExp, string][]} */
@@ -81,7 +83,7 @@ function faultsInChinese(english, translation) {
   return [
     ...TYPOGRAPHY.filter(([pattern]) => pattern.test(prose)).map(([, fault]) => fault),
     ...TERMS.filter(([term, word]) => term.test(words) && !word.test(prose)).map(([, word]) => `lacks ${word.source}`),
-    ...(prose.match(OTHER_TERMS) ?? []).map((word) => `has ${word}, which is not our term`),
+    ...(prose.replace(ALSO_CALLED, "").match(OTHER_TERMS) ?? []).map((word) => `has ${word}, which is not our term`),
   ];
 }
 

@@ -28,22 +28,40 @@ export function addManual(dist, site) {
 }
 
 /**
- * Adds the glossary in another language, and lets that language's search find it before the English manual.
+ * Adds the pages that exist in another language, and lets that language's search find them before the English manual.
  *
  * @param {string} dist
  * @param {Site} site
  * @param {Language} language
- * @param {string} markdown
+ * @param {string} glossary as Markdown
  */
-export function addGlossary(dist, site, language, markdown) {
-  const [path, top] = ["glossary/", join(dist, language.folder)];
-  const html = htmlOf(markdown, rootOf(path));
-  const [{ heading, body }] = sectionsOf(html);
-  const glossary = textPage(path, heading, textOf(part(body, /<p>[^]*?<\/p>/)), `<article id="text">${html}</article>`);
-  write(join(top, path, "index.html"), render(site, { ...glossary, language }));
+export function addTranslatedPages(dist, site, language, glossary) {
+  const top = join(dist, language.folder);
+  const pages = Object.entries({ "glossary/": sorted(glossary, language.tag), "paxos/": read(`docs/${language.tag}/paxos.md`) });
+  for (const [path, markdown] of pages) {
+    const html = htmlOf(markdown, rootOf(path));
+    const [{ heading, body }] = sectionsOf(html);
+    const page = textPage(path, heading, textOf(part(body, /<p>[^]*?<\/p>/)), `<article id="text">${html}</article>`);
+    write(join(top, path, "index.html"), render(site, { ...page, language }));
+  }
   const english = read(join(dist, SECTIONS)).split("\n");
-  const manual = english.filter((line) => !line.startsWith(path)).map((line) => `../${line}`);
-  write(join(top, SECTIONS), [...searchable(path, markdown), ...manual].join("\n"));
+  const mark = language.translationOf("(in English)") ?? "";
+  const manual = english
+    .map((line) => line.split("\t"))
+    .filter(([address]) => address.startsWith("manual/"))
+    .map(([address, title, heading, text]) => [`../${address}`, title + mark, heading + mark, text].join("\t"));
+  write(join(top, SECTIONS), [...pages.flatMap(([path, markdown]) => searchable(path, markdown)), ...manual].join("\n"));
+}
+
+/**
+ * The glossary in the order of a language's dictionaries: Chinese by pinyin, and then the names from the paper.
+ *
+ * @param {string} glossary
+ * @param {string} tag
+ */
+function sorted(glossary, tag) {
+  const [introduction, ...entries] = glossary.split(/^(?=## )/m);
+  return introduction + entries.sort(new Intl.Collator(tag).compare).join("");
 }
 
 /** @typedef {{ name: string, documents: { title: string, file: string, about: string }[] }} Group */
@@ -76,7 +94,7 @@ function overview(groups) {
 /** @type {(path: string, heading: string, description: string, content: string) => Page} */
 const textPage = (path, heading, description, content) => ({
   path,
-  isTranslated: path === "glossary/",
+  isTranslated: !path.startsWith("manual/"),
   title: `${heading} · Raft Playground`,
   description,
   head: `<link rel="stylesheet" href="${rootOf(path)}site/text.css">`,

@@ -20,12 +20,15 @@ export const pathOf = (name) => (["glossary", "paxos"].includes(name) ? `${name}
  * What a link in docs/ leads to on the site; null for a file that only the repository has.
  *
  * @param {string} href
- * @param {string} root
+ * @param {string} root that of the page's language
  */
 function onSite(href, root) {
   const [, doc, anchor = ""] = href.match(/^([\w-]+)\.md(#.*)?$/) ?? [];
-  const [, lesson] = href.match(/^\.\.\/scenarios\/([\w-]+)\.raft$/) ?? [];
+  // A translation is a folder below the English texts, in docs/ as on the site.
+  const [, english] = href.match(/^\.\.\/([a-z-]+)\.md$/) ?? [];
+  const [, lesson] = href.match(/^(?:\.\.\/)+scenarios\/([\w-]+)\.raft$/) ?? [];
   if (doc) return root + pathOf(doc) + anchor;
+  if (english) return `${root}../${pathOf(english)}`;
   if (lesson) return `${root}learn/${lesson}/`;
   return /^(https?:|#)/.test(href) ? href : null;
 }

@@ -14,12 +14,12 @@ const ICONS = [192, 512].map((size) => ({ src: `site/icon-${size}.png`, sizes: `
 /** They are for others, or say which version the server has. */
 const NEVER = /^(raft-playground\.html|404\.html|version\.txt|host\.js|service-worker\.js|npm\/|\.)/;
 /** In a language's folder. A chapter's text only repeats its lessons. */
-const WHOLE = /^(site\/|glossary\/$|(learn|recap|paper)\/.*text\.html$)/;
+const WHOLE = /^(site\/|(glossary|paxos)\/$|(learn|recap|paper)\/.*text\.html$)/;
 const BASE = /^(offline\/|manifest\.json|site\/(shell-\d\.html|(text|figure)\.css|\w+\.js))$/;
 /** In the top folder. */
 const SHARED_BASE = ["raft-playground.js", "header.js", "header.css"];
 /** The manual comes without its pictures. */
-const SHARED_WHOLE = /^(write\/frame\.html|paxos\/|manual\/(.*\/)?)$/;
+const SHARED_WHOLE = /^(write\/frame\.html|manual\/(.*\/)?)$/;
 /** In the folder of the version. After a reload, the part `sessions` opens the run again. */
 const PROGRAM = /\/(playground\.(js|css)|panels\.css|playground-tools\.css|playground-sessions\.\w+\.wasm)$/;
 

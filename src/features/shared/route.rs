@@ -64,10 +64,10 @@ pub(crate) const PAGES: [(&str, &str, &str); 3] = [
 ];
 
 /// The link to a page of text. `root` is the folder of the site in this language, and `address` that of the playground,
-/// which is unknown while the site is built. A translation is a folder below the top, and its only such page is the glossary.
+/// which is unknown while the site is built. A translation is a folder below the top, and has no manual.
 pub(crate) fn page_href(path: &str, root: &str, address: &str) -> String {
     let (folder, up) = match address.rsplit_once('/') {
-        _ if language::tag() == "en" || path == PAGES[0].0 => (root, ""),
+        _ if language::tag() == "en" || matches!(path, "glossary/" | "paxos/") => (root, ""),
         Some((top, _)) => (top, "/"),
         None => (root, "../"),
     };
