@@ -16,7 +16,7 @@ import { holdEvents } from "./early.js";
 import { controllerOf, defineFacade, forAuthors, forOthers } from "./facade.js";
 import { LANGUAGES, languageFor, WRITE_IN } from "./languages.js";
 import { giveBack, handOnWheel, isSecondClick, keepKey, outliveTranslation } from "./manners.js";
-import { baseSheet, button, choices, element, linkLine, loading, paragraph, poster, preformatted, save, screen, without } from "./screens.js";
+import { baseSheet, button, choices, element, linkLine, loading, paragraph, poster, preformatted, save, screen, translatorFor, without } from "./screens.js";
 import { followRoutes, pathIn } from "./site.js";
 import { watchSight, whenNear } from "./sight.js";
 import { isStored, newerVersion, reload, renewPage, successorIn } from "./version.js";
@@ -41,9 +41,6 @@ const ACTS = ["pointerdown", "click", "keydown", "change", "drop", "paste"];
 const KEEPING_PART = 1 / 10;
 /** The themes. Changing the theme only changes the style. */
 const THEMES = [null, "auto", "light", "dark"];
-/** After a failed download. */
-const WHAT_TO_DO = "Check your connection and try again. If that doesn't help, reload the page.";
-const NOT_STORED = "It isn't stored on this device, and there is no connection. When you have one, reload the page. The page “Offline” in the menu can store the whole course.";
 /** Changing these keeps the cluster. */
 const ADAPTABLE = ["speed", "panels", "controls"];
 /** A scenario inside the element. */
@@ -284,7 +281,7 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
     #wait() {
       this.#stopWaiting?.();
       if (this.loading === "eager") return void this.wake();
-      this.#showBefore(poster(this.#title, () => this.wake()));
+      this.#showBefore(poster(this.#askedLanguage, this.#title, () => this.wake()));
       this.#leadTo(true);
       const comes = this.loading === "lazy" || this.#leftSession;
       this.#stopWaiting = comes ? whenNear(this.#host, () => this.wake()) : null;
@@ -374,12 +371,16 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
       this.#stop();
       this.#readAddress();
       const task = this.#task;
-      this.#language = languageFor(new URLSearchParams(this.#query(["lang"])).get("lang"));
+      this.#language = this.#askedLanguage;
       const coming = task === null ? this.#begin(seed, open) : this.#beginWriting(task);
       this.#coming = coming;
       // Callers get the error from the promise. Without a caller, it is shown on the page.
       coming.catch(() => {});
       return coming;
+    }
+
+    get #askedLanguage() {
+      return languageFor(new URLSearchParams(this.#query(["lang"])).get("lang"));
     }
 
     /** The task of Write Raft; null for a playground. */
@@ -398,7 +399,7 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
       // A picture needs no loading message. The fallback content would be wrong while the program is loading.
       const { early } = this.#root;
       if (early?.picture.isConnected) this.#root.querySelector("slot")?.remove();
-      else this.#showBefore(loading(this.#title));
+      else this.#showBefore(loading(this.#language, this.#title));
       const again = this.#loader.attempt;
       let held;
       try {
@@ -444,7 +445,8 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
     /** Shows Write Raft, which has another element for the learner's servers. Methods are about those. */
     async #beginWriting(asked) {
       const run = ++this.#run;
-      this.#showBefore(loading("Write Raft"));
+      const tr = translatorFor(this.#language);
+      this.#showBefore(loading(this.#language, tr("Write Raft")));
       const place = element("div", { className: "mount", dir: "ltr" });
       try {
         await this.#renew(run);
@@ -600,7 +602,7 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
     /** Hides the playground until a link or a reload has opened its session. */
     async #arrived(arrival, place) {
       if (!arrival) return;
-      const waiting = loading(this.#title);
+      const waiting = loading(this.#language, this.#title);
       place.hidden = true;
       place.before(waiting);
       // If it was canceled, there is nothing to wait for.
@@ -800,16 +802,17 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
         forgetKept();
         this.#start(seed, wasReady ? this.#toReopen() : null);
       };
-      const text = seed === undefined ? "" : ` The seed of this run is ${seed}.`;
-      const way = earlier ? "go back to before your last action, or " : "";
+      const tr = translatorFor(this.#language);
+      const aboutSeed = seed === undefined ? "" : tr(" The seed of this run is #.").replace("#", seed);
+      const way = earlier ? tr("You can go back to before your last action, or save your work as a file.") : tr("You can save your work as a file.");
       this.#show(
-        screen("The playground has stopped", [
-          paragraph(`This is a bug in Raft Playground, not your mistake.${text}`),
-          ...(session ? [paragraph(`You can ${way}save your work as a file.`)] : []),
+        screen(this.#language, tr("The playground has stopped"), [
+          paragraph(tr("This is a bug in Raft Playground, not your mistake.") + aboutSeed),
+          ...(session ? [paragraph(way)] : []),
           choices(
-            ...(earlier ? [button("Go back", () => this.#start(seed, goBack))] : []),
-            ...(session ? [button("Save file", () => save("raft-playground.raft-session", session))] : []),
-            button("Start again", startAgain),
+            ...(earlier ? [button(tr("Go back"), () => this.#start(seed, goBack))] : []),
+            ...(session ? [button(tr("Save file"), () => save("raft-playground.raft-session", session))] : []),
+            button(tr("Start again"), startAgain),
           ),
           preformatted(message),
         ]),
@@ -825,16 +828,18 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
       await this.#renew(run, true).catch(() => {});
       if (run !== this.#run) return;
       const message = String(error?.message ?? error);
-      const again = button("Try again", () => {
+      const tr = translatorFor(this.#language);
+      const again = button(tr("Try again"), () => {
         this.#loader.forget(this.#loader.attempt);
         for (const style of [sheet, panels, tools]) style.forget(style.attempt);
         this.#start();
       });
       const isUnstored = isStored() && error instanceof TypeError;
-      const said = screen(`${this.#task === null ? "The playground" : "Write Raft"} could not be loaded`, [
-        ...(isUnstored ? [paragraph(NOT_STORED)] : [paragraph(`The download failed, or this browser is too old. ${WHAT_TO_DO}`), preformatted(message)]),
-        again,
-      ]);
+      const title = this.#task === null ? tr("The playground could not be loaded") : tr("Write Raft could not be loaded");
+      const why = isUnstored
+        ? tr("It isn't stored on this device, and there is no connection. When you have one, reload the page. The page “Offline” in the menu can store the whole course.")
+        : tr("The download failed, or this browser is too old. Check your connection and try again. If that doesn't help, reload the page.");
+      const said = screen(this.#language, title, [paragraph(why), ...(isUnstored ? [] : [preformatted(message)]), again]);
       this.#show(...(this.#ownsAddress ? [] : [element("slot")]), said);
       this.#tell("error", { message });
     }

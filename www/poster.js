@@ -8,7 +8,6 @@
   const SLOW_MS = 200;
   const isSlow = performance.now() > SLOW_MS;
   const isNewEnough = CSS.supports("selector(:popover-open)");
-  const TOO_OLD = "This browser is too old for Raft Playground. Use Chrome 123, Firefox 125, Safari 17.5, or newer.";
 
   const isAgain = () => ["reload", "back_forward"].includes(performance.getEntriesByType("navigation")[0]?.type);
 
@@ -98,7 +97,7 @@
     const poster = document.getElementById("poster");
     if (isNewEnough) return poster && show(element, poster);
     const notice = document.createElement("p");
-    notice.textContent = TOO_OLD;
+    notice.textContent = element.dataset.tooOld;
     notice.style.cssText = "margin: 2rem; font: 1.2rem system-ui, sans-serif";
     element.replaceWith(notice);
   }).observe(document, { childList: true, subtree: true });

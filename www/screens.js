@@ -2,6 +2,7 @@
 // own, because nothing else may be available. All content is text, never markup.
 
 import { MARK } from "./mark.js";
+import { SCREEN_TEXTS } from "./screen-texts.js";
 
 const SVG = "http://www.w3.org/2000/svg";
 
@@ -33,7 +34,7 @@ export const baseSheet = lazily(() => {
       :host { break-inside: avoid; }
       .waiting { flex: none; border: 1px solid; }
       .waiting :is(button, svg, p) { display: none; }
-      .waiting::after { content: "This playground was still loading. Print again to get its picture."; }
+      .waiting::after { content: attr(data-printed); }
       .printed { display: block; }
     }
     .screen { margin: auto; padding: 2em 1.2em; max-width: 44em; }
@@ -44,14 +45,19 @@ export const baseSheet = lazily(() => {
   return sheet;
 });
 
+/** The `tr` of these screens. One script serves all languages, so it looks a text up, and that can have no holes. */
+export const translatorFor = (language) => (text) => SCREEN_TEXTS[language]?.[text] ?? text;
+
 /** The screen before a playground is loaded: the mark and a start button. */
-export function poster(title, start) {
-  return waiting(title, button("Start", start));
+export function poster(language, title, start) {
+  const tr = translatorFor(language);
+  return waiting(language, title, button(tr("Start"), start));
 }
 
 /** The mark while the playground is loading. */
-export function loading(title) {
-  return waiting(title, element("p", { role: "status", textContent: "Loading Raft Playground …" }));
+export function loading(language, title) {
+  const tr = translatorFor(language);
+  return waiting(language, title, element("p", { role: "status", textContent: tr("Loading Raft Playground …") }));
 }
 
 /** The line below a printed picture, with a link to it. The text is short enough to type, and the target is exact. */
@@ -63,14 +69,15 @@ export function linkLine() {
 }
 
 /** A message with a way to continue; without children, a status. */
-export function screen(title, children = []) {
+export function screen(language, title, children = []) {
   const box = element("div", { className: "screen", role: children.length ? "alert" : "status" });
   box.append(element("h2", { textContent: title }), ...children);
-  return ltr(box);
+  return ltr(box, language);
 }
 
 export const paragraph = (textContent) => element("p", { textContent });
-export const preformatted = (textContent) => element("pre", { textContent });
+/** The message of an error, which isn't translated. */
+export const preformatted = (textContent) => element("pre", { textContent, lang: "en" });
 
 /** Buttons beside each other. */
 export function choices(...buttons) {
@@ -102,15 +109,17 @@ export function element(name, properties, children = []) {
   return made;
 }
 
-function waiting(title, last) {
+function waiting(language, title, last) {
+  const tr = translatorFor(language);
   const box = element("div", { className: "waiting" });
+  box.dataset.printed = tr("This playground was still loading. Print again to get its picture.");
   box.append(mark(), element("strong", { textContent: title }), last);
-  return ltr(box);
+  return ltr(box, language);
 }
 
-/** English is written from left to right, whatever the direction of the host page is. */
-function ltr(box) {
-  return Object.assign(box, { dir: "ltr", lang: "en" });
+/** Our languages are written from left to right, whatever the direction of the host page is. */
+function ltr(box, lang = "en") {
+  return Object.assign(box, { dir: "ltr", lang });
 }
 
 function mark() {

@@ -53,7 +53,7 @@ export function shareAddress(signal) {
       button.textContent = button.dataset.copied ?? "";
       setTimeout(() => button.replaceChildren(label), 2_000);
     } catch {
-      prompt("Copy this link:", location.href);
+      prompt(button.dataset.prompt, location.href);
     }
   };
   button.addEventListener("click", copy, { signal });

@@ -1,6 +1,6 @@
 // Compiles the catalog of each language, and makes its copy of Write Raft. Bundles what Write Raft can't load as it is: the
 // libraries of its editor, and the judges, which must each be one classic script. Puts www/tokens.css into the style
-// sheets that import it.
+// sheets that import it, and the translations of the element's screens into www/screen-texts.js.
 //
 //     node xtask/write.mjs DIRECTORY
 import { rmSync } from "node:fs";
@@ -8,8 +8,8 @@ import { join } from "node:path";
 import { asScript, bundle } from "./esbuild.mjs";
 import { catalogOf, ofProgram } from "./language/catalog.mjs";
 import { entriesOf, TRANSLATED, translatorFor } from "./language/po.mjs";
-import { translatedModules } from "./language/scripts.mjs";
-import { sheetOf, write } from "./site/html.mjs";
+import { callsIn, translatedModules } from "./language/scripts.mjs";
+import { read, sheetOf, write } from "./site/html.mjs";
 
 const dist = process.argv[2];
 
@@ -38,6 +38,14 @@ function writeAll(folder, scripts) {
   for (const [file, source] of Object.entries(scripts)) write(join(dist, folder, file), source);
 }
 
+/** @param {(text: string) => string | undefined} translationOf */
+function screenTextsIn(translationOf) {
+  const calls = ["element", "screens"].flatMap((name) => callsIn(read(`www/${name}.js`)));
+  return Object.fromEntries(calls.map(({ text }) => [text, translationOf(text)]));
+}
+
+const screenTexts = Object.fromEntries(TRANSLATED.map((language) => [language, screenTextsIn(translatorFor(language))]));
+write(join(dist, "screen-texts.js"), `export const SCREEN_TEXTS = ${JSON.stringify(screenTexts)};`);
 for (const name of ["header", "playground"]) write(join(dist, `${name}.css`), sheetOf(name));
 for (const name of ["judge", "types.d.ts"]) rmSync(join(dist, "write", name), { recursive: true, force: true });
 // xtask/pack.mjs leaves out what a script doesn't use, for which it needs the names. The parser has a log for debugging.

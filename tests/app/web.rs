@@ -8,13 +8,14 @@ use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Document, Element, HtmlElement};
 
 /// The modules that `www/element.js` imports, and those that they import.
-const IMPORTED: [(&str, &str); 10] = [
+const IMPORTED: [(&str, &str); 11] = [
     ("addresses", "export const ADDRESSES = {}, FOLDER = '';"),
     ("early", include_str!("../../www/early.js")),
     ("facade", include_str!("../../www/facade.js")),
     ("languages", include_str!("../../www/languages.js")),
     ("manners", include_str!("../../www/manners.js")),
     ("mark", include_str!("../../www/mark.js")),
+    ("screen-texts", include_str!("../../www/screen-texts.js")),
     ("screens", include_str!("../../www/screens.js")),
     ("sight", include_str!("../../www/sight.js")),
     ("site", include_str!("../../www/site.js")),

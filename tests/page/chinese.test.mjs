@@ -161,6 +161,15 @@ test("the search and the links to the glossary need no spaces, and the search kn
   assert.match(await page.getByRole("tooltip").innerText(), /^任期（term）/);
 });
 
+test("the screens before the start and after a failure are Chinese without the catalog", async () => {
+  const { page } = await openPage('<raft-playground lang="zh" loading="click"></raft-playground>');
+  await page.route(/zh-Hans.*\.txt/, (route) => route.abort());
+  await page.getByRole("button", { name: "开始" }).click();
+  await page.locator('.screen[lang="zh-Hans"]').getByRole("heading", { name: "程序加载失败" }).waitFor();
+  await page.getByRole("button", { name: "重试" }).waitFor();
+  assert.match(readFileSync(`${DIST}zh/index.html`, "utf8"), /正在加载[^]*需要 JavaScript[^]*浏览器版本过旧[^]*程序未能启动/);
+});
+
 test("Raft and Paxos is Chinese, and a link to an English page says so", async () => {
   const { page } = await open("zh/learn/log-figure-8/", FIRST);
   assert.deepEqual(await page.locator("#site a:has(small)").allTextContents(), ["你的集群（英文）", "教学（英文）"]);

@@ -70,7 +70,7 @@ test("a planted feature that is too new is found", () => {
 
 test("every text names the same oldest browsers", () => {
   const { chrome, firefox, safari } = PROMISED;
-  for (const file of ["README.md", "docs/embedding.md", "xtask/npm.md", "www/poster.js"]) {
+  for (const file of ["README.md", "docs/embedding.md", "xtask/npm.md", "index.html"]) {
     const named = read(file).match(/(\d+), Firefox (\d+), Safari ([\d.]+),/);
     assert.deepEqual(named?.slice(1).map(Number), [chrome, firefox, safari], file);
   }
