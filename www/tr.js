@@ -10,3 +10,11 @@ export const tr = (text) =>
   text
     .replace(/(?<=[，。：；？！（）、]) +| +(?=[，。：；？！（）、])|(?<=\p{sc=Han}) +(?=\p{sc=Han})/gu, "")
     .replace(/(?<=\p{sc=Han})(?=[\w`])|(?<=[\w`])(?=\p{sc=Han})/gu, " ");
+
+/**
+ * Like `tr`, but keeps the English, too. The build adds the second argument.
+ *
+ * @param {string} original
+ * @param {string} [translation]
+ */
+export const quotation = (original, translation) => ({ original, translation });

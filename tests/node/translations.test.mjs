@@ -5,10 +5,12 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
+import { isSameCode, joined } from "../../www/write/raft.js";
+import { bundle } from "../../xtask/esbuild.mjs";
 import { extract, textsInRust } from "../../xtask/language/extract.mjs";
-import { entriesOf, TRANSLATED } from "../../xtask/language/po.mjs";
+import { entriesOf, TRANSLATED, translatorFor } from "../../xtask/language/po.mjs";
 import { problemsOf } from "../../xtask/language/rules.mjs";
-import { callsIn, translateScript } from "../../xtask/language/scripts.mjs";
+import { callsIn, translatedModules, translateScript } from "../../xtask/language/scripts.mjs";
 
 for (const language of TRANSLATED) {
   const { missing, faults } = problemsOf(language, extract(), entriesOf(language));
@@ -100,4 +102,24 @@ test("a translated script keeps its holes, also those with texts of their own, a
     new Function("tr", "one", "n", `return ${translateScript(source, (text) => translations[text])}`)(tr, "S1", 1);
   assert.equal(run({ "{one} has {{ {} }}": "{{ {0} }} 属于 {one}", "a `b`": "一个 `b`" }, String), "{ 一个 `b` } 属于 S1");
   assert.equal(run({}, null), "S1 has { a `b` }");
+});
+
+/** The file of each task of Write Raft as it begins. */
+async function startingFiles(translationOf) {
+  const { code } = await bundle("www/write", "tasks.js", { modules: translatedModules("www/write", translationOf), isWhole: true });
+  const { NAMES, fileOf, loadTask, taskOf } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
+  await loadTask("store");
+  return NAMES.map((name) => joined(fileOf(name, taskOf(name).start)));
+}
+
+test("in each language, a learner's file has the same code in the same lines, and no English comment", async () => {
+  const english = await startingFiles(() => undefined);
+  for (const language of TRANSLATED) {
+    for (const [at, file] of (await startingFiles(translatorFor(language))).entries()) {
+      assert.ok(isSameCode(file, english[at]), file);
+      const kept = file.match(/\/\/ (?!function |\}).*/g).filter((comment) => english[at].includes(`${comment}\n`));
+      assert.deepEqual(kept, []);
+    }
+  }
+  assert.ok(!isSameCode("a(); // one", "b(); // one") && !isSameCode("a();", "a(); // one"));
 });

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after } from "node:test";
 import { pathToFileURL } from "node:url";
+import { ALL_OF_RAFT } from "../../www/write/all.js";
 import { installRuler } from "./layout.mjs";
 import { DIST } from "./serve.mjs";
 import { test } from "./test.mjs";
@@ -189,14 +190,27 @@ test("the glossary is sorted by pinyin, and names the other usual word", () => {
   assert.match(html, />持久（[^]*>多数派（[^]*也称大多数[^]*>领导者（[^]*也称领导人[^]*>租约（[^]*>AppendEntries</);
 });
 
-test("Write Raft words its task and its verdict in Chinese, and leaves the learner's file as it is", async () => {
+test("Write Raft words its task, its comments and its verdict in Chinese, and quotes the paper in both languages", async () => {
   const { page, errors } = await newPage(browser, { ...FIRST, realFrames: true });
   await page.goto(`${site.url}zh/?write=1`);
   await page.locator(".servers.there").waitFor();
   assert.match(await page.locator(".pane").innerText(), /在任期\s1 投票给 S\d/);
   assert.match(await page.locator(".servers .app").innerText(), /任期/);
-  assert.doesNotMatch(await page.locator(".cm-content").innerText(), /\p{sc=Han}/u);
+  assert.match(await page.locator(".file").innerText(), /\/\/ 如果本服务器把票投给这个候选人/);
+  assert.match(await page.locator(".task blockquote").innerText(), /返回 false[^]*Reply false if/);
+  assert.match(await page.getByRole("link", { name: "查看课程" }).getAttribute("href"), /\?lang=zh-Hans&scenario=/);
   assert.deepEqual(errors, []);
+});
+
+test("a stored starting text stays English, and still counts as the start", async () => {
+  const { page } = await newPage(browser, { ...FIRST, realFrames: true });
+  const stored = JSON.stringify({ all: { text: ALL_OF_RAFT.start } });
+  await page.addInitScript((stored) => window === parent && localStorage.setItem("raft-playground write", stored), stored);
+  await page.goto(`${site.url}zh/?write=all`);
+  await page.locator(".result .before", { hasText: /1,000/ }).waitFor();
+  assert.match(await page.locator(".cm-content").innerText(), /Each of the five servers/);
+  await page.getByRole("button", { name: "重新开始" }).first().click();
+  await page.locator(".cm-content", { hasText: "五台服务器都运行这个文件" }).waitFor();
 });
 
 test("the single file speaks Chinese, too", async () => {

@@ -1,51 +1,45 @@
 // All of Raft: the empty file, and the mistakes that a run shows.
 import { ALL_FAULTS } from "./exercises.js";
 import { tr } from "../tr.js";
+import { comment } from "./raft.js";
 /** @import { Mistake, Task } from "./types.js" */
 
 const EMPTY = `\
-// Each of the five servers runs this file. It has:
-//   me                      its number, from 1 to 5
-//   peers                   the numbers of the other four
-//   send(peer, name, args)  sends "RequestVote" or "AppendEntries"
-//   restartElectionTimer()  with a new random time, 300 to 600 ms
-// Requests and replies can be lost, come late, or arrive twice. They and the
-// entries may have fields of your own.
-// When commitIndex rises, the entries are applied and the clients answered.
+${comment(tr('Each of the five servers runs this file. It has:\n  me                      its number, from 1 to 5\n  peers                   the numbers of the other four\n  send(peer, name, args)  sends "RequestVote" or "AppendEntries"\n  restartElectionTimer()  with a new random time, 300 to 600 ms\nRequests and replies can be lost, come late, or arrive twice. They and the\nentries may have fields of your own.\nWhen commitIndex rises, the entries are applied and the clients answered.'))}
 
 let currentTerm = 0, votedFor = null;
-let log = [{ term: 0 }];  // log[1] is the first entry: { term, command }
-let state = "follower";   // or "candidate", or "leader"
+let log = [{ term: 0 }];  ${comment(tr("log[1] is the first entry: { term, command }"))}
+let state = "follower";   ${comment(tr('or "candidate", or "leader"'))}
 let commitIndex = 0;
 
-// The names of the variables that survive a crash.
+${comment(tr("The names of the variables that survive a crash."))}
 const onDisk = [];
 
-// The election timer has elapsed. A leader has none.
+${comment(tr("The election timer has elapsed. A leader has none."))}
 function onElectionTimeout() {
 }
 
-// Return { term, voteGranted }.
+${comment(tr("Return { term, voteGranted }."))}
 function RequestVote({ term, candidateId, lastLogIndex, lastLogTerm }) {
 }
 
-// \`peer\` has replied to the RequestVote \`args\`.
+${comment(tr("`peer` has replied to the RequestVote `args`."))}
 function onVote(peer, args, reply) {
 }
 
-// A client asks the leader.
+${comment(tr("A client asks the leader."))}
 function onCommand(command) {
 }
 
-// Called on the leader every 100 ms.
+${comment(tr("Called on the leader every 100 ms."))}
 function onHeartbeat() {
 }
 
-// Return { term, success }.
+${comment(tr("Return { term, success }."))}
 function AppendEntries({ term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit }) {
 }
 
-// \`peer\` has replied to the AppendEntries \`args\`.
+${comment(tr("`peer` has replied to the AppendEntries `args`."))}
 function onAppended(peer, args, reply) {
 }
 `;

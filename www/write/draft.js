@@ -2,6 +2,7 @@
 import { button, copying, make } from "./dom.js";
 import { tr } from "../tr.js";
 import { MAX_CODE, linkTo } from "./link.js";
+import { isSameCode } from "./raft.js";
 /** @import { Store } from "./store.js" */
 
 /**
@@ -117,8 +118,9 @@ export class Draft {
   }
 
   #draw() {
+    // With the comments of another language, Start again has something to do.
     const isStart = this.text === this.#options.start;
-    this.#takeOurs.hidden = this.isLinked || !isStart || !this.#options.ours;
+    this.#takeOurs.hidden = this.isLinked || !isSameCode(this.text, this.#options.start) || !this.#options.ours;
     this.#adopt.hidden = !this.isLinked;
     this.#switch.hidden = this.isLinked || !this.#others.length;
     this.#switch.textContent = isStart ? tr("Undo Start again") : tr("Earlier version");

@@ -41,6 +41,29 @@ import { joined } from "./raft.js";
  * @property {() => void} run
  */
 
+/** The words of CodeMirror, most of them in its search. It puts a number in place of `$`. */
+const PHRASES = {
+  Find: tr("Find"),
+  Replace: tr("Replace"),
+  next: tr("next"),
+  previous: tr("previous"),
+  all: tr("all"),
+  "match case": tr("match case"),
+  regexp: tr("regexp"),
+  "by word": tr("by word"),
+  replace: tr("replace"),
+  "replace all": tr("replace all"),
+  close: tr("close"),
+  "current match": tr("current match"),
+  "on line": tr("on line"),
+  "replaced $ matches": tr("replaced $ matches"),
+  "replaced match on line $": tr("replaced match on line $"),
+  "Go to line": tr("Go to line"),
+  go: tr("go"),
+  Completions: tr("Completions"),
+  "Selection deleted": tr("Selection deleted"),
+};
+
 export class Editor {
   #view;
   /** @type {HTMLElement[]} The given lines above the open piece. */
@@ -79,6 +102,7 @@ export class Editor {
         EditorView.contentAttributes.of({ "aria-label": label, "aria-describedby": "keys", tabindex: "0" }),
         EditorView.domEventHandlers({ beforeinput: typeOver }),
         EditorState.tabSize.of(2),
+        EditorState.phrases.of(PHRASES),
         [history(), indentOnInput(), bracketMatching(), closeBrackets(), search({ top: true }), marks],
         autocompletion({ icons: false, override: [completionsBetween(`${joined(before)}\n`, `\n${joined(after)}`)] }),
         tooltips({ parent: this.element }),

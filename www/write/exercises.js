@@ -1,5 +1,6 @@
 // The exercises, in the order in which Raft can be built. raft.js has the rest of the file, and tasks.js the titles.
-import { tr } from "../tr.js";
+import { quotation, tr } from "../tr.js";
+import { comment } from "./raft.js";
 /** @import { Exercise } from "./types.js" */
 
 const NETWORK = "partitions messages";
@@ -15,7 +16,7 @@ export const EXERCISES = [
     task: tr(
       "Change `vote`, which says yes to every candidate of the current term. A server keeps its term in `currentTerm`, and its vote in that term in `votedFor`.",
     ),
-    figure: "Reply false if term < currentTerm. If votedFor is null or candidateId, … grant vote.",
+    figure: quotation("Reply false if term < currentTerm. If votedFor is null or candidateId, … grant vote."),
     source: tr("Figure 2, RequestVote RPC"),
     hint: tr("`votedFor` is null until the server votes. Return false if the vote already belongs to another candidate."),
     faults: NETWORK,
@@ -52,8 +53,9 @@ export const EXERCISES = [
       "A server that was cut off may have missed several elections. Every message carries its sender's term, so the first one tells the server that it is out of date.",
     ),
     task: tr("Write `seeTerm`. It may change `currentTerm`, `votedFor` and `state`."),
-    figure:
+    figure: quotation(
       "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower. votedFor: candidateId that received vote in current term (or null if none).",
+    ),
     source: tr("Figure 2, All Servers, and State"),
     hint: tr(
       'Do nothing unless `term` is higher. If it is, three things change: the term, the vote, which was for the old term, and the state, which becomes "follower".',
@@ -92,8 +94,9 @@ export const EXERCISES = [
     task: tr(
       'Write `onElectionTimeout`. Ask each of `peers` with `send(peer, "RequestVote", { term, candidateId, lastLogIndex, lastLogTerm })`. Replace `votes` with a new set that has only this server. The timer restarts by itself.',
     ),
-    figure:
+    figure: quotation(
       "On conversion to candidate, start election: increment currentTerm, vote for self, reset election timer, send RequestVote RPCs to all other servers.",
+    ),
     source: tr("Figure 2, Candidates"),
     hint: tr(
       "Set `state`, `currentTerm`, `votedFor` and `votes = new Set([me])`. Then loop over `peers`. `lastIndex()` and `lastTerm()` describe the log.",
@@ -143,7 +146,7 @@ export const EXERCISES = [
     task: tr(
       "Finish `onVote`. Collect the voters in the set `votes`, which has this server already, and call `becomeLeader()` when `isMajority(votes.size)`.",
     ),
-    figure: "If votes received from majority of servers: become leader.",
+    figure: quotation("If votes received from majority of servers: become leader."),
     source: tr("Figure 2, Candidates"),
     hint: tr(
       "Return early unless this server is still a candidate, `args.term` is still its term, and the vote was granted. A set counts each voter once.",
@@ -188,8 +191,9 @@ export const EXERCISES = [
       "A leader sends a message to every server each 100 ms, even if it has nothing to say. As long as these heartbeats arrive, no election is needed.",
     ),
     task: tr("Write `follow`. If the leader's term isn't over, this server is its follower, and calls `restartElectionTimer()`."),
-    figure:
+    figure: quotation(
       "Reply false if term < currentTerm. If AppendEntries RPC received from new leader: convert to follower. If election timeout elapses without receiving AppendEntries RPC from current leader …: convert to candidate.",
+    ),
     source: tr("Figure 2, AppendEntries RPC, Candidates, and Followers"),
     hint: tr(
       "Refuse an older term first. Otherwise set `state`, because this server may be a candidate that has lost, restart the timer, and return true.",
@@ -231,8 +235,9 @@ export const EXERCISES = [
     task: tr(
       "Change `sendEntries`, which sends only heartbeats. Send all entries from `nextIndex[peer]` on, the index and term of the entry before them, and the leader's `commitIndex`. Without new entries, the same message is the heartbeat.",
     ),
-    figure:
+    figure: quotation(
       "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex. prevLogIndex: index of log entry immediately preceding new ones.",
+    ),
     source: tr("Figure 2, Leaders, and AppendEntries RPC"),
     hint: tr(
       "`log.slice(i)` has the entries from index `i` on. The entry before them has the index `nextIndex[peer] - 1`, and `log[0]` stands for the empty log.",
@@ -277,7 +282,7 @@ export const EXERCISES = [
       "A follower may have missed entries, or have others from an old leader. If it has the leader's entry just before the new ones, then its whole log up to there is the leader's.",
     ),
     task: tr("Write `fits`. If it returns false, the leader tries again with earlier entries."),
-    figure: "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm.",
+    figure: quotation("Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm."),
     source: tr("Figure 2, AppendEntries RPC"),
     hint: tr("`log[prevLogIndex]` is undefined if the log is too short. Otherwise, compare its `term`."),
     faults: NETWORK,
@@ -309,8 +314,9 @@ export const EXERCISES = [
       "An old leader may have left entries that were never committed. The current leader's log is the one that counts, so a follower replaces them.",
     ),
     task: tr("Change `store`, which never replaces an entry. `log.length = index` deletes the entry at `index` and all that follow."),
-    figure:
+    figure: quotation(
       "If an existing entry conflicts with a new one (same index but different terms), delete the existing entry and all that follow it. Append any new entries not already in the log.",
+    ),
     source: tr("Figure 2, AppendEntries RPC"),
     hint: tr(
       "For each entry, look at what the log has at its index. If that has the same term, leave everything alone. Otherwise cut the log there, and push the entry.",
@@ -329,7 +335,9 @@ export const EXERCISES = [
     log.push(entry);
   }`,
     // A leader that goes back one entry at a time always has a conflict at the start of its message.
-    around: { 9: ["Math.max(matchIndex[peer] + 1, args.prevLogIndex);", "matchIndex[peer] + 1; // all that isn't confirmed"] },
+    around: {
+      9: ["Math.max(matchIndex[peer] + 1, args.prevLogIndex);", `matchIndex[peer] + 1; ${comment(tr("all that isn't confirmed"))}`],
+    },
     mistakes: [
       {
         change: ["    if (log[index]?.term === entry.term) continue;\n", ""],
@@ -365,8 +373,9 @@ export const EXERCISES = [
       "A new leader guesses that every follower has its whole log. The replies correct it: `matchIndex[peer]` is the last entry that a follower has confirmed, and `nextIndex[peer]` the next one to send.",
     ),
     task: tr("Finish `onAppended`. `args` is the request that this reply answers. The leader may have sent others since."),
-    figure:
+    figure: quotation(
       "If successful: update nextIndex and matchIndex for follower. If AppendEntries fails because of log inconsistency: decrement nextIndex and retry.",
+    ),
     source: tr("Figure 2, Leaders"),
     hint: tr(
       "A yes confirms the entries up to `args.prevLogIndex + args.entries.length`. A no means that entry `args.prevLogIndex` doesn't match, so the next message begins with that one.",
@@ -414,8 +423,9 @@ export const EXERCISES = [
     lesson: "log-figure-8",
     why: tr("An entry is committed when no future leader can lack it. Only then is it applied, and its client answered."),
     task: tr("Write `commit`. It runs on the leader after each reply. `matchIndex[peer]` is the last entry that a follower has."),
-    figure:
+    figure: quotation(
       "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term == currentTerm: set commitIndex = N.",
+    ),
     source: tr("Figure 2, Leaders"),
     hint: tr(
       "Try each `n` from `commitIndex + 1` to `lastIndex()`. Count the peers that have it, and the leader itself. Don't forget the last condition in Figure 2.",
@@ -455,8 +465,9 @@ export const EXERCISES = [
       "A leader never takes entries from others, so it must have every committed entry when it is elected. A majority has each of them, and so one of its voters can say no.",
     ),
     task: tr("Write `isUpToDate`. `lastTerm()` and `lastIndex()` describe this server's own log."),
-    figure:
+    figure: quotation(
       "If … candidate's log is at least as up-to-date as receiver's log, grant vote. §5.4.1: If the logs have last entries with different terms, then the log with the later term is more up-to-date. If the logs end with the same term, then whichever log is longer is more up-to-date.",
+    ),
     source: tr("Figure 2, RequestVote RPC"),
     hint: tr("If the last terms differ, they decide alone. Otherwise the lengths do, and the same length is enough."),
     faults: `${NETWORK} crashes`,
@@ -493,7 +504,7 @@ export const EXERCISES = [
     task: tr(
       "List the names of the variables that must survive, each in quotes. They are saved before any message is sent. Three are enough.",
     ),
-    figure: "Persistent state on all servers (updated on stable storage before responding to RPCs): …",
+    figure: quotation("Persistent state on all servers (updated on stable storage before responding to RPCs): …"),
     source: tr("Figure 2, State"),
     hint: tr(
       "What has a server promised to others? That it won't follow an older leader, that it won't vote twice, and that it has the entries that it confirmed.",

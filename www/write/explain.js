@@ -1,6 +1,7 @@
 // What went wrong, in the words of the learner's code: its function, its variable and its line.
 import { sentences } from "./dom.js";
 import { tr } from "../tr.js";
+import { isSameCode } from "./raft.js";
 import { Outline } from "./syntax.js";
 /** @import { DescribedCall, Fact, Piece, Seen, Task, Wrong } from "./types.js" */
 
@@ -117,7 +118,7 @@ export function explain(wrong, task, pieces) {
     if (wrong.sign === "Unsupported") return { ...told, ...atLine(Number(wrong.lines?.[0]), told.headline) };
     if (wrong.sign === "Syntax") return { ...told, ...syntaxError(wrong, file) };
     if (wrong.sign === "Endless") return { ...told, ...endless(wrong, file) };
-    const isUnchanged = file.part === task.start;
+    const isUnchanged = isSameCode(file.part, task.start);
     const reply = isUnchanged ? "" : task.mistakes.find((mistake) => fits(mistake, wrong, file.part))?.reply;
     const variable = text(wrong.variable) || VARIABLES.find(([sign]) => sign.test(wrong.sign))?.[1];
     const section = text(wrong.section);

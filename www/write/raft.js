@@ -1,31 +1,37 @@
 // The Raft that the exercises are parts of.
+import { tr } from "../tr.js";
 /** @import { Piece } from "./types.js" */
+
+/** A text as a comment in the learner's file. Its translation has as many lines, so a line has one number in all languages. */
+export const comment = (/** @type {string} */ text) => text.replace(/^/gm, "// ");
+
+/** Whether two texts differ at most in the words of their comments, as two languages do. @param {string} one @param {string} other */
+export const isSameCode = (one, other) => one.replace(/\/\/.*/g, "//") === other.replace(/\/\/.*/g, "//");
 
 /** A line with `«3»` is the place of exercise 3. */
 export const FIGURE_2 = `\
-// Each of the five servers runs this file. \`me\` is its number, and \`peers\`
-// has the numbers of the other four.
+${comment(tr("Each of the five servers runs this file. `me` is its number, and `peers`\nhas the numbers of the other four."))}
 let currentTerm = 0, votedFor = null;
-let log = [{ term: 0 }];              // log[1] is the first entry
+let log = [{ term: 0 }];              ${comment(tr("log[1] is the first entry"))}
 let state = "follower", commitIndex = 0;
-let votes = new Set();                // on a candidate: who has voted for it
-let nextIndex = {}, matchIndex = {};  // on a leader: a number for each peer
+let votes = new Set();                ${comment(tr("on a candidate: who has voted for it"))}
+let nextIndex = {}, matchIndex = {};  ${comment(tr("on a leader: a number for each peer"))}
 
-// The names of the variables that survive a crash.
+${comment(tr("The names of the variables that survive a crash."))}
 «12»
 
 const lastIndex = () => log.length - 1;
 const lastTerm = () => log[lastIndex()].term;
 const isMajority = (servers) => servers > (peers.length + 1) / 2;
 
-// ── Elections ──
+// ── ${tr("Elections")} ──
 
-// This server has heard from no leader for 300 to 600 ms.
+${comment(tr("This server has heard from no leader for 300 to 600 ms."))}
 function onElectionTimeout() {
 «3»
 }
 
-// A candidate asks for this server's vote. The result is sent back.
+${comment(tr("A candidate asks for this server's vote. The result is sent back."))}
 function RequestVote({ term, candidateId, lastLogIndex, lastLogTerm }) {
   seeTerm(term);
   const voteGranted =
@@ -34,17 +40,17 @@ function RequestVote({ term, candidateId, lastLogIndex, lastLogTerm }) {
   return { term: currentTerm, voteGranted };
 }
 
-// Returns true if this server gives the candidate its vote.
+${comment(tr("Returns true if this server gives the candidate its vote."))}
 function vote(term, candidateId) {
 «1»
 }
 
-// Returns true if the candidate's log is at least as up-to-date as \`log\`.
+${comment(tr("Returns true if the candidate's log is at least as up-to-date as `log`."))}
 function isUpToDate(lastLogIndex, lastLogTerm) {
 «11»
 }
 
-// \`peer\` has replied to the request \`args\` with { term, voteGranted }.
+${comment(tr("`peer` has replied to the request `args` with { term, voteGranted }."))}
 function onVote(peer, args, reply) {
   seeTerm(reply.term);
 «4»
@@ -59,20 +65,20 @@ function becomeLeader() {
   onHeartbeat();
 }
 
-// Called first with the term of every request and every reply.
+${comment(tr("Called first with the term of every request and every reply."))}
 function seeTerm(term) {
 «2»
 }
 
-// ── The log ──
+// ── ${tr("The log")} ──
 
-// A client asks the leader to do something.
+${comment(tr("A client asks the leader to do something."))}
 function onCommand(command) {
   log.push({ term: currentTerm, command });
   onHeartbeat();
 }
 
-// Called on the leader every 100 ms.
+${comment(tr("Called on the leader every 100 ms."))}
 function onHeartbeat() {
   for (const peer of peers) sendEntries(peer);
 }
@@ -81,7 +87,7 @@ function sendEntries(peer) {
 «6»
 }
 
-// A leader sends entries, or none. The result is sent back.
+${comment(tr("A leader sends entries, or none. The result is sent back."))}
 function AppendEntries(args) {
   const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = args;
   seeTerm(term);
@@ -94,22 +100,22 @@ function AppendEntries(args) {
   return { term: currentTerm, success };
 }
 
-// Returns true if this server accepts the leader of \`term\`.
+${comment(tr("Returns true if this server accepts the leader of `term`."))}
 function follow(term) {
 «5»
 }
 
-// Returns true if \`log\` has the entry that comes before the new ones.
+${comment(tr("Returns true if `log` has the entry that comes before the new ones."))}
 function fits(prevLogIndex, prevLogTerm) {
 «7»
 }
 
-// entries[0] belongs at log[prevLogIndex + 1], and so on.
+${comment(tr("entries[0] belongs at log[prevLogIndex + 1], and so on."))}
 function store(prevLogIndex, entries) {
 «8»
 }
 
-// \`peer\` has replied to the request \`args\` with { term, success }.
+${comment(tr("`peer` has replied to the request `args` with { term, success }."))}
 function onAppended(peer, args, reply) {
   seeTerm(reply.term);
   if (state !== "leader" || args.term !== currentTerm) return;
@@ -117,7 +123,7 @@ function onAppended(peer, args, reply) {
   commit();
 }
 
-// Raises commitIndex as far as it is safe.
+${comment(tr("Raises commitIndex as far as it is safe."))}
 function commit() {
 «10»
 }`;

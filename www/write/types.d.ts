@@ -219,7 +219,7 @@ export interface Task {
 export interface Exercise extends Task {
   why: string;
   /** The rule in the paper's words, and where it stands. */
-  figure: string;
+  figure: { original: string; translation?: string };
   source: string;
   hint: string;
   /** The lesson that teaches it. */

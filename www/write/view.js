@@ -121,7 +121,7 @@ export async function mount(
     const next = ownsAddress && following && button(tr(`Next: ${titleOf(following)}`), () => go(following), { className: "main" });
     work = new Work(
       name,
-      { store, sandbox, picture, pane, root, student, page, tell, codeFor, solved: () => list(name) },
+      { store, sandbox, picture, pane, root, student, page, language, tell, codeFor, solved: () => list(name) },
       { linked, next },
     );
     list(name);
@@ -144,9 +144,9 @@ export async function mount(
   async function arrive(asked) {
     fill(notice);
     if (asked && !NAMES.includes(asked))
-      complain(`write=${asked.slice(0, 20)}: choose a number from 1 to ${NAMES.filter(Number).length}, all, or store.`);
+      complain(tr(`write=${asked.slice(0, 20)}: choose a number from 1 to ${NAMES.filter(Number).length}, all, or store.`));
     const linked = ownsAddress
-      ? await codeIn(location.hash).catch(() => complain("The code in this link is damaged or too long. Ask for the link again."))
+      ? await codeIn(location.hash).catch(() => complain(tr("The code in this link is damaged or too long. Ask for the link again.")))
       : undefined;
     await open(NAMES.find((name) => name === asked) ?? NAMES.find((name) => !isSolved(name)) ?? "store", linked);
   }

@@ -6,7 +6,7 @@ import { Editor } from "./editor.js";
 import { ERRORS, explain, unsupportedIn } from "./explain.js";
 import { passes } from "./grading.js";
 import { tr } from "../tr.js";
-import { joined } from "./raft.js";
+import { isSameCode, joined } from "./raft.js";
 import { followed, passedResult, solutionOf, wrongResult } from "./results.js";
 import { Outline } from "./syntax.js";
 import { checkOf, exerciseOf, fileOf, taskOf, titleOf } from "./tasks.js";
@@ -32,6 +32,7 @@ const PAUSE_MS = 900;
  * @property {Document | ShadowRoot} root
  * @property {string | null} student the number, in homework
  * @property {string | null} page where links lead
+ * @property {string} language
  * @property {(type: string, detail: object) => void} tell sends an event to the host page
  * @property {(name: string, student: string, text: string) => Promise<string | undefined>} codeFor makes a completion code
  * @property {() => void} solved
@@ -71,7 +72,7 @@ export class Work {
    * @param {{ linked?: string, next: Part }} how `next` leads to the next task
    */
   constructor(name, around, { linked, next }) {
-    const { store, student, page, root } = around;
+    const { store, student, page, language, root } = around;
     const [{ start, startWith }, exercise, raft] = [taskOf(name), exerciseOf(name), store.solved("all")];
     const own = raft && startWith?.(raft, (word) => Boolean(new Outline(raft).find(word)));
     this.#task = { ...taskOf(name), start: own || start };
@@ -106,12 +107,13 @@ export class Work {
       this.#editor.showOpen();
       this.#type(text);
     };
+    const inLanguage = language === "en" ? "" : `lang=${language}&`;
     const heading = make("h2", {}, exercise && make("small", {}, `${name} `), titleOf(name));
     this.heading = make(
       "div",
       { className: exercise ? "task" : "task whole", tabIndex: -1 },
       heading,
-      exercise && wordsOf(exercise, !student, page),
+      exercise && wordsOf(exercise, !student, page && `${page}?${inLanguage}scenario=${exercise.lesson}`),
     );
     this.#checklist = this.#task.checklist?.(checkOf(name), around.sandbox, {
       run: (test) => (this.#isAgreed ? this.#run(test) : this.#runButton.focus()),
@@ -288,7 +290,7 @@ export class Work {
    */
   async #passesAlone({ sign }, { text, file }) {
     const isOurs = joined(file) === joined(fileOf(this.#name, text));
-    if (isOurs || text === this.#task.start || ["Syntax", "Unsupported", "Broken", "Endless"].includes(sign)) return false;
+    if (isOurs || isSameCode(text, this.#task.start) || ["Syntax", "Unsupported", "Broken", "Endless"].includes(sign)) return false;
     const { sandbox } = this.#around;
     const ran = this.#ran;
     const doesPass = await passes(sandbox, this.#name, text).catch(() => false);
@@ -302,7 +304,7 @@ export class Work {
     const [task, { store, pane }] = [this.#task, this.#around];
     const { text, file } = this.#ran ?? { text: this.#draft.text, file: this.#file() };
     const told = explain(wrong, task, file);
-    const isStart = text === task.start;
+    const isStart = isSameCode(text, task.start);
     const hasPassed = text === store.solved(this.#name) && !wrong.isUnavailable && !this.#ran?.only;
     const first = exerciseOf(this.#name) ? tr("Without your part:") : task.task;
     const where = this.#checklist?.suite.where ?? "";
@@ -368,17 +370,21 @@ export class Work {
   }
 }
 
-/** @param {import("./types.js").Exercise} exercise @param {boolean} hasSolution @param {string | null} page */
-const wordsOf = (exercise, hasSolution, page) => [
+/** @param {import("./types.js").Exercise} exercise */
+const quoted = ({ source, figure: { original, translation } }) =>
+  make("blockquote", {}, make("cite", {}, source), " ", translation ? [translation, make("small", { lang: "en" }, original)] : original);
+
+/** @param {import("./types.js").Exercise} exercise @param {boolean} hasSolution @param {string | null} lesson its address */
+const wordsOf = (exercise, hasSolution, lesson) => [
   make(
     "p",
     { className: "reason" },
     worded(exercise.why),
     " ",
-    page && make("a", { href: `${page}?scenario=${exercise.lesson}`, target: "_blank" }, tr("See the lesson")),
+    lesson && make("a", { href: lesson, target: "_blank" }, tr("See the lesson")),
   ),
   paragraph(exercise.task),
-  make("blockquote", {}, make("cite", {}, exercise.source), " ", exercise.figure),
+  quoted(exercise),
   make(
     "details",
     {},

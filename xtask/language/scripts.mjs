@@ -9,6 +9,7 @@ import { read } from "../site/html.mjs";
  * @typedef {object} Call
  * @property {number} from
  * @property {number} to
+ * @property {boolean} isQuotation whether it keeps the English beside the translation
  * @property {string} literal the source of its argument
  * @property {string} text its key, with `{name}` or `{}` for each hole, and `{{` and `}}` for braces
  * @property {Map<string, string>} holes the source of each hole, by its name or its number among those without one
@@ -19,7 +20,7 @@ const cooked = (raw) =>
   raw.replace(/\\(u\w{4}|[^])/g, (_, what) => (/^[nu]/.test(what) ? JSON.parse(`"\\${what}"`) : what.replace("\n", "")));
 
 /**
- * The calls of `tr` with a literal, outer ones first.
+ * The calls of `tr` and `quotation` with a literal, outer ones first.
  *
  * @param {string} source
  * @returns {Call[]}
@@ -27,16 +28,14 @@ const cooked = (raw) =>
 export function callsIn(source) {
   /** @type {Call[]} */
   const calls = [];
-  if (!source.includes("tr(")) return calls;
+  if (!/\b(tr|quotation)\(/.test(source)) return calls;
   parser.parse(source).iterate({
     enter({ name, from, to, node }) {
-      const literal =
-        name === "CallExpression" &&
-        source.startsWith("tr(", from) &&
-        node.firstChild?.to === from + 2 &&
-        node.lastChild?.firstChild?.nextSibling;
+      const called = name === "CallExpression" ? source.slice(from, node.firstChild?.to) : "";
+      const isQuotation = called === "quotation";
+      const literal = (called === "tr" || isQuotation) && node.lastChild?.firstChild?.nextSibling;
       if (!literal) return;
-      if (!literal.name.endsWith("String")) throw new Error(`\`tr\` takes one literal: ${source.slice(from, to)}`);
+      if (!literal.name.endsWith("String")) throw new Error(`\`${called}\` takes one literal: ${source.slice(from, to)}`);
       const holes = new Map();
       let [text, done, unnamed] = ["", literal.from + 1, 0];
       /** @param {number} end */
@@ -48,7 +47,7 @@ export function callsIn(source) {
         text += `${plain(hole.from)}{${name}}`;
         done = hole.to;
       }
-      calls.push({ from, to, literal: source.slice(literal.from, literal.to), text: text + plain(literal.to - 1), holes });
+      calls.push({ from, to, isQuotation, literal: source.slice(literal.from, literal.to), text: text + plain(literal.to - 1), holes });
     },
   });
   return calls;
@@ -63,7 +62,7 @@ export function callsIn(source) {
  */
 export function translateScript(source, translationOf) {
   let [result, done] = ["", 0];
-  for (const { from, to, literal, text, holes } of callsIn(source)) {
+  for (const { from, to, isQuotation, literal, text, holes } of callsIn(source)) {
     if (from < done) continue;
     const translation = translationOf(text)?.replace(/[`\\]|\$(?=\{\{)/g, "\\$&");
     /** @type {(all: string, name?: string) => string} */
@@ -71,7 +70,7 @@ export function translateScript(source, translationOf) {
     const changed = translation
       ? `tr(\`${translation.replace(/\{\{|\}\}|\{(\w*)\}/g, fill)}\`)`
       : `(${translateScript(literal, translationOf)})`;
-    result += source.slice(done, from) + changed;
+    result += source.slice(done, from) + (isQuotation ? `quotation(${literal}, ${translation ? changed : "undefined"})` : changed);
     done = to;
   }
   return result + source.slice(done);

@@ -1,6 +1,6 @@
 // The exercises beyond Figure 2. raft.js has the rest of their files, and ../tasks.js the titles.
 import { ALL_FAULTS } from "../exercises.js";
-import { tr } from "../../tr.js";
+import { quotation, tr } from "../../tr.js";
 import { chartOf } from "./chart.js";
 import { WITH_HINTS, WITH_PRE_VOTE, WITH_READS, WITH_STORE } from "./raft.js";
 /** @import { Exercise, Mistake } from "../types.js" */
@@ -25,8 +25,9 @@ export const EXERCISES = {
     task: tr(
       "Let `hint` say where this follower's log ends, or where its conflicting term begins. Let `goBack` jump there, and no further. A refusal can arrive late, so never go below `matchIndex[peer] + 1`.",
     ),
-    figure:
+    figure: quotation(
       "The follower can include the term of the conflicting entry and the first index it stores for that term. With this information, the leader can decrement nextIndex to bypass all of the conflicting entries in that term.",
+    ),
     source: "§5.3",
     hint: tr(
       "One field is enough, such as `conflictIndex`: the index after the last entry if the log is too short, and otherwise the first index with the term of `log[prevLogIndex]`.",
@@ -89,8 +90,9 @@ function goBack(peer, args, reply) {
     task: tr(
       "In `onLogFull`, put `saveState()` into `snapshot`, delete the applied entries, and set `lastIncludedIndex`. Then correct the four functions that all other code uses for the log.",
     ),
-    figure:
+    figure: quotation(
       "The last included index is the index of the last entry in the log that the snapshot replaces (the last entry the state machine had applied), and the last included term is the term of this entry.",
+    ),
     source: "§7",
     hint: tr(
       "Entry `index` is at `log[index - lastIncludedIndex]`. The new log is `{ term }` of entry `lastApplied`, and then the entries after it. Build it before you change `lastIncludedIndex`.",
@@ -161,8 +163,9 @@ function onLogFull() {
     task: tr(
       'In `replicate`, call `send(peer, "InstallSnapshot", { term, leaderId, lastIncludedIndex, lastIncludedTerm, data })` if the follower needs it. `data` is `snapshot`. Then write `onInstalled`, after the pattern of `onAppended`.',
     ),
-    figure:
+    figure: quotation(
       "The leader must occasionally send snapshots to followers that lag behind. This happens when the leader has already discarded the next log entry that it needs to send to a follower.",
+    ),
     source: "§7",
     hint: tr(
       "The next entry is gone if `nextIndex[peer] <= lastIncludedIndex`, and the last term is in `log[0]`. A reply can be late: look at its term, and at the term of its request. It confirms `args.lastIncludedIndex`.",
@@ -238,8 +241,9 @@ function onInstalled(peer, args, reply) {
     task: tr(
       "Write `install`. A snapshot has news if it ends after the last entry that this server knows to be committed. If so, it becomes this server's `snapshot`, and `loadState(data)` resets the state machine. Bring `log`, `lastIncludedIndex`, `commitIndex` and `lastApplied` in line with it.",
     ),
-    figure:
+    figure: quotation(
       "6. If existing log entry has same index and term as snapshot's last included entry, retain log entries following it and reply. 7. Discard the entire log. 8. Reset state machine using snapshot contents.",
+    ),
     source: tr("Figure 13"),
     hint: tr(
       "Ignore a snapshot that ends at or before `commitIndex`. Otherwise, the new log is `{ term }`, and then `entriesFrom(index + 1)` only if `entryAt(index)` has that term.",
@@ -307,8 +311,9 @@ function onInstalled(peer, args, reply) {
     task: tr(
       "Let `execute` carry out each command only once, and return the same result for a repeat. Keep what you need in `sessions`, an empty object so far. Change `saveState` and `loadState`, too, so that a snapshot has it.",
     ),
-    figure:
+    figure: quotation(
       "The state machine tracks the latest serial number processed for each client, along with the associated response. If it receives a command whose serial number has already been executed, it responds immediately without re-executing the request.",
+    ),
     source: "§8",
     hint: tr(
       "Keep `{ serial, result }` in `sessions[command.client]`. An attempt can also arrive after the client's next command. The table is part of the state machine, so a snapshot needs it.",
@@ -405,7 +410,7 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
     task: tr(
       "In `propose`, keep `answer` in the map `waiting`. In `onApplied`, call it with the result, if this is the entry that its client waits for. A client without an answer asks again by itself.",
     ),
-    figure: "If command received from client: append entry to local log, respond after entry applied to state machine.",
+    figure: quotation("If command received from client: append entry to local log, respond after entry applied to state machine."),
     source: tr("Figure 2, Leaders"),
     hint: tr(
       "`lastIndex()` is the index of the new entry. Another leader may put another entry there, so keep the term, too: an index and a term together name one entry.",
@@ -475,8 +480,9 @@ function onApplied(index, entry, result) {
     task: tr(
       "In `onRead`, add `{ key, answer }` and fields of your own to `reads`. Let `isReady` say when such a read may be answered. The leader already adds an empty entry when its term begins.",
     ),
-    figure:
+    figure: quotation(
       "First, a leader must have the latest information on which entries are committed. … Second, a leader must check whether it has been deposed before processing a read-only request.",
+    ),
     source: "§8",
     hint: tr(
       "Thesis 6.4 has three conditions. The leader has committed an entry of its own term, and its `commitIndex` then is the read index. A majority has answered a round that began after the read arrived. `lastApplied` has reached the read index.",
@@ -552,8 +558,9 @@ function isReady(read) {
     task: tr(
       'After a timeout, first call `ask("PreVote", term)` with the term that would begin. Count the replies in `votes`, and call `startElection()` with a majority. Say in `PreVote` whether this server would vote: `isUpToDate` and `hearsLeader` help.',
     ),
-    figure:
+    figure: quotation(
       "A candidate only increments its term if it first learns from a majority of the cluster that they would be willing to grant the candidate their votes (if the candidate's log is sufficiently up-to-date, and the voters have not received heartbeats from a valid leader for at least a baseline election timeout).",
+    ),
     source: tr("Thesis 9.6"),
     hint: tr(
       '`PreVote` changes nothing, so it doesn\'t call `seeTerm`. `onPreVote` is like `onVote`: it counts only while the state is "precandidate", and only replies to a request for `currentTerm + 1`.',

@@ -1,6 +1,7 @@
 // The files that the exercises beyond Figure 2 are parts of. A line with `«14»` is the place of exercise 14.
 import { EXERCISES } from "../exercises.js";
-import { joined, pieces } from "../raft.js";
+import { comment, joined, pieces } from "../raft.js";
+import { tr } from "../../tr.js";
 
 /** All of Raft, with our solutions. */
 export const OUR_RAFT = joined(pieces((exercise) => ({ text: EXERCISES[exercise - 1].solution })));
@@ -14,8 +15,12 @@ function changed(file, ...changes) {
   return file;
 }
 
-/** Our Raft from one text up to another. @param {string} first @param {string} end */
-const between = (first, end) => OUR_RAFT.slice(OUR_RAFT.indexOf(first), OUR_RAFT.indexOf(end)).trimEnd();
+/** The functions of our Raft from one to another, with their comments. @param {string} first */
+function functions(first, last = first) {
+  const blocks = OUR_RAFT.split("\n\n");
+  const [from, to] = [first, last].map((name) => blocks.findIndex((block) => block.includes(`function ${name}(`)));
+  return blocks.slice(from, to + 1).join("\n\n");
+}
 
 export const WITH_HINTS = changed(
   OUR_RAFT,
@@ -29,9 +34,7 @@ export const WITH_HINTS = changed(
   return { term: currentTerm, success, ...(success ? {} : hint(prevLogIndex)) };
 }
 
-// hint: this follower has no entry that fits. Its reply gets the fields that
-//   this returns.
-// goBack: the leader has got that reply to its request \`args\`.
+${comment(tr("hint: this follower has no entry that fits. Its reply gets the fields that\n  this returns.\ngoBack: the leader has got that reply to its request `args`."))}
 «13»
 `,
   ],
@@ -40,11 +43,11 @@ export const WITH_HINTS = changed(
 
 export const WITH_PRE_VOTE = changed(
   OUR_RAFT,
-  ["\n\n// The names of", "\nlet heardAt = -Infinity;              // when it last heard from a leader\n\n// The names of"],
+  ["\n\n", `\nlet heardAt = -Infinity;              ${comment(tr("when it last heard from a leader"))}\n\n`],
   [
-    between("// This server has heard from no leader", "// A candidate asks"),
+    functions("onElectionTimeout"),
     `\
-// Starts the real election.
+${comment(tr("Starts the real election."))}
 function startElection() {
   state = "candidate";
   currentTerm += 1;
@@ -53,7 +56,7 @@ function startElection() {
   ask("RequestVote", currentTerm);
 }
 
-// Sends "RequestVote" or "PreVote" for this term to all others.
+${comment(tr('Sends "RequestVote" or "PreVote" for this term to all others.'))}
 function ask(name, term) {
   for (const peer of peers) {
     send(peer, name, {
@@ -65,18 +68,14 @@ function ask(name, term) {
 
 const hearsLeader = () => state === "leader" || Date.now() - heardAt < 300;
 
-// onElectionTimeout: no leader for 300 to 600 ms. A server may be a
-//   "precandidate".
-// PreVote: another server asks. Return { term, voteGranted }.
-// onPreVote: \`peer\` has replied to the PreVote \`args\`.
+${comment(tr('onElectionTimeout: no leader for 300 to 600 ms. A server may be a\n  "precandidate".\nPreVote: another server asks. Return { term, voteGranted }.\nonPreVote: `peer` has replied to the PreVote `args`.'))}
 «20»`,
   ],
   ["  restartElectionTimer();\n  return true;", "  restartElectionTimer();\n  heardAt = Date.now();\n  return true;"],
 );
 
 export const OPERATE = `\
-// Carries out a command, and returns its result: the new value for "add", and
-// the value until now for "set" and "get".
+${comment(tr('Carries out a command, and returns its result: the new value for "add", and\nthe value until now for "set" and "get".'))}
 function operate({ type, key, value }) {
   const old = values[key];
   if (type === "set") values[key] = value;
@@ -85,33 +84,34 @@ function operate({ type, key, value }) {
 }`;
 
 export const PEEK = `\
-// The check calls this to compare the state machine with the committed entries.
+${comment(tr("The check calls this to compare the state machine with the committed entries."))}
 function peek(key) {
   return values[key];
 }`;
 
 export const WITH_STORE = `\
-// Each of the five servers runs this file. \`me\` is its number, and \`peers\`
-// has the numbers of the other four.
+${comment(tr("Each of the five servers runs this file. `me` is its number, and `peers`\nhas the numbers of the other four."))}
 let currentTerm = 0, votedFor = null;
 let state = "follower", commitIndex = 0, lastApplied = 0;
-let votes = new Set();                // on a candidate: who has voted for it
-let nextIndex = {}, matchIndex = {};  // on a leader: a number for each peer
+let votes = new Set();                ${comment(tr("on a candidate: who has voted for it"))}
+let nextIndex = {}, matchIndex = {};  ${comment(tr("on a leader: a number for each peer"))}
 let log = [{ term: 0 }];
 let snapshot = null, lastIncludedIndex = 0;
-let values = {}, sessions = {};       // the state machine
-const waiting = new Map();            // the clients that wait for this server
+let values = {}, sessions = {};       ${comment(tr("the state machine"))}
+const waiting = new Map();            ${comment(tr("the clients that wait for this server"))}
 
 const onDisk = ["currentTerm", "votedFor", "log", "snapshot", "lastIncludedIndex"];
 
 const lastTerm = () => entryAt(lastIndex()).term;
 const isMajority = (servers) => servers > (peers.length + 1) / 2;
 
-${between("// ── Elections ──", "// ── The log ──")}
+// ── ${tr("Elections")} ──
 
-// ── The log ──
+${functions("onElectionTimeout", "seeTerm")}
 
-// Called on the leader every 100 ms.
+// ── ${tr("The log")} ──
+
+${comment(tr("Called on the leader every 100 ms."))}
 function onHeartbeat() {
   for (const peer of peers) replicate(peer);
 }
@@ -143,30 +143,26 @@ function AppendEntries({ term, prevLogIndex, prevLogTerm, entries, leaderCommit 
   return { term: currentTerm, success };
 }
 
-// What the snapshot has replaced is committed, so the leader has the same.
+${comment(tr("What the snapshot has replaced is committed, so the leader has the same."))}
 function has(index, term) {
   return index < lastIncludedIndex || entryAt(index)?.term === term;
 }
 
-${between("// Returns true if this server accepts", "// Returns true if `log` has")}
+${functions("follow")}
 
-${between("// `peer` has replied to the request `args` with { term, success }", "// Raises commitIndex")}
+${functions("onAppended")}
 
 function commit() {
 ${EXERCISES[9].solution.replace("log[n]", "entryAt(n)")}
   apply();
 }
 
-// ── Snapshots ──
+// ── ${tr("Snapshots")} ──
 
-// \`snapshot\` replaces the entries up to lastIncludedIndex. log[0] stands for
-// the last of them, and has only its term. log[1] is the entry after it.
-// entryAt is undefined beyond the end. deleteFrom also deletes \`index\` itself.
-// onLogFull is called when the log has 6 entries that are applied.
+${comment(tr("`snapshot` replaces the entries up to lastIncludedIndex. log[0] stands for\nthe last of them, and has only its term. log[1] is the entry after it.\nentryAt is undefined beyond the end. deleteFrom also deletes `index` itself.\nonLogFull is called when the log has 6 entries that are applied."))}
 «14»
 
-// replicate: sends a follower what it needs next.
-// onInstalled: \`peer\` has replied to the InstallSnapshot \`args\` with { term }.
+${comment(tr("replicate: sends a follower what it needs next.\nonInstalled: `peer` has replied to the InstallSnapshot `args` with { term }."))}
 «15»
 
 function InstallSnapshot({ term, lastIncludedIndex, lastIncludedTerm, data }) {
@@ -175,28 +171,23 @@ function InstallSnapshot({ term, lastIncludedIndex, lastIncludedTerm, data }) {
   return { term: currentTerm };
 }
 
-// The leader's snapshot \`data\` ends with entry \`index\`, which is from \`term\`.
+${comment(tr("The leader's snapshot `data` ends with entry `index`, which is from `term`."))}
 function install(index, term, data) {
 «16»
 }
 
-// The server starts, and has read its disk.
+${comment(tr("The server starts, and has read its disk."))}
 function onStart() {
   if (snapshot) loadState(snapshot);
   commitIndex = lastApplied = lastIncludedIndex;
 }
 
-// ── Clients ──
+// ── ${tr("Clients")} ──
 
-// A command is { client, serial, type, key, value }. Each client counts its
-// commands in \`serial\`, and repeats one until it has the answer.
-// onCommand: a client asks the leader.
-// execute: each server calls it for each committed entry.
-// saveState and loadState: what a snapshot has.
+${comment(tr("A command is { client, serial, type, key, value }. Each client counts its\ncommands in `serial`, and repeats one until it has the answer.\nonCommand: a client asks the leader.\nexecute: each server calls it for each committed entry.\nsaveState and loadState: what a snapshot has."))}
 «17»
 
-// propose: on the leader. answer(result) goes back to the client that asks.
-// onApplied: on each server. It has executed the entry at this index.
+${comment(tr("propose: on the leader. answer(result) goes back to the client that asks.\nonApplied: on each server. It has executed the entry at this index."))}
 «18»
 
 function apply() {
@@ -216,41 +207,38 @@ export const WITH_READS = changed(
   [
     "\n\nconst onDisk",
     `
-let reads = [];                       // on a leader: those that wait
-let round = 0;                        // counts the rounds of heartbeats
-const confirmed = {};                 // the last round that each peer has answered
+let reads = [];                       ${comment(tr("on a leader: those that wait"))}
+let round = 0;                        ${comment(tr("counts the rounds of heartbeats"))}
+const confirmed = {};                 ${comment(tr("the last round that each peer has answered"))}
 
 const onDisk`,
   ],
   [
     "    matchIndex[peer] = 0;\n  }\n",
-    "    matchIndex[peer] = 0;\n  }\n  reads = [];\n  log.push({ term: currentTerm });  // a no-op, so that it can commit soon\n",
+    `    matchIndex[peer] = 0;\n  }\n  reads = [];\n  log.push({ term: currentTerm });  ${comment(tr("a no-op, so that it can commit soon"))}\n`,
   ],
   [
-    "// Called on the leader every 100 ms.\nfunction onHeartbeat() {\n",
-    "// Called on the leader every 100 ms. Its state machine is slow: it catches up\n// only here.\nfunction onHeartbeat() {\n  apply();\n  answerReads();\n  round += 1;\n",
+    `${comment(tr("Called on the leader every 100 ms."))}\nfunction onHeartbeat() {\n`,
+    `${comment(tr("Called on the leader every 100 ms. Its state machine is slow: it catches up\nonly here."))}\nfunction onHeartbeat() {\n  apply();\n  answerReads();\n  round += 1;\n`,
   ],
   ["    leaderCommit: commitIndex,\n", "    leaderCommit: commitIndex, round,\n"],
   ["  if (reply.success) {", "  confirmed[peer] = Math.max(confirmed[peer] ?? 0, args.round);\n  if (reply.success) {"],
   ["commitIndex = n;\n  }\n  apply();", "commitIndex = n;\n  }\n  answerReads();"],
   [
-    "// ── Clients ──",
+    `// ── ${tr("Clients")} ──`,
     `\
-// ── Reads ──
+// ── ${tr("Reads")} ──
 
-// Called after each reply, and whenever the state machine has caught up.
+${comment(tr("Called after each reply, and whenever the state machine has caught up."))}
 function answerReads() {
   const ready = reads.filter(isReady);
   reads = reads.filter((read) => !ready.includes(read));
   for (const { key, answer } of ready) answer(values[key]);
 }
 
-// onRead: a client asks the leader for the value of a key.
-// isReady: whether one of \`reads\` may be answered now.
-// onHeartbeat() raises \`round\` and sends it to all. confirmed[peer] is the last
-// round that a peer has answered, or undefined.
+${comment(tr("onRead: a client asks the leader for the value of a key.\nisReady: whether one of `reads` may be answered now.\nonHeartbeat() raises `round` and sends it to all. confirmed[peer] is the last\nround that a peer has answered, or undefined."))}
 «19»
 
-// ── Clients ──`,
+// ── ${tr("Clients")} ──`,
   ],
 );

@@ -1,13 +1,15 @@
 // The second summit: a key–value store on top of a whole Raft.
 import { ALL_OF_RAFT } from "../all.js";
 import { ALL_FAULTS } from "../exercises.js";
+import { comment } from "../raft.js";
 import { tr } from "../../tr.js";
 import { chartOf } from "./chart.js";
 import { EXERCISES } from "./exercises.js";
 import { OPERATE, OUR_RAFT, PEEK } from "./raft.js";
 /** @import { Mistake, Task, Wrong } from "../types.js" */
 
-const HEAD = "// ── The store ──\n";
+const HEAD = `// ── ${tr("The store")} ──\n`;
+const OWN_HEAD = `\n// ── ${tr("Your Raft")} ──\n`;
 
 /** What the store adds, by the names that it declares. */
 const ADDITIONS = {
@@ -16,18 +18,17 @@ const ADDITIONS = {
   values: "let values = {};",
   operate: `\n${OPERATE}`,
   peek: `\n${PEEK}`,
-  onStart: "\n// The server starts, and has read the variables in onDisk.\nfunction onStart() {\n}",
-  onLogFull: "\n// The log has 6 entries that are applied.\nfunction onLogFull() {\n}",
-  InstallSnapshot:
-    '\n// A leader sends "InstallSnapshot" with these fields. Return { term }.\nfunction InstallSnapshot({ term, leaderId, lastIncludedIndex, lastIncludedTerm, data }) {\n}',
-  onInstalled: "\n// `peer` has replied to the InstallSnapshot `args`.\nfunction onInstalled(peer, args, reply) {\n}",
+  onStart: `\n${comment(tr("The server starts, and has read the variables in onDisk."))}\nfunction onStart() {\n}`,
+  onLogFull: `\n${comment(tr("The log has 6 entries that are applied."))}\nfunction onLogFull() {\n}`,
+  InstallSnapshot: `\n${comment(tr('A leader sends "InstallSnapshot" with these fields. Return { term }.'))}\nfunction InstallSnapshot({ term, leaderId, lastIncludedIndex, lastIncludedTerm, data }) {\n}`,
+  onInstalled: `\n${comment(tr("`peer` has replied to the InstallSnapshot `args`."))}\nfunction onInstalled(peer, args, reply) {\n}`,
   // An empty function would leave every read without an answer.
-  onRead: '\n// Optional: if you write this, it gets each "get" in place of onCommand.\n// function onRead(command, answer) {\n// }',
+  onRead: `\n${comment(tr('Optional: if you write this, it gets each "get" in place of onCommand.'))}\n// function onRead(command, answer) {\n// }`,
 };
 
 /** @type {NonNullable<Task["startWith"]>} */
 const startWith = (raft, has) =>
-  [HEAD, ...Object.entries(ADDITIONS).flatMap(([name, text]) => (has(name) ? [] : text)), "\n// ── Your Raft ──\n", raft].join("\n");
+  [HEAD, ...Object.entries(ADDITIONS).flatMap(([name, text]) => (has(name) ? [] : text)), OWN_HEAD, raft].join("\n");
 
 /** The mistakes of an exercise whose replies name nothing of its file. @param {number} exercise @param {RegExp} signs */
 const mistakesOf = (exercise, signs) => EXERCISES[exercise].mistakes.filter(({ sign }) => signs.test(sign.source));
