@@ -14,7 +14,7 @@ import { callsIn } from "./scripts.mjs";
  */
 
 /** The tools that stay English, although their controls have the markers `button` and `help`. */
-const ENGLISH = /^src\/features\/parts\/(?!cards|library\/scenarios)/;
+const ENGLISH = /^src\/features\/parts\/(files|homework|incidents|info\/audiences|plan|sharing|traces)/;
 /** The lines of a lesson that a reader sees. Of its comments, those are the first and the summary. */
 const SHOWN = /^(?:title|say|ask|hint|label|name (?:C\d|\w+ -?\d+)|(?:choice|reply) .*?:|# Now you know:|#(?<!\n#[^]*#)) (.+)/gm;
 /** A key whose values have names. A reader sees it beside them. */
