@@ -24,7 +24,10 @@ export function piecesOf(language, first, parts, lessons) {
   const piece = (name, entries) => [`${name}.${language}.txt`, catalogOf(language, entries)];
   const ofLesson = (/** @type {string} */ name) => later.filter(({ files }) => files.includes(`scenarios/${name}`));
   return {
-    first: catalogOf(language, all.filter((entry) => !placed.has(entry))),
+    first: catalogOf(
+      language,
+      all.filter((entry) => !placed.has(entry)),
+    ),
     parts: ofParts.filter(([, entries]) => entries.length).map(([name, entries]) => piece(name, entries)),
     lessons: lessons.map((name) => piece(name, ofLesson(name))),
   };

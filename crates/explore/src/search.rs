@@ -96,7 +96,8 @@ impl Search {
         let (mut cluster, mut path) = (beginning.clone(), Vec::new());
         for (from, print) in (0_u32..).zip(moves) {
             let mut possible = cluster.moves(&interner, &bounds).into_iter();
-            let (server, action) = possible.find(|&(server, action)| interner.move_print(server, action) == *print)?;
+            let (server, action) =
+                possible.find(|&(server, action)| interner.move_print(server, action) == *print)?;
             let effect = interner.effect(cluster.hosts[server], action);
             cluster.after(&interner, &bounds, (server, action), &effect, &mut next);
             cluster.clone_from(&next);

@@ -430,15 +430,12 @@ impl<'a> View<'a> {
                 let logs = self.world.hosts().iter().filter(|host| host.server().is_some());
                 join(logs.map(|host| {
                     let log = host.log();
-                    tr!(
-                        "{}'s log ends at entry {} of term {}",
-                        host.id(),
-                        log.last_index(),
-                        log.last_term()
-                    )
+                    tr!("{}'s log ends at entry {} of term {}", host.id(), log.last_index(), log.last_term())
                 }))
             }
-            Fact::Voters(_) | Fact::Joint => tr!("the voters are {}", describe_voters(membership(self.world))),
+            Fact::Voters(_) | Fact::Joint => {
+                tr!("the voters are {}", describe_voters(membership(self.world)))
+            }
             Fact::Cuts(..) => tr!("the number of cut links is {}", self.cuts()),
             Fact::Learners(_) => tr!("the learners are {}", List(membership(self.world).learners)),
             Fact::InFlight(selection) | Fact::Messages(selection, ..) => {
@@ -514,12 +511,18 @@ impl<'a> View<'a> {
             ServerFact::Lease => tr!("{id} has no lease"),
             ServerFact::Next(to, ..) => self.describe_progress(host, to, fact, translatable("next index")),
             ServerFact::Match(to, ..) => self.describe_progress(host, to, fact, translatable("match index")),
-            ServerFact::InFlight(to, ..) => self.describe_progress(host, to, fact, translatable("in-flight count")),
+            ServerFact::InFlight(to, ..) => {
+                self.describe_progress(host, to, fact, translatable("in-flight count"))
+            }
             ServerFact::Reaches(..) => tr!("{id} reaches {}, itself included", self.reached_by(host)),
             ServerFact::Said(_) => {
                 let kinds = ReasonKind::ALL.iter().filter(|kind| self.excerpt.has_reason(id, **kind));
                 let kinds: Vec<_> = kinds.map(|kind| kind.name()).collect();
-                if kinds.is_empty() { tr!("{id} said nothing") } else { tr!("{id} said {}", kinds.join(", ")) }
+                if kinds.is_empty() {
+                    tr!("{id} said nothing")
+                } else {
+                    tr!("{id} said {}", kinds.join(", "))
+                }
             }
         }
     }
@@ -527,7 +530,9 @@ impl<'a> View<'a> {
     fn describe_progress(self, host: &Host, of: Who, fact: ServerFact, name: &str) -> String {
         let id = host.id();
         match self.progress(host, of) {
-            Some(progress) => tr!("{id}'s {} for {of} is {}", translated(name), progress_number(progress, fact)),
+            Some(progress) => {
+                tr!("{id}'s {} for {of} is {}", translated(name), progress_number(progress, fact))
+            }
             None if leads(host) => tr!("{id} sends nothing to {of}"),
             None => tr!("{id} is not the leader"),
         }
@@ -535,11 +540,7 @@ impl<'a> View<'a> {
 
     fn describe_leaders(self) -> String {
         let leaders: ServerSet = self.world.hosts().iter().filter(|host| leads(host)).map(Host::id).collect();
-        if leaders.is_empty() {
-            tr!("there is no leader")
-        } else {
-            tr!("leading: {}", List(leaders))
-        }
+        if leaders.is_empty() { tr!("there is no leader") } else { tr!("leading: {}", List(leaders)) }
     }
 
     fn describe_client(self, client: ClientId) -> String {

@@ -123,11 +123,7 @@ impl Servers {
             Servers::Members => membership(world).all(),
             Servers::Majority => ids().filter(|id| !minority(world).contains(*id)).collect(),
         };
-        if found.is_empty() {
-            Err(tr!("“{}” matches no server at the moment", self))
-        } else {
-            Ok(found)
-        }
+        if found.is_empty() { Err(tr!("“{}” matches no server at the moment", self)) } else { Ok(found) }
     }
 
     /// The servers as ends of links. They need not exist yet, and `all` includes future servers.

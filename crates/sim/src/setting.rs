@@ -223,9 +223,9 @@ impl fmt::Display for SetupError {
             SetupError::Servers(n) => {
                 write!(f, "a cluster can't have {n} servers: choose 1 to {}", MAX_SERVERS)
             }
-            SetupError::NoPause => f.write_str(
-                raft::translatable("a client's patience, the pause between requests and apply-time must be longer than 0"),
-            ),
+            SetupError::NoPause => f.write_str(raft::translatable(
+                "a client's patience, the pause between requests and apply-time must be longer than 0",
+            )),
             SetupError::NoAttempt => f.write_str("a client must ask at least once"),
             SetupError::SpanCrossed(Span { min, max }) => {
                 write!(f, "from {min:?} to {max:?}: the longest must not be shorter than the shortest")

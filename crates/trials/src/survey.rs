@@ -110,7 +110,11 @@ impl Survey {
     /// The results as a table: a row of headings, and a row for each curve.
     #[must_use]
     pub fn table(&self) -> Vec<Vec<String>> {
-        const SHARES: [(u64, &str); 3] = [(500, translatable("half within")), (900, translatable("90 % within")), (1_000, translatable("all within"))];
+        const SHARES: [(u64, &str); 3] = [
+            (500, translatable("half within")),
+            (900, translatable("90 % within")),
+            (1_000, translatable("all within")),
+        ];
         let show =
             |value: Option<u64>| value.map_or("–".to_owned(), |value| self.question.unit().show(value));
         let row = |curve: &Curve| {

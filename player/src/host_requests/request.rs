@@ -23,9 +23,12 @@ pub struct HostRequest {
 /// The maximum number of statements in a request.
 const MAX_STATEMENTS: usize = 200;
 const NOTHING: &str = "there is nothing to run: write a statement, such as crash leader";
-const IN_A_SCENARIO: &str = translatable("This statement only works in a scenario. Add it to the text and run that");
-const IN_THE_SETUP: &str = translatable("This line sets up a new cluster, and this one is already running. Add it to the text of a scenario and \
-     run that");
+const IN_A_SCENARIO: &str =
+    translatable("This statement only works in a scenario. Add it to the text and run that");
+const IN_THE_SETUP: &str = translatable(
+    "This line sets up a new cluster, and this one is already running. Add it to the text of a scenario and \
+     run that",
+);
 
 impl HostRequest {
     /// Makes the request fail at the first statement for which `lock` has a reason, unless it comes from the author.

@@ -91,7 +91,9 @@ impl Player {
             Statement::Expect(_) => vec![tr!("This is true")],
             Statement::ExpectRefused(_) if !has_acted => vec![tr!("This was refused, as expected")],
             Statement::Try(_) if !has_acted => {
-                vec![refused.unwrap_or_else(|| tr!("Nothing happened, because nothing matches the statement"))]
+                vec![
+                    refused.unwrap_or_else(|| tr!("Nothing happened, because nothing matches the statement")),
+                ]
             }
             Statement::Elect { .. } | Statement::Wait(_) | Statement::Until { .. } | Statement::At { .. } => {
                 let now = self.world().now();

@@ -145,7 +145,10 @@ impl WorldSetting {
 
     /// A value as people write it.
     pub fn write(self, value: Option<Value>) -> String {
-        value.map_or_else(|| translated(self.off().unwrap_or_default()).to_owned(), |value| write(self.unit(), value))
+        value.map_or_else(
+            || translated(self.off().unwrap_or_default()).to_owned(),
+            |value| write(self.unit(), value),
+        )
     }
 
     /// Parses what the visitor has typed.
@@ -154,7 +157,10 @@ impl WorldSetting {
     ///
     /// What to enter instead.
     pub fn parse(self, text: &str) -> Result<Option<Value>, &'static str> {
-        if self.off().is_some_and(|off| off.eq_ignore_ascii_case(text.trim()) || translated(off) == text.trim()) {
+        if self
+            .off()
+            .is_some_and(|off| off.eq_ignore_ascii_case(text.trim()) || translated(off) == text.trim())
+        {
             return Ok(None);
         }
         read(self.unit(), text).map(Some).ok_or(self.expected())

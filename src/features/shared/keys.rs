@@ -82,7 +82,12 @@ fn add_line(sections: &mut [(&str, Vec<HelpLine>)], key: &'static str, is_first:
     } else if let Some((_, lines)) = sections.last_mut().filter(|_| is_first) {
         match lines.last_mut() {
             Some(line) if line.names == [name] => line.last = Some(key),
-            _ => lines.push(HelpLine { first: key, last: None, text: translated(name).to_owned(), names: vec![name] }),
+            _ => lines.push(HelpLine {
+                first: key,
+                last: None,
+                text: translated(name).to_owned(),
+                names: vec![name],
+            }),
         }
     }
 }

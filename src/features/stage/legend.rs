@@ -22,7 +22,9 @@ const SYMBOLS: [Symbol; 6] = [
     (translatable("Follower. The ring is its timer: how long it will still wait for a leader."), |player| {
         player.world().leader().and_then(|_| draw_host(player, Status::Follower))
     }),
-    (translatable("Candidate. It asks the others for their votes."), |player| draw_host(player, Status::Candidate)),
+    (translatable("Candidate. It asks the others for their votes."), |player| {
+        draw_host(player, Status::Candidate)
+    }),
     (translatable("Crashed server."), |player| draw_host(player, Status::Crashed)),
     (translatable("Requests are dark. Click one for its name and its fields in the paper."), |player| {
         draw_flight(player, "ask heartbeat")

@@ -3,9 +3,7 @@
 use language::{gap, tr, translated};
 use raft::Dice;
 
-use super::script::{
-    LONG_TIMEOUTS, Script, add, below, copies, names, on_majority, pick, servers_where,
-};
+use super::script::{LONG_TIMEOUTS, Script, add, below, copies, names, on_majority, pick, servers_where};
 
 /// What the question asks, in the order in which the levels add it.
 #[derive(Clone, Copy, PartialEq)]
@@ -98,18 +96,25 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
         }
         text.reply(&0, &tr!("S{s} doesn't wait for every disk. A majority is enough."));
         add!(text, "decide S{s} commit");
-        text.say(&tr!("A follower confirms an entry only when it's on disk. {}, so it's committed.", on(agreed)));
+        text.say(&tr!(
+            "A follower confirms an entry only when it's on disk. {}, so it's committed.",
+            on(agreed)
+        ));
         add!(text, "expect S{s} commit {agreed}");
         for server in servers_where(servers, &|server| server != leader) {
             add!(text, "expect S{s} match S{} {}", server + 1, saved[server]);
         }
         return;
     }
-    let forgets = translated("A crash erases memory, so a stuck server loses the entries that its disk hasn't written.");
+    let forgets = translated(
+        "A crash erases memory, so a stuck server loses the entries that its disk hasn't written.",
+    );
     let (decision, why) = if asked == Copies {
         let count = copies(&saved, &all, entry);
         text.ask(&answer, &tr!("How many servers will have entry {entry} when they restart?"));
-        text.reply_to_others(translated("A server has the entry after a restart only if its disk had written it."));
+        text.reply_to_others(translated(
+            "A server has the entry after a restart only if its disk had written it.",
+        ));
         for wrong in 0..=servers {
             let why = if wrong < count {
                 translated("An entry that is on disk survives a crash, whether or not it's committed.")
@@ -120,12 +125,12 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
             };
             text.reply(&wrong, why);
         }
-        (
-            format!("how many servers log >= {entry}"),
-            tr!("Entry {entry} was on {count} of {servers} disks."),
-        )
+        (format!("how many servers log >= {entry}"), tr!("Entry {entry} was on {count} of {servers} disks."))
     } else {
-        text.ask(&answer, translated("They restart, and all links work again. Which servers could win the next election?"));
+        text.ask(
+            &answer,
+            translated("They restart, and all links work again. Which servers could win the next election?"),
+        );
         text.reply_to_others(translated("Only the disks count. A candidate needs a majority of the servers to have no more entries on disk than it has."));
         let in_memory = if asked == Wiped {
             translated("Compare what is on the disks, not in memory. An erased disk has no entries at all.")
@@ -137,7 +142,10 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
         for wrong in [&longest[..], &[]] {
             text.reply(&names(wrong), &tr!("A candidate needs {majority} of {servers} votes, not the best log. Entry {agreed} is enough for that."));
         }
-        text.reply(&names(&all), translated("A server doesn't vote for a candidate whose log is shorter than its own."));
+        text.reply(
+            &names(&all),
+            translated("A server doesn't vote for a candidate whose log is shorter than its own."),
+        );
         (
             "which servers could win".to_owned(),
             tr!(

@@ -64,8 +64,7 @@ pub(super) fn win(text: &mut Script, servers: usize, level: u64, dice: &mut Dice
         text.reply(&names(&wrong), &why);
     }
     add!(text, "decide which servers could win");
-    let votes =
-        |server: &usize| tr!("S{} could get {}", server + 1, past.voters(*server, &crashed).len());
+    let votes = |server: &usize| tr!("S{} could get {}", server + 1, past.voters(*server, &crashed).len());
     let votes: Vec<String> = running.iter().map(votes).collect();
     if let Some(winner) = winners.first() {
         let winner = winner + 1;
@@ -125,6 +124,9 @@ pub(super) fn safe(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
     let rival = rival + 1;
     add!(text, "elect S{rival} term {} with {}", terms + 2, names(&voters));
     add!(text, "decide S{leader} S{rival} shared");
-    text.say(&tr!("For example, S{rival} has just won with the votes of {}. It replaces everything after entry {kept}.", list(&voters)));
+    text.say(&tr!(
+        "For example, S{rival} has just won with the votes of {}. It replaces everything after entry {kept}.",
+        list(&voters)
+    ));
     add!(text, "expect S{rival} leads and {} vote S{rival} and no violation", names(&voters));
 }

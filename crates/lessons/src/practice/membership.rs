@@ -98,7 +98,9 @@ pub(super) fn change(text: &mut Script, servers: usize, level: u64, dice: &mut D
         (translated("A configuration counts as soon as it's in the log."), on_new(answer))
     };
     text.ask(&answer, &tr!("What will be S{s}'s last committed entry when all replies have arrived?"));
-    text.reply_to_others(&tr!("S{s} commits up to the last entry that is on a majority of each configuration that counts."));
+    text.reply_to_others(&tr!(
+        "S{s} commits up to the last entry that is on a majority of each configuration that counts."
+    ));
     for entry in 1..=last {
         if entry < answer {
             text.reply(&entry, &tr!("Entry {answer} is on {enough}, and that's enough."));

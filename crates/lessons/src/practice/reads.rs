@@ -65,18 +65,14 @@ pub(super) fn read(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
     let is_new = has_new && far.contains(&asked);
     let (a, s, side) = if is_new { (asked + 1, n, size) } else { (asked + 1, o, near.len()) };
     let (value, why) = match since {
-        Lease => {
-            (Some(first), tr!("S{s} answers alone, because no other server can lead during its lease."))
-        }
+        Lease => (Some(first), tr!("S{s} answers alone, because no other server can lead during its lease.")),
         _ if side < majority => (
             None,
             tr!(
                 "S{s} can't confirm that it still leads: it takes {majority} of {servers} servers, and its side has {side}."
             ),
         ),
-        Election => {
-            (None, tr!("S{s} can't be sure what is committed until it commits an entry of term 2."))
-        }
+        Election => (None, tr!("S{s} can't be sure what is committed until it commits an entry of term 2.")),
         _ => (
             Some(if since == Majority {
                 second
@@ -90,14 +86,24 @@ pub(super) fn read(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
     };
     let answer = value.map_or("none".to_owned(), |value| value.to_string());
     text.ask(&answer, &tr!("A client asks S{a} for x. Which value does it get within 300 ms, if any?"));
-    text.reply_to_others(translated("A read returns only the latest committed value of x, and only if the leader can be sure of it."));
+    text.reply_to_others(translated(
+        "A read returns only the latest committed value of x, and only if the leader can be sure of it.",
+    ));
     text.reply(&"none", &why);
     let stale = translated("That value is out of date. A read must return the latest committed write.");
     if since != Majority {
-        text.reply(&second, &tr!("S{o} can't commit that write without a majority, and a read only returns committed values."));
+        text.reply(
+            &second,
+            &tr!(
+                "S{o} can't commit that write without a majority, and a read only returns committed values."
+            ),
+        );
     }
     if since == Write {
-        text.reply(&third, &tr!("S{n} has committed that value, but the read goes to S{o}, which can't reach S{n}."));
+        text.reply(
+            &third,
+            &tr!("S{n} has committed that value, but the read goes to S{o}, which can't reach S{n}."),
+        );
     }
     text.reply(&first, if matches!(since, Majority | Write) { stale } else { &why });
     add!(text, "request C4 S{a} get x\nwait 300ms\ndecide C4 answer");

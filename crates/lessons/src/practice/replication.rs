@@ -64,17 +64,32 @@ pub(super) fn commit(text: &mut Script, servers: usize, level: u64, dice: &mut D
     let copies: Vec<usize> = reached.iter().map(|followers| followers.len() + 1).collect();
     let answer = copies.iter().filter(|count| majority <= **count).count();
     text.ask(&answer, &tr!("What will be S{s}'s last committed entry when all replies have arrived?"));
-    text.reply_to_others(&tr!("S{s} commits up to the last entry that a majority has, its own copy included."));
+    text.reply_to_others(&tr!(
+        "S{s} commits up to the last entry that a majority has, its own copy included."
+    ));
     for (index, count) in copies.iter().enumerate() {
         let entry = index + 1;
         if entry < answer {
-            text.reply(&entry, &tr!("Entry {} is on {} of {servers} servers, and {majority} are enough.", entry + 1, copies[index + 1]));
+            text.reply(
+                &entry,
+                &tr!(
+                    "Entry {} is on {} of {servers} servers, and {majority} are enough.",
+                    entry + 1,
+                    copies[index + 1]
+                ),
+            );
         } else {
-            text.reply(&entry, &tr!("Entry {entry} is on only {count} of {servers} servers, and it takes {majority}."));
+            text.reply(
+                &entry,
+                &tr!("Entry {entry} is on only {count} of {servers} servers, and it takes {majority}."),
+            );
         }
     }
     add!(text, "intercept off\nrelease all\nwait 50ms\ndecide S{s} commit");
-    text.say(&tr!("Entry {answer} is on {} of {servers} servers, so S{s} has committed it and all entries before it.", copies[answer - 1]));
+    text.say(&tr!(
+        "Entry {answer} is on {} of {servers} servers, so S{s} has committed it and all entries before it.",
+        copies[answer - 1]
+    ));
     add!(text, "expect S{s} commit {answer} and no violation");
 }
 
@@ -107,11 +122,23 @@ pub(super) fn value(text: &mut Script, servers: usize, level: u64, dice: &mut Di
     add!(text, "crash S{s}");
     text.say(&tr!("S{s} was the leader. It crashed before it heard which servers have its latest entries."));
     add!(text, "expect S{s} is crashed and S{} log {}", next + 1, entries(next));
-    text.ask(&answer, &tr!("S{} will be the next leader. What will x be once it has committed an entry of its own?", next + 1));
+    text.ask(
+        &answer,
+        &tr!(
+            "S{} will be the next leader. What will x be once it has committed an entry of its own?",
+            next + 1
+        ),
+    );
     text.reply_to_others(translated("The new leader commits all entries in its log, so x has the value from the last of them that sets x."));
     for (index, wrong) in values.iter().enumerate() {
         if index < entries(next) {
-            text.reply(wrong, &tr!("S{} has a later entry that sets x to {answer}, and it commits all entries in its log.", next + 1));
+            text.reply(
+                wrong,
+                &tr!(
+                    "S{} has a later entry that sets x to {answer}, and it commits all entries in its log.",
+                    next + 1
+                ),
+            );
         } else {
             text.reply(wrong, &tr!("S{} doesn't have the entry that sets x to {wrong}.", next + 1));
         }

@@ -78,10 +78,7 @@ pub(super) fn retry(text: &mut Script, servers: usize, level: u64, dice: &mut Di
             ),
         )
     } else {
-        (
-            before + once,
-            tr!("Without sessions, S{s} can't recognize a repeat, so it executes every retry."),
-        )
+        (before + once, tr!("Without sessions, S{s} can't recognize a repeat, so it executes every retry."))
     };
     let amounts_text = list(&amounts.iter().map(usize::to_string).collect::<Vec<_>>());
     text.ask(&answer, &tr!("They want to add {amounts_text} to x, respectively. What will x be in the end?"));
@@ -90,9 +87,15 @@ pub(super) fn retry(text: &mut Script, servers: usize, level: u64, dice: &mut Di
         text.reply(&wrong, &why);
     }
     if crashes && !has_sessions {
-        text.reply(&(before + once + amounts[lost[0]]), &tr!("S{old}'s last entry reached no other server, so it was never executed."));
+        text.reply(
+            &(before + once + amounts[lost[0]]),
+            &tr!("S{old}'s last entry reached no other server, so it was never executed."),
+        );
     }
-    text.reply(&(2 * once), &tr!("A command that isn't in S{s}'s log was never executed, so it can't count twice."));
+    text.reply(
+        &(2 * once),
+        &tr!("A command that isn't in S{s}'s log was never executed, so it can't count twice."),
+    );
     for c in 1..=clients {
         add!(text, "until C{c} idle");
     }

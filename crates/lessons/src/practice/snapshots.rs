@@ -89,11 +89,18 @@ impl Additions<'_> {
             self.text.add(format_args!("expect S{s} snapshot {later}"));
         }
         let Additions { text, x, last, .. } = self;
-        text.say(&tr!("x is {x} on all servers, and S{f}'s snapshot ends with entry {entry}. S{f} is about to crash."));
+        text.say(&tr!(
+            "x is {x} on all servers, and S{f}'s snapshot ends with entry {entry}. S{f} is about to crash."
+        ));
         add!(text, "expect all value x {x} and S{f} snapshot {entry}");
         text.ask(&saved, &tr!("What will x be on S{f} when it restarts, before it hears from S{s}?"));
         text.reply_to_others(&tr!("S{f} starts with exactly the value in its own snapshot, and applies nothing until it hears from the leader."));
-        text.reply(&x, &tr!("S{f} still has the entries after its snapshot, but it has forgotten that they are committed."));
+        text.reply(
+            &x,
+            &tr!(
+                "S{f} still has the entries after its snapshot, but it has forgotten that they are committed."
+            ),
+        );
         text.reply(&other, &tr!("That's the value in S{s}'s snapshot. Each server restarts from its own."));
         for wrong in ["none", "0"] {
             text.reply(&wrong, &tr!("The snapshot is on S{f}'s disk, and S{f} loads it when it starts."));
@@ -119,7 +126,9 @@ impl Additions<'_> {
         add!(text, "state S{s} term 3 log{} snapshot {base} commit {last}", log(" 3", last - shared));
         add!(text, "state S{f} term 3 log{} snapshot {own} commit {own}", log(" 2", extra));
         add!(text, "crash S{f}\noption no-op on\nelect S{s} term 4\nuntil S{s} commit {}", last + 1);
-        text.say(&tr!("S{s}'s snapshot ends with entry {base}, and S{f}'s with entry {own}. S{f} is about to restart."));
+        text.say(&tr!(
+            "S{s}'s snapshot ends with entry {base}, and S{f}'s with entry {own}. S{f} is about to restart."
+        ));
         add!(text, "expect S{s} snapshot {base} and S{f} snapshot {own} and S{f} entry {shared} term 1");
         let next = shared + 1;
         add!(text, "expect {others} entry {next} term 3 and not S{f} entry {next} term 3");
@@ -143,7 +152,10 @@ impl Additions<'_> {
         for wrong in [base, own] {
             text.reply(&wrong, &why);
         }
-        text.reply(&(last + 1), &tr!("S{s} sends the entries after its snapshot as usual, and they stay in S{f}'s log."));
+        text.reply(
+            &(last + 1),
+            &tr!("S{s} sends the entries after its snapshot as usual, and they stay in S{f}'s log."),
+        );
         add!(text, "restart S{f}\nuntil S{f} commit {} within 1s\ndecide S{f} snapshot", last + 1);
         text.say(&why);
         add!(text, "expect S{f} snapshot {answer} and no violation");
@@ -180,11 +192,17 @@ impl Additions<'_> {
         };
         text.ask(&answer, &tr!("What will x be on S{f} once the snapshot has arrived?"));
         text.reply_to_others(&why);
-        text.reply(&x, &tr!("That's the value on S{s} now. The snapshot only has the value after entry {entry}."));
+        text.reply(
+            &x,
+            &tr!("That's the value on S{s} now. The snapshot only has the value after entry {entry}."),
+        );
         for wrong in [before, saved] {
             text.reply(&wrong, &why);
         }
-        text.reply(&(before + saved), translated("A snapshot is a whole state, not a command. It's never added to another state."));
+        text.reply(
+            &(before + saved),
+            translated("A snapshot is a whole state, not a command. It's never added to another state."),
+        );
         add!(text, "release all\nwait 30ms\ndecide S{f} value x");
         text.say(&tr!("{why} Now x is {answer} there."));
         add!(text, "expect S{f} said {reason} and S{f} value x {answer} and no violation");

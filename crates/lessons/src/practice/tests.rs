@@ -207,11 +207,15 @@ fn in_another_language_a_question_is_the_same_scenario_and_its_lines_are_transla
     let english = Practice::Commit.question(0, 1);
     language::install_texts(&[
         ("How far does the leader commit?", "提交到哪里？"),
-        ("What will be S\x10's last committed entry when all replies have arrived?", "S\x10 提交到哪个条目？"),
+        (
+            "What will be S\x10's last committed entry when all replies have arrived?",
+            "S\x10 提交到哪个条目？",
+        ),
     ]);
     assert_eq!(Practice::Commit.question(0, 1), english);
     Practice::Commit.translate(0, 1);
-    let shown = |verb: &str| english.lines().find_map(|line| line.strip_prefix(verb)).map(language::lesson_line);
+    let shown =
+        |verb: &str| english.lines().find_map(|line| line.strip_prefix(verb)).map(language::lesson_line);
     assert_eq!(shown("title ").as_deref(), Some("提交到哪里？"));
     assert!(shown("ask ").is_some_and(|question| question.ends_with(" 提交到哪个条目？")));
 }

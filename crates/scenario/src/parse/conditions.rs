@@ -77,7 +77,9 @@ impl Words<'_> {
         ];
         if !words.contains(&first.text) {
             let all: Vec<_> = words.into_iter().chain(["not"]).chain(words_of(&names::SERVERS)).collect();
-            let problem = translatable("expected a condition, such as S1 leads, a leader, all commit >= 3, C1 answered 5");
+            let problem = translatable(
+                "expected a condition, such as S1 leads, a leader, all commit >= 3, C1 answered 5",
+            );
             self.note_expected(Expected::Server);
             return Err(self.error(problem).with_words(&all));
         }

@@ -143,7 +143,8 @@ impl Words<'_> {
         let Some(kind) = self.take_if(|word| SettingKind::ALL.iter().find(|kind| name(kind) == word)) else {
             if PRESETS.contains(&self.peek().text) {
                 let word = self.next();
-                return Err(self.error_at(word, translatable("this belongs in the setup, before the first statement")));
+                return Err(self
+                    .error_at(word, translatable("this belongs in the setup, before the first statement")));
             }
             let names: Vec<_> = PRESETS.into_iter().chain(SettingKind::ALL.iter().map(name)).collect();
             return Err(self.error(translatable("unknown option")).with_words(&names));
@@ -163,7 +164,8 @@ impl Words<'_> {
     /// A flaw's name, and whether it is on.
     pub(super) fn flaw(&mut self) -> Result<Setting, ScenarioError> {
         let flaw = self.take_if(Flaw::named);
-        let flaw = flaw.ok_or_else(|| self.error(translatable("unknown flaw")).with_words(&Flaw::ALL.map(Flaw::name)))?;
+        let flaw = flaw
+            .ok_or_else(|| self.error(translatable("unknown flaw")).with_words(&Flaw::ALL.map(Flaw::name)))?;
         let on = self.at_end() || self.on_or_off()?;
         Ok(Setting::Flaw(flaw, on))
     }

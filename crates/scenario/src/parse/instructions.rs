@@ -228,7 +228,9 @@ impl Words<'_> {
             return Ok(self.selection()?.unwrap_or_default());
         }
         if self.peek().text.starts_with('#') {
-            return Err(self.error(translatable("expected the messages to intercept, such as S1->S3 AppendEntries")));
+            return Err(
+                self.error(translatable("expected the messages to intercept, such as S1->S3 AppendEntries"))
+            );
         }
         self.selection_or_any()
     }
@@ -239,8 +241,9 @@ impl Words<'_> {
             return Ok(Selection::default());
         }
         let selection = self.selection()?;
-        selection
-            .ok_or_else(|| self.error(translatable("expected a message, such as S1->S3 AppendEntries, from S2, or #17")))
+        selection.ok_or_else(|| {
+            self.error(translatable("expected a message, such as S1->S3 AppendEntries, from S2, or #17"))
+        })
     }
 
     /// A message pattern, if there is one.
@@ -265,7 +268,9 @@ impl Words<'_> {
 
     fn party(&mut self) -> Parsed<Party> {
         let party = self.take_party();
-        party.ok_or_else(|| self.error(translatable("expected a server, such as S1, leader, or a client, such as C1")))
+        party.ok_or_else(|| {
+            self.error(translatable("expected a server, such as S1, leader, or a client, such as C1"))
+        })
     }
 
     fn take_party(&mut self) -> Option<Party> {
@@ -298,7 +303,9 @@ impl Words<'_> {
     }
 
     fn give_up(&mut self) -> Parsed<Instruction> {
-        self.take_client().map(Instruction::GiveUp).ok_or_else(|| self.error(translatable("expected a client, such as C1")))
+        self.take_client()
+            .map(Instruction::GiveUp)
+            .ok_or_else(|| self.error(translatable("expected a client, such as C1")))
     }
 
     fn change(&mut self, read: fn(&mut Self) -> Parsed<MemberChange>) -> Parsed<Instruction> {

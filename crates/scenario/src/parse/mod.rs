@@ -197,12 +197,15 @@ impl Parser {
         self.header.close();
         match statement {
             Statement::Repeat(_) if self.open.len() == Scenario::MAX_DEPTH => {
-                return Err(words
-                    .error_at(first, tr!("blocks can be at most {} levels deep", Scenario::MAX_DEPTH)));
+                return Err(
+                    words.error_at(first, tr!("blocks can be at most {} levels deep", Scenario::MAX_DEPTH))
+                );
             }
             Statement::Repeat(_) => self.open.push(number),
             Statement::Solution if !self.open.is_empty() => {
-                return Err(words.error_at(first, translatable("a solution can't begin inside a “repeat” block")));
+                return Err(
+                    words.error_at(first, translatable("a solution can't begin inside a “repeat” block"))
+                );
             }
             Statement::End if self.open.pop().is_none() => {
                 return Err(words.error_at(first, translatable("this “end” has no “repeat”")));
@@ -219,8 +222,9 @@ impl Parser {
     }
 
     fn finish(mut self) -> Result<Scenario, ScenarioErrors> {
-        let unclosed =
-            |line: u32| Words::new(line, "repeat").error(translatable("this block has no end: add a line “end”"));
+        let unclosed = |line: u32| {
+            Words::new(line, "repeat").error(translatable("this block has no end: add a line “end”"))
+        };
         let mut late: Vec<_> = self.open.into_iter().map(unclosed).chain(self.header.check()).collect();
         if self.errors.is_empty() && late.is_empty() {
             late = questions::check(&self.lines);
@@ -247,7 +251,9 @@ impl Words<'_> {
         }
         self.next();
         Ok(match verb.text {
-            "try" => Statement::Try(self.tried(translatable("expected an instruction to try, such as add S4"))?),
+            "try" => {
+                Statement::Try(self.tried(translatable("expected an instruction to try, such as add S4"))?)
+            }
             "elect" => self.elect()?,
             "wait" => Statement::Wait(self.duration()?),
             "until" => {
@@ -264,9 +270,9 @@ impl Words<'_> {
             "show" => {
                 Statement::Show(self.take_named(&SYMBOLS).ok_or_else(|| self.expected(&words_of(&SYMBOLS)))?)
             }
-            "expect" if self.take("refused") => {
-                Statement::ExpectRefused(self.tried(translatable("expected an instruction, such as crash S1"))?)
-            }
+            "expect" if self.take("refused") => Statement::ExpectRefused(
+                self.tried(translatable("expected an instruction, such as crash S1"))?,
+            ),
             "expect" => Statement::Expect(self.condition()?),
             "never" => Statement::Never(self.condition()?),
             "goal" => Statement::Goal(self.condition()?),
@@ -278,9 +284,11 @@ impl Words<'_> {
             "choice" => Statement::Quiz(self.choice()?),
             "reply" => Statement::Quiz(self.reply()?),
             "decide" => Statement::Quiz(QuizLine::Decide(self.decision()?)),
-            "repeat" => {
-                Statement::Repeat(self.number_from(1, Scenario::MAX_REPEATS, translatable("the number of repetitions"))?)
-            }
+            "repeat" => Statement::Repeat(self.number_from(
+                1,
+                Scenario::MAX_REPEATS,
+                translatable("the number of repetitions"),
+            )?),
             "end" => Statement::End,
             "" => return Err(self.error(translatable("expected a statement"))),
             _ => {
@@ -305,7 +313,9 @@ impl Words<'_> {
         if let Some(client) = self.take_client() {
             return Ok(Subject::Client(client));
         }
-        let expected = |words: &Self| words.error(translatable("expected what to name, such as C1, seat 1 or answered 0"));
+        let expected = |words: &Self| {
+            words.error(translatable("expected what to name, such as C1, seat 1 or answered 0"))
+        };
         let key = if self.take("answered") { None } else { Some(self.key().map_err(|_| expected(self))?) };
         let value = self.take_if(values::value).ok_or_else(|| expected(self))?;
         Ok(key.map_or(Subject::Answer(value), |key| Subject::Value(key, value)))

@@ -157,7 +157,10 @@ pub(super) fn check(lines: &[Line]) -> Vec<ScenarioError> {
             }
             Statement::Quiz(QuizLine::Ask(_)) => match QuizQuestion::at(lines, index) {
                 Some(question) => problems(&question).for_each(|(line, problem)| report(line, problem)),
-                None => report(*number, translatable("this question has no answer: add a “decide” line").to_owned()),
+                None => report(
+                    *number,
+                    translatable("this question has no answer: add a “decide” line").to_owned(),
+                ),
             },
             Statement::Quiz(QuizLine::Choice(..) | QuizLine::Reply(..) | QuizLine::OtherReply(_))
                 if !is_asking =>

@@ -23,7 +23,9 @@ impl Words<'_> {
 
     pub(super) fn term(&mut self) -> Parsed<Term> {
         let term = self.take_if(term);
-        term.ok_or_else(|| self.error(translatable("expected a term: a whole number of at most 18 digits, such as 3")))
+        term.ok_or_else(|| {
+            self.error(translatable("expected a term: a whole number of at most 18 digits, such as 3"))
+        })
     }
 
     fn whole<T: std::str::FromStr>(&mut self, problem: &str) -> Parsed<T> {
@@ -33,12 +35,14 @@ impl Words<'_> {
     /// A whole number within a range.
     pub(super) fn number_from(&mut self, min: u32, max: u32, what: &str) -> Parsed<u32> {
         let fits = |text: &str| digits(text).filter(|number| (min..=max).contains(number));
-        self.take_if(fits).ok_or_else(|| self.error(tr!("expected {}, from {min} to {max}", translated(what))))
+        self.take_if(fits)
+            .ok_or_else(|| self.error(tr!("expected {}, from {min} to {max}", translated(what))))
     }
 
     /// A value of a key: a whole number, possibly negative.
     pub(super) fn value(&mut self) -> Parsed<i64> {
-        self.take_if(value).ok_or_else(|| self.error(translatable("expected a value: a whole number of at most 18 digits")))
+        self.take_if(value)
+            .ok_or_else(|| self.error(translatable("expected a value: a whole number of at most 18 digits")))
     }
 
     pub(super) fn key(&mut self) -> Parsed<Key> {
@@ -68,20 +72,24 @@ impl Words<'_> {
     /// A probability.
     pub(super) fn permille(&mut self) -> Parsed<Permille> {
         let fits = |text: &str| thousandths(text).and_then(|n| Permille::new(u16::try_from(n).ok()?));
-        self.take_if(fits).ok_or_else(|| self.error(translatable("expected a percentage from 0% to 100%, such as 12.5%")))
+        self.take_if(fits)
+            .ok_or_else(|| self.error(translatable("expected a percentage from 0% to 100%, such as 12.5%")))
     }
 
     /// The rate of a clock.
     pub(super) fn clock_rate(&mut self) -> Parsed<ClockRate> {
         let fits = |text: &str| thousandths(text).and_then(|n| ClockRate::new(u16::try_from(n).ok()?));
         self.take_if(fits).ok_or_else(|| {
-            self.error(translatable("expected a percentage from 10% to 1000%, such as 110%, or a jump, such as back 1s"))
+            self.error(translatable(
+                "expected a percentage from 10% to 1000%, such as 110%, or a jump, such as back 1s",
+            ))
         })
     }
 
     /// A percentage, in thousandths.
     pub(super) fn thousandths(&mut self) -> Parsed<u32> {
-        self.take_if(thousandths).ok_or_else(|| self.error(translatable("expected a percentage, such as 12.5%")))
+        self.take_if(thousandths)
+            .ok_or_else(|| self.error(translatable("expected a percentage, such as 12.5%")))
     }
 
     /// A server by its number.
@@ -124,7 +132,8 @@ impl Words<'_> {
 
     /// One server by number or role.
     pub(super) fn who(&mut self) -> Parsed<Who> {
-        self.take_who().ok_or_else(|| self.no_server(translatable("expected a server, such as S1, or leader")))
+        self.take_who()
+            .ok_or_else(|| self.no_server(translatable("expected a server, such as S1, or leader")))
     }
 
     /// One server by number or role, if the next word is one.
@@ -165,8 +174,9 @@ impl Words<'_> {
         if text == "none" || looks_like_server(text) {
             return self.server_list_of(expectation).map(Servers::These);
         }
-        Err(self
-            .error(translatable("expected servers, such as S1 S2, leader, followers, majority, minority, members or all")))
+        Err(self.error(translatable(
+            "expected servers, such as S1 S2, leader, followers, majority, minority, members or all",
+        )))
     }
 
     fn no_server(&self, problem: &str) -> ScenarioError {
@@ -234,10 +244,14 @@ fn duration(text: &str) -> Result<Duration, String> {
         "us" => 0,
         _ => return Err(EXAMPLE.to_owned()),
     };
-    let micros =
-        decimal(number, decimals).ok_or_else(|| tr!("{}; at most a day, in steps of 1us", translated(EXAMPLE)))?;
+    let micros = decimal(number, decimals)
+        .ok_or_else(|| tr!("{}; at most a day, in steps of 1us", translated(EXAMPLE)))?;
     let length = Duration::from_micros(micros);
-    if length <= MAX_TIME { Ok(length) } else { Err(translatable("a time can be at most a day, 86400s").to_owned()) }
+    if length <= MAX_TIME {
+        Ok(length)
+    } else {
+        Err(translatable("a time can be at most a day, 86400s").to_owned())
+    }
 }
 
 /// `12.5%` is 125 thousandths.

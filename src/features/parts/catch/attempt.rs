@@ -70,12 +70,7 @@ impl State {
     pub(super) fn open_level(&mut self, flaw: Flaw, player: &mut Player, screen: &mut Screen) {
         self.show(Open::Level(flaw), screen);
         let level = Level::of(flaw);
-        let text = format!(
-            "title {}\n{}flaw {}\nsay {TRY}\n",
-            level.title,
-            level.start(),
-            flaw.name()
-        );
+        let text = format!("title {}\n{}flaw {}\nsay {TRY}\n", level.title, level.start(), flaw.name());
         player.begin_text(&text).expect("the text of a level is valid");
         player.set_playing(true);
     }

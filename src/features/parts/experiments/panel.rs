@@ -19,8 +19,8 @@ use crate::ui::aloud;
 pub(super) fn experiments(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use experiments::Command::*;
     let state = cx.state;
-    let questions =
-        Question::ALL.map(|question| (translated(question.title()).to_owned(), ChooseQuestion(question).into()));
+    let questions = Question::ALL
+        .map(|question| (translated(question.title()).to_owned(), ChooseQuestion(question).into()));
     let survey = state.survey.as_ref().filter(|survey| 0 < survey.done());
     let (words, due) = announcement(cx);
     html! {
@@ -214,7 +214,8 @@ fn trace_back(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
 }
 
 /// The name and the maximum of each limit of the exhaustive search.
-const LIMITS: [(&str, u8); 3] = [(translatable("timeouts"), 4), (translatable("requests"), 3), (translatable("crashes"), 3)];
+const LIMITS: [(&str, u8); 3] =
+    [(translatable("timeouts"), 4), (translatable("requests"), 3), (translatable("crashes"), 3)];
 
 fn explore(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use experiments::Command::{Explore, SetLimit, StopExploring};

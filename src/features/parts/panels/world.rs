@@ -67,11 +67,17 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
 fn panel(cx: &FeatureContext<State>, on: &Callback<crate::features::Command>) -> Html {
     let all = LinkSelection::All;
     let common = [
-        (WorldSetting::Of(SettingKind::ElectionTimeout), ["election-timeout", translated("election timeout"), ""]),
+        (
+            WorldSetting::Of(SettingKind::ElectionTimeout),
+            ["election-timeout", translated("election timeout"), ""],
+        ),
         (WorldSetting::Of(SettingKind::HeartbeatInterval), ["heartbeat", translated("heartbeat"), ""]),
         (WorldSetting::Latency(all), ["each-way", translated("message latency"), translated("all links")]),
         (WorldSetting::Loss(all), ["all-loss", translated("lost messages"), translated("all links")]),
-        (WorldSetting::Of(SettingKind::LoadInterval), ["load", translated("a request every"), translated("automatic requests")]),
+        (
+            WorldSetting::Of(SettingKind::LoadInterval),
+            ["load", translated("a request every"), translated("automatic requests")],
+        ),
     ];
     let sections = [
         (translated("Timing"), axis::timing(cx, on), false),

@@ -181,7 +181,10 @@ fn what_an_english_worker_finds_is_told_in_the_language_of_the_page() {
     use experiments::Command::{Answered, ChooseFlaw, Explore, Search};
     let mut page = after(3, 200);
     page.act(sim::Action::Set(sim::Setting::Flaw(Flaw::VoteTwice, true)));
-    language::install_texts(&[("\x10 crashes and restarts", "\x10 崩溃并重启"), ("\x10 is broken", "\x10被破坏")]);
+    language::install_texts(&[
+        ("\x10 crashes and restarts", "\x10 崩溃并重启"),
+        ("\x10 is broken", "\x10被破坏"),
+    ]);
     for command in [Explore, ChooseFlaw(Some(Flaw::VoteTwice)), Search] {
         let mut effects = Vec::new();
         page.update(command, &mut effects);

@@ -27,8 +27,8 @@ const GESTURES: [[&str; 2]; 5] = translatable([
 /// open.
 pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let allowed = &cx.screen.allowed;
-    let levels =
-        Verbosity::ALL.map(|level| (translated(level.name()).to_owned(), help::Command::SetVerbosity(level).into()));
+    let levels = Verbosity::ALL
+        .map(|level| (translated(level.name()).to_owned(), help::Command::SetVerbosity(level).into()));
     // The browser has other ways to close the dialog, so the model is told.
     let onclose = on.reform(|_: Event| Command::Help(help::Command::Toggle));
     let about = html! {

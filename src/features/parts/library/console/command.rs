@@ -6,8 +6,9 @@ use crate::effect::Download;
 use crate::features::prelude::*;
 use crate::features::scenarios;
 
-const FORGOTTEN: &str =
-    translatable("This run is so long that its beginning is no longer in memory. Start again to record your actions");
+const FORGOTTEN: &str = translatable(
+    "This run is so long that its beginning is no longer in memory. Start again to record your actions",
+);
 
 const fn panel_button(id: &'static str, label: &'static str, name: &'static str) -> Control {
     button(id, label, name).leads_to("scenario")

@@ -60,9 +60,10 @@ const TABS: &[(ScenarioTab, Control)] = &[
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
-            Command::Revert => {
-                Availability::disabled_if(cx.state.edited.is_none(), translatable("You have not changed the text"))
-            }
+            Command::Revert => Availability::disabled_if(
+                cx.state.edited.is_none(),
+                translatable("You have not changed the text"),
+            ),
             Command::BringBack => Availability::visible_if(cx.state.kept.is_some()),
             _ => Availability::Enabled,
         }

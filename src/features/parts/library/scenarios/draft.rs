@@ -57,7 +57,9 @@ impl State {
             (self.edited, self.errors) = (None, Vec::new());
         } else if played.is_some() && played != Some(before.unwrap_or(INITIAL_TEXT)) && self.keep() {
             self.errors.clear();
-            player.inform(translated("Your text is kept. Choose Restore under Text and console to get it back"));
+            player.inform(translated(
+                "Your text is kept. Choose Restore under Text and console to get it back",
+            ));
         }
     }
 

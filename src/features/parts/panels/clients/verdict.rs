@@ -73,7 +73,8 @@ fn broken(contradiction: &Arc<Contradiction>, is_ahead: bool, on: &Callback<Comm
     let (headline, detail) = sentence.map_or_else(unknown, |sentence| (sentence.headline, sentence.detail));
     let follow = |moment| click(clients::Command::Follow(contradiction.clone(), moment), on);
     let at = text::seconds(contradiction.moment.at);
-    let stamp = if is_ahead { tr!("Not linearizable later, {at} s") } else { tr!("Not linearizable, {at} s") };
+    let stamp =
+        if is_ahead { tr!("Not linearizable later, {at} s") } else { tr!("Not linearizable, {at} s") };
     html! {
         <div class="contradiction">
             <p>

@@ -22,7 +22,9 @@ impl CommandHandler<State> for Command {
         match self {
             Command::CompareLast => Availability::disabled_if(
                 cx.player.run.history().branches().len() < 2,
-                translatable("There is only one branch. Go back in time and change something to create another"),
+                translatable(
+                    "There is only one branch. Go back in time and change something to create another",
+                ),
             ),
             _ => Availability::Enabled,
         }

@@ -113,7 +113,9 @@ pub(super) const RIGHT: &[FigureBox] = &[
             ),
             line(
                 Rule::RequestVote2,
-                translatable("Vote for it if my vote is free or already its own, and its log is at least as up-to-date as mine."),
+                translatable(
+                    "Vote for it if my vote is free or already its own, and its log is at least as up-to-date as mine.",
+                ),
                 "If votedFor is null or candidateId, and candidate's log is at least as up-to-date as \
                  receiver's log, grant vote",
             ),

@@ -125,7 +125,6 @@ fn entries(first: LogIndex, last: LogIndex) -> String {
 fn share(servers: ServerSet, membership: Membership) -> String {
     let of = |half: ServerSet| tr!("{} of {}", servers.intersection(half).len(), half.len());
     let new = of(membership.voters);
-    let count =
-        if membership.is_joint() { tr!("{} old, {new} new", of(membership.outgoing)) } else { new };
+    let count = if membership.is_joint() { tr!("{} old, {new} new", of(membership.outgoing)) } else { new };
     tr!("{}: {count}", text::servers(servers))
 }

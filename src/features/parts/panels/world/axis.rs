@@ -91,34 +91,46 @@ fn describe_verdict(verdict: TimingVerdict) -> ([&'static str; 2], &'static str,
         TimingVerdict::Steady => (
             steady,
             translated("steady"),
-            translated("An election timeout is at least ten broadcasts long, so a leader stays until it crashes."),
+            translated(
+                "An election timeout is at least ten broadcasts long, so a leader stays until it crashes.",
+            ),
         ),
         TimingVerdict::Tight => (
             tight,
             translated("tight"),
-            translated("An election timeout should be at least ten broadcasts long. Votes may split, or heartbeats \
-             may arrive too late."),
+            translated(
+                "An election timeout should be at least ten broadcasts long. Votes may split, or heartbeats \
+             may arrive too late.",
+            ),
         ),
         TimingVerdict::OnlyThisOne => (
             tight,
             translated("no second leader"),
-            translated("The leader stays while its heartbeats arrive in time. If it crashes, messages or disks are too slow \
-             to elect another one that stays."),
+            translated(
+                "The leader stays while its heartbeats arrive in time. If it crashes, messages or disks are too slow \
+             to elect another one that stays.",
+            ),
         ),
         TimingVerdict::Disturbed => (
             broken,
             translated("no stable leader"),
-            translated("A message from the leader to one server takes longer than its election timeout, so this server \
-             starts elections again and again. Pre-Vote prevents that."),
+            translated(
+                "A message from the leader to one server takes longer than its election timeout, so this server \
+             starts elections again and again. Pre-Vote prevents that.",
+            ),
         ),
-        TimingVerdict::NoMajority => {
-            (broken, translated("no majority"), translated("Too few voters run and reach each other, so no leader can be elected."))
-        }
+        TimingVerdict::NoMajority => (
+            broken,
+            translated("no majority"),
+            translated("Too few voters run and reach each other, so no leader can be elected."),
+        ),
         TimingVerdict::CannotHold => (
             broken,
             translated("no stable leader"),
-            translated("An average broadcast takes as long as an average timeout, so most candidates give up before \
-             their votes arrive."),
+            translated(
+                "An average broadcast takes as long as an average timeout, so most candidates give up before \
+             their votes arrive.",
+            ),
         ),
     }
 }

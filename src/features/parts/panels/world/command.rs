@@ -97,7 +97,10 @@ impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         if *self == Command::Complete {
             let are_all_on = missing_options(cx.player).next().is_none();
-            return Availability::disabled_if(are_all_on, translatable("All production options are on already"));
+            return Availability::disabled_if(
+                are_all_on,
+                translatable("All production options are on already"),
+            );
         }
         if let Some(product) = self.product() {
             return Availability::disabled_if(

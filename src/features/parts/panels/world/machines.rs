@@ -12,13 +12,33 @@ use crate::features::world;
 
 /// Settings that are rarely changed.
 const MORE: [(SettingKind, [&str; 3]); 7] = [
-    (ClientLatency, ["client-latency", translatable("client latency"), translatable("to a server: half of a ping")]),
-    (ClientPatience, ["patience", translatable("client timeout"), translatable("before it asks another server")]),
+    (
+        ClientLatency,
+        ["client-latency", translatable("client latency"), translatable("to a server: half of a ping")],
+    ),
+    (
+        ClientPatience,
+        ["patience", translatable("client timeout"), translatable("before it asks another server")],
+    ),
     (ClientAttempts, ["attempts", translatable("client attempts"), translatable("before it gives up")]),
     (CompactAfter, ["compact-after", translatable("snapshot after"), translatable("applied entries")]),
-    (LeaderLease, ["leader-lease", translatable("leader's lease"), translatable("without a majority, before it steps down")]),
+    (
+        LeaderLease,
+        [
+            "leader-lease",
+            translatable("leader's lease"),
+            translatable("without a majority, before it steps down"),
+        ],
+    ),
     (MaxBatch, ["max-batch", translatable("entries per message"), translatable("at most")]),
-    (MaxInFlight, ["max-in-flight", translatable("messages in flight"), translatable("AppendEntries to one follower, at most")]),
+    (
+        MaxInFlight,
+        [
+            "max-in-flight",
+            translatable("messages in flight"),
+            translatable("AppendEntries to one follower, at most"),
+        ],
+    ),
 ];
 
 /// The sections for disks, clocks and automatic requests.

@@ -32,8 +32,11 @@ fn cell(player: &Player, from: ServerId, to: ServerId) -> (String, String, &'sta
         (false, Some(first)) => (first + if symbols.next().is_some() { "+" } else { "" }, "", "faulty"),
         (false, None) => ("·".to_owned(), translated("default"), ""),
     };
-    let description =
-        [description, &faults].into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(translated(", "));
+    let description = [description, &faults]
+        .into_iter()
+        .filter(|part| !part.is_empty())
+        .collect::<Vec<_>>()
+        .join(translated(", "));
     (symbol, tr!("{from} to {to}: {description}"), class)
 }
 

@@ -23,7 +23,8 @@ pub(super) fn slider(
 }
 
 fn entry(cx: &FeatureContext<State>, setting: WorldSetting, [id, name, of]: [&str; 3]) -> InputView {
-    let name = if setting.read(cx.player.world()).differs { tr!("{name} · varies") } else { name.to_owned() };
+    let name =
+        if setting.read(cx.player.world()).differs { tr!("{name} · varies") } else { name.to_owned() };
     let label = if of.is_empty() { name.clone() } else { tr!("{name}, {of}") };
     let error = cx.state.typed.wrong(setting).map(str::to_owned);
     InputView { id: id.to_owned(), name, label, text: cx.state.typed.value_of(setting, cx.player), error }
