@@ -7,7 +7,7 @@ import { ALL_OF_RAFT } from "../../www/write/all.js";
 import { installRuler } from "./layout.mjs";
 import { DIST } from "./serve.mjs";
 import { test } from "./test.mjs";
-import { allThere, axeFindings, control, look, newPage, ready, shows, start, state, until } from "./visit.mjs";
+import { allThere, axeFindings, control, look, newPage, ready, shows, start, state, unfoldWorld, until } from "./visit.mjs";
 
 const { site, browser, open, openPage, stop } = await start();
 after(stop);
@@ -217,6 +217,18 @@ test("the single file speaks Chinese, too", async () => {
   const { page, errors } = await newPage(browser, { ...FIRST, offline: true });
   await page.goto(`${pathToFileURL(`${DIST}raft-playground.html`)}?lang=zh&scenario=election-first`);
   await says(page, "第一次选举");
-  assert.equal(await control(page, "language").count(), 0);
+  assert.equal(await control(page, "language").textContent(), "English");
   assert.deepEqual(errors, []);
+});
+
+test("on a laptop, the drawer's tabs stand in one line, and no value of World is clipped", async () => {
+  const { page } = await open("zh/tools/world/?seed=1", { ...FIRST, viewport: { width: 1366, height: 650 } });
+  await unfoldWorld(page);
+  const rows = await page
+    .locator(".tab-list")
+    .evaluateAll((lists) => lists.map(({ children }) => new Set([...children].map((tab) => tab.offsetTop)).size));
+  const clipped = await page
+    .locator(".world input")
+    .evaluateAll((all) => all.filter((one) => one.clientWidth < one.scrollWidth).map(({ value }) => value));
+  assert.deepEqual([rows, clipped], [[1, 1], []]);
 });

@@ -1,4 +1,4 @@
-// In a language that turns every marked text into 口, a walk through all lessons shows no English word. So no text that a
+// In a language that turns every marked text into 口, a walk through all lessons, practice questions and tools shows no English word. So no text that a
 // learner meets is missing from po/.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -16,12 +16,25 @@ after(stop);
 /** What stays as it is in every language: names, the paper's identifiers, keys and values, units, and the names of keys. */
 const NAMES =
   /^([a-z]|[A-Z]|[a-z]+[A-Z]\w+|seat|Ana|Ben|ms|Raft|Playground|(RequestVote|AppendEntries|InstallSnapshot)(Reply)?|TimeoutNow|success|true|false|Ctrl|Shift|Esc|Enter|Space|Page|Up|Down|Home|End)$/;
-const sources = await Promise.all(LESSONS.map((name) => readFile(`scenarios/${name}.raft`, "utf8")));
-const FLAWS = sources.join("").match(/(?<=^flaw (S\d )?)[a-z-]+/gm) ?? ["none"];
-/** The scenario language stays English, too: a flaw's name, a statement that has no sentence, and the messages that a rule selects. */
-const STATEMENT = new RegExp(
-  `^(${FLAWS.join("|")}|(option|flaw|disk|clock|latency|give-up) [^口]+)$|(?<=口.*: )((from|to) [SC]\\d|[SC]\\d->[SC]\\d)( [A-Z]\\w+)?$`,
+const ROUTES = await readFile("www/routes.txt", "utf8");
+const manual = await readFile("docs/scenario-language.md", "utf8");
+/** The names of the flaws and the options. */
+const SWITCHES = ["Flaws", "Options"].flatMap((title) =>
+  manual
+    .split(`# ${title}\n`)[1]
+    .split("\n#")[0]
+    .match(title === "Flaws" ? /(?<=`)\w+-[\w-]+(?=`)/g : /(?<=^\| `)[\w-]+/gm),
 );
+/** The scenario language stays English, too: those names, a statement that has no sentence, and the messages that a rule selects. */
+const STATEMENT = new RegExp(
+  [
+    ...SWITCHES.map((name) => `^${name.replaceAll("-", "[- ]")}$|(?<=口 )${name}(?= 口)`),
+    "^(option|flaw|disk|clock|latency|give-up) [^口]+$|^(set|add|cas|get)$|\\b(crash|restart) (S\\d|leader)",
+    "(?<=口.*: )((from|to) [SC]\\d|[SC]\\d->[SC]\\d)( [A-Z]\\w+)?$",
+  ].join("|"),
+);
+/** A word of the glossary has its English name beside it. */
+const IN_ENGLISH = /(?<=^口[口-]* )\([a-z -]+\)$/;
 
 /** The page in the pseudo-language, without the texts that `isLeftOut` chooses. */
 async function open(path, isLeftOut = () => false) {
@@ -43,7 +56,9 @@ function installReader() {
   const root = document.querySelector("raft-playground").shadowRoot;
   const texts = new Set();
   const read = () => {
-    for (const element of root.querySelectorAll(".app, .app :not([lang=en], [lang=en] *)")) {
+    for (const element of root.querySelectorAll(
+      ".app, .app :not([lang=en], [lang=en] *, code, code *, .editor .drawn, .editor .drawn *)",
+    )) {
       for (const name of ["title", "aria-label", "aria-description", "aria-valuetext", "placeholder"])
         texts.add(element.getAttribute(name) ?? "");
       for (const node of element.childNodes) if (node.nodeType === Node.TEXT_NODE) texts.add(node.data);
@@ -62,7 +77,24 @@ function installReader() {
     for (const selector of ["[data-control=hint]", ".server", "[data-control=all-tools]", "td.cell", ".msg", "[data-control=all-tools]"])
       await press(selector);
   };
-  window.reader = { read, walk, texts: () => [...texts] };
+  /** Answers a practice question. */
+  const practice = async () => {
+    for (let steps = 0; steps < 4; steps += 1) {
+      read();
+      await window.ruler.step();
+    }
+  };
+  /** Reads a tool with each choice in its first menu, and after a click on each of these. */
+  const explore = async (selectors) => {
+    const menu = root.querySelector(".drawer select");
+    for (const { value } of menu?.options ?? []) {
+      menu.value = value;
+      menu.dispatchEvent(new Event("change", { bubbles: true, composed: true }));
+      await press("none");
+    }
+    for (const selector of ["none", ...selectors]) await press(selector);
+  };
+  window.reader = { read, walk, practice, explore, texts: () => [...texts] };
 }
 
 async function englishIn(page) {
@@ -70,6 +102,8 @@ async function englishIn(page) {
   return texts.filter((text) =>
     text
       .replace(STATEMENT, "")
+      .replace(IN_ENGLISH, "")
+      .replace("log[ ]", "")
       .match(/[a-z]+/gi)
       ?.some((word) => !NAMES.test(word)),
   );
@@ -92,6 +126,34 @@ test("no step of a lesson, and no list of lessons, shows an untranslated word", 
   assert.deepEqual(await englishIn(page), []);
   assert.deepEqual(errors, []);
 });
+
+for (const path of sampleOf(ROUTES.match(/^practice\/\S*/gm), 9)) {
+  test(`${path} shows no untranslated word`, async () => {
+    const { page, errors } = await open(path);
+    await page.evaluate((isList) => window.reader[isList ? "read" : "practice"](), path === "practice/");
+    assert.deepEqual([await englishIn(page), errors], [[], []]);
+  });
+}
+
+for (const path of sampleOf(ROUTES.match(/^(tools|help)\/\S*/gm), 6)) {
+  test(`${path} shows no untranslated word in a busy cluster`, async () => {
+    const { page, errors } = await open(`${path}?seed=1&load=250&autoplay=false`);
+    await page.evaluate(async () => {
+      const playground = document.querySelector("raft-playground");
+      for (const statement of ["wait 2s", "crash leader", "wait 1s"]) await playground.run(statement);
+      await playground.seek("2500ms");
+      await playground.run("restart all");
+      await window.reader.explore([
+        "[data-control=catch-level]",
+        "[data-control=catch-hint]",
+        "[data-control=catch-play]",
+        ".figure-2 button",
+        ".history button",
+      ]);
+    });
+    assert.deepEqual([await englishIn(page), errors], [[], []]);
+  });
+}
 
 /** At each step of a lesson: the run, and all elements with their classes and controls, except what depends on the length of words. */
 const behavior = (page, lesson) =>

@@ -135,8 +135,7 @@ test("its policy only allows its own content", async () => {
 });
 
 test("its header changes the language, and keeps the place", async () => {
-  const { page, errors } = await newPage(browser);
-  await page.goto(`${address}?at=learn/log-figure-8/`);
+  const { page, errors } = await open(`${address}?at=learn/log-figure-8/`, { firstVisit: true });
   await ready(page);
   for (const [link, words, label] of [["中文", "图\u00a08", "学习"], ["English", "Figure 8", "Learn"]]) {
     await page.locator("#site").getByRole("link", { name: link }).click();

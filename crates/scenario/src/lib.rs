@@ -64,7 +64,7 @@ pub use foresee::foresee;
 pub use goal::{Failure, Goal};
 pub use history::scenario_of;
 pub use narrate::{
-    Sentence, Source, Topic, Weight, client_name, flaw_does, narrate, narrate_change_refusal,
+    Sentence, Source, Topic, Weight, client_name, entry_range, flaw_does, narrate, narrate_change_refusal,
     narrate_contradiction, narrate_exchange, narrate_excuse, narrate_failure, narrate_line,
     narrate_misplaced, narrate_mistake, narrate_refusal, narrate_suspicion, narrate_transfer_refusal,
     narrate_verdict, rule_broken_by, weigh,

@@ -39,7 +39,7 @@ pub use topic::Topic;
 pub(crate) use verdicts::{narrate_clash, narrate_unreachable};
 pub use verdicts::{narrate_misplaced, narrate_verdict};
 pub use weight::{Weight, weigh};
-pub use words::client_name;
+pub use words::{client_name, range as entry_range};
 use words::{client_subject, operation_phrase};
 
 /// The description of an event: a headline, a detail, and the rule behind them.

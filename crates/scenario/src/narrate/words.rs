@@ -67,7 +67,8 @@ pub(crate) fn millis(duration: Duration) -> String {
 }
 
 /// A range of entries: *entry 3* or *entries 3–5*.
-pub(super) fn range(first: LogIndex, last: LogIndex) -> String {
+#[must_use]
+pub fn range(first: LogIndex, last: LogIndex) -> String {
     if first == last { tr!("entry {first}") } else { tr!("entries {first}–{last}") }
 }
 

@@ -2,6 +2,7 @@
 
 use language::tr;
 use raft::{ElectionCause, LogIndex, Membership, Reason, Refusal, Rule, ServerId, ServerSet, Term};
+use scenario::entry_range;
 
 use crate::text;
 
@@ -68,9 +69,9 @@ pub(super) fn numbers(s: ServerId, rule: Rule, reason: &Reason) -> String {
         }
         Reason::DeletedConflict { from, own_term, leader_term, last } => lines(&[
             tr!("entry {from}: term {own_term}, the leader’s {leader_term}"),
-            tr!("→ deleted {}", entries(from, last)),
+            tr!("→ deleted {}", entry_range(from, last)),
         ]),
-        Reason::AppendedEntries { first, last, .. } => entries(first, last),
+        Reason::AppendedEntries { first, last, .. } => entry_range(first, last),
         Reason::MatchedLeader { match_index, .. } => tr!("nothing new after {match_index}"),
         Reason::LearnedCommit { commit_index, leader_commit, last_new } => lines(&[
             format!("leaderCommit: {leader_commit}"),
@@ -115,10 +116,6 @@ fn term_of(server: ServerId, term: Term) -> String {
 
 fn last_entry(server: ServerId, index: LogIndex, term: Term) -> String {
     tr!("{server}’s last entry: {index}, term {term}")
-}
-
-fn entries(first: LogIndex, last: LogIndex) -> String {
-    if first == last { tr!("entry {first}") } else { tr!("entries {first}–{last}") }
 }
 
 /// A share of the voters: *S1, S2 and S4: 3 of 5*. A joint configuration counts its old and new voters separately (§6).
