@@ -5,7 +5,6 @@ use raft::Flaw;
 use scenario::flaw_does;
 
 use crate::Effort;
-use crate::levels::LEVELS;
 
 /// A flaw to catch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -21,27 +20,6 @@ pub struct Level {
 }
 
 impl Level {
-    /// All levels, in an order in which each one needs little more than those before it.
-    pub fn all() -> impl Iterator<Item = Level> {
-        LEVELS.iter().copied()
-    }
-
-    /// The level of a flaw.
-    ///
-    /// # Panics
-    ///
-    /// Never: a test finds a level for each flaw.
-    #[must_use]
-    pub fn of(flaw: Flaw) -> Level {
-        Level::all().find(|level| level.flaw == flaw).expect("each flaw has a level")
-    }
-
-    /// The level after it.
-    #[must_use]
-    pub fn next(&self) -> Option<Level> {
-        Level::all().skip_while(|level| level != self).nth(1)
-    }
-
     /// What the broken servers do wrong, as a sentence.
     #[must_use]
     pub fn task(&self) -> String {

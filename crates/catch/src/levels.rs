@@ -1,11 +1,34 @@
-//! The levels, in an order in which each one needs little more than those before it.
+//! The list of levels.
 
 use language::translatable;
 use raft::Flaw;
 
-use crate::Level;
+use crate::level::Level;
 
-pub(crate) static LEVELS: &[Level] = &[
+impl Level {
+    /// All levels, in an order in which each one needs little more than those before it.
+    pub fn all() -> impl Iterator<Item = Level> {
+        LEVELS.iter().copied()
+    }
+
+    /// The level of a flaw.
+    ///
+    /// # Panics
+    ///
+    /// Never: a test finds a level for each flaw.
+    #[must_use]
+    pub fn of(flaw: Flaw) -> Level {
+        Level::all().find(|level| level.flaw == flaw).expect("each flaw has a level")
+    }
+
+    /// The level after it.
+    #[must_use]
+    pub fn next(&self) -> Option<Level> {
+        Level::all().skip_while(|level| level != self).nth(1)
+    }
+}
+
+static LEVELS: &[Level] = &[
     Level {
         flaw: Flaw::TruncateOnStaleAppend,
         title: translatable("A value for everyone"),
