@@ -239,7 +239,7 @@ pub const ATTRIBUTES: [Attribute; 20] = [
         .read(|options, value| set(&mut options.theme, Theme::named(value).ok_or(None))),
     attribute("lang", "language", "en")
         .allowed("en or zh")
-        .describe("The language of the lessons, the cluster and Write Raft: English or Simplified Chinese. The tools stay English.")
+        .describe("The language of all that a learner meets: English or Simplified Chinese. The tools for operators stay English.")
         .read(|_, value| {
             // The element chooses the instance of the program by it (www/languages.js).
             let language = value.split('-').next().unwrap_or_default().to_ascii_lowercase();
