@@ -92,6 +92,17 @@ def started():
     assert_eq!(names_in(folder.path()), ["seed-5.jsonl", "server.py", "tmp"]);
 }
 
+/// Runs a command, and presses Ctrl-C after its first line of progress, which must have these words.
+#[cfg(unix)]
+fn interrupted(lab: &mut Command, cue: &str) -> std::process::Output {
+    let mut lab = lab.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it was built");
+    let first = BufReader::new(lab.stderr.as_mut().expect("it is piped")).lines().next();
+    assert!(first.expect("it says something").is_ok_and(|line| line.contains(cue)));
+    let kill = format!("kill -INT {}", lab.id());
+    assert!(Command::new("sh").args(["-c", &kill]).status().expect("there is a shell").success());
+    lab.wait_with_output().expect("it ends")
+}
+
 #[test]
 #[cfg(unix)]
 fn after_ctrl_c_the_finding_is_still_printed() {
@@ -107,12 +118,7 @@ def asked():
         sys.exit("I give up")
 "#;
     let (folder, mut lab) = prepare(own, "--seeds 1 --faults none");
-    let mut lab = lab.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it was built");
-    let first = BufReader::new(lab.stderr.as_mut().expect("it is piped")).lines().next();
-    assert!(first.expect("it says something").is_ok_and(|line| line.contains("Shortening")));
-    let kill = format!("kill -INT {}", lab.id());
-    assert!(Command::new("sh").args(["-c", &kill]).status().expect("there is a shell").success());
-    let output = lab.wait_with_output().expect("it ends");
+    let output = interrupted(&mut lab, "Shortening");
     let told = printed(&output);
     assert_eq!(output.status.code(), Some(130), "{told}");
     assert!(told.starts_with("seed 1: S1: the program ended") && told.contains("I give up"), "{told}");
@@ -143,12 +149,7 @@ fn after_ctrl_c_the_runs_that_have_passed_are_counted() {
     // A note is printed when its run is over.
     let own = "def started():\n    print(json.dumps({'note': 'a run is over'}))";
     let (_folder, mut lab) = prepare(own, "--seeds 1000000 --faults none");
-    let mut lab = lab.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it was built");
-    let first = BufReader::new(lab.stderr.as_mut().expect("it is piped")).lines().next();
-    assert!(first.expect("it says something").is_ok_and(|line| line.contains("a run is over")));
-    let kill = format!("kill -INT {}", lab.id());
-    assert!(Command::new("sh").args(["-c", &kill]).status().expect("there is a shell").success());
-    let output = lab.wait_with_output().expect("it ends");
+    let output = interrupted(&mut lab, "a run is over");
     let told = printed(&output);
     let count =
         told.strip_prefix("interrupted: nothing has gone wrong in ").and_then(|rest| rest.split(' ').next());
