@@ -20,7 +20,7 @@ pub struct Counterexample {
     pub law: Law,
     /// What happens, one sentence for each step.
     pub story: Vec<String>,
-    /// The same steps as numbers, for [`Search::retell`].
+    /// A fingerprint of each step of the story, for [`Search::retell`].
     pub moves: Vec<u64>,
 }
 

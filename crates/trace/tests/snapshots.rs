@@ -26,7 +26,7 @@ pub(crate) fn after_commits(events: &[(usize, &str)]) -> String {
     story(&[&first, events].concat())
 }
 
-/// The same log from a program that logs `logStart`.
+/// Rewrites a log as if its program logged `logStart`.
 pub(crate) fn with_log_starts(log: &str) -> String {
     let line = |line: &str| {
         if line.contains("logStart") {

@@ -103,7 +103,7 @@ pub(super) fn continues(error: &str, words: &str) -> bool {
         && (is_announced || ["|", "* ", "** ", "error=", "err="].iter().any(|start| words.starts_with(start)))
 }
 
-/// The same number for lines that differ only in their words with digits. It is much cheaper than their template.
+/// A hash of a line that ignores its words with digits. It is much cheaper than a template.
 pub(super) fn shape(line: &[u8]) -> u64 {
     let (mut hash, mut with_word, mut has_digit) = (0_u64, 0_u64, false);
     for &byte in line.iter().chain(b" ") {
