@@ -21,7 +21,7 @@ macro_rules! go_files {
 }
 
 /// The adapters, by language.
-const ADAPTERS: [(&str, &str); 6] = [
+const ADAPTERS: [(&str, &str); 7] = [
     (
         "go",
         concat!(
@@ -32,6 +32,7 @@ const ADAPTERS: [(&str, &str); 6] = [
     ),
     ("go-plain", concat!(include_str!("../adapters/go/plain.sh"), go_files!("raftlab/lab.go"))),
     ("python", include_str!("../adapters/raft_lab.py")),
+    ("python-raft", include_str!("../adapters/raft.py")),
     ("javascript", include_str!("../adapters/raft_lab.mjs")),
     ("java", include_str!("../adapters/RaftLab.java")),
     ("rust", include_str!("../adapters/raft_lab.rs")),

@@ -2,6 +2,7 @@
 
 mod examples;
 mod fields;
+mod write_raft;
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
