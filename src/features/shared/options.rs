@@ -161,7 +161,7 @@ pub const ATTRIBUTES: [Attribute; 20] = [
         .describe("With `for`: the student's first answers before the lesson was interrupted. They can't be changed any more.")
         .read(|options, value| set(&mut options.answers, Ok(Some(value.to_owned())))),
     attribute("write", "text", "none")
-        .allowed("the number of an exercise, all, store, or nothing for the next one")
+        .allowed("the number of an exercise, all, all-python, store, or nothing for the next one")
         .describe("Shows Write Raft instead of a playground. Only `for` and `theme` apply to it.")
         // www/element.js reads it before it mounts a playground.
         .read(|_, _| Ok(())),

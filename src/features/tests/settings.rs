@@ -187,6 +187,7 @@ fn check(name: &str, value: &str) {
         ("controls", "each with a - before it to lock it") => check_controls("-"),
         ("write", "the number of an exercise") => in_browser("write", "?write=7"),
         ("write", "all") => in_browser("write", "?write=all"),
+        ("write", "all-python") => in_browser("write_python", "?write=all-python"),
         ("write", "store") => in_browser("write_beyond", "?write=store"),
         ("write", "nothing for the next one") => in_browser("settings", "?write`"),
         ("theme", "auto" | "light" | "dark") => in_browser("settings", &format!("check(\"{value}\"")),
