@@ -58,7 +58,7 @@ async function check(table) {
   }
 }
 
-/** The verdicts on the students' JavaScript. It runs in the sandbox of Write Raft. */
+/** The verdicts on the students' code. It runs in the sandbox of Write Raft. */
 async function run(written, table) {
   const { Sandbox, verdictOn } = await import("./write/grading.js");
   const [sandbox, results] = [new Sandbox(document.body), []];

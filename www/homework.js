@@ -206,7 +206,7 @@ class Homework {
   async link() {
     const { codes, answers } = this.work;
     const unfinished = this.lessons.slice(codes.length).flatMap((lesson) => (lesson.startsWith(WRITE) ? [lesson.slice(WRITE.length)] : []));
-    const written = storeOf(this.number).export(unfinished);
+    const written = storeOf(this.number).export(unfinished.flatMap((task) => (task === "all" ? [task, "all-python"] : task)));
     const settings = [...this.lessons.map((lesson) => ["do", lesson]), ["number", this.number], ...codes.map((code) => ["code", code])];
     const more = Object.entries({ like: this.like, answers, written: written && (await pack(written)) });
     return link([...settings, ...more.filter(([, value]) => value)]);

@@ -83,7 +83,7 @@ export interface RaftPlaygroundSettings {
   for: string | null;
   /** The student's first answers before an interruption, from an `answer` event. */
   answers: string | null;
-  /** Shows Write Raft instead of a playground: the number of an exercise, `all`, `store`, or nothing for the next one. */
+  /** Shows Write Raft instead of a playground: the number of an exercise, `all`, `all-python`, `store`, or nothing for the next one. */
   write: string | null;
   /** Shows Plan a cluster: a plan from its link, or nothing for the example. */
   plan: string | null;

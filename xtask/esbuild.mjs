@@ -1,5 +1,5 @@
 // Bundles and minifies scripts and styles with esbuild.
-import { relative, resolve, sep } from "node:path";
+import { basename, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import esbuild from "esbuild";
 import { RUNS_IN } from "./browsers.mjs";
@@ -33,11 +33,12 @@ export const minifyScript = (script, define) => esbuild.transformSync(script, { 
  * @param {string} entry
  * @param {object} [how]
  * @param {Record<string, string>} [how.modules] sources by their path in the folder, which replace the files
+ * @param {Record<string, string>} [how.moved] packages and files that it leaves out, and from where it imports each instead
  * @param {boolean} [how.isWhole] whether it also has the modules that are imported later, with `import()`
  * @param {import("esbuild").BuildOptions} [how.options]
  * @returns {Promise<{ code: string, inputs: string[] }>} the script, and the paths of the modules in it
  */
-export async function bundle(folder, entry, { modules = {}, isWhole = false, options } = {}) {
+export async function bundle(folder, entry, { modules = {}, moved = {}, isWhole = false, options } = {}) {
   const root = resolve(folder);
   /** @param {string} path */
   const nameOf = (path) => relative(root, path).replaceAll(sep, "/");
@@ -46,6 +47,8 @@ export async function bundle(folder, entry, { modules = {}, isWhole = false, opt
     name: "modules",
     setup(build) {
       build.onResolve({ filter: /./ }, ({ kind, path, resolveDir }) => {
+        const other = moved[path] ?? moved[basename(path)];
+        if (other) return { path: other, external: true, sideEffects: false };
         if ((kind === "dynamic-import" && !isWhole) || options?.external?.includes(path)) return { external: true };
         const isPackage = kind !== "entry-point" && !path.startsWith(".");
         return isPackage ? undefined : { path: resolve(resolveDir, path) };

@@ -33,6 +33,8 @@ export async function oneFile(dist, files, modules, url) {
       "files.js": 'export * from "./one-file.js";',
       "playground.js": `export default () => { ${program.code}; return program; };`,
       ...Object.fromEntries(WRITE_FOLDERS.map((folder) => [`${folder}/files.js`, withData(folder)])),
+      // Python would make the file four times as large.
+      ...Object.fromEntries(WRITE_FOLDERS.map((folder) => [`${folder}/python.js`, ""])),
     },
   });
   // At the end, so that the first picture does not wait for it.

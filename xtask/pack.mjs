@@ -11,6 +11,7 @@ import { asScript, bundle, minifyStyle } from "./esbuild.mjs";
 import { piecesOf } from "./language/pieces.mjs";
 import { TRANSLATED, WRITE_FOLDERS } from "./language/po.mjs";
 import { oneFile } from "./one_file.mjs";
+import { compactPython } from "./python.mjs";
 import { write as writeFile } from "./site/html.mjs";
 
 /** The scripts that pages load. Their addresses stay the same. */
@@ -23,12 +24,14 @@ const INNER = [
   "worker.js",
   "write/tasks.js",
   "write/grading.js",
-  ...WRITE_FOLDERS.flatMap((folder) => [`${folder}/view.js`, `${folder}/later.js`]),
+  ...WRITE_FOLDERS.flatMap((folder) => [`${folder}/view.js`, `${folder}/later.js`, `${folder}/python.js`]),
 ];
 const LOADED = [
   "past-lessons.txt",
   "write/write.css",
-  ...WRITE_FOLDERS.flatMap((folder) => [`${folder}/judge.js`, `${folder}/judge-beyond.js`]),
+  ...WRITE_FOLDERS.flatMap((folder) => [`${folder}/judge.js`, `${folder}/judge-beyond.js`, `${folder}/judge-python.js`]),
+  "python/pyodide.js",
+  "python/licenses.txt",
 ];
 /** It stays where hosts allow frames (docs/hosting.md). */
 const FRAME = "write/frame.html";
@@ -124,7 +127,9 @@ const how = {
   modules: { "addresses.js": `export const ADDRESSES = { ${addresses.join(", ")} }, FOLDER = "${SOME_VERSION}/";${sandbox}` },
   options: { external: ["../files.js"] },
 };
-const [entries, inner] = await Promise.all([ENTRIES, INNER].map((names) => Promise.all(names.map((name) => bundle(dist, name, how)))));
+/** The editor for Python must use the view's copy of CodeMirror. @param {string} name */
+const bundled = (name) => bundle(dist, name, name.endsWith("/python.js") ? { ...how, moved: { "libraries.js": "./view.js" } } : how);
+const [entries, inner] = await Promise.all([ENTRIES, INNER].map((names) => Promise.all(names.map(bundled))));
 
 /** @type {(readonly [string, string | Buffer])[]} Each file by its path in the site. */
 const packed = [
@@ -132,6 +137,7 @@ const packed = [
     ...Object.entries(ofProgram).map(([name, content]) => [fileOf(name), content]),
     ...INNER.map((name, index) => [name, inner[index].code.replace(/"[\w./]*frame\.html"/, `"../../${FRAME}?v=${SOME_VERSION}"`)]),
     ...LOADED.map((name) => [name, read(name)]),
+    ["python/python.wasm", await compactPython()],
     ...LESSONS.map((name) => [`lessons/${name}`, readFileSync(join("scenarios", name))]),
     ...pieces.flatMap(({ lessons }) => lessons.map(([name, texts]) => [`lessons/${name}`, texts])),
   ].map(([name, content]) => /** @type {const} */ ([`${SOME_VERSION}/${name}`, content])),
@@ -144,7 +150,17 @@ const packed = [
 const version = `app-${digest(packed.map(([, content]) => content))}`;
 
 const replaced = [script, ...entries, ...inner].flatMap(({ inputs }) => inputs);
-for (const name of [...replaced, ...LOADED, ...WRITE_FOLDERS, ...STYLES, ...CATALOGS, "tools.css", "playground_bg.wasm", "one-file.js"])
+for (const name of [
+  ...replaced,
+  ...LOADED,
+  ...WRITE_FOLDERS,
+  "python",
+  ...STYLES,
+  ...CATALOGS,
+  "tools.css",
+  "playground_bg.wasm",
+  "one-file.js",
+])
   rmSync(join(dist, name), { recursive: true, force: true });
 for (const [path, content] of packed)
   write(path.replace(SOME_VERSION, version), typeof content === "string" ? content.replaceAll(SOME_VERSION, version) : content);

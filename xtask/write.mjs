@@ -1,5 +1,5 @@
 // Compiles the catalog of each language, and makes its copy of Write Raft. Bundles what Write Raft can't load as it is: the
-// libraries of its editor, and the judges, which must each be one classic script. Puts www/tokens.css into the style
+// libraries of its editor, and the judges, which must each be one classic script. Adds Python. Puts www/tokens.css into the style
 // sheets that import it, and the translations of the element's screens into www/screen-texts.js.
 //
 //     node xtask/write.mjs DIRECTORY
@@ -9,7 +9,11 @@ import { asScript, bundle } from "./esbuild.mjs";
 import { catalogOf, ofProgram } from "./language/catalog.mjs";
 import { entriesOf, TRANSLATED, translatorFor } from "./language/po.mjs";
 import { callsIn, translatedModules } from "./language/scripts.mjs";
+import { addPython, SOURCES } from "./python.mjs";
 import { read, sheetOf, write } from "./site/html.mjs";
+
+/** The packages that the grammars of JavaScript and Python share. */
+const SHARED = ["@codemirror/autocomplete", "@codemirror/language", "@lezer/common", "@lezer/highlight", "@lezer/lr"];
 
 const dist = process.argv[2];
 
@@ -20,13 +24,17 @@ const dist = process.argv[2];
  * @returns {Promise<Record<string, string>>}
  */
 async function scriptsIn(translationOf) {
-  const modules = translatedModules("www/write", translationOf);
+  const modules = {
+    ...translatedModules("www/write", translationOf),
+    "judge/python/sources.js": `export const SOURCES = ${JSON.stringify(SOURCES)};`,
+  };
   /** @param {string} entry */
   const judge = async (entry) => (await bundle("www/write", entry, { modules, options: asScript("judge") })).code;
   return {
     ...Object.fromEntries(Object.entries(modules).filter(([file]) => !file.startsWith("judge/"))),
     "judge.js": await judge("judge/worker.js"),
     "judge-beyond.js": await judge("judge/beyond/worker.js"),
+    "judge-python.js": await judge("judge/python/worker.js"),
   };
 }
 
@@ -51,7 +59,10 @@ for (const name of ["judge", "types.d.ts"]) rmSync(join(dist, "write", name), { 
 // xtask/pack.mjs leaves out what a script doesn't use, for which it needs the names. The parser has a log for debugging.
 const options = { minify: false, minifySyntax: true, pure: ["console.log"], define: { process: "undefined" } };
 const libraries = await bundle("www/write", "libraries.js", { options });
-writeAll("write", { ...(await scriptsIn(() => undefined)), "libraries.js": libraries.code });
+const shared = Object.fromEntries(SHARED.map((name) => [name, "../libraries.js"]));
+const grammar = await bundle("www/write", "python/grammar.js", { options, moved: shared });
+writeAll("write", { ...(await scriptsIn(() => undefined)), "libraries.js": libraries.code, "python/grammar.js": grammar.code });
+await addPython(join(dist, "python"));
 
 for (const language of TRANSLATED) {
   const scripts = await scriptsIn(translatorFor(language));
@@ -60,6 +71,7 @@ for (const language of TRANSLATED) {
     // All languages share what has no words.
     "files.js": scripts["files.js"].replace(/(?<=")\.\/(?=(write\.css|frame\.html)")/g, "../write/"),
     "libraries.js": 'export * from "../write/libraries.js";',
+    "python/grammar.js": 'export * from "../../write/python/grammar.js";',
   });
   write(join(dist, `${language}.txt`), catalogOf(language, ofProgram(entriesOf(language))));
 }

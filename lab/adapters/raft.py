@@ -106,11 +106,12 @@ def fields_of(value: Any) -> dict[str, Any]:
     """Those of a message or an entry, which may be a dictionary, or of a class of your own."""
     if isinstance(value, dict):
         return value
-    if hasattr(value, "_asdict"):
-        return dict(value._asdict())
-    slots = [name for kind in type(value).__mro__ for name in vars(kind).get("__slots__", ())]
     own: dict[str, Any] = getattr(value, "__dict__", {})
-    return {**own, **{name: getattr(value, name, None) for name in slots}} if slots else own
+    if not hasattr(value, "__slots__"):
+        return own
+    slots = [name for kind in type(value).__mro__ for name in vars(kind).get("__slots__", ())]
+    # A named tuple has `_fields`.
+    return {**own, **{name: getattr(value, name, None) for name in getattr(value, "_fields", slots)}}
 
 
 @functools.lru_cache(maxsize=None)
@@ -133,8 +134,9 @@ def state_named(state: Any, constants: dict[str, Any]) -> Any:
         return state.value if state.value in STATES else state.name
     if type(state) is int:
         owners = [constants, *(vars(kind) for kind in constants.values() if isinstance(kind, type))]
-        names = [name.lower().split("_")[-1] for owner in owners for name, value in owner.items() if value is state]
-        return next((name for name in names if name in STATES), state)
+        names = [name.lower() for owner in owners for name, value in owner.items() if value is state]
+        names = [re.sub("^(state|role)_|_", "", name) for name in names]
+        return next((name for name in names if name in (*STATES, "precandidate")), state)
     return state
 
 

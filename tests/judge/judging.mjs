@@ -21,7 +21,7 @@ const [module, ...parts] = await Promise.all(SANDBOX.map((name) => fetchFile(nam
 fetching.mock.restore();
 const program = new Function(`return ${asScript(glue)}`)();
 program.initSync({ module, parts });
-const simulation = await program.open_simulation();
+export const simulation = await program.open_simulation();
 await loadTask("store");
 /** As in the worker. */
 const SimulatedDate = { now: () => Math.floor(Server.current.now / 1_000) };
@@ -41,7 +41,7 @@ export function sandboxWith(name, text, slowness = 4) {
   const judge = judgeOf(name, fileOf(name, text));
   return {
     twin: () => sandboxWith(name, text, 1),
-    remove() {},
+    dismiss() {},
     async do({ check }, hear = () => {}) {
       for (const news of judge.check(check)) {
         const sent = JSON.parse(JSON.stringify({ id: 1, ...news }));

@@ -33,6 +33,6 @@ test("stopping the first sandbox removes the others, even if the runs have no en
     let end;
     return { do: () => new Promise((resolve) => (end = resolve)), remove: () => removed.add(end) && end(null) };
   };
-  assert.equal(await inParallel({ twin, do: async () => null }, { runs: Infinity }, () => {}, 64), null);
+  assert.equal(await inParallel({ twin, dismiss: (twin) => twin.remove(), do: async () => null }, { runs: Infinity }, () => {}, 64), null);
   assert.equal(removed.size, 7);
 });

@@ -78,6 +78,21 @@ const MISTAKES = [
     reply: tr("The network has delivered one server's yes twice in this election. Count the voters, not the replies."),
   },
   {
+    sign: /RefusedVote$/,
+    when: ({ before, after }) => before.currentTerm < after.currentTerm && after.votedFor !== null && after.votedFor === before.votedFor,
+    reply: tr("`votedFor` is the vote in the current term. In a new term, the server hasn't voted yet."),
+  },
+  {
+    sign: /./,
+    when: ({ name, before, after }) => name !== "start" && after.currentTerm < before.currentTerm,
+    reply: tr("A late message can carry an older term. Take on only a term that is higher."),
+  },
+  {
+    sign: /NoCommit/,
+    when: (_, { running }) => running === 3,
+    reply: tr("The leader has the entry, too. With it, two followers are a majority."),
+  },
+  {
     sign: /CommittedOldTerm/,
     reply: tr("You have found the most famous trap in Raft, Figure 8 of the paper. Count only for entries of `currentTerm`."),
   },

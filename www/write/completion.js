@@ -14,7 +14,7 @@ const OURS = options({
   restartElectionTimer: "()",
   console: tr("prints to the tab Console"),
 });
-const [REQUEST_VOTE, VOTE, APPEND_ENTRIES, APPENDED, ENTRY] = [
+export const [REQUEST_VOTE, VOTE, APPEND_ENTRIES, APPENDED, ENTRY] = [
   options({
     term: tr("the candidate's term"),
     candidateId: tr("its number"),
@@ -56,7 +56,7 @@ const CONSOLE = options({ log: "(…values)", warn: "(…values)", error: "(…v
  * @param {string} functions the names of those around it
  * @param {boolean} hasSessions whether the file is a key–value store
  */
-function fieldsOf(owner, functions, hasSessions) {
+export function fieldsOf(owner, functions, hasSessions) {
   /** @type {(vote: Completion[], append: Completion[]) => Completion[]} */
   const byRpc = (vote, append) => (/vote/i.test(functions) ? vote : /append/i.test(functions) ? append : [...append, ...vote]);
   if (/\bcommand$/.test(owner) && hasSessions) return COMMAND;
@@ -66,8 +66,17 @@ function fieldsOf(owner, functions, hasSessions) {
   return /\bconsole$/.test(owner) ? CONSOLE : [];
 }
 
-/** @param {Completion[]} all */
-const distinct = (all) => all.filter(({ label }, at) => all.findIndex((other) => other.label === label) === at);
+/**
+ * Only names that go on like a word, and none after a whole one: otherwise Enter would replace a word that is finished.
+ *
+ * @param {{ from: number, text: string }} word
+ * @param {Completion[]} all
+ */
+export function offered({ from, text }, all) {
+  if (all.some(({ label }) => label === text)) return null;
+  const distinct = all.filter(({ label }, at) => all.findIndex((other) => other.label === label) === at);
+  return { from, options: distinct.filter(({ label }) => label.toLowerCase().startsWith(text.toLowerCase())) };
+}
 
 /**
  * @param {string} before the given code in front of the editor's text
@@ -93,8 +102,5 @@ export const completionsBetween = (before, after) => (context) => {
     node.name === "PropertyDefinition" || node.matchContext(["PatternProperty"])
       ? [...APPEND_ENTRIES, ...REQUEST_VOTE, ...VOTE, ...APPENDED, ...ENTRY]
       : [];
-  const all = distinct(owner ? fieldsOf(owner, functions.join(), Boolean(outline.find("onLogFull"))) : [...declared, ...OURS, ...fields]);
-  // Only names that go on like this, and none after a whole one: otherwise Enter would replace a word that is finished.
-  if (all.some(({ label }) => label === word.text)) return null;
-  return { from: word.from, options: all.filter(({ label }) => label.toLowerCase().startsWith(word.text.toLowerCase())) };
+  return offered(word, owner ? fieldsOf(owner, functions.join(), Boolean(outline.find("onLogFull"))) : [...declared, ...OURS, ...fields]);
 };

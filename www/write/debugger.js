@@ -42,6 +42,9 @@ export class Debugger {
   /** What `#values` shows, so that a selection in it lasts. */
   #drawn = "";
 
+  /** The learner's function that prints. */
+  print = "console.log";
+
   #list = make("div", {
     className: "prints",
     role: "listbox",
@@ -82,7 +85,7 @@ export class Debugger {
       this.#lines.length
         ? this.#list
         : paragraph(
-            tr("What your code prints with `console.log` in the picture's run appears here, with its server and its time."),
+            tr(`What your code prints with \`${this.print}\` in the picture's run appears here, with its server and its time.`),
             "where",
           ),
     );
@@ -174,7 +177,7 @@ export class Debugger {
       this.#values,
       paragraph(sentences([what, isDown ? tr("Since then, it has crashed.") : ""]), "where"),
       factList(variables.filter(isFirst), isNew),
-      factList([...call.facts, ...call.printed.map((line) => ["console.log", line])]),
+      factList([...call.facts, ...call.printed.map((line) => [this.print, line])]),
       factList(
         variables.filter((variable) => !isFirst(variable)),
         isNew,

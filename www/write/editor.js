@@ -27,9 +27,10 @@ import {
   tooltips,
 } from "./libraries.js";
 import { MAX_CODE } from "./link.js";
-import { markLines, marks } from "./marks.js";
+import { markedLines, markLines, underlining } from "./marks.js";
 import { functionAround } from "./program.js";
 import { joined } from "./raft.js";
+import { doubtsIn } from "./syntax.js";
 /** @import { Piece } from "./types.js" */
 
 /**
@@ -94,17 +95,20 @@ export class Editor {
       parent: open,
       root,
       extensions: [
-        javascriptLanguage.configure({ props: [indentNodeProp.add({ Script: () => indent })] }),
+        file[at].dialect?.extensions ?? [
+          javascriptLanguage.configure({ props: [indentNodeProp.add({ Script: () => indent })] }),
+          EditorState.tabSize.of(2),
+          EditorView.lineWrapping,
+          underlining(doubtsIn),
+          autocompletion({ icons: false, override: [completionsBetween(`${joined(before)}\n`, `\n${joined(after)}`)] }),
+        ],
         syntaxHighlighting(highlighter),
         lineNumbers({ formatNumber: (line) => String(line + this.#above.length) }),
-        EditorView.lineWrapping,
         // Without `tabindex`, axe doesn't see that the keyboard can scroll a long file.
         EditorView.contentAttributes.of({ "aria-label": label, "aria-describedby": "keys", tabindex: "0" }),
         EditorView.domEventHandlers({ beforeinput: typeOver }),
-        EditorState.tabSize.of(2),
         EditorState.phrases.of(PHRASES),
-        [history(), indentOnInput(), bracketMatching(), closeBrackets(), search({ top: true }), marks],
-        autocompletion({ icons: false, override: [completionsBetween(`${joined(before)}\n`, `\n${joined(after)}`)] }),
+        [history(), indentOnInput(), bracketMatching(), closeBrackets(), search({ top: true }), markedLines],
         tooltips({ parent: this.element }),
         keymap.of([...commands, indentWithTab, ...closeBracketsKeymap, ...defaultKeymap, ...searchKeymap, ...historyKeymap]),
         EditorState.transactionFilter.of((change) => {

@@ -1,9 +1,9 @@
 // What went wrong, in the words of the learner's code: its function, its variable and its line.
 import { sentences } from "./dom.js";
 import { tr } from "../tr.js";
-import { isSameCode } from "./raft.js";
+import { isSameCode, joined } from "./raft.js";
 import { Outline } from "./syntax.js";
-/** @import { DescribedCall, Fact, Piece, Seen, Task, Wrong } from "./types.js" */
+/** @import { DescribedCall, Fact, FileOutline, Piece, Seen, Task, Wrong } from "./types.js" */
 
 /**
  * Texts with `code` in backticks, and with ⟦lines⟧ that the learner can go to.
@@ -13,7 +13,7 @@ import { Outline } from "./syntax.js";
  * @property {string} [note] the headline without its line, if it names one
  * @property {string} [detail]
  * @property {string} [reply] to a typical mistake
- * @property {string} [aside] about a slip that JavaScript doesn't notice
+ * @property {string} [aside] about a slip that the language doesn't notice
  * @property {string} [where] the learner's lines that have a part in it
  * @property {string} [inCall] names the call that the facts are about
  * @property {Fact[]} facts
@@ -82,12 +82,17 @@ class File {
     this.own = lines.filter((line) => whose[line - 1].isOwn);
     this.isWhole = pieces.length === 1;
     this.part = whose[this.open[0] - 1].text;
-    this.outline = new Outline(pieces.map((piece) => piece.text).join("\n"));
+    const [{ dialect }, text] = [pieces[0], joined(pieces)];
+    /** @type {FileOutline} */
+    this.outline = dialect?.outline(text) ?? new Outline(text);
+    /** The learner's name for one of the judge's. */
+    this.named = dialect?.named ?? String;
+    this.print = dialect?.print ?? "console.log";
   }
 }
 
 /**
- * What keeps a file from running here, although it is JavaScript.
+ * What keeps a file from running here, although its language allows it.
  *
  * @param {Piece[]} file
  * @returns {Wrong | undefined}
@@ -111,6 +116,15 @@ export function unsupportedIn(file) {
  * @returns {Explanation}
  */
 export function explain(wrong, task, pieces) {
+  const told = Object.entries(inOurNames(wrong, task, pieces));
+  const { reworded = String } = pieces[0].dialect ?? {};
+  return /** @type {Explanation} */ (
+    Object.fromEntries(told.map(([part, words]) => [part, typeof words === "string" ? reworded(words) : words]))
+  );
+}
+
+/** @type {typeof explain} */
+function inOurNames(wrong, task, pieces) {
   try {
     const file = new File(pieces);
     const told = { headline: text(wrong.headline), detail: text(wrong.detail), facts: [], lines: [] };
@@ -124,7 +138,7 @@ export function explain(wrong, task, pieces) {
     const section = text(wrong.section);
     const detail = sentences([told.detail, section && tr(`(${section})`), text(wrong.about)]);
     /** @type {Explanation} */
-    const found = { ...told, detail, reply, aside: hidden(wrong, file, variable) ?? sortsAsText(file, variable) };
+    const found = { ...told, detail, reply, aside: file.outline.slip(wrong, variable, file.own) };
     if (!file.isWhole || isUnchanged) found.folds = isUnchanged && !file.isWhole ? "all" : "call";
     return wrong.call
       ? located(found, wrong, wrong.call, file, isUnchanged ? undefined : variable)
@@ -149,8 +163,8 @@ function fits({ sign, when }, wrong, code) {
 }
 
 /** A browser notices a missing bracket only lines later, where the learner has written nothing. @param {Wrong} wrong @param {File} file */
-function syntaxError(wrong, { open, part }) {
-  const lonely = new Outline(part).lonelyBracket;
+function syntaxError(wrong, { open, part, isWhole, outline }) {
+  const lonely = (isWhole ? outline : new Outline(part)).lonelyBracket;
   if (lonely) {
     const { bracket, partner, isOpening } = lonely;
     const line = open[lonely.line - 1];
@@ -179,45 +193,13 @@ function endless({ cause }, { outline, own, isWhole }) {
 }
 
 /**
- * A variable that hides one of the server's, if that can be the cause.
- *
- * @param {Wrong} wrong
- * @param {File} file
- * @param {string} [variable]
- */
-function hidden({ sign, headline }, { outline, own }, variable) {
-  const found = outline.hiding.find(
-    ({ name, line, isRead }) =>
-      own.includes(line) && (!isRead || name === variable || (sign === "Thrown" && headline.includes(`'${name}'`))),
-  );
-  return (
-    found &&
-    tr(
-      `⟦Line ${found.line}⟧ declares a second \`${found.name}\`, which hides the server's. To change that one, leave out \`${found.keyword}\`.`,
-    )
-  );
-}
-
-/** @param {File} file @param {string} [variable] */
-function sortsAsText({ part, open }, variable) {
-  const at = part.split("\n").findIndex((line) => /^[^/]*\.(sort|toSorted)\(\)/.test(line));
-  return variable === "commitIndex" && 0 <= at
-    ? tr(`⟦Line ${open[at]}⟧ sorts numbers as texts, so 10 comes before 9. Use \`sort((a, b) => a - b)\`.`)
-    : undefined;
-}
-
-/**
  * Where to begin in a cluster that gets nothing done: with the cause, or with a function that is still empty.
  *
  * @param {Wrong} wrong
  * @param {File} file
  */
 function beginning({ cause, suspects = [] }, { outline, isWhole }) {
-  const isEmpty = (/** @type {string} */ name) => {
-    const body = outline.find(name)?.body;
-    return body?.name === "Block" && !body.getChild("Statement");
-  };
-  const found = isWhole && outline.find(cause ?? suspects.find(isEmpty) ?? "");
+  const found = isWhole && outline.find(cause ?? suspects.find((name) => outline.find(name)?.isEmpty) ?? "");
   return found ? { where: tr(`Begin with \`${found.name}\`, in ⟦line ${found.line}⟧.`), lines: [found.line] } : {};
 }
 
@@ -231,15 +213,17 @@ function beginning({ cause, suspects = [] }, { outline, isWhole }) {
  * @param {string} [variable]
  * @returns {Explanation}
  */
-function located(told, { lines: stack = [] }, call, { outline, open, own, isWhole }, variable) {
-  const [name, server] = [text(call.name), `S${Number(call.server)}`];
+function located(told, { lines: stack = [] }, call, file, variable) {
+  const { outline, open, own, isWhole } = file;
+  const [name, server] = [file.named(text(call.name)), `S${Number(call.server)}`];
   const begins = outline.find(name)?.line ?? 0;
   const inFunction = own.includes(begins) ? tr(`On ${server}, in \`${name}\` (⟦line ${begins}⟧):`) : tr(`On ${server}, in \`${name}\`:`);
-  const facts = factsOf(call, variable);
+  const facts = factsOf(call, variable, file);
   const inCall = facts.length ? (name === "start" ? tr(`When ${server} starts:`) : inFunction) : "";
   // The innermost line of the learner's own code says the most.
-  const line = stack.find((line) => own.includes(line));
-  if (line) return { ...told, ...atLine(line, told.headline), inCall, facts };
+  const [line, ...callers] = new Set(stack.filter((line) => own.includes(line)));
+  const through = isWhole && callers.length ? tr(`The call comes from ${numbers(callers.slice(0, 5))}.`) : "";
+  if (line) return { ...told, ...atLine(line, told.headline), where: through, inCall, facts };
   if (stack.length && !isWhole) {
     const where = tr(`The given code fails because of a value that comes from your part, which begins in ⟦line ${open[0]}⟧.`);
     return { ...told, where, inCall, facts };
@@ -251,7 +235,7 @@ function located(told, { lines: stack = [] }, call, { outline, open, own, isWhol
     const body = outline.find(name)?.body;
     return body && outline.lineAt(body.from) <= line && line <= outline.lineAt(body.to);
   };
-  const called = name === "start" ? "onStart" : name;
+  const called = name === "start" ? "onStart" : call.name;
   const isElsewhere = (/** @type {number} */ line) => HANDLERS.some((other) => other !== called && isIn(other, line));
   // A store sets its variables in `onStart`, so their declarations aren't to blame.
   const isDeclared = (name === "start" && !outline.find("onStart")) || variable === "onDisk";
@@ -268,25 +252,24 @@ function located(told, { lines: stack = [] }, call, { outline, open, own, isWhol
  * What a call got, what it returned, and how the variables changed.
  *
  * @param {DescribedCall} call
- * @param {string} [variable]
+ * @param {string | undefined} variable
+ * @param {File} file
  * @returns {Fact[]}
  */
-function factsOf({ name, facts, variables, before, after, ownLog, onDisk, printed }, variable) {
+function factsOf({ name, facts, variables, before, after, ownLog, onDisk, printed }, variable, { named, print }) {
   /** @type {Fact[]} */
   const all = facts.map(([label, value]) => [text(label), text(value, 400)]);
   for (const [own, ...values] of variables) {
     const [old, now] = own === "log" ? termsOf(before, after, ownLog) : values.map((value) => text(value, 200));
-    const isSuspect = own === "matchIndex" ? variable === "commitIndex" : !after && /^(votedFor|log|commitIndex|nextIndex)$/.test(own);
+    const isIn = (/** @type {(string | undefined)[]} */ ...names) => names.some((name) => name && named(name) === own);
+    const isSuspect = isIn("matchIndex") ? variable === "commitIndex" : !after && isIn("votedFor", "log", "commitIndex", "nextIndex");
     const label = own === "log" ? tr("log (terms)") : text(own);
     // A store builds its state from its disk, so it matters what a restart has left as it was.
-    const matters =
-      name === "start"
-        ? onDisk && [variable, "values", ...onDisk].includes(own)
-        : isSuspect || [variable, "state", "currentTerm"].includes(own);
+    const matters = name === "start" ? onDisk && isIn(variable, "values", ...onDisk) : isSuspect || isIn(variable, "state", "currentTerm");
     if (old !== now) all.push([label, `${old} → ${now}`]);
     else if (matters) all.push([label, now]);
   }
-  return [...all, ...printed.map((line) => /** @type {Fact} */ (["console.log", text(line)]))];
+  return [...all, ...printed.map((line) => /** @type {Fact} */ ([print, text(line)]))];
 }
 
 /**

@@ -1,6 +1,6 @@
 // Runs a student's text again, with our solutions around it: for check.html, and to tell a learner's part from their earlier ones.
 import { unsupportedIn } from "./explain.js";
-import { checkOf, fileOf, loadTask, NAMES, taskOf } from "./tasks.js";
+import { checkOf, fileOf, loadTask, NAMES, PYTHON, PYTHON_MARK, taskOf } from "./tasks.js";
 /** @import { Sandbox } from "./sandbox.js" */
 
 export { Sandbox } from "./sandbox.js";
@@ -33,6 +33,10 @@ export async function passes(sandbox, name, text, isEarlier = false) {
 /** The verdict on the text in a completion code. @param {Sandbox} sandbox @param {string} name @param {string} text */
 export async function verdictOn(sandbox, name, text) {
   if (!NAMES.includes(name)) return FAILS;
+  if (name === "all" && text.startsWith(PYTHON_MARK)) {
+    await loadTask(PYTHON);
+    return (await passes(sandbox, PYTHON, text.slice(PYTHON_MARK.length))) ? PASSES : FAILS;
+  }
   await loadTask(name);
   if (await passes(sandbox, name, text)) return PASSES;
   return (await passes(sandbox, name, text, true)) ? PASSED_EARLIER : FAILS;

@@ -1,14 +1,13 @@
 // What the editor marks in place: syntax errors while the learner types, and the lines of a result.
 import { plain } from "./dom.js";
-import { tr } from "../tr.js";
 import { Decoration, EditorView, StateEffect, StateField, syntaxTree } from "./libraries.js";
-import { Outline } from "./syntax.js";
 /** @import { EditorState, StateEffectType } from "@codemirror/state" */
+/** @import { Tree } from "@lezer/common" */
 
 /** @type {StateEffectType<{ lines: number[], note?: string }>} Replaces the marked lines. The note stands below the first one. */
 export const markLines = StateEffect.define();
 
-const markedLines = StateField.define({
+export const markedLines = StateField.define({
   create: () => Decoration.none,
   update(marks, { effects, changes, newDoc }) {
     const { lines, note } = effects.find((effect) => effect.is(markLines))?.value ?? {};
@@ -20,28 +19,20 @@ const markedLines = StateField.define({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-/** @param {EditorState} state */
-function underlined(state) {
-  const [text, tree] = [String(state.doc), syntaxTree(state)];
-  /** @type {(from: number, to: number, title: string) => import("@codemirror/state").Range<import("@codemirror/view").Decoration>} */
-  const underline = (from, to, title) => Decoration.mark({ class: "squiggle", attributes: { title } }).range(from, to);
-  const all = new Outline(text, tree).unsupported.map(({ from, word, instead }) => underline(from, from + word.length, plain(instead)));
-  tree.iterate({
-    enter({ type, from, to }) {
-      if (!type.isError) return;
-      // Something is missing after the character before.
-      const end = from < to ? to : text.slice(0, from).trimEnd().length;
-      if (0 < end)
-        all.push(underline(Math.min(from, end - 1), end, from < to ? tr("This can't stand here") : tr("Something is missing after this")));
-    },
+/** @typedef {{ from: number, to: number, title: string }} Doubt */
+
+/** Underlines what a function finds in the text. @param {(text: string, tree: Tree) => Doubt[]} doubtsIn */
+export function underlining(doubtsIn) {
+  const underlined = (/** @type {EditorState} */ state) =>
+    Decoration.set(
+      doubtsIn(String(state.doc), syntaxTree(state)).map(({ from, to, title }) =>
+        Decoration.mark({ class: "squiggle", attributes: { title: plain(title) } }).range(from, to),
+      ),
+      true,
+    );
+  return StateField.define({
+    create: underlined,
+    update: (marks, { state, startState }) => (syntaxTree(state) === syntaxTree(startState) ? marks : underlined(state)),
+    provide: (field) => EditorView.decorations.from(field),
   });
-  return Decoration.set(all, true);
 }
-
-const errors = StateField.define({
-  create: underlined,
-  update: (marks, { state, startState }) => (syntaxTree(state) === syntaxTree(startState) ? marks : underlined(state)),
-  provide: (field) => EditorView.decorations.from(field),
-});
-
-export const marks = [markedLines, errors];

@@ -74,8 +74,9 @@ export class Pane {
     if (server) this.#debugger.choose(server);
   }
 
-  /** Another task begins. */
-  reset() {
+  /** Another task begins, whose code prints with this function. */
+  reset(print = "console.log") {
+    this.#debugger.print = print;
     this.#open(RESULT);
     this.show("", []);
     this.#isUnfolded = false;

@@ -131,6 +131,7 @@ export class Picture {
   clear() {
     this.#film = null;
     this.element.classList.remove("there");
+    this.onOpen([]);
   }
 
   /** @param {Chart | undefined} chart */

@@ -19,37 +19,45 @@ export function merged(all) {
 }
 
 /**
- * Does the random runs of a check. The batches begin in order, and each is finished, so the result is that of a single worker.
+ * Does the random runs of a check. The batches begin in order, and each before a failure is finished, so the result is that of a single worker.
  *
  * @param {Sandbox} sandbox has the file. Stopping it stops the others
  * @param {Check} check its `runs` may be infinite
- * @param {(news: News) => void} hear gets the number of runs that have passed, and the picture for the meantime
+ * @param {(news: News) => void} hear gets the number of runs that have passed, the picture for the meantime, and a failure before its picture
  * @returns {Promise<(News & { seed?: number }) | null>} with the seed that has failed; null if it was stopped
  */
 export async function inParallel(sandbox, check, hear, cores = navigator.hardwareConcurrency || 1) {
   const { firstSeed = 1, runs } = check;
   const workers = Math.min(cores, MAX_WORKERS, Math.ceil((runs - firstSeed + 1) / BATCH));
-  const twins = Array.from({ length: workers - 1 }, () => sandbox.twin());
-  /** @type {{ seed: number, last?: News | null }[]} Each with the seed that it is at. */
+  const twins = new Set(Array.from({ length: workers - 1 }, () => sandbox.twin()));
+  const dismiss = (/** @type {Iterable<Sandbox>} */ some) => {
+    for (const twin of some) if (twins.delete(twin)) sandbox.dismiss(twin);
+  };
+  /** @type {{ seed: number, worker: Sandbox, last?: News | null }[]} Each with the seed that it is at. */
   const batches = [];
   let [next, passed, isOver] = [firstSeed, 0, false];
   const work = async (/** @type {Sandbox} */ worker) => {
     while (!isOver && next <= runs) {
       const part = { ...check, scenes: [], firstSeed: next, runs: Math.min(next + BATCH - 1, runs) };
-      const batch = batches[batches.push({ seed: next }) - 1];
+      const at = batches.push({ seed: next, worker }) - 1;
+      const batch = batches[at];
       next += BATCH;
       batch.last = await worker.do({ check: part }, (news) => {
-        if (news.film) hear(news);
+        // No earlier seed can fail anymore.
+        const isFirst = news.wrong && batches.slice(0, at).every(({ last }) => last && !last.wrong);
+        if (news.film || isFirst) hear(news);
         if (news.runs !== batch.seed) return;
         batch.seed += 1;
         hear({ runs: ++passed });
       });
-      if (!batch.last || batch.last.wrong) isOver = true;
-      if (!batch.last) for (const twin of twins) twin.remove();
+      if (batch.last && !batch.last.wrong) continue;
+      isOver = true;
+      if (batch.last) dismiss(batches.slice(at + 1).map(({ worker }) => worker));
+      else if (worker === sandbox) dismiss(twins);
     }
   };
   await Promise.all([sandbox, ...twins].map(work));
-  for (const twin of twins) twin.remove();
+  dismiss(twins);
   const ended = batches.find(({ last }) => !last || last.wrong);
   if (!ended) return merged(batches.flatMap(({ last }) => last ?? []));
   return ended.last ? { ...ended.last, seed: ended.seed } : null;

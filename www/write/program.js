@@ -45,9 +45,10 @@ export const topicOf = (file) => file.find(({ isOpen }) => isOpen)?.topic;
 /**
  * @param {string[]} ours the glue code of the program, the judge, and the catalog of the language
  * @param {Piece[]} file
- * @returns the script, and the number of lines before the learner's first one
+ * @returns the script, and the number of lines before the learner's first one. A file for an interpreter isn't in it
  */
 export function programOf([glue, judge, catalog], file) {
+  if (file[0].dialect) return { program: `(() => { ${judge}\njudge.start(${asScript(glue, catalog)}, pyodide); })();`, offset: Infinity };
   const start = `judge.start(program, file, ${JSON.stringify(topicOf(file))})`;
   const before = `(() => { "use strict";\n${judge}\nconst program = ${asScript(glue, catalog)};\nreturn (file) => ${start}; })()(`;
   return { program: `${before}${asFunction(file)});`, offset: before.split("\n").length };

@@ -1,8 +1,9 @@
 // The result for a summit that has survived. Its picture has a dot for each run, in the colors of the terms.
 import { button, copying, fill, make, paragraph, title } from "./dom.js";
 import { tr } from "../tr.js";
+import { withoutWords } from "./raft.js";
 /** @import { Part } from "./dom.js" */
-/** @import { Counts } from "./types.js" */
+/** @import { Counts, Dialect } from "./types.js" */
 
 const [WIDTH, HEIGHT] = [1_200, 630];
 const TERMS = ["#56b4e9", "#e69f00", "#009e73", "#cc79a7", "#0072b2"];
@@ -11,8 +12,8 @@ const count = (/** @type {unknown} */ number) => (Number(number) || 0).toLocaleS
 const summary = (/** @type {Partial<Counts>} */ { elections, starts, commits } = {}) =>
   tr(`${count(elections)} elections, ${count(starts)} crashes, and ${count(commits)} committed entries`);
 
-/** @param {string} survived @param {number} runs @param {Counts | undefined} counts @param {number} lines */
-function proudPicture(survived, runs, counts, lines) {
+/** @param {string} survived @param {number} runs @param {Counts | undefined} counts @param {number} lines @param {string} language */
+function proudPicture(survived, runs, counts, lines, language) {
   const canvas = make("canvas", { width: WIDTH, height: HEIGHT, role: "img", "aria-label": tr(`${survived}: ${summary(counts)}`) });
   const pen = canvas.getContext("2d");
   if (!pen) return canvas;
@@ -32,7 +33,7 @@ function proudPicture(survived, runs, counts, lines) {
     pen.arc(79 + 16.8 * Math.floor(run / 16), 246 + 17.4 * (run % 16), WIDTH / COLUMNS / 3, 0, 2 * Math.PI);
     pen.fill();
   }
-  write(tr(`${count(lines)} lines of JavaScript, written in Raft Playground`), 574, "600 25px", "#171b24");
+  write(tr(`${count(lines)} lines of ${language}, written in Raft Playground`), 574, "600 25px", "#171b24");
   return canvas;
 }
 
@@ -69,10 +70,12 @@ function nextStep(page) {
  * @param {Counts | undefined} proud.counts
  * @param {string[]} proud.remarks
  * @param {string} proud.text
+ * @param {Dialect} [proud.dialect]
  * @param {false | ((student: string) => Promise<string | undefined>)} proud.codeFor makes a completion code
  */
-export function proudResult({ survived, next, page, runs, counts, remarks, text, codeFor }) {
-  const picture = proudPicture(survived, runs, counts, text.split("\n").filter((line) => !/^\s*(\/\/|$)/.test(line)).length);
+export function proudResult({ survived, next, page, runs, counts, remarks, text, dialect, codeFor }) {
+  const lines = withoutWords(text).match(/^[ \t]*[^\s/].*/gm)?.length ?? 0;
+  const picture = proudPicture(survived, runs, counts, lines, dialect?.name ?? "JavaScript");
   const save = () => make("a", { href: picture.toDataURL(), download: "my-raft.png" }).click();
   const number = make("input", { autocomplete: "off", size: 10 });
   const code = make("output", { className: "code" });
@@ -97,7 +100,7 @@ export function proudResult({ survived, next, page, runs, counts, remarks, text,
     paragraph(tr(`${summary(counts)}, without one wrong decision.`)),
     ...remarks.map((remark) => paragraph(remark, "remark")),
     make("div", { className: "proud" }, picture, button(tr("Save picture"), save, { className: next ? "" : "main" }), next),
-    !next && nextStep(page),
+    dialect ? dialect.nextStep() : !next && nextStep(page),
     codeFor && make("details", {}, make("summary", {}, tr("Hand it in as homework")), form, code),
   ];
 }

@@ -5,8 +5,11 @@ import { tr } from "../tr.js";
 /** A text as a comment in the learner's file. Its translation has as many lines, so a line has one number in all languages. */
 export const comment = (/** @type {string} */ text) => text.replace(/^/gm, "// ");
 
+/** A text in JavaScript or in Python, with `//` for each comment and docstring. @param {string} text */
+export const withoutWords = (text) => text.replace(/(\/\/|#).*|"""[^]*?"""/g, "//");
+
 /** Whether two texts differ at most in the words of their comments, as two languages do. @param {string} one @param {string} other */
-export const isSameCode = (one, other) => one.replace(/\/\/.*/g, "//") === other.replace(/\/\/.*/g, "//");
+export const isSameCode = (one, other) => withoutWords(one) === withoutWords(other);
 
 /** A line with `«3»` is the place of exercise 3. */
 export const FIGURE_2 = `\

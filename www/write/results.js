@@ -14,7 +14,7 @@ import { tr } from "../tr.js";
  * @param {GoTo} goTo
  */
 export function wrongResult({ headline, detail, reply, aside, where, inCall, facts, folds }, before, goTo) {
-  const cause = [paragraph(reply, "reply"), paragraph(detail, "", goTo), paragraph(aside, "remark", goTo), paragraph(where, "where", goTo)];
+  const cause = [paragraph(reply, "reply"), paragraph(aside, "remark", goTo), paragraph(detail, "", goTo), paragraph(where, "where", goTo)];
   const call = [0 < facts.length && make("div", { className: "call" }, paragraph(inCall, "where", goTo), factList(facts))];
   const [shown, folded] = folds === "all" ? [[], [...cause, ...call]] : folds ? [cause, call] : [[...cause, ...call], []];
   return [

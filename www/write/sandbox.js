@@ -5,11 +5,13 @@ import { tr } from "../tr.js";
 import * as files from "./files.js";
 import { programOf, topicOf } from "./program.js";
 import { joined } from "./raft.js";
-/** @import { Job, News, Piece, Wrong } from "./types.js" */
+/** @import { Interpreter, Job, News, Piece, Wrong } from "./types.js" */
 
 /**
  * @typedef {object} Worker
  * @property {Piece[]} file
+ * @property {number} version changes when its jobs are dropped
+ * @property {boolean} isStarting whether it has an interpreter, and hasn't said anything yet
  * @property {MessagePort} port
  * @property {Map<number | undefined, { hear: (news: News) => void, end: (news: News | null) => void }>} jobs those that wait for it
  * @property {number} offset the lines of its script before the learner's first one
@@ -21,6 +23,8 @@ import { joined } from "./raft.js";
 
 /** The worker says something after each run, and during a long one. A busy computer has needed two seconds for one. */
 const SILENCE_MS = 4_000;
+/** An interpreter starts before any code runs, in a few seconds on a slow phone. */
+const START_MS = 60_000;
 /** Silence is counted in ticks, so that a page that is itself held up doesn't blame the worker. */
 const TICK_MS = 250;
 /** The frame has loaded, and only has to say so. */
@@ -69,8 +73,12 @@ export class Sandbox {
   #frame = null;
   /** @type {HTMLIFrameElement | undefined} The frame, also before it is ready. */
   #element;
+  /** @type {Interpreter | undefined} The one that the frame has compiled. */
+  #interpreter;
   /** @type {Worker | null} That for the latest code. */
   #worker = null;
+  /** @type {Sandbox[]} Twins without work, which have run only code of the same author. */
+  #resting = [];
   #jobs = 0;
 
   /** The frame becomes a child of `parent`. `missed` hears of a failed download. @param {Element} parent */
@@ -80,12 +88,21 @@ export class Sandbox {
     this.#language = language;
   }
 
-  /** Starts a worker with this file, instead of the one before. @param {Piece[]} file */
-  load(file) {
-    this.stop();
+  /**
+   * Starts a worker with this file, instead of the one before.
+   *
+   * @param {Piece[]} file
+   * @param {boolean} [isEdit] whether the file before has the same author. Then its interpreter stays, which saves a second
+   */
+  load(file, isEdit = false) {
+    const interpreter = file[0].dialect?.interpreter;
+    if (isEdit && interpreter && this.#dropJobs()) return void Object.assign(this.#worker ?? {}, { file });
+    if (interpreter === this.#interpreter) this.stop();
+    else this.remove();
+    this.#interpreter = interpreter;
     const [work, control] = [new MessageChannel(), new MessageChannel()];
     /** @type {Worker} */
-    const worker = { file, port: work.port1, jobs: new Map(), offset: 0 };
+    const worker = { file, version: 0, isStarting: Boolean(interpreter), port: work.port1, jobs: new Map(), offset: 0 };
     this.#worker = worker;
     const fail = (/** @type {Wrong} */ wrong) => this.#fail(worker, wrong);
     work.port1.onmessage = ({ data }) => this.#hear(worker, data);
@@ -93,7 +110,7 @@ export class Sandbox {
       const headline = String(message || tr("This browser can't start a worker in the sandbox.")).replace(/^Uncaught /, "");
       fail({ sign: worker.offset < line ? "Syntax" : "Broken", headline, lines: [line - worker.offset] });
     };
-    worker.started = this.#prepare(topicOf(file) ? files.judgeBeyond : files.judge).then(
+    worker.started = this.#prepare(topicOf(file) ? files.judgeBeyond : files.judge, interpreter).then(
       ([ours, frame]) => {
         if (worker !== this.#worker) return;
         const { program, offset } = programOf(ours, file);
@@ -106,14 +123,31 @@ export class Sandbox {
 
   /** Another sandbox with the same file, for another core. It downloads nothing again. */
   twin() {
-    const twin = new Sandbox(this.#parent, this.#language, this.#missed);
+    const twin = this.#resting.pop() ?? new Sandbox(this.#parent, this.#language, this.#missed);
     [twin.#ours, twin.#judges] = [this.#ours, this.#judges];
-    if (this.#worker) twin.load(this.#worker.file);
+    if (this.#worker) twin.load(this.#worker.file, true);
     return twin;
+  }
+
+  /** Ends the jobs of a twin. One with an interpreter is kept for the next edit. @param {Sandbox} twin */
+  dismiss(twin) {
+    if (this.#interpreter && this.#worker && twin.#dropJobs()) this.#resting.push(twin);
+    else twin.remove();
+  }
+
+  /** Ends the worker's jobs with `null`, and returns whether it can take others. */
+  #dropJobs() {
+    const worker = this.#worker;
+    if (!worker || worker.wrong) return false;
+    this.#endJobs(worker, null);
+    Object.assign(worker, { version: worker.version + 1, calling: undefined });
+    worker.port.postMessage({ version: worker.version });
+    return true;
   }
 
   /** Ends the worker. Its jobs end with `null`. */
   stop() {
+    for (const twin of this.#resting.splice(0)) twin.remove();
     const worker = this.#worker;
     if (!worker) return;
     this.#fail(worker, null);
@@ -142,28 +176,32 @@ export class Sandbox {
    */
   async do(job, hear = () => {}) {
     const worker = this.#worker;
-    await worker?.started;
-    if (!worker || worker !== this.#worker) return null;
+    if (!worker) return null;
+    const { file, version } = worker;
+    await worker.started;
+    if (worker !== this.#worker || version !== worker.version) return null;
     if (worker.wrong) return { wrong: worker.wrong };
-    const id = ++this.#jobs;
+    const [id, text] = [++this.#jobs, this.#interpreter && joined(file)];
     /** @type {News | null} */
     const last = await new Promise((end) => {
       worker.jobs.set(id, { hear, end });
-      worker.port.postMessage({ id, ...job });
+      worker.port.postMessage({ id, version, text, ...job });
       this.#expect(worker);
     });
+    // An interpreter may not have survived that.
+    if (this.#interpreter && last?.wrong?.sign === "Broken") worker.wrong ??= last.wrong;
     if (last?.wrong?.sign !== "Endless" || worker !== this.#worker) return last;
     // A frame whose worker is stuck may be stuck, too.
     this.remove();
     if (job.isLoud) return last;
-    this.load(worker.file);
+    this.load(file);
     return this.do({ ...job, isLoud: true }, hear);
   }
 
   /** @param {Worker} worker */
   #expect(worker) {
     clearInterval(worker.deadline);
-    let left = worker.calling ? SILENCE_MS / 2 : SILENCE_MS;
+    let left = worker.isStarting ? START_MS : worker.calling ? SILENCE_MS / 2 : SILENCE_MS;
     const tick = () => {
       left -= TICK_MS;
       if (!left) this.#fail(worker, { sign: "Endless", headline: "", cause: worker.calling });
@@ -185,6 +223,7 @@ export class Sandbox {
     if (news.wrong?.stack) {
       news.wrong.lines = linesIn(String(news.wrong.stack), worker.offset, worker.file);
     }
+    worker.isStarting = false;
     worker.calling = news.calling ?? worker.calling;
     if (news.isDone) worker.jobs.delete(news.id);
     this.#expect(worker);
@@ -193,36 +232,43 @@ export class Sandbox {
 
   /** @param {Worker} worker @param {Wrong | null} wrong */
   #fail(worker, wrong) {
-    clearInterval(worker.deadline);
     worker.wrong ??= wrong;
     worker.port.close();
+    this.#endJobs(worker, wrong);
+  }
+
+  /** @param {Worker} worker @param {Wrong | null} wrong */
+  #endJobs(worker, wrong) {
+    clearInterval(worker.deadline);
     for (const { end } of worker.jobs.values()) end(wrong && { wrong });
     worker.jobs.clear();
   }
 
-  /** @param {URL} address of the judge */
-  #prepare(address) {
+  /** @param {URL} address of the judge @param {Interpreter} [interpreter] has a judge of its own */
+  #prepare(address, interpreter) {
     const fail = (/** @type {Error} */ { message }) => {
       this.#ours = null;
       this.#judges.clear();
       this.#missed();
       throw new Error(tr(`The simulation could not be loaded (${message}). Check your connection, and run the code again.`));
     };
+    const more = interpreter?.download().catch(fail);
     const judge =
+      more?.then(({ script }) => script) ??
       this.#judges.get(address) ??
       fetched(address)
         .then((answer) => answer.text())
         .catch(fail);
-    this.#judges.set(address, judge);
+    if (!more) this.#judges.set(address, judge);
     // The sandbox runs the playground's own program, so the browser downloads most of it only once.
     this.#ours ??= Promise.all([
       fetchFile("sandbox.js").then((answer) => checked(answer).text()),
       Promise.all(SANDBOX.map(async (name) => checked(await fetchFile(name)).arrayBuffer())),
       fetchCatalog(this.#language),
     ]).catch(fail);
-    this.#frame ??= Promise.all([this.#open(), this.#ours]).then(
-      ([frame, [, bytes]]) => {
-        frame.contentWindow?.postMessage({ bytes }, "*");
+    this.#frame ??= Promise.all([this.#open(), this.#ours, more]).then(
+      ([frame, [, bytes], more]) => {
+        frame.contentWindow?.postMessage({ bytes: more ? [more.bytes, ...bytes] : bytes }, "*");
         return frame;
       },
       (error) => {

@@ -60,6 +60,7 @@ export function storeOf(student) {
   return {
     text: (/** @type {string} */ name) => asText(read(name).text),
     solved: (/** @type {string} */ name) => asText(read(name).solved),
+    savedAt: (/** @type {string} */ name) => Number(read(name).savedAt) || 0,
     isFromLink: (/** @type {string} */ name) => Boolean(read(name).isFromLink),
     others,
     save,

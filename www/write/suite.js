@@ -87,7 +87,7 @@ export class Suite {
   async #random(test, mark, hear) {
     const seeds = test === NEW_SEEDS && { firstSeed: 100_000 + Math.floor(Math.random() * 900_000), runs: Infinity };
     const last = await inParallel(this.#sandbox, { ...this.check, ...seeds }, (news) => {
-      if (!news.film) mark.runs = news.runs;
+      mark.runs = news.runs ?? mark.runs;
       this.onChange();
       if (!seeds) hear(news);
     });

@@ -2,6 +2,7 @@
 import { tr } from "../tr.js";
 import { parser } from "./libraries.js";
 /** @import { SyntaxNode, Tree } from "@lezer/common" */
+/** @import { Wrong } from "./types.js" */
 
 /**
  * @typedef {object} Declaration
@@ -10,6 +11,7 @@ import { parser } from "./libraries.js";
  * @property {SyntaxNode} scope
  * @property {string} keyword such as `let` or `function`; empty for a parameter
  * @property {SyntaxNode | null} body if it is a function
+ * @property {boolean} isEmpty whether that has no statement
  * @property {boolean} isRead
  * @property {number[]} changedIn the lines that change it, or something in it
  */
@@ -40,7 +42,7 @@ export class Outline {
   declarations = [];
   /** @type {number[]} The lines in which loops begin. */
   loops = [];
-  /** @type {{ word: string, line: number, from: number, instead: string }[]} */
+  /** @type {{ word: string, line: number, from: number, to: number, instead: string }[]} */
   unsupported = [];
   /** @type {SyntaxNode[]} */
   #brackets = [];
@@ -97,6 +99,29 @@ export class Outline {
     );
   }
 
+  /**
+   * A variable that hides one of the server's, or a sort without a function, if that can be the cause.
+   *
+   * @param {Wrong} wrong
+   * @param {string | undefined} variable
+   * @param {number[]} own the learner's lines
+   */
+  slip({ sign, headline }, variable, own) {
+    const found = this.hiding.find(
+      ({ name, line, isRead }) =>
+        own.includes(line) && (!isRead || name === variable || (sign === "Thrown" && headline.includes(`'${name}'`))),
+    );
+    if (found)
+      return tr(
+        `⟦Line ${found.line}⟧ declares a second \`${found.name}\`, which hides the server's. To change that one, leave out \`${found.keyword}\`.`,
+      );
+    const lines = this.#text.split("\n");
+    const sorting = variable === "commitIndex" ? own.filter((line) => /^[^/]*\.(sort|toSorted)\(\)/.test(lines[line - 1])) : [];
+    return sorting.length
+      ? tr(`⟦Line ${sorting[0]}⟧ sorts numbers as texts, so 10 comes before 9. Use \`sort((a, b) => a - b)\`.`)
+      : undefined;
+  }
+
   /** A bracket without its partner, if there is one. */
   get lonelyBracket() {
     /** @type {SyntaxNode[]} */
@@ -136,7 +161,17 @@ export class Outline {
     const scope = closest(isNamed ? owner : node, ({ name }) => FUNCTIONS.includes(name) || (keyword !== "var" && BLOCKS.includes(name)));
     const value = isNamed ? owner : node.nextSibling?.name === "Equals" ? node.nextSibling.nextSibling : null;
     const body = value && (isNamed || FUNCTIONS.includes(value.name)) ? value.lastChild : null;
-    this.declarations.push({ name: this.textOf(node), line: this.lineAt(node.from), scope, keyword, body, isRead: false, changedIn: [] });
+    const isEmpty = body?.name === "Block" && !body.getChild("Statement");
+    this.declarations.push({
+      name: this.textOf(node),
+      line: this.lineAt(node.from),
+      scope,
+      keyword,
+      body,
+      isEmpty,
+      isRead: false,
+      changedIn: [],
+    });
   }
 
   /** @param {SyntaxNode} node */
@@ -144,7 +179,8 @@ export class Outline {
     const word = this.textOf(node);
     const declaration = this.visibleAt(node.from).find(({ name }) => name === word);
     const instead = UNSUPPORTED.get(word);
-    if (!declaration) return void (instead && this.unsupported.push({ word, line: this.lineAt(node.from), from: node.from, instead }));
+    if (!declaration)
+      return void (instead && this.unsupported.push({ word, line: this.lineAt(node.from), from: node.from, to: node.to, instead }));
     let target = node;
     while (target.parent?.name === "MemberExpression" && target.parent.from === node.from) target = target.parent;
     const around = target.parent;
@@ -154,6 +190,21 @@ export class Outline {
     if (isAssigned || isCounted || isFilled) declaration.changedIn.push(this.lineAt(node.from));
     else declaration.isRead = true;
   }
+}
+
+/** What the editor underlines. @param {string} text @param {Tree} tree */
+export function doubtsIn(text, tree) {
+  const all = new Outline(text, tree).unsupported.map(({ from, to, instead }) => ({ from, to, title: instead }));
+  tree.iterate({
+    enter({ type, from, to }) {
+      if (!type.isError) return;
+      // Something is missing after the character before.
+      const end = from < to ? to : text.slice(0, from).trimEnd().length;
+      const title = from < to ? tr("This can't stand here") : tr("Something is missing after this");
+      if (0 < end) all.push({ from: Math.min(from, end - 1), to: end, title });
+    },
+  });
+  return all;
 }
 
 /**

@@ -47,14 +47,23 @@ export const GROUPS = [
 const TITLES = new Map(GROUPS.flatMap(({ titles }) => Object.entries(titles)));
 export const NAMES = [...TITLES.keys()];
 
-export const titleOf = (/** @type {string} */ name) => TITLES.get(name) ?? "";
+/** All of Raft in Python. It has its own text, but lists and completion codes call it `all`. */
+export const PYTHON = "all-python";
+/** Stands before the text in a completion code. No JavaScript that has passed begins like this. */
+export const PYTHON_MARK = "#!python\n";
+
+export const listedAs = (/** @type {string} */ name) => (name === PYTHON ? "all" : name);
+
+export const titleOf = (/** @type {string} */ name) => TITLES.get(listedAs(name)) ?? "";
 
 /** @type {Record<string, Task>} */
 const TASKS = Object.fromEntries(EXERCISES.map((exercise, at) => [at + 1, exercise]));
 
 /** Downloads a task, unless it is there. All that follows needs that. @param {string} name */
 export async function loadTask(name) {
-  if (!TASKS[name]) Object.assign(TASKS, (await import("./later.js")).LATER_TASKS);
+  if (TASKS[name]) return;
+  const [{ LATER_TASKS }, python] = await Promise.all([import("./later.js"), name === PYTHON && import("./python.js")]);
+  Object.assign(TASKS, LATER_TASKS, python && { [PYTHON]: python.withPython(LATER_TASKS.all) });
 }
 
 export const taskOf = (/** @type {string} */ name) => TASKS[name];
@@ -73,7 +82,8 @@ export const exerciseOf = (name) => (Number(name) ? /** @type {Exercise} */ (TAS
  * @returns {Piece[]}
  */
 export function fileOf(name, text, { solved, isEarlier } = {}) {
-  const [open, exercise] = [{ text, isOpen: true, isOwn: true, topic: taskOf(name).topic }, exerciseOf(name)];
+  const { topic, dialect } = taskOf(name);
+  const [open, exercise] = [{ text, isOpen: true, isOwn: true, topic, dialect }, exerciseOf(name)];
   if (!exercise) return [open];
   // An earlier text may declare a `peek` of its own.
   const given = isEarlier ? exercise.given?.replace("function peek(", "function peek$(") : exercise.given;

@@ -1,6 +1,9 @@
 // What the view and the judge in the sandbox tell each other, and what a task is made of.
+import type { Extension } from "@codemirror/state";
 import type { Checklist } from "./checklist.js";
+import type { Part } from "./dom.js";
 import type { Sandbox } from "./sandbox.js";
+import type { Outline } from "./syntax.js";
 
 /** A run that can be repeated: its seed, its actions as in `2300000 crash S1`, and its end. Times are in microseconds. */
 export interface Film {
@@ -36,7 +39,11 @@ export interface Check {
   isEarlier?: boolean;
 }
 
-export type Job = ({ check: Check } | { film: Film; isStrict: boolean }) & { isLoud?: boolean };
+export type Job = ({ check: Check } | { film: Film; isStrict: boolean }) & {
+  isLoud?: boolean;
+  /** The file, for a worker with an interpreter. */
+  text?: string;
+};
 
 /** A server's variables of Figure 2. `log` has the terms of the entries from 1 on. */
 export interface Seen {
@@ -198,6 +205,51 @@ export interface Chart {
   draw(now: number): void;
 }
 
+/** What runs a file that isn't JavaScript. */
+export interface Interpreter {
+  /** Its WebAssembly, and a script that defines `pyodide` and `judge`. */
+  download(): Promise<{ bytes: ArrayBuffer; script: string }>;
+  /** Shows the download, unless that is over. */
+  progress(): { words: Part; bar: Part } | undefined;
+}
+
+/** What a result needs to know about a file. `find` takes the judge's names. */
+export type FileOutline = Pick<Outline, "lineAt" | "loops" | "unsupported"> & {
+  find(name: string): Named | undefined;
+  lonelyBracket?: Outline["lonelyBracket"];
+  /** A sentence about a slip that the language doesn't notice, if it can be the cause. */
+  slip(wrong: Wrong, variable: string | undefined, own: number[]): string | undefined;
+};
+
+/** A variable or a function of a server. */
+export interface Named {
+  name: string;
+  line: number;
+  body: { from: number; to: number } | null;
+  /** Whether it is a function without a statement. */
+  isEmpty: boolean;
+  /** The lines that change it, or something in it. */
+  changedIn: number[];
+}
+
+/** All that differs for a file that isn't JavaScript. */
+export interface Dialect {
+  name: string;
+  /** The function that prints to the tab Console. */
+  print: string;
+  /** Its name for one of the judge's. */
+  named(name: string): string;
+  /** One of our sentences with its names. */
+  reworded(sentence: string): string;
+  outline(text: string): FileOutline;
+  /** For the editor. */
+  extensions: Extension;
+  interpreter: Interpreter;
+  /** A button that saves the file, and what to do with that. */
+  saving(text: () => string): Part;
+  nextStep(): Part;
+}
+
 export interface Task {
   task: string;
   /** What stands in the editor at first. */
@@ -209,6 +261,7 @@ export interface Task {
   check?: Partial<Check>;
   /** Beyond Figure 2: what judge/beyond/topics.js checks. */
   topic?: string;
+  dialect?: Dialect;
   /** What a summit shows when it has passed. */
   proudResult?: typeof import("./proud.js").proudResult;
   /** The stages and the tests of a summit. */
@@ -242,6 +295,7 @@ export interface Piece {
   isOpen?: boolean;
   /** Whether the learner has written it, in this exercise or an earlier one. */
   isOwn?: boolean;
-  /** That of the task, in the open piece. */
+  /** Those of the task, in the open piece. */
   topic?: string;
+  dialect?: Dialect;
 }

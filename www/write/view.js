@@ -1,5 +1,6 @@
 // Write Raft: the view that the element shows instead of a playground if it has the setting `write` (docs/write.md). It is
-// JavaScript because it is about JavaScript, and because none of it may add to the page's program.
+// JavaScript because it is about JavaScript, and because none of it may add to the page's program. python.js has what differs for
+// a file in Python, which judge/python runs.
 //
 // 1. sandbox.js starts a worker in frame.html, with one script (program.js): the glue code of the program, the folder judge, and
 //    then the learner's file. The worker runs the page's own first file with the part `sandbox`, so the simulation and the
@@ -13,7 +14,7 @@
 import { markSection, shareAddress } from "../site.js";
 import { dividerOf } from "./divider.js";
 import { button, fill, make, paragraph } from "./dom.js";
-import { style } from "./files.js";
+import { frame, style } from "./files.js";
 import { tr } from "../tr.js";
 import { codeIn } from "./link.js";
 import { listOf } from "./list.js";
@@ -21,11 +22,14 @@ import { Pane } from "./pane.js";
 import { Picture } from "./picture.js";
 import { fetched, Sandbox } from "./sandbox.js";
 import { storeOf } from "./store.js";
-import { loadTask, NAMES, titleOf } from "./tasks.js";
+import { listedAs, loadTask, NAMES, PYTHON, titleOf } from "./tasks.js";
 import { transferButtons } from "./transfer.js";
 import { Work } from "./work.js";
 /** @import { PictureOptions } from "./picture.js" */
 /** @import { Surroundings } from "./work.js" */
+
+/** When the site is packed, python.js takes them from here (xtask/pack.mjs). */
+export * from "./libraries.js";
 
 /** The view's style sheet. */
 export const sheet = async () => new CSSStyleSheet().replace(await (await fetched(style)).text());
@@ -51,7 +55,11 @@ export async function mount(
 ) {
   const store = storeOf(student);
   const sandbox = new Sandbox(place, language, missed);
-  const isSolved = (/** @type {string} */ name) => store.solved(name) !== undefined;
+  const isSolved = (/** @type {string} */ name) =>
+    (store.solved(name) ?? (name === "all" ? store.solved(PYTHON) : undefined)) !== undefined;
+  const hasPython = !String(frame).startsWith("data:");
+  /** A task in the language in which the learner has written it last. @param {string} name */
+  const latest = (name) => (name === "all" && hasPython && store.savedAt(name) < store.savedAt(PYTHON) ? PYTHON : name);
   /** @type {Work | undefined} */
   let work;
   /** The task that was asked for last. */
@@ -92,7 +100,10 @@ export async function mount(
 
   /** @param {string} here */
   function list(here) {
-    fill(nav, listOf(here, isSolved, go));
+    fill(
+      nav,
+      listOf(listedAs(here), isSolved, (name) => go(latest(name))),
+    );
     // On a phone, the list scrolls.
     const [tasks, current] = /** @type {HTMLElement[]} */ (
       [".tasks", "[aria-current=page]"].map((selector) => nav.querySelector(selector))
@@ -109,6 +120,10 @@ export async function mount(
 
   /** @param {string} name @param {string} [linked] */
   async function open(name, linked) {
+    if (name === PYTHON && !hasPython) {
+      complain(tr("This copy of Raft Playground is a single file, and leaves out Python, which has 4 MB. The website has it."));
+      return void (work ?? (await open("all")));
+    }
     wanted = name;
     const isThere = await loadTask(name).then(
       () => true,
@@ -117,12 +132,12 @@ export async function mount(
     if (!isThere) missed();
     if (!isThere || name !== wanted || signal.aborted) return;
     work?.end();
-    const following = NAMES[NAMES.indexOf(name) + 1];
-    const next = ownsAddress && following && button(tr(`Next: ${titleOf(following)}`), () => go(following), { className: "main" });
+    const following = NAMES[NAMES.indexOf(listedAs(name)) + 1];
+    const next = ownsAddress && following && button(tr(`Next: ${titleOf(following)}`), () => go(latest(following)), { className: "main" });
     work = new Work(
       name,
       { store, sandbox, picture, pane, root, student, page, language, tell, codeFor, solved: () => list(name) },
-      { linked, next },
+      { linked, next, languages: listedAs(name) === "all" && languagesOf(name) },
     );
     list(name);
     if (ownsAddress) document.title = `${titleOf(name)} · ${tr("Write Raft")} · Raft Playground`;
@@ -130,10 +145,23 @@ export async function mount(
     work.begin();
   }
 
+  /** @param {string} here */
+  function languagesOf(here) {
+    const choose = async (/** @type {string} */ name) => {
+      if (name !== here) await go(name);
+      /** @type {HTMLElement | null} */ (parts.querySelector(".languages [aria-pressed=true]"))?.focus();
+    };
+    const choices = Object.entries({ all: "JavaScript", [PYTHON]: "Python" }).map(([name, words]) =>
+      button(words, () => choose(name), { "aria-pressed": name === here }),
+    );
+    return make("div", { className: "languages", role: "group", "aria-label": tr("Programming language") }, choices);
+  }
+
   /** @param {string} name */
   async function go(name) {
     // A page without a folder for the language names it in its address.
-    history.pushState(null, "", `?write=${name}${location.search.match(/[?&]lang=[\w-]+/)?.[0].replace("?", "&") ?? ""}`);
+    const address = `?write=${name}${location.search.match(/[?&]lang=[\w-]+/)?.[0].replace("?", "&") ?? ""}`;
+    if (ownsAddress && (name !== PYTHON || hasPython)) history.pushState(null, "", address);
     fill(notice);
     await open(name);
     work?.heading.focus({ preventScroll: true });
@@ -143,12 +171,15 @@ export async function mount(
   /** Opens what the setting or the address names. @param {string | null} asked */
   async function arrive(asked) {
     fill(notice);
-    if (asked && !NAMES.includes(asked))
-      complain(tr(`write=${asked.slice(0, 20)}: choose a number from 1 to ${NAMES.filter(Number).length}, all, or store.`));
+    const isKnown = asked && NAMES.includes(listedAs(asked));
+    if (asked && !isKnown)
+      complain(tr(`write=${asked.slice(0, 20)}: choose a number from 1 to ${NAMES.filter(Number).length}, all, all-python, or store.`));
     const linked = ownsAddress
       ? await codeIn(location.hash).catch(() => complain(tr("The code in this link is damaged or too long. Ask for the link again.")))
       : undefined;
-    await open(NAMES.find((name) => name === asked) ?? NAMES.find((name) => !isSolved(name)) ?? "store", linked);
+    const name = isKnown ? asked : (NAMES.find((name) => !isSolved(name)) ?? "store");
+    // Homework names only the task.
+    await open(student || (!isKnown && linked === undefined) ? latest(name) : name, linked);
   }
 
   place.append(make("div", { className: "writing", role: "group", "aria-label": tr("Write Raft"), lang: language }, notice, main));

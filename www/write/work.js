@@ -9,7 +9,7 @@ import { tr } from "../tr.js";
 import { isSameCode, joined } from "./raft.js";
 import { followed, passedResult, solutionOf, wrongResult } from "./results.js";
 import { Outline } from "./syntax.js";
-import { checkOf, exerciseOf, fileOf, taskOf, titleOf } from "./tasks.js";
+import { checkOf, exerciseOf, fileOf, listedAs, PYTHON, PYTHON_MARK, taskOf, titleOf } from "./tasks.js";
 /** @import { Part } from "./dom.js" */
 /** @import { Pane } from "./pane.js" */
 /** @import { Picture } from "./picture.js" */
@@ -69,9 +69,9 @@ export class Work {
   /**
    * @param {string} name the task
    * @param {Surroundings} around
-   * @param {{ linked?: string, next: Part }} how `next` leads to the next task
+   * @param {{ linked?: string, next: Part, languages: Part }} how `next` leads to the next task, and `languages` to this one in another
    */
-  constructor(name, around, { linked, next }) {
+  constructor(name, around, { linked, next, languages }) {
     const { store, student, page, language, root } = around;
     const [{ start, startWith }, exercise, raft] = [taskOf(name), exerciseOf(name), store.solved("all")];
     const own = raft && startWith?.(raft, (word) => Boolean(new Outline(raft).find(word)));
@@ -119,6 +119,7 @@ export class Work {
       run: (test) => (this.#isAgreed ? this.#run(test) : this.#runButton.focus()),
       stop: () => this.#stop(),
     });
+    if (languages) this.#checklist?.element.prepend(languages);
     const keys = make("small", { id: "keys" }, tr("Ctrl+Enter runs. Esc, then Tab, leaves."));
     const runner = make("div", { className: "runner" }, this.#runButton, keys, this.#progress, around.pane.shortcut);
     this.parts = [
@@ -127,7 +128,14 @@ export class Work {
       this.#editor.element,
       exercise && choicesOf(exercise, () => draft.text, choose),
       this.#warning,
-      make("div", { className: "acts bar" }, runner, this.#watch, draft.element),
+      make(
+        "div",
+        { className: "acts bar" },
+        runner,
+        this.#watch,
+        this.#task.dialect?.saving(() => draft.text),
+        draft.element,
+      ),
       this.#spoken,
     ];
   }
@@ -137,7 +145,7 @@ export class Work {
     const { pane, picture } = this.#around;
     this.#editor.showOpen();
     picture.setChart(this.#task.chart?.((at) => picture.seek(at)));
-    pane.reset();
+    pane.reset(this.#task.dialect?.print);
     if (this.#isAgreed) return void this.#run();
     picture.clear();
     const { isLinked, text } = this.#draft;
@@ -234,6 +242,8 @@ export class Work {
     const ran = { text: this.#draft.text, file: this.#file(), only };
     this.#ran = ran;
     clearTimeout(this.#pause);
+    // Code from a link or a file gets an interpreter that no other code has changed.
+    const isEdit = this.#isAgreed;
     if (!this.#isAgreed && !this.#draft.isLinked) store.agree(this.#name, [ran.text, ...this.#builtOn]);
     this.#isAgreed = true;
     this.#setRunning(true, tr("Running …"));
@@ -259,14 +269,21 @@ export class Work {
     const suite = this.#checklist?.suite;
     suite?.take(ran.text);
     const unsupported = unsupportedIn(ran.file);
+    const download = !unsupported && this.#task.dialect?.interpreter.progress();
+    if (download) {
+      pane.show("", download.words);
+      fill(this.#progress, download.bar);
+    }
     if (unsupported) sandbox.stop();
-    else sandbox.load(ran.file);
+    else sandbox.load(ran.file, isEdit);
     const last = unsupported ? { wrong: unsupported } : await (suite?.run(hear, only) ?? sandbox.do({ check }, hear));
     if (ran !== this.#ran || !last) return;
     if (last.film || !last.wrong) this.#watch.hidden = false;
     if (!last.wrong) return only ? this.#passTest(only, last) : this.#pass(ran.text, last);
     const { wrong } = last;
     const told = this.#showWrong(wrong);
+    // It has no picture, and the one from the meantime would look like it.
+    if (wrong.sign === "Storm") picture.clear();
     picture.show(last, wrong.isInLog ? undefined : wrong.at, false, `${told.headline}. ${wrong.detail ?? ""}`);
     const isInOtherPart = await this.#passesAlone(wrong, ran);
     if (ran !== this.#ran) return;
@@ -316,17 +333,23 @@ export class Work {
     );
     const hasNote = ["Syntax", "Unsupported", "Thrown"].includes(wrong.sign);
     const note = hasNote ? plain(told.note ?? told.headline) : undefined;
+    const slipped = told.aside?.match(/(?<=⟦\D*)\d+/)?.map(Number) ?? [];
     // The lines may have moved since.
-    if (text === this.#draft.text) this.#editor.mark(isStart || about ? [] : told.lines, note);
+    if (text === this.#draft.text) this.#editor.mark(isStart || about ? [] : [...told.lines, ...slipped], note);
     return told;
   }
 
   /** @param {string} text @param {News} news */
   async #pass(text, { counts, remarks: sent }) {
-    const { store, pane, student, page, codeFor, tell, solved } = this.#around;
+    const { store, pane, student, page, tell, solved } = this.#around;
+    const { dialect } = this.#task;
     const [name, exercise, { runs }] = [this.#name, exerciseOf(this.#name), checkOf(this.#name)];
     const isMine = !this.#draft.isLinked;
-    const remarks = Array.isArray(sent) ? sent.slice(0, 5).map((remark) => String(remark).slice(0, 500)) : [];
+    const remarks = Array.isArray(sent)
+      ? sent.slice(0, 5).map((remark) => (dialect?.reworded ?? String)(String(remark).slice(0, 500)))
+      : [];
+    const codeFor = (/** @type {string} */ number) =>
+      this.#around.codeFor(listedAs(name), number, (name === PYTHON ? PYTHON_MARK : "") + text);
     this.#setRunning(false, "");
     this.#editor.mark([]);
     if (isMine) {
@@ -335,7 +358,7 @@ export class Work {
     }
     const next = isMine && this.#next;
     const count = runs.toLocaleString("en");
-    const survived = name === "all" ? tr(`My Raft survived ${count} runs`) : tr(`My store survived ${count} runs`);
+    const survived = listedAs(name) === "all" ? tr(`My Raft survived ${count} runs`) : tr(`My store survived ${count} runs`);
     const proud = {
       survived,
       next,
@@ -344,11 +367,12 @@ export class Work {
       counts,
       remarks,
       text,
-      codeFor: isMine && !student && ((/** @type {string} */ number) => codeFor(name, number, text)),
+      dialect,
+      codeFor: isMine && !student && codeFor,
     };
     pane.show("✓", exercise ? passedResult(exercise, runs, remarks, next) : this.#task.proudResult?.(proud));
     this.#report("passed", exercise ? followed(runs) : survived, sentences(remarks));
-    if (student) tell("complete", { code: await codeFor(name, student, text), right: 0, questions: 0, task: "solved" });
+    if (student) tell("complete", { code: await codeFor(student), right: 0, questions: 0, task: "solved" });
   }
 
   /** One test doesn't solve the task, so the host page hears nothing. @param {Test} test @param {News} news */

@@ -14,6 +14,8 @@ const SHORTEN_CALLS = 12_000;
 export const AFTERWARDS = 5 * SECOND;
 /** It shares no factor with the number of attacks, so each gets its turn. */
 const RUNS_PER_ATTACK = 3;
+/** Most mistakes show in the first runs, and shouldn't wait for the picture of the meantime. */
+const RUNS_BEFORE_DEMO = 10;
 
 /**
  * A request every 400 ms.
@@ -152,8 +154,6 @@ export class Judge {
       yield { runs: 0 };
     }
     if (!isEarlier && firstSeed === 1 && !check.scenes?.length) this.play(FOR_REMARKS).free();
-    if (!isBrief && !isWatched && firstSeed === 1 && runs)
-      yield { ...this.film({ seed: 1, acts: this.demo, end: 2 * AFTERWARDS }, isStrict), wrong: undefined };
     const counts = { elections: 0, starts: 0, commits: 0 };
     for (let seed = firstSeed; seed <= runs; seed += 1) {
       const isAttack = seed % RUNS_PER_ATTACK === 0 && !isEarlier;
@@ -168,6 +168,8 @@ export class Judge {
       counts.starts += cluster.calls.filter(({ name }) => name === "start").length - 5;
       counts.commits += Math.max(...cluster.servers.flatMap((server) => server?.applied ?? []));
       yield { runs: seed };
+      if (!isBrief && !isWatched && firstSeed === 1 && seed === Math.min(runs, RUNS_BEFORE_DEMO))
+        yield { ...this.film({ seed: 1, acts: this.demo, end: 2 * AFTERWARDS }, isStrict), wrong: undefined };
     }
     const shown = isWatched && first && this.film({ ...first(), isRoomy }, isStrict);
     yield {

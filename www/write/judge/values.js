@@ -8,6 +8,15 @@ const DEEPEST = 50;
 /** A printed value is cut here, with a mark. */
 const LONGEST = 10_000;
 
+/** The judge for Python prints values in its own way. */
+export const foreign = {
+  /** @type {((value: Anything) => string) | undefined} */
+  write: undefined,
+  cut: (/** @type {string} */ text) => (LONGEST < text.length ? cut(text) : text),
+};
+
+const cut = (/** @type {string} */ text) => `${text.slice(0, LONGEST)} … ${tr("(the rest is cut off)")}`;
+
 /** @param {Anything} value @returns {value is number} */
 export const isIndex = (value) => Number.isSafeInteger(value) && 0 <= value;
 
@@ -83,6 +92,7 @@ export function refill(target, source) {
  * @param {(part: object) => string | undefined} [shorten] may have a short form for an object
  */
 export function written(value, shorten) {
+  if (foreign.write) return foreign.cut(foreign.write(value));
   let left = LONGEST;
   /** @type {(value: Anything, around: object[]) => string} */
   const write = (value, around) => {
@@ -107,7 +117,7 @@ export function written(value, shorten) {
     return braced(Object.entries(value).map(([key, item]) => `${/^[\w$]+$/.test(key) ? key : JSON.stringify(key)}: ${inner(item)}`));
   };
   const text = write(value, []);
-  return left < 0 ? `${text.slice(0, LONGEST)} … ${tr("(the rest is cut off)")}` : text;
+  return left < 0 ? cut(text) : text;
 }
 
 /** @param {Anything} value */
@@ -118,11 +128,12 @@ function writtenAtom(value) {
 }
 
 /**
- * A value for the middle of a sentence.
+ * A value for the middle of a sentence. One from Python has the marks that keep python/names.js from renaming it.
  *
  * @param {Anything} value
  */
 export function quoted(value) {
   const text = written(value);
-  return 70 < text.length ? `${text.slice(0, 60)} …` : text;
+  const short = 70 < text.length ? `${text.slice(0, 60)} …` : text;
+  return foreign.write ? `⟪${short}⟫` : short;
 }

@@ -1,0 +1,273 @@
+"""Runs the learner's five servers for mirror.js. The only way in is `call`: a text in, a text out, and no proxy."""
+
+from __future__ import annotations
+
+import copy
+import dataclasses
+import functools
+import inspect
+import io
+import json
+import operator
+import pickle
+import random
+import reprlib
+import sys
+import time
+import traceback
+import types
+from collections.abc import Callable
+from typing import Any, NoReturn, cast
+
+import raft
+from copies import ATOMS, by_peer, copy_of, entry_for_judge, is_constant, keep, kept, message_for_judge, plain, revived
+
+FILE = "my_raft.py"
+WATCHED = ("current_term", "voted_for", "log", "state", "commit_index")
+# A result shows these parameters anyway.
+GIVEN = ("self", "peer", "args", "reply", "command")
+# In one call. The judge refuses far fewer messages. Prints get half, so they can't keep a message from being sent.
+MAX_EVENTS = 20_000
+# Deeper calls could overflow the browser's stack, which Python doesn't survive.
+MAX_DEPTH = 150
+
+# What has happened in the current call, in order. mirror.js does it again.
+events: list[list[Any]] = []
+is_filming = False
+
+
+class Misuse(BaseException):
+    """Its arguments are a key of `MISUSES` in mirror.js, and the values for that text. `except Exception` misses it."""
+
+
+class Output(io.TextIOBase):
+    """Only a film keeps what is printed."""
+
+    def write(self, text: str) -> int:
+        if is_filming and len(events) < MAX_EVENTS // 2:
+            events.append(["print", text])
+        return len(text)
+
+
+def number_objects(names: dict[str, Any], numbers: dict[int, tuple[int, object]]) -> None:
+    """An object's hash is its address, so a set of them would have another order in each run."""
+    for kind in [value for value in names.values() if isinstance(value, type)]:
+        if kind.__module__ == "my_raft" and cast(object, kind.__hash__) is object.__hash__:
+            cast(Any, kind).__hash__ = lambda self: numbers.setdefault(id(self), (len(numbers), self))[0]
+            number_objects(dict(vars(kind)), numbers)
+
+
+class Running:
+    """One server from its start to its crash. It runs the file again, so nothing in that is shared or survives."""
+
+    def __init__(self, me: int, peers: list[int], seed: int) -> None:
+        given = {"me": me, "peers": peers, "_send": self.send, "_restart_timer": self.restart_timer}
+        self.modules = {name: types.ModuleType(name) for name in ("raft", "my_raft")}
+        vars(self.modules["raft"]).update(vars(raft), Server=type("Server", (raft.Server,), given))
+        sys.modules.update(self.modules)
+        random.seed(seed)
+        if logging := sys.modules.get("logging"):
+            # Each start would add its handlers again.
+            for logger in [logging.root, *logging.root.manager.loggerDict.values()]:
+                logger.handlers = []
+        self.is_started = False
+        self.names = vars(self.modules["my_raft"])
+        exec(program, self.names)
+        number_objects(self.names, {})
+        kind = self.names.get("Raft")
+        if not isinstance(kind, type) or not issubclass(kind, raft.Server):
+            raise Misuse("class")
+        self.server: Any = kind()
+        names = self.names_on_disk()
+        self.on_disk, self.has_log_on_disk = [name for name in names if name != "log"], "log" in names
+        self.is_started = True
+        # The log after the latest call, and the fields of each entry, which are compared much faster than objects.
+        self.entries: list[Any] = []
+        self.rows: list[Any] = []
+        # Copies of what the judge has been told.
+        self.values: tuple[Any, ...] = ()
+        self.progress: tuple[Any, ...] = ()
+        self.old_rows: list[Any] = []
+        self.saved: object = None
+        self.texts: dict[str, str] = {}
+
+    def names_on_disk(self) -> list[str]:
+        names = self.server.on_disk
+        if not isinstance(names, (list, tuple, set, frozenset)):
+            raise Misuse("onDisk", repr(names))
+        for name in WATCHED:
+            if not hasattr(self.server, name):
+                raise Misuse("variable", name)
+        for name in names:
+            if not isinstance(name, str) or not hasattr(self.server, name):
+                raise Misuse("onDiskName", repr(name))
+        return sorted(names)
+
+    def restore(self, saved: dict[str, Any], log: list[Any] | None) -> None:
+        for name, value in saved.items():
+            setattr(self.server, name, value)
+        if log is not None:
+            self.server.log[:] = log
+
+    def send(self, peer: Any, request: Any) -> None:
+        if not self.is_started:
+            raise Misuse("early")
+        if type(peer) is not int:
+            raise Misuse("peer", repr(peer))
+        method = raft.method_for(self.server, request)
+        if method.endswith("_reply"):
+            raise Misuse("reply")
+        if not hasattr(self.server, method):
+            raise Misuse("request", repr(request), method)
+        if len(events) < MAX_EVENTS:
+            if self.has_other_entries():
+                self.tell_log()
+            # The judge checks it after the call, and needs the line that has called `Server.send`.
+            events.append(["send", peer, method, message_for_judge(request), [sys._getframe(2).f_lineno]])
+
+    def restart_timer(self) -> None:
+        if len(events) < MAX_EVENTS:
+            events.append(["timer"])
+
+    def has_other_entries(self) -> bool:
+        log = self.server.log
+        if not isinstance(log, list):
+            raise Misuse("log", repr(log))
+        if len(log) == len(self.entries) and all(map(operator.is_, log, self.entries)):
+            return False
+        self.entries, self.rows = log[:], [getattr(entry, "__dict__", entry) for entry in log]
+        return True
+
+    def tell_log(self) -> None:
+        log, old = self.entries, self.old_rows
+        at = [*map(operator.eq, self.rows, old), False].index(False)
+        events.append(["log", at, [{**entry_for_judge(entry), "$": keep(entry)} for entry in log[at:]]])
+        old[at:] = [
+            row if is_constant(entry) else copy_of(row) for row, entry in zip(self.rows[at:], log[at:], strict=True)
+        ]
+        self.texts.pop("log", None)
+
+    def tell_changes(self) -> None:
+        server = self.server
+        if self.has_other_entries() or self.rows != self.old_rows:
+            self.tell_log()
+        values = server.current_term, server.voted_for, server.commit_index, server.state
+        progress = getattr(server, "next_index", None), getattr(server, "match_index", None)
+        if values != self.values or progress != self.progress:
+            self.values, self.progress = values, tuple(map(copy.copy, progress))
+            state = raft.state_named(server.state, self.names)
+            events.append(["values", *map(plain, (*values[:3], state)), *map(by_peer, progress)])
+        saved = {name: getattr(server, name) for name in self.on_disk}
+        if saved != self.saved:
+            # Only a pickle shows a change deep inside a value.
+            comparable = saved if ATOMS.issuperset(map(type, saved.values())) else pickle.dumps(saved)
+            if comparable != self.saved:
+                self.saved = comparable
+                events.append(["saved", keep(saved)])
+        if is_filming:
+            self.tell_texts()
+
+    def tell_texts(self) -> None:
+        """For the tab Variables."""
+        known = self.texts
+        variables = {name: getattr(self.server, name) for name in WATCHED} | raft.fields_of(self.server)
+        self.texts = {
+            name: known["log"] if name == "log" and name in known else repr(value)
+            for name, value in variables.items()
+            if name != "on_disk"
+        }
+        events.append(["texts", [[name, text] for name, text in self.texts.items() if known.get(name) != text]])
+
+
+servers: dict[int, Running] = {}
+program = compile("", FILE, "exec")
+
+
+def load(text: str) -> None:
+    global program
+    program = compile(text, FILE, "exec", dont_inherit=True)
+
+
+def begin(is_film: bool) -> None:
+    global is_filming
+    is_filming = is_film
+    kept.clear()
+    servers.clear()
+
+
+def start(me: int, peers: list[int], seed: int) -> dict[str, Any]:
+    running = servers[me] = Running(me, peers, seed)
+    running.tell_changes()
+    methods = [name for name in dir(running.server) if name.startswith("on_") and name != "on_disk"]
+    return {"methods": methods, "hasLogOnDisk": running.has_log_on_disk}
+
+
+def restore(me: int, saved: int, log: list[int] | None) -> None:
+    servers[me].restore(revived(saved), None if log is None else revived(log))
+    servers[me].tell_changes()
+
+
+def run(me: int, method: str, peer: int | None, *values: Any) -> Any:
+    running = servers[me]
+    # Pickle finds the classes of this server there.
+    sys.modules.update(running.modules)
+    handle = getattr(running.server, method)
+    try:
+        result = handle(peer, *map(revived, values)) if peer else handle(*map(revived, values))
+    except Exception:
+        if is_filming:
+            running.tell_texts()
+        raise
+    running.tell_changes()
+    return None if result is None else message_for_judge(result)
+
+
+def write(value: Any) -> str:
+    return repr(revived(value))
+
+
+JOBS: dict[str, Callable[..., Any]] = {job.__name__: job for job in (load, begin, start, restore, run, write)}
+decode, encode = json.JSONDecoder().raw_decode, json.JSONEncoder(check_circular=False, separators=(",", ":")).encode
+
+
+def call(text: str) -> str:
+    """Takes the name of a job with its arguments, and returns its events with its result or its error."""
+    name, *values = decode(text)[0]
+    events.clear()
+    try:
+        return encode([events, JOBS[name](*values)])
+    except BaseException as error:
+        return encode([events, None, described(error)])
+
+
+def described(error: BaseException) -> dict[str, Any]:
+    frames = [pair for pair in traceback.walk_tb(error.__traceback__) if pair[0].f_code.co_filename == FILE][::-1]
+    lines = [line for _, line in frames]
+    if isinstance(error, Misuse):
+        return {"misuse": error.args, "lines": lines}
+    if isinstance(error, SyntaxError) and error.filename == FILE:
+        lines = [error.lineno or 1]
+    # These are CPython's words, with "Did you mean: …?". What is indented repeats the code.
+    words = traceback.TracebackException.from_exception(error).format_exception_only()
+    message = " ".join(line.strip() for line in words if not line.startswith(" "))
+    # At the top level, they would be all names of the file.
+    variables = frames[0][0].f_locals if frames and frames[0][0].f_code.co_flags & inspect.CO_NEWLOCALS else {}
+    facts = [[name, reprlib.Repr(maxother=200).repr(value)] for name, value in variables.items() if name not in GIVEN]
+    return {"message": message, "lines": lines, "facts": facts}
+
+
+def refuse_sleep(seconds: float) -> NoReturn:
+    raise Misuse("sleep")
+
+
+@functools.lru_cache(maxsize=200)
+def compiled(source: str) -> types.CodeType:
+    return compile(source, "<string>", "exec")
+
+
+# Each start makes the file's dataclasses again, and most of that time went into their docstrings and their methods.
+vars(dataclasses)["inspect"] = types.SimpleNamespace(**{**vars(inspect), "signature": lambda *_, **__: ""})
+vars(dataclasses)["exec"] = lambda source, *scopes: exec(compiled(source), *scopes)
+time.sleep = refuse_sleep  # type: ignore[assignment]
+sys.stdout = sys.stderr = Output()
+sys.setrecursionlimit(MAX_DEPTH)

@@ -1,0 +1,89 @@
+"""The values between the learner's servers and the judge.
+
+Messages, entries and disks stay here as copies, so they keep their types and share nothing. The judge gets what it
+needs of each, and under "$" its position in `kept`. Any other value that JSON would change comes as {"$text": repr}.
+"""
+
+from __future__ import annotations
+
+import copy
+import pickle
+import sys
+from typing import Any
+
+from raft import Command, Entry, fields_of
+
+ATOMS = {int, bool, str, type(None)}
+# The yes or no of a reply counts as it would in an `if`.
+ANSWERS = ("success", "vote_granted")
+
+# Pickles, or what is much faster: an entry that can't change, or a flat message's module, class, fields and entries.
+kept: list[bytes | Entry | tuple[str, str, dict[str, Any], Any]] = []
+
+
+def plain(value: Any) -> Any:
+    return value if type(value) in ATOMS else {"$text": repr(value)}
+
+
+def is_constant(entry: Any) -> bool:
+    """Whether nothing in it can change, so that servers can share it."""
+    return (
+        type(entry) is Entry and type(entry.term) is int and (entry.command is None or type(entry.command) is Command)
+    )
+
+
+def keep(value: Any) -> int:
+    kept.append(value if is_constant(value) else pickle.dumps(value))
+    return len(kept) - 1
+
+
+def revived(value: Any) -> Any:
+    """A value from the judge: a position in `kept`, a command, or a list of those."""
+    if type(value) is not int:
+        return Command(**value) if type(value) is dict else [*map(revived, value)]
+    stored = kept[value]
+    if type(stored) is not tuple:
+        return pickle.loads(stored) if type(stored) is bytes else stored
+    module, name, fields, entries = stored
+    message: Any = object.__new__(getattr(sys.modules[module], name))
+    message.__dict__.update(fields if entries is None else {**fields, "entries": entries[:]})
+    return message
+
+
+def entry_for_judge(entry: Any) -> dict[str, Any]:
+    fields = getattr(entry, "__dict__", None) or fields_of(entry)
+    term, command = fields.get("term"), fields.get("command")
+    if type(command) is not Command:
+        return {"term": plain(term)}
+    return {
+        "term": term if type(term) is int else plain(term),
+        "command": {"client": command.client, "msg_id": command.msg_id},
+    }
+
+
+def message_for_judge(message: Any) -> dict[str, Any]:
+    kind: Any = type(message)
+    is_flat = kind.__new__ is object.__new__ and not hasattr(kind, "__slots__") and "." not in kind.__qualname__
+    fields = {**(message.__dict__ if is_flat else fields_of(message))}
+    view = {**fields, "$": len(kept)}
+    entries = fields.pop("entries") if isinstance(fields.get("entries"), (list, tuple)) else None
+    if not ATOMS.issuperset(map(type, fields.values())):
+        is_flat = False
+        view.update({name: bool(value) if name in ANSWERS else plain(value) for name, value in fields.items()})
+    if entries is not None:
+        is_flat = is_flat and type(entries) is list and all(map(is_constant, entries))
+        view["entries"], entries = [*map(entry_for_judge, entries)], entries[:]
+    kept.append((kind.__module__, kind.__name__, fields, entries) if is_flat else pickle.dumps(message))
+    return view
+
+
+def copy_of(row: Any) -> Any:
+    is_flat = type(row) is dict and {*map(type, row.values())} <= ATOMS | {Command}
+    return row.copy() if is_flat else copy.deepcopy(row)
+
+
+def by_peer(numbers: Any) -> dict[int, int] | None:
+    if not isinstance(numbers, (dict, list)):
+        return None
+    pairs = numbers.items() if isinstance(numbers, dict) else enumerate(numbers)
+    return {peer: index for peer, index in pairs if type(peer) is int and type(index) is int}

@@ -1,0 +1,86 @@
+// What the editor does for Python: it colors, indents, underlines what can't work, and completes.
+import { APPEND_ENTRIES, fieldsOf, offered, REQUEST_VOTE } from "../completion.js";
+import { tr } from "../../tr.js";
+import { autocompletion, EditorState, indentService, indentUnit, syntaxTree } from "../libraries.js";
+import { underlining } from "../marks.js";
+import { pythonLanguage } from "./grammar.js";
+import { inPython, reworded } from "./names.js";
+import { around, PythonOutline } from "./outline.js";
+/** @import { Completion, CompletionSource } from "@codemirror/autocomplete" */
+
+const OF_SERVER = [
+  { label: "me", detail: tr("this server's number") },
+  { label: "peers", detail: tr("the numbers of the others") },
+  { label: "send", detail: "(peer, request)" },
+  { label: "restart_election_timer", detail: "()" },
+];
+/** @type {Record<string, string[]>} The fields of the classes in lab/adapters/raft.py. */
+const CLASSES = {
+  RequestVote: REQUEST_VOTE.map(({ label }) => inPython(label)),
+  RequestVoteReply: ["term", "vote_granted"],
+  AppendEntries: APPEND_ENTRIES.map(({ label }) => inPython(label)),
+  AppendEntriesReply: ["term", "success"],
+  Entry: ["term", "command"],
+};
+const GLOBALS = [
+  ...Object.entries(CLASSES).map(([label, fields]) => ({ label, detail: `(${fields.join(", ")})` })),
+  { label: "print", detail: tr("prints to the tab Console") },
+  ..."None True False all any dict enumerate len list max min range reversed set sorted sum zip".split(" ").map((label) => ({ label })),
+];
+/** Enter after one of these must not take a name that begins like it. */
+const KEYWORDS = /^(and|break|continue|def|del|elif|else|for|from|if|import|in|is|not|or|pass|raise|return|while)$/;
+
+/** A whole line after which its block ends. */
+const LAST_STATEMENT = /^\s*(pass|break|continue|(return|raise)\b([^([{]*|.*[)\]}]))$/;
+
+/** @type {CompletionSource} */
+function complete(context) {
+  const { state, pos } = context;
+  const [word, tree] = [context.matchBefore(/\w*/), syntaxTree(state)];
+  const node = tree.resolveInner(pos, -1);
+  if (!word || /Comment|String|Number/.test(node.name) || KEYWORDS.test(word.text)) return null;
+  const left = state.sliceDoc(state.doc.lineAt(word.from).from, word.from);
+  const owner = left.match(/^(.*[^.])\.$/)?.[1];
+  if ((!owner && !word.text && !context.explicit) || /\b(def|class|for|as) $/.test(left)) return null;
+  const outline = new PythonOutline(String(state.doc), tree);
+  const method = around(node, "FunctionDefinition");
+  const isTyped = (/** @type {{ line: number, name: string }} */ { line, name }) => name === word.text && line === outline.lineAt(pos);
+  /** @type {Completion[]} */
+  const members = [...outline.members.values()]
+    .filter((member) => !isTyped(member) && !member.name.startsWith("__"))
+    .map(({ name, parameters }) => ({ label: name, detail: parameters }));
+  if (/\bself$/.test(owner ?? "")) return offered(word, [...OF_SERVER, ...members]);
+  if (owner) {
+    const fields = fieldsOf(owner, outline.textOf(method?.getChild("VariableName")), false);
+    return offered(
+      word,
+      fields.map(({ label, detail = "" }) => ({
+        label: inPython(label),
+        detail: reworded(detail).replace("true", "True").replace("false", "False"),
+      })),
+    );
+  }
+  const known = outline.uses.filter((use) => !isTyped(use) && (!use.scope || use.scope.from === method?.from));
+  const called = outline.textOf(around(node, "CallExpression")?.firstChild);
+  const named = Object.hasOwn(CLASSES, called) && /(^|[(,])\s*$/.test(left) ? CLASSES[called] : [];
+  return offered(word, [
+    ...named.map((field) => ({ label: `${field}=`, boost: 1 })),
+    ...GLOBALS,
+    ...known.map(({ name }) => ({ label: name })),
+  ]);
+}
+
+/** Lines don't wrap, because that would look like another indentation. */
+export const extensions = [
+  pythonLanguage,
+  indentUnit.of("    "),
+  indentService.of((context, position) => {
+    const { text, from } = context.lineAt(position, -1);
+    return context.simulatedBreak && LAST_STATEMENT.test(text) ? Math.max(context.lineIndent(from) - context.unit, 0) : undefined;
+  }),
+  EditorState.tabSize.of(4),
+  underlining((text, tree) =>
+    new PythonOutline(text, tree).unsupported.map(({ from, to, instead }) => ({ from, to, title: reworded(instead) })),
+  ),
+  autocompletion({ icons: false, override: [complete] }),
+];
