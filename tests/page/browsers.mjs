@@ -6,6 +6,7 @@
 // prints a summary, and exits with 1 if a test failed. --brief runs only the last test.
 import assert from "node:assert/strict";
 import { EXERCISES } from "../../www/write/exercises.js";
+import { changed } from "../judge/python/programs.mjs";
 import { startHost } from "./host.mjs";
 import { serveDist } from "./serve.mjs";
 import { BROWSERS, open } from "./webdriver.mjs";
@@ -54,6 +55,12 @@ async function scrubToTheMiddle(browser) {
 const resultHas = (browser, words) =>
   browser.until((words) => document.querySelector("raft-playground")?.shadowRoot?.querySelector(".result")?.textContent.includes(words), words);
 
+const type = (browser, code) => browser.run((value) => {
+  // The editor takes over what changes in its element.
+  const lines = value.split("\n").map((line) => Object.assign(document.createElement("div"), { textContent: line }));
+  document.querySelector("raft-playground").shadowRoot.querySelector(".cm-content").replaceChildren(...lines);
+}, code);
+
 const JOURNEYS = {
   async "a lesson opens after a deployment, and with the offline copy lessons and Write Raft work without a network"(browser) {
     const host = await startHost();
@@ -78,11 +85,6 @@ const JOURNEYS = {
     await browser.goTo(`${site.url}?write=11`);
     await resultHas(browser, "which Raft forbids");
     await browser.until(find, ".servers.there");
-    const type = (code) => browser.run((value) => {
-      // The editor takes over what changes in its element.
-      const lines = value.split("\n").map((line) => Object.assign(document.createElement("div"), { textContent: line }));
-      document.querySelector("raft-playground").shadowRoot.querySelector(".cm-content").replaceChildren(...lines);
-    }, code);
     const line = RAFT.split("\n").findIndex((line) => line.startsWith("function isUpToDate(")) + 2;
     for (const [code, words] of [
       ["return 1 +* 2;", `Line ${line}: `],
@@ -91,9 +93,22 @@ const JOURNEYS = {
       ["while (true) {}", "never comes to its end"],
       [EXERCISES[10].solution, "followed Raft"],
     ]) {
-      await type(code);
+      await type(browser, code);
       await resultHas(browser, words);
     }
+  },
+
+  async "a Raft in Python is judged, and its endless loop is stopped"(browser, site) {
+    const start = async (code, words) => {
+      await browser.run((text) => localStorage.setItem("raft-playground write", JSON.stringify({ "all-python": { text } })), code);
+      await browser.goTo(`${site.url}?write=all-python`);
+      await resultHas(browser, words);
+    };
+    await browser.goTo(`${site.url}?write=all-python`);
+    await resultHas(browser, "No server ever asks for votes");
+    await start(changed('"voted_for", ', ""), "restarts without its vote");
+    await start(changed("self.current_term += 1", "self.on_election_timeout()"), "RecursionError");
+    await start(changed("self.current_term += 1", "while True: pass"), "never returns");
   },
 
   async "a new visitor crashes a server, and answers a lesson's question"(browser, site) {

@@ -6,7 +6,7 @@ import { EXERCISES } from "../../www/write/exercises.js";
 import { FILES, DIST, serveDist } from "./serve.mjs";
 import { test } from "./test.mjs";
 import { axeFindings, control, elapse, holds, saved, start, state, until } from "./visit.mjs";
-import { RAFT, editor, learner, pauseTyping, plain, result, textIn, write } from "./writing.mjs";
+import { RAFT, editor, keepCalls, learner, pauseTyping, plain, result, textIn, write } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -61,16 +61,6 @@ test("the page shows the reply to a typical mistake, and that the solution passe
   assert.equal((await write(page, solution)).result, "passed");
   assert.deepEqual(errors, []);
 });
-
-/** In the page: keeps whether the sandbox has got a check, and which of the learner's functions it says that it calls. */
-function keepCalls() {
-  const { postMessage } = MessagePort.prototype;
-  MessagePort.prototype.postMessage = function (job) {
-    window.isChecking = Boolean(job?.check);
-    this.addEventListener("message", ({ data }) => Object.assign(window, { calling: JSON.parse(data).calling }));
-    postMessage.call(this, job);
-  };
-}
 
 /** Runs code with an endless loop in `vote`. After the first silence, the sandbox runs it again and says what it calls. */
 async function runEndless(page) {

@@ -79,3 +79,13 @@ export async function write(place, code) {
 export const ours = (errors) => errors.filter((error) => !error.startsWith("SyntaxError"));
 
 export { plain } from "../../www/write/dom.js";
+
+/** In the page: keeps whether the sandbox has got a check, and which of the learner's functions it says that it calls. */
+export function keepCalls() {
+  const { postMessage } = MessagePort.prototype;
+  MessagePort.prototype.postMessage = function (job) {
+    window.isChecking = Boolean(job?.check);
+    this.addEventListener("message", ({ data }) => Object.assign(window, { calling: JSON.parse(data).calling }));
+    postMessage.call(this, job);
+  };
+}

@@ -44,7 +44,8 @@ const INPUTS: [(&str, &[&str]); 8] = [
         &[
             PAGE,
             ENGINE,
-            "crates/guests/ crates/swarm/ src/features/parts/sandbox www/write/ tests/judge/ tests/page/writ",
+            "crates/guests/ crates/swarm/ src/features/parts/sandbox www/write/ tests/judge/ tests/page/writ \
+        lab/adapters/raft.py",
         ],
     ),
     (

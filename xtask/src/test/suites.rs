@@ -239,7 +239,12 @@ pub fn site(runner: &mut Runner) -> Result<Tally> {
 
 /// Runs the sweeps over wrong programs.
 pub fn mutants(runner: &mut Runner) -> Result<Tally> {
-    runner.run_shipped(&["tests/judge/", "tests/page/write.", "tests/page/write_beyond."])
+    runner.run_shipped(&[
+        "tests/judge/",
+        "tests/page/write.",
+        "tests/page/write_beyond.",
+        "tests/page/write_python.",
+    ])
 }
 
 /// Runs the tests that need other people's tools.

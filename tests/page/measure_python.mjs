@@ -1,0 +1,46 @@
+// Measures All of Raft in Python for docs/write.md (after cargo xtask dist, on a quiet computer):
+//
+//     node tests/page/measure_python.mjs
+import assert from "node:assert/strict";
+import { changed, MISTAKES, SOLUTION, TYPED } from "../judge/python/programs.mjs";
+import { launch, serveDist } from "./serve.mjs";
+import { learner, pauseTyping, replace, result } from "./writing.mjs";
+
+/** In the page: the time from the end of the pause in typing to the next headline. */
+function takeTime() {
+  const words = document.querySelector("raft-playground").shadowRoot.querySelector(".result");
+  window.results.length = 0;
+  window.took = new Promise((resolve) => {
+    let began;
+    new MutationObserver(() => {
+      began ??= performance.now();
+      if (words.matches(":not(.old):has(h3)")) resolve(performance.now() - began);
+    }).observe(words, { childList: true, attributes: true });
+  });
+}
+
+const [site, browser] = [await serveDist(), await launch({ isBrief: false })];
+const { page } = await learner(browser, `${site.url}?write=all-python`, { hasAllRuns: true });
+console.log(`the first result: ${Math.round((await result(page)).at)} ms after the visit`);
+await page.locator(".servers.there").waitFor();
+
+/** In seconds, with the pause of 0.9 s. */
+async function timeOf(code, isCorrect = false) {
+  await page.evaluate(takeTime);
+  await replace(page, code);
+  await pauseTyping(page);
+  const last = await result(page, (one) => one.code === code);
+  assert.equal(last.result === "passed", isCorrect, last.message);
+  return Math.round(900 + (await page.evaluate(() => window.took))) / 1_000;
+}
+
+const times = [];
+for (const [, ...changes] of MISTAKES.flat()) times.push(await timeOf(changed(...changes)));
+console.log(`from the edit to the words, in s: ${times.join(" ")}`);
+times.sort((one, other) => one - other);
+console.log(
+  `median ${times[times.length >> 1]} s, most ${times.at(-1)} s, ${times.filter((s) => s <= 2).length} of ${times.length} within 2 s`,
+);
+for (const [name, code] of Object.entries({ SOLUTION, TYPED })) console.log(`${name} passes in ${(await timeOf(code, true)).toFixed(0)} s`);
+await browser.close();
+site.close();
