@@ -108,6 +108,8 @@ const SLIPS = [
   [/Line 123 sets self.comit_index, which nothing reads. Did you mean self.commit_index\?/, "self.commit_index = n", "self.comit_index = n"],
   [/^log\[1\] must be Entry\(term, command\), but it is Entry\(term=<write 1>, command=1\).\nYou set log in lines? 71/, "Entry(self.current_term, command)", "Entry(command, self.current_term)"],
   [/^Line 78: IndexError[^]*The call comes from line 68[^]*\nprevious 1\n/, "len(self.log))\n            self.match", "2)\n            self.match"],
+  [/Line \d+ compares self.state with a text, but no member of Role equals one/, SOLUTION, TYPED.replace("is not Role.LEADER", '!= "leader"')],
+  [/but it returned Yes\(term=1, ok=True\).\nA class of your own works/, "return AppendEntriesReply", "return Yes", ...atTop("class Yes:\n  def __init__(self, term, ok): self.term, self.ok = term, ok")],
   [/^Line 34: TypeError: list indices .* not float\nLine 33 divides with \/.* write \/\//, ...inTimeout("big = len(self.peers) > 5 / 2", "middle = len(self.peers) / 2", "self.peers[middle]")],
   [/^commit_index must be a whole number, but it is 1.0.\nLine 123 divides/, "self.commit_index = n", "self.commit_index = 2 * n / 2"],
   [/no leader\n.*\nLine 23 divides/, "// 2", "/ 2"],

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { aLeader, allThere, control, holds, named, onServer, start, state } from "./visit.mjs";
+import { aLeader, allThere, control, holds, named, newPage, onServer, start, state } from "./visit.mjs";
 
-const { open, openPage, stop } = await start();
+const { browser, site, open, openPage, stop } = await start();
 after(stop);
 
 test("a timeout by click makes that server the leader", async () => {
@@ -52,4 +52,11 @@ test("a host page embeds a playground, crashes its leader, and hears of the next
   });
   await holds(page, ({ leader }, before) => leader && leader !== before && leader === window.heard, leader);
   assert.deepEqual(errors, []);
+});
+
+test("the editor for Python opens, which `cargo xtask serve` loads as single modules", async () => {
+  const { page } = await newPage(browser);
+  await page.route("**/python.wasm", () => {});
+  await page.goto(`${site.url}?write=all-python`);
+  await page.locator(".open .keyword", { hasText: "import" }).first().waitFor();
 });

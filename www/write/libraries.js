@@ -18,6 +18,6 @@ export { Decoration, EditorView, keymap, lineNumbers, tooltips } from "@codemirr
 export { highlightCode, tagHighlighter, tags } from "@lezer/highlight";
 export { parser } from "@lezer/javascript";
 // The grammar of Python is a bundle of its own, and must get these from here: CodeMirror works only with one copy of itself.
-export { delimitedIndent, foldInside, foldNodeProp, LRLanguage } from "@codemirror/language";
+export { delimitedIndent, foldInside, foldNodeProp, LanguageSupport, LRLanguage } from "@codemirror/language";
 export { styleTags } from "@lezer/highlight";
 export { ContextTracker, ExternalTokenizer, LRParser } from "@lezer/lr";

@@ -19,11 +19,12 @@ export function merged(all) {
 }
 
 /**
- * Does the random runs of a check. The batches begin in order, and each before a failure is finished, so the result is that of a single worker.
+ * Does the random runs of a check. The batches begin in order, and each before a failure is finished, so the result is that of
+ * a single worker.
  *
  * @param {Sandbox} sandbox has the file. Stopping it stops the others
  * @param {Check} check its `runs` may be infinite
- * @param {(news: News) => void} hear gets the number of runs that have passed, the picture for the meantime, and a failure before its picture
+ * @param {(news: News) => void} hear gets the number of runs that have passed, the picture for the meantime, and an early verdict
  * @returns {Promise<(News & { seed?: number }) | null>} with the seed that has failed; null if it was stopped
  */
 export async function inParallel(sandbox, check, hear, cores = navigator.hardwareConcurrency || 1) {

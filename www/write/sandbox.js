@@ -79,6 +79,8 @@ export class Sandbox {
   #worker = null;
   /** @type {Sandbox[]} Twins without work, which have run only code of the same author. */
   #resting = [];
+  /** @type {Worker | null} In a twin: the worker that it was made for. */
+  #model = null;
   #jobs = 0;
 
   /** The frame becomes a child of `parent`. `missed` hears of a failed download. @param {Element} parent */
@@ -124,14 +126,14 @@ export class Sandbox {
   /** Another sandbox with the same file, for another core. It downloads nothing again. */
   twin() {
     const twin = this.#resting.pop() ?? new Sandbox(this.#parent, this.#language, this.#missed);
-    [twin.#ours, twin.#judges] = [this.#ours, this.#judges];
+    [twin.#ours, twin.#judges, twin.#model] = [this.#ours, this.#judges, this.#worker];
     if (this.#worker) twin.load(this.#worker.file, true);
     return twin;
   }
 
   /** Ends the jobs of a twin. One with an interpreter is kept for the next edit. @param {Sandbox} twin */
   dismiss(twin) {
-    if (this.#interpreter && this.#worker && twin.#dropJobs()) this.#resting.push(twin);
+    if (this.#interpreter && twin.#model === this.#worker && twin.#dropJobs()) this.#resting.push(twin);
     else twin.remove();
   }
 

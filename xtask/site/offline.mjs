@@ -20,6 +20,8 @@ const BASE = /^(offline\/|manifest\.json|site\/(shell-\d\.html|(text|figure)\.cs
 const SHARED_BASE = ["raft-playground.js", "header.js", "header.css"];
 /** The manual comes without its pictures. */
 const SHARED_WHOLE = /^(write\/frame\.html|manual\/(.*\/)?)$/;
+/** It is larger than all the rest, so it is stored only for those who use it. */
+const PYTHON = /\bpython\b/;
 /** In the folder of the version. After a reload, the part `sessions` opens the run again. */
 const PROGRAM = /\/(playground\.(js|css)|panels\.css|playground-tools\.css|playground-sessions\.\w+\.wasm)$/;
 
@@ -41,7 +43,7 @@ export async function addOffline(dist, site) {
     const own = (/** @type {RegExp} */ pattern) =>
       paths.filter((path) => path.startsWith(folder) && pattern.test(path.slice(folder.length)));
     const base = [...SHARED_BASE, ...own(BASE)];
-    const program = paths.filter((path) => path.startsWith(site.version) && isFor(tag, path));
+    const program = paths.filter((path) => path.startsWith(site.version) && isFor(tag, path) && !PYTHON.test(path));
     const whole = [...new Set([...base, ...paths.filter((path) => SHARED_WHOLE.test(path)), ...program, ...own(WHOLE)])];
     const bytes = whole.map((path) => contents.get(path) ?? Buffer.alloc(0));
     const sum = (/** @type {Buffer[]} */ all) => all.reduce((sum, { length }) => sum + length, 0);

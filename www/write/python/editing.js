@@ -5,7 +5,7 @@ import { autocompletion, EditorState, indentService, indentUnit, syntaxTree } fr
 import { underlining } from "../marks.js";
 import { pythonLanguage } from "./grammar.js";
 import { inPython, reworded } from "./names.js";
-import { around, PythonOutline } from "./outline.js";
+import { around, isInServer, PythonOutline } from "./outline.js";
 /** @import { Completion, CompletionSource } from "@codemirror/autocomplete" */
 
 const OF_SERVER = [
@@ -49,7 +49,7 @@ function complete(context) {
   const members = [...outline.members.values()]
     .filter((member) => !isTyped(member) && !member.name.startsWith("__"))
     .map(({ name, parameters }) => ({ label: name, detail: parameters }));
-  if (/\bself$/.test(owner ?? "")) return offered(word, [...OF_SERVER, ...members]);
+  if (/\bself$/.test(owner ?? "")) return isInServer(node, String(state.doc)) ? offered(word, [...OF_SERVER, ...members]) : null;
   if (owner) {
     const fields = fieldsOf(owner, outline.textOf(method?.getChild("VariableName")), false);
     return offered(

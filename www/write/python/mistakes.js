@@ -1,4 +1,4 @@
-// The typical mistakes that end in an exception of Python, whose words don't say what Raft needs.
+// The typical mistakes that end in an error whose words don't say what Raft needs.
 import { tr } from "../../tr.js";
 /** @import { Mistake } from "../types.js" */
 
@@ -38,6 +38,11 @@ export const MISTAKES = [
     reply: tr(
       "A leader that restarts has lost `nextIndex`, and may have been replaced. Every server starts as a follower, so `state` isn't saved.",
     ),
+  },
+  {
+    sign: /NoResult/,
+    when: (_, { headline }) => /⟪\w+\(/.test(headline),
+    reply: tr("A class of your own works, too, if it has fields with these two names."),
   },
   {
     sign: /Thrown/,

@@ -33,6 +33,12 @@ const ONLY_SOME = tr(`Besides \`raft\`, the page has these modules: ${MODULES.jo
 /** @param {SyntaxNode | null} node @param {string} name @returns {SyntaxNode | null} */
 export const around = (node, name) => node && (node.parent?.name === name ? node.parent : around(node.parent, name));
 
+/** Whether it is in the class of the server. @param {SyntaxNode} node @param {string} text */
+export function isInServer(node, text) {
+  const owner = around(node, "ClassDefinition");
+  return Boolean(owner && /\b(Server|class Raft)\b/.test(text.slice(owner.from, owner.getChild("Body")?.from)));
+}
+
 /** Whether a statement gives a value to this part of it. @param {SyntaxNode} node @returns {boolean} */
 function isTarget(node) {
   const { parent } = node;
@@ -52,7 +58,7 @@ function isAlike(...names) {
 
 /** @implements {FileOutline} */
 export class PythonOutline {
-  /** @type {Map<string, Named & { parameters?: string }>} The methods and attributes of all classes. */
+  /** @type {Map<string, Named & { parameters?: string }>} The methods and attributes of the server. */
   members = new Map();
   /** @type {{ name: string, line: number, scope: SyntaxNode | null, isSet: boolean }[]} Each use of a name without a dot before it. */
   uses = [];
@@ -92,7 +98,7 @@ export class PythonOutline {
 
   /** @param {Wrong} wrong @param {string | undefined} variable */
   slip(wrong, variable) {
-    return this.#withoutSelf(wrong, variable) ?? this.#misspelled() ?? this.#fraction(wrong);
+    return this.#withoutSelf(wrong, variable) ?? this.#misspelled() ?? this.#enumAsText() ?? this.#fraction(wrong);
   }
 
   /** @param {number} position */
@@ -135,6 +141,15 @@ export class PythonOutline {
     }
   }
 
+  #enumAsText() {
+    const [, kind] = this.#text.match(/self\.state\b.*= *(\w+)\.\w+/) ?? [];
+    const isPlain = RegExp(`^class ${kind}\\((enum\\.)?(Int)?Enum\\)`, "m").test(this.#text);
+    const at = isPlain ? this.#text.search(/^[^#\n]*self\.state *(==|!=|(not )?in *[([{]) *["']/m) : -1;
+    return at < 0
+      ? undefined
+      : tr(`⟦Line ${this.lineAt(at)}⟧ compares \`self.state\` with a text, but no member of \`⟪${kind}⟫\` equals one.`);
+  }
+
   /** A `/` where a whole number is needed. A comparison may have a fraction, as in `votes > 5 / 2`. @param {Wrong} wrong */
   #fraction({ sign, headline, lines }) {
     const isFloat = /\bfloat\b|\d\.\d/.test(headline) && ["Thrown", "Misuse", "NoResult"].includes(sign);
@@ -169,10 +184,11 @@ export class PythonOutline {
 
   /** @param {SyntaxNode} node */
   #define(node) {
-    if (!around(node, "ClassDefinition") || around(node, "FunctionDefinition")) return;
+    if (!isInServer(node, this.#text) || around(node, "FunctionDefinition")) return;
     const [name, body] = [this.textOf(node.getChild("VariableName")), node.getChild("Body")];
     const isEmpty = !body?.getChildren("Statement").some((statement) => !/^(pass$|\.\.\.$|["'])/.test(this.textOf(statement)));
-    const parameters = this.textOf(node.getChild("ParamList")).replace(/^\(\s*self,?\s*/, "(");
+    const isProperty = /^@property\b/.test(this.textOf(node.prevSibling));
+    const parameters = isProperty ? undefined : this.textOf(node.getChild("ParamList")).replace(/^\(\s*self,?\s*/, "(");
     this.members.set(name, { name, line: this.lineAt(node.from), body: node, isEmpty, changedIn: [], parameters });
   }
 
@@ -189,7 +205,7 @@ export class PythonOutline {
   #member(node) {
     const text = this.textOf(node);
     this.#refuse(text, node);
-    if (!/^self\.\w+$/.test(text)) return;
+    if (!/^self\.\w+$/.test(text) || !isInServer(node, this.#text)) return;
     let whole = node;
     while (whole.parent?.name === "MemberExpression" && whole.parent.from === node.from) whole = whole.parent;
     const isFilled = whole.parent?.name === "CallExpression" && CHANGING_METHODS.test(this.textOf({ from: node.to, to: whole.to }));
@@ -202,8 +218,7 @@ export class PythonOutline {
     if (name === "open" && node.parent?.name === "CallExpression") this.#refuse(name, node);
     // The name of an argument, as in `f(term=1)`, is no variable.
     if (node.parent?.name === "ArgList" && node.nextSibling?.name === "AssignOp") return;
-    const isOfServer = /\bServer\b/.test(this.textOf(around(node, "ClassDefinition")?.getChild("ArgList")));
-    if (isSet && !scope && isOfServer) this.#attribute(name, node);
+    if (isSet && !scope && isInServer(node, this.#text)) this.#attribute(name, node);
     else this.uses.push({ name, line: this.lineAt(node.from), scope, isSet });
   }
 }

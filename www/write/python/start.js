@@ -5,7 +5,7 @@ import { tr } from "../../tr.js";
 const doc = (text, indent = "        ") => `"""${text}${text.includes("\n") ? "\n" : ""}"""`.replace(/\n(?=.)/g, `\n${indent}`);
 
 export const START = `\
-${doc(tr("Each of the five servers runs this file. It has:\n  self.me                        its number, from 1 to 5\n  self.peers                     the numbers of the other four\n  self.send(peer, request)       sends a RequestVote or an AppendEntries\n  self.restart_election_timer()  with a new random time, 300 to 600 ms\nRequests and replies can be lost, come late, or arrive twice. For more\nfields, use dataclasses of your own.\nWhen commit_index rises, the entries are applied and the clients answered."), "")}
+${doc(tr("Each of the five servers runs this file. It has:\n  self.me                        its number, from 1 to 5\n  self.peers                     the numbers of the other four\n  self.send(peer, request)       sends a RequestVote or an AppendEntries\n  self.restart_election_timer()  with a new random time, 300 to 600 ms\nRequests and replies can be lost, come late, or arrive twice. They and the\nentries may be dataclasses of your own, with the same fields and more.\nWhen commit_index rises, the entries are applied and the clients answered."), "")}
 
 from raft import AppendEntries, AppendEntriesReply, Command, Entry
 from raft import RequestVote, RequestVoteReply, Server

@@ -49,12 +49,21 @@ class Output(io.TextIOBase):
         return len(text)
 
 
-def number_objects(names: dict[str, Any], numbers: dict[int, tuple[int, object]]) -> None:
-    """An object's hash is its address, so a set of them would have another order in each run."""
-    for kind in [value for value in names.values() if isinstance(value, type)]:
-        if kind.__module__ == "my_raft" and cast(object, kind.__hash__) is object.__hash__:
-            cast(Any, kind).__hash__ = lambda self: numbers.setdefault(id(self), (len(numbers), self))[0]
-            number_objects(dict(vars(kind)), numbers)
+@reprlib.recursive_repr()
+def with_fields(value: object) -> str:
+    return f"{type(value).__name__}({', '.join(f'{name}={item!r}' for name, item in raft.fields_of(value).items())})"
+
+
+def hide_addresses(names: dict[str, Any], numbers: dict[int, tuple[int, object]]) -> None:
+    """A plain object is hashed and printed by its address, which differs from run to run, and tells nothing."""
+    for kind in [cast(Any, value) for value in names.values() if isinstance(value, type)]:
+        if kind.__module__ != "my_raft":
+            continue
+        if kind.__repr__ is object.__repr__:
+            kind.__repr__ = with_fields
+        if kind.__hash__ is object.__hash__:
+            kind.__hash__ = lambda self: numbers.setdefault(id(self), (len(numbers), self))[0]
+            hide_addresses(dict(vars(kind)), numbers)
 
 
 class Running:
@@ -73,7 +82,7 @@ class Running:
         self.is_started = False
         self.names = vars(self.modules["my_raft"])
         exec(program, self.names)
-        number_objects(self.names, {})
+        hide_addresses(self.names, {})
         kind = self.names.get("Raft")
         if not isinstance(kind, type) or not issubclass(kind, raft.Server):
             raise Misuse("class")

@@ -9,7 +9,7 @@ import { foreign, isIndex, quoted } from "../values.js";
 /** @import { Anything, Create, Run, Simulation, Verdict } from "../types.js" */
 /** @import { Fact, Film, Wrong } from "../../types.js" */
 
-/** @typedef {(text: string) => string} Call `call` in bridge.py */
+/** @typedef {(text: string) => string | undefined} Call `call` in bridge.py */
 
 const ON_DISK = tr('It lists the variables that survive a crash by their names in quotes, such as `["commitIndex"]`.');
 const CONSTANTS = new Map([
@@ -55,7 +55,9 @@ class Bridge {
    * @param {(event: Anything[]) => void} [hear]
    */
   do(job, hear = () => {}) {
-    const [events, result, error] = JSON.parse(this.#call(JSON.stringify(job)));
+    const answer = this.#call(JSON.stringify(job));
+    if (!answer) throw new Fault(tr("Python has run out of stack. Is a value nested thousands of times?"), { sign: "Broken" });
+    const [events, result, error] = JSON.parse(answer);
     const faults = [];
     for (const event of events) {
       try {
