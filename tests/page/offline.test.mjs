@@ -285,13 +285,14 @@ test("each language has a manifest that Chromium accepts, with icons of the size
   }
 });
 
-test("Python is stored once it is used, and then works without a network", async () => {
-  const { page, host } = await visitor();
-  await open(page, `${host.url}?write=all-python`);
-  await result(page);
-  await page.locator(".servers.there").waitFor();
-  await settle(page);
-  host.isDown = true;
-  await page.reload();
-  assert.equal((await result(page)).message, "No server ever asks for votes");
-});
+if (IS_WHOLE)
+  test("Python is stored once it is used, and then works without a network", async () => {
+    const { page, host } = await visitor();
+    await open(page, `${host.url}?write=all-python`);
+    await result(page);
+    await page.locator(".servers.there").waitFor();
+    await settle(page);
+    host.isDown = true;
+    await page.reload();
+    assert.equal((await result(page)).message, "No server ever asks for votes");
+  });

@@ -261,7 +261,9 @@ def described(error: BaseException) -> dict[str, Any]:
     message = " ".join(line.strip() for line in words if not line.startswith(" "))
     # At the top level, they would be all names of the file.
     variables = frames[0][0].f_locals if frames and frames[0][0].f_code.co_flags & inspect.CO_NEWLOCALS else {}
-    facts = [[name, reprlib.Repr(maxother=200).repr(value)] for name, value in variables.items() if name not in GIVEN]
+    short = reprlib.Repr()
+    short.maxother = 200
+    facts = [[name, short.repr(value)] for name, value in variables.items() if name not in GIVEN]
     return {"message": message, "lines": lines, "facts": facts}
 
 
