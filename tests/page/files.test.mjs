@@ -34,6 +34,7 @@ test("contradicting logs are reported with their line", async () => {
   const { page, errors } = await open("?seed=1&paused");
   const lines = ["state S1 S3 term 5 log 1 1 3", "state S2 term 5 log 1 2 3", "elect S1 term 6", "request set x 1"];
   await drop(page, Buffer.from(["servers 3", ...lines, "until all commit 4", "expect no violation"].join("\n")));
+  await holds(page, (state) => state.servers.length === 3);
   await control(page, "play").click();
   await holds(page, (state) => state.scenario.over);
   const { scenario, violations } = await state(page);
