@@ -21,7 +21,7 @@ const BLOCKS = ["Block", "ForStatement", "SwitchBody", "CatchClause"];
 const LOOPS = ["ForStatement", "WhileStatement", "DoStatement"];
 const CHANGING_METHODS = /^\.(push|pop|splice|shift|unshift|add|set|delete|clear)$/;
 
-const NO_TIMERS = tr(
+export const NO_TIMERS = tr(
   "Time is simulated. You have two timers: `onHeartbeat` runs on the leader every 100 ms, and `onElectionTimeout` after `restartElectionTimer()`.",
 );
 const NO_WAITING = tr(

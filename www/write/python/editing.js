@@ -1,5 +1,5 @@
 // What the editor does for Python: it colors, indents, underlines what can't work, and completes.
-import { APPEND_ENTRIES, fieldsOf, offered, REQUEST_VOTE } from "../completion.js";
+import { APPEND_ENTRIES, APPENDED, ENTRY, fieldsOf, offered, REQUEST_VOTE, VOTE } from "../completion.js";
 import { tr } from "../../tr.js";
 import { autocompletion, EditorState, indentService, indentUnit, syntaxTree } from "../libraries.js";
 import { underlining } from "../marks.js";
@@ -14,13 +14,14 @@ const OF_SERVER = [
   { label: "send", detail: "(peer, request)" },
   { label: "restart_election_timer", detail: "()" },
 ];
+const namesOf = (/** @type {Completion[]} */ fields) => fields.map(({ label }) => inPython(label));
 /** @type {Record<string, string[]>} The fields of the classes in lab/adapters/raft.py. */
 const CLASSES = {
-  RequestVote: REQUEST_VOTE.map(({ label }) => inPython(label)),
-  RequestVoteReply: ["term", "vote_granted"],
-  AppendEntries: APPEND_ENTRIES.map(({ label }) => inPython(label)),
-  AppendEntriesReply: ["term", "success"],
-  Entry: ["term", "command"],
+  RequestVote: namesOf(REQUEST_VOTE),
+  RequestVoteReply: namesOf(VOTE),
+  AppendEntries: namesOf(APPEND_ENTRIES),
+  AppendEntriesReply: namesOf(APPENDED),
+  Entry: namesOf(ENTRY),
 };
 const GLOBALS = [
   ...Object.entries(CLASSES).map(([label, fields]) => ({ label, detail: `(${fields.join(", ")})` })),

@@ -1,6 +1,7 @@
 // What a parser can tell about a file in Python: the methods and attributes of its server, its slips, and what can't work in the
 // sandbox. The parser refuses some valid Python, so only CPython reports syntax errors.
 import { tr } from "../../tr.js";
+import { NO_TIMERS } from "../syntax.js";
 import { pythonLanguage } from "./grammar.js";
 import { MODULES } from "./modules.js";
 import { inPython } from "./names.js";
@@ -11,9 +12,6 @@ const CHANGING_METHODS = /^\.(append|extend|insert|pop|remove|clear|add|update|d
 /** Names on the left of `=` may stand in these. */
 const GROUPS = ["TupleExpression", "ArrayExpression", "ParenthesizedExpression"];
 
-const NO_TIMERS = tr(
-  "Time is simulated. You have two timers: `onHeartbeat` runs on the leader every 100 ms, and `onElectionTimeout` after `restartElectionTimer()`.",
-);
 const NO_WAITING = tr(
   "Each method must return at once, so it can't be `async` or wait. `send` returns nothing: the reply comes later, to `onVote` or `onAppended`.",
 );
