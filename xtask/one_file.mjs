@@ -33,7 +33,7 @@ export async function oneFile(dist, files, modules, url) {
       "files.js": 'export * from "./one-file.js";',
       "playground.js": `export default () => { ${program.code}; return program; };`,
       ...Object.fromEntries(WRITE_FOLDERS.map((folder) => [`${folder}/files.js`, withData(folder)])),
-      // Python would make the file four times as large.
+      // Python is larger than all the rest of the file.
       ...Object.fromEntries(WRITE_FOLDERS.map((folder) => [`${folder}/python.js`, ""])),
     },
   });
