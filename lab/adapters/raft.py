@@ -100,6 +100,29 @@ class Server:
 # ── How the page and the terminal read your values ──
 
 STATES = ("follower", "candidate", "leader")
+VARIABLES = ("current_term", "voted_for", "log", "state", "commit_index")
+
+
+def flaw_of(server: Server) -> tuple[str, str] | None:
+    """What keeps a new server from starting: a key of `FLAWS`, and the name or the value."""
+    for name in VARIABLES:
+        if not hasattr(server, name):
+            return "variable", name
+    if not isinstance(server.on_disk, (list, tuple, set, frozenset)):
+        return "onDisk", repr(server.on_disk)
+    for name in server.on_disk:
+        if not isinstance(name, str) or not hasattr(server, name):
+            return "onDiskName", repr(name)
+    return None
+
+
+def restore(server: Any, disk: dict[str, Any]) -> None:
+    for name, value in disk.items():
+        if name == "log":
+            # Other attributes may refer to this list.
+            server.log[:] = value
+        else:
+            setattr(server, name, value)
 
 
 def fields_of(value: Any) -> dict[str, Any]:
@@ -161,6 +184,11 @@ NOT_LEADER, NO_SUCH_KEY, OTHER_VALUE = 11, 20, 22
 RPCS = {
     "on_request_vote": ("RequestVote", "vote_granted", "term candidate_id last_log_index last_log_term"),
     "on_append_entries": ("AppendEntries", "success", "term leader_id prev_log_index prev_log_term leader_commit"),
+}
+FLAWS = {
+    "variable": "`__init__` must set `self.{}`.",
+    "onDisk": "`on_disk` must be a list of names, but it is {}.",
+    "onDiskName": "`on_disk` has {}, which names no attribute of the server.",
 }
 PRE_VOTE = re.compile("pre[_-]?(vote|elect)|^(on_|is_?)?(pre|trial|probe|dry_?run)$", re.IGNORECASE)
 
@@ -234,20 +262,9 @@ class Process:
         if not isinstance(kind, type) or not issubclass(kind, Server):
             raise Misuse("The file needs a class `Raft(Server)`.")
         self.method, self.raft = vars(kind).get("__init__"), kind()
-        for name in ("current_term", "voted_for", "log", "state", "commit_index"):
-            if not hasattr(self.raft, name):
-                raise Misuse(f"`__init__` must set `self.{name}`.")
-        names = self.raft.on_disk
-        require(isinstance(names, (list, tuple, set, frozenset)), "`on_disk`", "a list of names", names)
-        for name in names:
-            if not isinstance(name, str) or not hasattr(self.raft, name):
-                raise Misuse(f"`on_disk` has {name!r}, which names no attribute of the server.")
-        for name, value in (unpack(self.disk) if self.disk else {}).items():
-            if name == "log":
-                # Other attributes may refer to this list.
-                self.raft.log[:] = value
-            else:
-                setattr(self.raft, name, value)
+        if flaw := flaw_of(self.raft):
+            raise Misuse(FLAWS[flaw[0]].format(flaw[1]))
+        restore(self.raft, unpack(self.disk) if self.disk else {})
         self.restart_timer()
         self.finish({"event": "start"})
 

@@ -189,17 +189,17 @@ test("nothing but on_disk survives a crash, and servers share nothing", () => {
 test("a run repeats exactly, with random, the time, uuid, and sets of texts and of objects", () => {
   const text = changed(
     ...atTop(
-      "import logging, random, time, uuid\nclass Box:\n    def __init__(self, n): self.n = n\nlogging.getLogger('a').addHandler(logging.StreamHandler())",
+      "import dataclasses, logging, random, time, uuid\n@dataclasses.dataclass\nclass Boxes:\n  class Box:\n    def __init__(self, n): self.n = n\nlogging.getLogger('a').addHandler(logging.StreamHandler())",
     ),
     ...inTimeout(
-      "print(random.random(), time.time(), uuid.uuid4(), {*'abcdef'}, [box.n for box in {Box(n) for n in range(9)}])",
+      "print(random.random(), time.time(), uuid.uuid4(), {*'abcdef'}, {Boxes.Box(n) for n in range(9)})",
       "logging.getLogger('a').warning('once')",
     ),
   );
   const first = printedBy(text);
   judge(TYPED, { film: CRASH });
   assert.deepEqual(printedBy(text), first);
-  assert.match(first.slice(0, 3).join("\n"), /^S\d 0\.\d+ 0\.\d+ [\da-f-]{36} .*\nS\d once(\nS\d 0|$)/);
+  assert.match(first.slice(0, 3).join("\n"), /^S\d 0\.\d+ 0\.\d+ [\da-f-]{36} .* \{Box\(n=0\), .*\nS\d once(\nS\d 0|$)/);
 });
 
 test("a change inside an entry is seen", () => {

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import _json
 import copy
 import dataclasses
 import functools
+import gc
 import inspect
 import io
 import json
@@ -16,14 +18,13 @@ import sys
 import time
 import traceback
 import types
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Any, NoReturn, cast
 
 import raft
 from copies import ATOMS, by_peer, copy_of, entry_for_judge, is_constant, keep, kept, message_for_judge, plain, revived
 
 FILE = "my_raft.py"
-WATCHED = ("current_term", "voted_for", "log", "state", "commit_index")
 # A result shows these parameters anyway.
 GIVEN = ("self", "peer", "args", "reply", "command")
 # In one call. The judge refuses far fewer messages. Prints get half, so they can't keep a message from being sent.
@@ -54,16 +55,16 @@ def with_fields(value: object) -> str:
     return f"{type(value).__name__}({', '.join(f'{name}={item!r}' for name, item in raft.fields_of(value).items())})"
 
 
-def hide_addresses(names: dict[str, Any], numbers: dict[int, tuple[int, object]]) -> None:
+def hide_addresses(names: Mapping[str, Any], numbers: dict[int, tuple[int, object]], outer: str = "") -> None:
     """A plain object is hashed and printed by its address, which differs from run to run, and tells nothing."""
     for kind in [cast(Any, value) for value in names.values() if isinstance(value, type)]:
-        if kind.__module__ != "my_raft":
+        if kind.__module__ != "my_raft" or not kind.__qualname__.startswith(outer):
             continue
         if kind.__repr__ is object.__repr__:
             kind.__repr__ = with_fields
         if kind.__hash__ is object.__hash__:
             kind.__hash__ = lambda self: numbers.setdefault(id(self), (len(numbers), self))[0]
-            hide_addresses(dict(vars(kind)), numbers)
+        hide_addresses(vars(kind), numbers, f"{kind.__qualname__}.")
 
 
 class Running:
@@ -87,7 +88,9 @@ class Running:
         if not isinstance(kind, type) or not issubclass(kind, raft.Server):
             raise Misuse("class")
         self.server: Any = kind()
-        names = self.names_on_disk()
+        if flaw := raft.flaw_of(self.server):
+            raise Misuse(*flaw)
+        names = sorted(self.server.on_disk)
         self.on_disk, self.has_log_on_disk = [name for name in names if name != "log"], "log" in names
         self.is_started = True
         # The log after the latest call, and the fields of each entry, which are compared much faster than objects.
@@ -99,24 +102,6 @@ class Running:
         self.old_rows: list[Any] = []
         self.saved: object = None
         self.texts: dict[str, str] = {}
-
-    def names_on_disk(self) -> list[str]:
-        names = self.server.on_disk
-        if not isinstance(names, (list, tuple, set, frozenset)):
-            raise Misuse("onDisk", repr(names))
-        for name in WATCHED:
-            if not hasattr(self.server, name):
-                raise Misuse("variable", name)
-        for name in names:
-            if not isinstance(name, str) or not hasattr(self.server, name):
-                raise Misuse("onDiskName", repr(name))
-        return sorted(names)
-
-    def restore(self, saved: dict[str, Any], log: list[Any] | None) -> None:
-        for name, value in saved.items():
-            setattr(self.server, name, value)
-        if log is not None:
-            self.server.log[:] = log
 
     def send(self, peer: Any, request: Any) -> None:
         if not self.is_started:
@@ -161,11 +146,13 @@ class Running:
         if self.has_other_entries() or self.rows != self.old_rows:
             self.tell_log()
         values = server.current_term, server.voted_for, server.commit_index, server.state
+        if values != self.values:
+            self.values = values
+            events.append(["values", *map(plain, (*values[:3], raft.state_named(server.state, self.names)))])
         progress = getattr(server, "next_index", None), getattr(server, "match_index", None)
-        if values != self.values or progress != self.progress:
-            self.values, self.progress = values, tuple(map(copy.copy, progress))
-            state = raft.state_named(server.state, self.names)
-            events.append(["values", *map(plain, (*values[:3], state)), *map(by_peer, progress)])
+        if progress != self.progress:
+            self.progress = tuple(map(copy.copy, progress))
+            events.append(["progress", *map(by_peer, progress)])
         saved = {name: getattr(server, name) for name in self.on_disk}
         if saved != self.saved:
             # Only a pickle shows a change deep inside a value.
@@ -179,7 +166,7 @@ class Running:
     def tell_texts(self) -> None:
         """For the tab Variables."""
         known = self.texts
-        variables = {name: getattr(self.server, name) for name in WATCHED} | raft.fields_of(self.server)
+        variables = {name: getattr(self.server, name) for name in raft.VARIABLES} | raft.fields_of(self.server)
         self.texts = {
             name: known["log"] if name == "log" and name in known else repr(value)
             for name, value in variables.items()
@@ -202,6 +189,7 @@ def begin(is_film: bool) -> None:
     is_filming = is_film
     kept.clear()
     servers.clear()
+    gc.collect()
 
 
 def start(me: int, peers: list[int], seed: int) -> dict[str, Any]:
@@ -212,7 +200,7 @@ def start(me: int, peers: list[int], seed: int) -> dict[str, Any]:
 
 
 def restore(me: int, saved: int, log: list[int] | None) -> None:
-    servers[me].restore(revived(saved), None if log is None else revived(log))
+    raft.restore(servers[me].server, revived(saved) | ({} if log is None else {"log": revived(log)}))
     servers[me].tell_changes()
 
 
@@ -236,7 +224,9 @@ def write(value: Any) -> str:
 
 
 JOBS: dict[str, Callable[..., Any]] = {job.__name__: job for job in (load, begin, start, restore, run, write)}
-decode, encode = json.JSONDecoder().raw_decode, json.JSONEncoder(check_circular=False, separators=(",", ":")).encode
+decode = json.JSONDecoder().raw_decode
+# `json.dumps` would make this again for each call.
+encode = _json.make_encoder(None, repr, _json.encode_basestring_ascii, None, ":", ",", False, False, True)
 
 
 def call(text: str) -> str:
@@ -244,9 +234,9 @@ def call(text: str) -> str:
     name, *values = decode(text)[0]
     events.clear()
     try:
-        return encode([events, JOBS[name](*values)])
+        return "".join(encode([events, JOBS[name](*values)], 0))
     except BaseException as error:
-        return encode([events, None, described(error)])
+        return json.dumps([events, None, described(error)])
 
 
 def described(error: BaseException) -> dict[str, Any]:
@@ -282,3 +272,6 @@ vars(dataclasses)["exec"] = lambda source, *scopes: exec(compiled(source), *scop
 time.sleep = refuse_sleep  # type: ignore[assignment]
 sys.stdout = sys.stderr = Output()
 sys.setrecursionlimit(MAX_DEPTH)
+# It is faster to collect the garbage once before each run, and never to look at what is there by now.
+gc.freeze()
+gc.set_threshold(1_000_000)

@@ -9,16 +9,18 @@ from __future__ import annotations
 import copy
 import pickle
 import sys
-from typing import Any
+from typing import Any, cast
 
 from raft import Command, Entry, fields_of
 
 ATOMS = {int, bool, str, type(None)}
+CONSTANTS = {*ATOMS, Command}
 # The yes or no of a reply counts as it would in an `if`.
 ANSWERS = ("success", "vote_granted")
 
-# Pickles, or what is much faster: an entry that can't change, or a flat message's module, class, fields and entries.
-kept: list[bytes | Entry | tuple[str, str, dict[str, Any], Any]] = []
+# A pickle, or what is much faster: an entry that can't change, or a flat object's module, class, fields and entries.
+Stored = bytes | Entry | tuple[str, str, dict[str, Any], list[Any] | None]
+kept: list[Stored] = []
 
 
 def plain(value: Any) -> Any:
@@ -32,22 +34,40 @@ def is_constant(entry: Any) -> bool:
     )
 
 
+def is_simple(kind: Any) -> bool:
+    """Whether another server has a class of this name, whose objects are nothing but their `__dict__`."""
+    is_plain = kind is not object and kind.__new__ is object.__new__ and not hasattr(kind, "__slots__")
+    return is_plain and "." not in kind.__qualname__
+
+
+def stored(value: Any) -> Stored:
+    if is_constant(value):
+        return cast(Entry, value)
+    kind = type(value)
+    if is_simple(kind) and CONSTANTS.issuperset(map(type, value.__dict__.values())):
+        return kind.__module__, kind.__name__, value.__dict__.copy(), None
+    return pickle.dumps(value)
+
+
+def restored(value: Stored) -> Any:
+    if type(value) is not tuple:
+        return pickle.loads(value) if type(value) is bytes else value
+    module, name, fields, entries = value
+    made: Any = object.__new__(getattr(sys.modules[module], name))
+    made.__dict__.update(fields if entries is None else {**fields, "entries": [*map(restored, entries)]})
+    return made
+
+
 def keep(value: Any) -> int:
-    kept.append(value if is_constant(value) else pickle.dumps(value))
+    kept.append(stored(value))
     return len(kept) - 1
 
 
 def revived(value: Any) -> Any:
     """A value from the judge: a position in `kept`, a command, or a list of those."""
-    if type(value) is not int:
-        return Command(**value) if type(value) is dict else [*map(revived, value)]
-    stored = kept[value]
-    if type(stored) is not tuple:
-        return pickle.loads(stored) if type(stored) is bytes else stored
-    module, name, fields, entries = stored
-    message: Any = object.__new__(getattr(sys.modules[module], name))
-    message.__dict__.update(fields if entries is None else {**fields, "entries": entries[:]})
-    return message
+    if type(value) is int:
+        return restored(kept[value])
+    return Command(**value) if type(value) is dict else [*map(revived, value)]
 
 
 def entry_for_judge(entry: Any) -> dict[str, Any]:
@@ -62,8 +82,8 @@ def entry_for_judge(entry: Any) -> dict[str, Any]:
 
 
 def message_for_judge(message: Any) -> dict[str, Any]:
-    kind: Any = type(message)
-    is_flat = kind.__new__ is object.__new__ and not hasattr(kind, "__slots__") and "." not in kind.__qualname__
+    kind = type(message)
+    is_flat = is_simple(kind)
     fields = {**(message.__dict__ if is_flat else fields_of(message))}
     view = {**fields, "$": len(kept)}
     entries = fields.pop("entries") if isinstance(fields.get("entries"), (list, tuple)) else None
@@ -71,14 +91,15 @@ def message_for_judge(message: Any) -> dict[str, Any]:
         is_flat = False
         view.update({name: bool(value) if name in ANSWERS else plain(value) for name, value in fields.items()})
     if entries is not None:
-        is_flat = is_flat and type(entries) is list and all(map(is_constant, entries))
-        view["entries"], entries = [*map(entry_for_judge, entries)], entries[:]
+        # One pickle for all entries is faster than one for each.
+        is_flat = is_flat and type(entries) is list and (not entries or is_simple(type(entries[0])))
+        view["entries"], entries = [*map(entry_for_judge, entries)], [*map(stored, entries)] if is_flat else None
     kept.append((kind.__module__, kind.__name__, fields, entries) if is_flat else pickle.dumps(message))
     return view
 
 
 def copy_of(row: Any) -> Any:
-    is_flat = type(row) is dict and {*map(type, row.values())} <= ATOMS | {Command}
+    is_flat = type(row) is dict and CONSTANTS.issuperset(map(type, row.values()))
     return row.copy() if is_flat else copy.deepcopy(row)
 
 

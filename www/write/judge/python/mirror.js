@@ -120,8 +120,8 @@ const mirrorsOn = (bridge) => (me, peers, send, restartElectionTimer, console) =
   let printed = "";
   /** @type {Record<string, (...values: Anything[]) => void>} */
   const events = {
-    values: (currentTerm, votedFor, commitIndex, state, nextIndex, matchIndex) =>
-      Object.assign(code, { currentTerm, votedFor, commitIndex, state, nextIndex, matchIndex }),
+    values: (currentTerm, votedFor, commitIndex, state) => Object.assign(code, { currentTerm, votedFor, commitIndex, state }),
+    progress: (nextIndex, matchIndex) => Object.assign(code, { nextIndex, matchIndex }),
     saved: (saved) => (code.saved = saved),
     log: (at, entries) => code.log.splice(at, Infinity, ...entries),
     texts: (texts) => code.texts.push(...texts),
