@@ -37,7 +37,25 @@ const UNSUPPORTED = new Map([
   ...["import", "export", "require"].map((word) => /** @type {const} */ ([word, NO_MODULES])),
 ]);
 
-export class Outline {
+/** The text of a file, in any language. */
+export class Source {
+  /** @param {string} text */
+  constructor(text) {
+    this.text = text;
+  }
+
+  /** @param {number} position */
+  lineAt(position) {
+    return this.text.slice(0, position).split("\n").length;
+  }
+
+  /** @param {{ from: number, to: number } | null | undefined} node */
+  textOf(node) {
+    return node ? this.text.slice(node.from, node.to) : "";
+  }
+}
+
+export class Outline extends Source {
   /** @type {Declaration[]} */
   declarations = [];
   /** @type {number[]} The lines in which loops begin. */
@@ -46,11 +64,10 @@ export class Outline {
   unsupported = [];
   /** @type {SyntaxNode[]} */
   #brackets = [];
-  #text;
 
   /** @param {string} text @param {Tree} [tree] */
   constructor(text, tree = parser.parse(text)) {
-    this.#text = text;
+    super(text);
     /** @type {SyntaxNode[]} */
     const uses = [];
     tree.iterate({
@@ -115,7 +132,7 @@ export class Outline {
       return tr(
         `⟦Line ${found.line}⟧ declares a second \`${found.name}\`, which hides the server's. To change that one, leave out \`${found.keyword}\`.`,
       );
-    const lines = this.#text.split("\n");
+    const lines = this.text.split("\n");
     const sorting = variable === "commitIndex" ? own.filter((line) => /^[^/]*\.(sort|toSorted)\(\)/.test(lines[line - 1])) : [];
     return sorting.length
       ? tr(`⟦Line ${sorting[0]}⟧ sorts numbers as texts, so 10 comes before 9. Use \`sort((a, b) => a - b)\`.`)
@@ -141,16 +158,6 @@ export class Outline {
       else return told(last && last.name !== "{" ? last : node);
     }
     return open.length ? told(open[open.length - 1]) : undefined;
-  }
-
-  /** @param {number} position */
-  lineAt(position) {
-    return this.#text.slice(0, position).split("\n").length;
-  }
-
-  /** @param {{ from: number, to: number }} node */
-  textOf({ from, to }) {
-    return this.#text.slice(from, to);
   }
 
   /** @param {SyntaxNode} node */

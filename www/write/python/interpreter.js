@@ -1,17 +1,11 @@
 // Downloads Python for the sandbox, and shows how far that is.
 import { make } from "../dom.js";
+import { fetched } from "../sandbox.js";
 import { tr } from "../../tr.js";
 /** @import { Interpreter } from "../types.js" */
 
 /** About the size of the WebAssembly. A server that compresses tells only the size after that. */
 export const BYTES = 12_500_000;
-
-/** @param {URL} address */
-async function fetched(address) {
-  const answer = await fetch(address);
-  if (!answer.ok) throw new Error(`${answer.url}: ${answer.status} ${answer.statusText}`);
-  return answer;
-}
 
 /** @param {URL[]} scripts @param {URL} wasm @returns {Interpreter} */
 export function interpreterOf(scripts, wasm) {

@@ -1,7 +1,7 @@
 // What a parser can tell about a file in Python: the methods and attributes of its server, its slips, and what can't work in the
 // sandbox. The parser refuses some valid Python, so only CPython reports syntax errors.
 import { tr } from "../../tr.js";
-import { NO_TIMERS } from "../syntax.js";
+import { NO_TIMERS, Source } from "../syntax.js";
 import { pythonLanguage } from "./grammar.js";
 import { MODULES } from "./modules.js";
 import { inPython } from "./names.js";
@@ -55,7 +55,7 @@ function isAlike(...names) {
 }
 
 /** @implements {FileOutline} */
-export class PythonOutline {
+export class PythonOutline extends Source {
   /** @type {Map<string, Named & { parameters?: string }>} The methods and attributes of the server. */
   members = new Map();
   /** @type {{ name: string, line: number, scope: SyntaxNode | null, isSet: boolean }[]} Each use of a name without a dot before it. */
@@ -66,11 +66,10 @@ export class PythonOutline {
   #loops = { WhileStatement: [], ForStatement: [] };
   /** @type {SyntaxNode[]} */
   #divisions = [];
-  #text;
 
   /** @param {string} text @param {Tree} [tree] */
   constructor(text, tree = pythonLanguage.parser.parse(text)) {
-    this.#text = text;
+    super(text);
     tree.iterate({
       enter: ({ node }) => {
         if (node.name === "ImportStatement") this.#import(node);
@@ -99,16 +98,6 @@ export class PythonOutline {
     return this.#withoutSelf(wrong, variable) ?? this.#misspelled() ?? this.#enumAsText() ?? this.#fraction(wrong);
   }
 
-  /** @param {number} position */
-  lineAt(position) {
-    return this.#text.slice(0, position).split("\n").length;
-  }
-
-  /** @param {{ from: number, to: number } | null | undefined} node */
-  textOf(node) {
-    return node ? this.#text.slice(node.from, node.to) : "";
-  }
-
   /**
    * A local variable with the name of an attribute, which nothing reads or which the result is about.
    *
@@ -133,16 +122,16 @@ export class PythonOutline {
   #misspelled() {
     const attributes = [...this.members.values()].filter(({ body }) => !body);
     for (const { name, line, changedIn } of attributes) {
-      const isOnlySet = changedIn.includes(line) && this.#text.split(RegExp(`\\.${name}\\b`)).length - 1 === changedIn.length;
+      const isOnlySet = changedIn.includes(line) && this.text.split(RegExp(`\\.${name}\\b`)).length - 1 === changedIn.length;
       const meant = isOnlySet && attributes.find((other) => other.name !== name && isAlike(other.name, name));
       if (meant) return tr(`⟦Line ${line}⟧ sets \`⟪self.${name}⟫\`, which nothing reads. Did you mean \`⟪self.${meant.name}⟫\`?`);
     }
   }
 
   #enumAsText() {
-    const [, kind] = this.#text.match(/self\.state\b.*= *(\w+)\.\w+/) ?? [];
-    const isPlain = RegExp(`^class ${kind}\\((enum\\.)?(Int)?Enum\\)`, "m").test(this.#text);
-    const at = isPlain ? this.#text.search(/^[^#\n]*self\.state *(==|!=|(not )?in *[([{]) *["']/m) : -1;
+    const [, kind] = this.text.match(/self\.state\b.*= *(\w+)\.\w+/) ?? [];
+    const isPlain = RegExp(`^class ${kind}\\((enum\\.)?(Int)?Enum\\)`, "m").test(this.text);
+    const at = isPlain ? this.text.search(/^[^#\n]*self\.state *(==|!=|(not )?in *[([{]) *["']/m) : -1;
     return at < 0
       ? undefined
       : tr(`⟦Line ${this.lineAt(at)}⟧ compares \`self.state\` with a text, but no member of \`⟪${kind}⟫\` equals one.`);
@@ -182,7 +171,7 @@ export class PythonOutline {
 
   /** @param {SyntaxNode} node */
   #define(node) {
-    if (!isInServer(node, this.#text) || around(node, "FunctionDefinition")) return;
+    if (!isInServer(node, this.text) || around(node, "FunctionDefinition")) return;
     const [name, body] = [this.textOf(node.getChild("VariableName")), node.getChild("Body")];
     const isEmpty = !body?.getChildren("Statement").some((statement) => !/^(pass$|\.\.\.$|["'])/.test(this.textOf(statement)));
     const isProperty = /^@property\b/.test(this.textOf(node.prevSibling));
@@ -203,7 +192,7 @@ export class PythonOutline {
   #member(node) {
     const text = this.textOf(node);
     this.#refuse(text, node);
-    if (!/^self\.\w+$/.test(text) || !isInServer(node, this.#text)) return;
+    if (!/^self\.\w+$/.test(text) || !isInServer(node, this.text)) return;
     let whole = node;
     while (whole.parent?.name === "MemberExpression" && whole.parent.from === node.from) whole = whole.parent;
     const isFilled = whole.parent?.name === "CallExpression" && CHANGING_METHODS.test(this.textOf({ from: node.to, to: whole.to }));
@@ -216,7 +205,7 @@ export class PythonOutline {
     if (name === "open" && node.parent?.name === "CallExpression") this.#refuse(name, node);
     // The name of an argument, as in `f(term=1)`, is no variable.
     if (node.parent?.name === "ArgList" && node.nextSibling?.name === "AssignOp") return;
-    if (isSet && !scope && isInServer(node, this.#text)) this.#attribute(name, node);
+    if (isSet && !scope && isInServer(node, this.text)) this.#attribute(name, node);
     else this.uses.push({ name, line: this.lineAt(node.from), scope, isSet });
   }
 }
