@@ -44,6 +44,8 @@ function onAppended(peer, args, reply) {
 }
 `;
 
+const peersIn = (/** @type {{ peer: number }[]} */ replies) => new Set(replies.map(({ peer }) => peer)).size;
+
 /** @type {Mistake[]} Only what a run shows whatever the code looks like. */
 const MISTAKES = [
   {
@@ -52,6 +54,11 @@ const MISTAKES = [
     reply: tr(
       "In this term, the leader has got a yes to a request of an earlier one. Its log has changed since, so that yes confirms nothing. Compare `args.term` with `currentTerm`.",
     ),
+  },
+  {
+    sign: /CommittedWithoutMajority/,
+    when: ({ heard, after }) => 2 <= peersIn(heard.filter(({ reply, lastIndex }) => reply.success && after.commitIndex <= lastIndex)),
+    reply: tr("The leader's log may have grown since it sent this request. The reply confirms only what was in `args`."),
   },
   {
     sign: /Thrown|Misuse/,
@@ -76,6 +83,16 @@ const MISTAKES = [
         ({ peer, reply }, at) => reply.voteGranted && heard.slice(0, at).some((other) => other.peer === peer && other.reply.voteGranted),
       ),
     reply: tr("The network has delivered one server's yes twice in this election. Count the voters, not the replies."),
+  },
+  {
+    sign: /LedWithoutMajority/,
+    when: ({ heard }) => 2 <= peersIn(heard) && heard.some(({ reply }) => reply.voteGranted === false),
+    reply: tr("In this election, the candidate has got a no. Does it count that, too? Look at `reply.voteGranted`."),
+  },
+  {
+    sign: /LedWithoutMajority/,
+    when: ({ after }) => 1 < after.currentTerm,
+    reply: tr("Does the candidate still count the voters of an earlier election? Each election begins with only its own vote."),
   },
   {
     sign: /RefusedVote$/,

@@ -37,13 +37,13 @@ export const MISTAKES = [
     [/starts an election, but stays in term/, "        self.current_term += 1\n", ""],
     [/doesn't vote for itself/, "        self.voted_for = self.me\n", ""],
     [/none becomes a candidate[^]*Begin with on_election_timeout/, '        self.state = "candidate"\n', ""],
-    [/leader of term \d+ without a majority/, "self.votes = {self.me}", "self.votes.add(self.me)"],
+    [/voters of an earlier election/, "self.votes = {self.me}", "self.votes.add(self.me)"],
   ],
   [
-    [/leader of term \d+ without a majority/, " or not reply.vote_granted", ""],
+    [/has got a no.*reply.vote_granted/, " or not reply.vote_granted", ""],
     [/Compare args.term with current_term/, '"candidate" or args.term != self.current_term', '"candidate"'],
     [/Count the voters/, ...COUNTING("self.votes = [self.me]", "self.votes.append(peer)")],
-    [/It has 2 of the 3 votes/, "self.is_majority(len(self.votes))", "len(self.votes) >= len(self.peers) // 2"],
+    [/without a majority\nIt has 2 of the 3 votes/, "self.is_majority(len(self.votes))", "len(self.votes) >= len(self.peers) // 2"],
   ],
   [
     [/timer for a deposed leader/, "if term < self.current_term:", "if False:"],
@@ -67,13 +67,13 @@ export const MISTAKES = [
     [/^Line 102: IndexError.*\n.*nothing at its index yet/, "if index < len(self.log) and ", "if "],
   ],
   [
-    [/commits entry \d+ without a majority/, CONFIRMED, "last = self.last_index()"],
+    [/confirms only what was in args/, CONFIRMED, "last = self.last_index()"],
     [/next_index has fallen below 1/, `= ${REFUSED}`, "-= 1"],
     [/next_index is beyond the log/, CONFIRMED, "last = self.next_index[peer]"],
     [/refuses prev_log_index=\d+ again and again/, `self.next_index[peer] = ${REFUSED}`, "pass"],
   ],
   [
-    [/commits entry \d+ without a majority/, " and self.is_majority(others + 1)", ""],
+    [/commits entry \d+ without a majority\nAs far as/, " and self.is_majority(others + 1)", ""],
     [/The leader has the entry, too/, "others + 1", "others"],
     [/the most famous trap/, "self.log[n].term == self.current_term and ", ""],
   ],
