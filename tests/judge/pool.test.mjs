@@ -27,6 +27,22 @@ test("the first failure is that of the lowest seed, although another worker find
   assert.deepEqual([seed, wrong.at, wrong.headline], [alone.runs + 1, alone.wrong.at, alone.wrong.headline]);
 });
 
+test("a verdict is told before its picture, as soon as the earlier seeds have passed", async () => {
+  const [heard, wrong] = [[], { headline: "Wrong" }];
+  let pass, draw;
+  const fail = (hear) => {
+    hear({ wrong });
+    assert.deepEqual(heard, []);
+    pass({});
+    return new Promise((resolve) => (draw = resolve));
+  };
+  const twin = () => ({ do: async ({ check }, hear) => (check.runs ? fail(hear) : {}) });
+  const sandbox = { twin, dismiss() {}, do: () => new Promise((resolve) => (pass = resolve)) };
+  const hear = (news) => heard.push(news) && draw({ wrong });
+  assert.equal((await inParallel(sandbox, { runs: 20 }, hear, 2)).seed, 2);
+  assert.deepEqual(heard, [{ wrong }]);
+});
+
 test("stopping the first sandbox removes the others, even if the runs have no end", async () => {
   const removed = new Set();
   const twin = () => {

@@ -6,6 +6,8 @@
 const MAX_WORKERS = 8;
 /** A worker takes this many seeds at a time, so that none waits long for the others. */
 const BATCH = 10;
+/** Most mistakes show in the first runs. A worker takes these one by one, so that all cores look there. */
+const FIRST_RUNS = 20;
 
 /** The last news of several checks that have passed, as if they were one. @param {News[]} all @returns {News} */
 export function merged(all) {
@@ -34,26 +36,37 @@ export async function inParallel(sandbox, check, hear, cores = navigator.hardwar
   const dismiss = (/** @type {Iterable<Sandbox>} */ some) => {
     for (const twin of some) if (twins.delete(twin)) sandbox.dismiss(twin);
   };
-  /** @type {{ seed: number, worker: Sandbox, last?: News | null }[]} Each with the seed that it is at. */
+  /** @type {{ seed: number, worker: Sandbox, early?: News, last?: News | null }[]} Each with the seed that it is at. */
   const batches = [];
   let [next, passed, isOver] = [firstSeed, 0, false];
+  /** A verdict comes long before its picture, and counts as soon as no earlier seed can fail. */
+  const tellEarly = () => {
+    const first = batches.find(({ last }) => !last || last.wrong);
+    if (first?.early && first.last === undefined) hear(first.early);
+    delete first?.early;
+  };
   const work = async (/** @type {Sandbox} */ worker) => {
+    // No seed waits for a twin that is still starting.
+    if (worker !== sandbox) await worker.do({ check: { ...check, scenes: [], firstSeed: 2, runs: 0 } });
     while (!isOver && next <= runs) {
-      const part = { ...check, scenes: [], firstSeed: next, runs: Math.min(next + BATCH - 1, runs) };
+      const size = next < firstSeed + FIRST_RUNS ? 1 : BATCH;
+      const part = { ...check, scenes: [], firstSeed: next, runs: Math.min(next + size - 1, runs) };
       const at = batches.push({ seed: next, worker }) - 1;
       const batch = batches[at];
-      next += BATCH;
+      next += size;
       batch.last = await worker.do({ check: part }, (news) => {
-        // No earlier seed can fail anymore.
-        const isFirst = news.wrong && batches.slice(0, at).every(({ last }) => last && !last.wrong);
-        if (news.film || isFirst) hear(news);
+        if (news.film && !isOver) hear(news);
+        if (news.wrong) [batch.early, isOver] = [news, true];
+        tellEarly();
         if (news.runs !== batch.seed) return;
         batch.seed += 1;
         hear({ runs: ++passed });
       });
+      tellEarly();
       if (batch.last && !batch.last.wrong) continue;
       isOver = true;
-      if (batch.last) dismiss(batches.slice(at + 1).map(({ worker }) => worker));
+      const isNeeded = (/** @type {Sandbox} */ twin) => batches.slice(0, at).some(({ worker, last }) => worker === twin && !last);
+      if (batch.last) dismiss([...twins].filter((twin) => !isNeeded(twin)));
       else if (worker === sandbox) dismiss(twins);
     }
   };

@@ -168,7 +168,7 @@ export class Judge {
       counts.starts += cluster.calls.filter(({ name }) => name === "start").length - 5;
       counts.commits += Math.max(...cluster.servers.flatMap((server) => server?.applied ?? []));
       yield { runs: seed };
-      if (!isBrief && !isWatched && firstSeed === 1 && seed === Math.min(runs, RUNS_BEFORE_DEMO))
+      if (!isBrief && !isWatched && seed === RUNS_BEFORE_DEMO)
         yield { ...this.film({ seed: 1, acts: this.demo, end: 2 * AFTERWARDS }, isStrict), wrong: undefined };
     }
     const shown = isWatched && first && this.film({ ...first(), isRoomy }, isStrict);
