@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { storeAfter } from "../judge/staged_store.mjs";
 import { test } from "./test.mjs";
-import { axeFindings, start, until } from "./visit.mjs";
-import { learner, RAFT, replace, result } from "./writing.mjs";
+import { axeFindings, holds, start, until } from "./visit.mjs";
+import { learner, pauseTyping, RAFT, replace, result } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -29,6 +29,20 @@ test("the store goes on to the next stage, and by keyboard a test runs alone wit
   await page.getByRole("heading", { name: "“Every server applies the log” passes" }).waitFor();
   await until(page, () => document.querySelector("raft-playground").state.playing);
   assert.deepEqual(await page.evaluate(() => window.results), []);
+});
+
+test("during a long check, the picture pauses after its first requests", async () => {
+  const { page, context } = await learner(browser, undefined, { hasAllRuns: true });
+  await context.addInitScript(() => Object.defineProperty(navigator, "hardwareConcurrency", { value: 1 }));
+  await page.goto(`${site.url}?write=all`);
+  await result(page);
+  await replace(page, RAFT);
+  await pauseTyping(page);
+  await holds(page, ({ playing }) => playing);
+  await page.locator(".servers").evaluate((picture) => picture.seek("2900ms").then(() => picture.play()));
+  await holds(page, ({ playing, now_us }) => !playing && 3_000_000 <= now_us);
+  assert.deepEqual(await page.evaluate(() => window.results), []);
+  await context.close();
 });
 
 test("new seeds use each core until they are stopped, and one that fails can be run again after an edit", async () => {

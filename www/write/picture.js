@@ -11,6 +11,8 @@ const SECOND = 1_000_000;
 /** How far a run is simulated ahead, when that is done again, and where it ends. */
 const [AHEAD, NEAR, LONGEST] = [8 * SECOND, 2 * SECOND, 60 * SECOND];
 const WATCH_MS = 300;
+/** By then, the run that is shown during a check has had its requests. */
+const DEMO_END = 3 * SECOND;
 
 /** @param {Film | undefined} film from the sandbox @returns {film is Film} */
 const isFilm = (film) =>
@@ -45,6 +47,8 @@ export class Picture {
   #chart;
   /** @type {(Film & { isOver?: boolean }) | null} The run that is shown. */
   #film = null;
+  /** @type {Film | null} The run that plays during a check, until it has been paused once. */
+  #demo = null;
   #isComing = false;
   #watching = setInterval(() => this.#goOn(), WATCH_MS);
 
@@ -125,6 +129,19 @@ export class Picture {
     this.onOpen(news.moments);
     this.#chart?.open(news);
     this.#move();
+  }
+
+  /** Plays the beginning of a run while the check goes on. @param {News} news */
+  showDemo(news) {
+    this.show(news, 0, true);
+    this.#demo = this.#film;
+  }
+
+  /** Playing on would slow the check down. */
+  pauseDemo() {
+    if (this.#demo !== this.#film || this.now < DEMO_END) return;
+    this.#demo = null;
+    this.element.pause();
   }
 
   /** Hides the run of other code. */

@@ -8,6 +8,9 @@ import { NEW_SEEDS, RANDOM } from "./stages.js";
 
 /** @typedef {{ state?: "running" | "passed" | "failed", runs?: number }} Mark `runs` counts the random ones that have passed. */
 
+/** The count of runs is drawn this seldom. Drawing each one takes a tenth of two cores from the check. */
+const COUNT_MS = 500;
+
 export class Suite {
   /** @type {Map<Test, Mark>} */
   marks = new Map();
@@ -86,8 +89,11 @@ export class Suite {
   /** @param {Test} test @param {Mark} mark @param {(news: News) => void} hear */
   async #random(test, mark, hear) {
     const seeds = test === NEW_SEEDS && { firstSeed: 100_000 + Math.floor(Math.random() * 900_000), runs: Infinity };
+    let shownAt = -Infinity;
     const last = await inParallel(this.#sandbox, { ...this.check, ...seeds }, (news) => {
       mark.runs = news.runs ?? mark.runs;
+      if (news.runs && performance.now() < shownAt + COUNT_MS) return;
+      shownAt = performance.now();
       this.onChange();
       if (!seeds) hear(news);
     });

@@ -250,7 +250,7 @@ export class Work {
     const hear = (/** @type {News} */ news) => {
       if (ran !== this.#ran) return;
       if (news.film) {
-        picture.show(news, 0, true);
+        picture.showDemo(news);
         pane.show(
           "",
           paragraph(
@@ -260,6 +260,7 @@ export class Work {
           ),
         );
       }
+      if (news.runs) picture.pauseDemo();
       if (news.wrong) this.#showWrong(news.wrong);
       if (news.wrong || news.runs)
         this.#progress.textContent = news.wrong
