@@ -4,23 +4,26 @@
 import assert from "node:assert/strict";
 import { changed, MISTAKES, SOLUTION, TYPED } from "../judge/python/programs.mjs";
 import { launch, serveDist } from "./serve.mjs";
-import { learner, pauseTyping, replace, result } from "./writing.mjs";
+import { keepResults, replace, result } from "./writing.mjs";
 
-/** In the page: the time from the end of the pause in typing to the next headline. */
+/** In the page: the time from the next edit to the next headline. */
 function takeTime() {
   const words = document.querySelector("raft-playground").shadowRoot.querySelector(".result");
   window.results.length = 0;
   window.took = new Promise((resolve) => {
     let began;
+    addEventListener("beforeinput", () => (began = performance.now()), { capture: true, once: true });
     new MutationObserver(() => {
-      began ??= performance.now();
       if (words.matches(":not(.old):has(h3)")) resolve(performance.now() - began);
     }).observe(words, { childList: true, attributes: true });
   });
 }
 
 const [site, browser] = [await serveDist(), await launch({ isBrief: false })];
-const { page } = await learner(browser, `${site.url}?write=all-python`, { hasAllRuns: true });
+// The timers are real, unlike those of a test.
+const page = await browser.newPage({ serviceWorkers: "block" });
+await page.addInitScript(keepResults);
+await page.goto(`${site.url}?write=all-python`);
 console.log(`the first result: ${Math.round((await result(page)).at)} ms after the visit`);
 await page.locator(".servers.there").waitFor();
 
@@ -28,10 +31,9 @@ await page.locator(".servers.there").waitFor();
 async function timeOf(code, isCorrect = false) {
   await page.evaluate(takeTime);
   await replace(page, code);
-  await pauseTyping(page);
   const last = await result(page, (one) => one.code === code);
   assert.equal(last.result === "passed", isCorrect, last.message);
-  return Math.round(900 + (await page.evaluate(() => window.took))) / 1_000;
+  return Math.round(await page.evaluate(() => window.took)) / 1_000;
 }
 
 const times = [];

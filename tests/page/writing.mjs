@@ -8,7 +8,7 @@ import { elapse, newPage } from "./visit.mjs";
 export const RAFT = joined(pieces((exercise) => ({ text: EXERCISES[exercise - 1].solution })));
 
 /** In every page: keeps the results, and when each came. */
-function keepResults() {
+export function keepResults() {
   window.results = [];
   addEventListener("result", ({ detail }) => window.results.push({ ...detail, at: performance.now() }));
 }
