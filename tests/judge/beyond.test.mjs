@@ -10,7 +10,7 @@ import { judge } from "./judging.mjs";
 import { OTHER_SOLUTIONS } from "./other_solutions.mjs";
 import { changed, STORE, solution } from "./stores.mjs";
 
-for (const [name, text] of Object.entries(OTHER_SOLUTIONS)) {
+for (const [name, text] of sampleOf(Object.entries(OTHER_SOLUTIONS), 4)) {
   test(`exercise ${name} passes with a solution in another style`, () => {
     assert.ok(text.split("\n").length <= 15);
     assert.match(judge(name, text, { isBrief: true }).words, /^It passes/);

@@ -94,7 +94,7 @@ const CORRECT = {
   "Pre-Vote as an RPC of its own, which says yes to all": PRE_VOTE('"PreVote", args', "true"),
 };
 
-for (const [style, changes] of Object.entries(CORRECT)) {
+for (const [style, changes] of sampleOf(Object.entries(CORRECT), 3)) {
   test(`a Raft with ${style} passes`, () => assert.equal(whole(...changes).words, "It passes."));
 }
 

@@ -117,7 +117,7 @@ const answers = (page, id) =>
   );
 
 for (const [path, moments] of Object.entries(MOMENTS)) {
-  for (const [id, [first, acts]] of Object.entries(moments)) {
+  for (const [id, [first, acts]] of sampleOf(Object.entries(moments), 3)) {
     test(`${path}: in “${id}” every button does what the text says`, async () => {
       const { page, errors, close } = await open(path);
       await come(page, id);

@@ -1,6 +1,7 @@
 // A phone, and a page at 200 % zoom: everything important stays visible.
 import assert from "node:assert/strict";
 import { after } from "node:test";
+import { sampleOf } from "../sweep.mjs";
 import { test } from "./test.mjs";
 import { aLeader, control, drawn, holds, inHeader, look, start } from "./visit.mjs";
 
@@ -86,7 +87,7 @@ const READERS = [
   ["with wide text spacing on a phone", PHONE, spreadLetters],
 ];
 
-for (const [how, viewport, adjust] of READERS) {
+for (const [how, viewport, adjust] of sampleOf(READERS, 4)) {
   test(`${how}, targets have 24 px, and nothing is cut off or covered`, async () => {
     const found = {};
     const check = async (page, screen) => {

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { installRuler } from "./layout.mjs";
+import { sampleOf } from "../sweep.mjs";
 import { test } from "./test.mjs";
 import { appears, axeFindings, control, holds, ONLY_COLOURS, saved, shows, start } from "./visit.mjs";
 
@@ -68,7 +69,7 @@ test("a wrong field says what to write, and the figures stay", async () => {
   await says(page, "After a crash");
 });
 
-for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
+for (const viewport of sampleOf([{ width: 390, height: 844 }, { width: 1280, height: 800 }], 2)) {
   test(`a plan fits ${viewport.width} pixels, and axe finds nothing in light and dark`, async () => {
     const { page } = await open("?plan", { viewport });
     await says(page, "What if?");

@@ -232,6 +232,8 @@ pub fn site(runner: &mut Runner) -> Result<Tally> {
         "tests/page/incident.",
         "tests/page/offline.",
         "tests/page/pages.",
+        "tests/page/phone.",
+        "tests/page/plan.",
         "tests/page/policy.",
         "tests/page/walk.",
     ])
