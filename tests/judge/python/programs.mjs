@@ -37,10 +37,10 @@ export const MISTAKES = [
     [/starts an election, but stays in term/, "        self.current_term += 1\n", ""],
     [/doesn't vote for itself/, "        self.voted_for = self.me\n", ""],
     [/none becomes a candidate[^]*Begin with on_election_timeout/, '        self.state = "candidate"\n', ""],
-    [/voters of an earlier election/, "self.votes = {self.me}", "self.votes.add(self.me)"],
+    [/leader of term \d+ without a majority\n.*voters of an earlier election/, "self.votes = {self.me}", "self.votes.add(self.me)"],
   ],
   [
-    [/has got a no.*reply.vote_granted/, " or not reply.vote_granted", ""],
+    [/leader of term \d+ without a majority\n.*has got a no.*reply.vote_granted/, " or not reply.vote_granted", ""],
     [/Compare args.term with current_term/, '"candidate" or args.term != self.current_term', '"candidate"'],
     [/Count the voters/, ...COUNTING("self.votes = [self.me]", "self.votes.append(peer)")],
     [/without a majority\nIt has 2 of the 3 votes/, "self.is_majority(len(self.votes))", "len(self.votes) >= len(self.peers) // 2"],
@@ -67,7 +67,7 @@ export const MISTAKES = [
     [/^Line 102: IndexError.*\n.*nothing at its index yet/, "if index < len(self.log) and ", "if "],
   ],
   [
-    [/confirms only what was in args/, CONFIRMED, "last = self.last_index()"],
+    [/commits entry \d+ without a majority\n.*confirms only what was in args/, CONFIRMED, "last = self.last_index()"],
     [/next_index has fallen below 1/, `= ${REFUSED}`, "-= 1"],
     [/next_index is beyond the log/, CONFIRMED, "last = self.next_index[peer]"],
     [/refuses prev_log_index=\d+ again and again/, `self.next_index[peer] = ${REFUSED}`, "pass"],
