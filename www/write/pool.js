@@ -39,14 +39,15 @@ export async function inParallel(sandbox, check, hear, cores = navigator.hardwar
   /** @type {{ seed: number, worker: Sandbox, early?: News, last?: News | null }[]} Each with the seed that it is at. */
   const batches = [];
   let [next, passed, isOver] = [firstSeed, 0, false];
+  const firstNotPassed = () => batches.find(({ last }) => !last || last.wrong);
   /** A verdict comes long before its picture, and counts as soon as no earlier seed can fail. */
   const tellEarly = () => {
-    const first = batches.find(({ last }) => !last || last.wrong);
+    const first = firstNotPassed();
     if (first?.early && first.last === undefined) hear(first.early);
     delete first?.early;
   };
   const work = async (/** @type {Sandbox} */ worker) => {
-    // No seed waits for a twin that is still starting.
+    // No seed waits for a twin that is still starting. This check is empty: one from seed 1 would play the run for the remarks.
     if (worker !== sandbox) await worker.do({ check: { ...check, scenes: [], firstSeed: 2, runs: 0 } });
     while (!isOver && next <= runs) {
       const size = next < firstSeed + FIRST_RUNS ? 1 : BATCH;
@@ -56,8 +57,10 @@ export async function inParallel(sandbox, check, hear, cores = navigator.hardwar
       next += size;
       batch.last = await worker.do({ check: part }, (news) => {
         if (news.film && !isOver) hear(news);
-        if (news.wrong) [batch.early, isOver] = [news, true];
-        tellEarly();
+        if (news.wrong) {
+          [batch.early, isOver] = [news, true];
+          tellEarly();
+        }
         if (news.runs !== batch.seed) return;
         batch.seed += 1;
         hear({ runs: ++passed });
@@ -72,7 +75,7 @@ export async function inParallel(sandbox, check, hear, cores = navigator.hardwar
   };
   await Promise.all([sandbox, ...twins].map(work));
   dismiss(twins);
-  const ended = batches.find(({ last }) => !last || last.wrong);
+  const ended = firstNotPassed();
   if (!ended) return merged(batches.flatMap(({ last }) => last ?? []));
   return ended.last ? { ...ended.last, seed: ended.seed } : null;
 }
