@@ -8,6 +8,6 @@ export const IS_WHOLE = process.env.SWEEP === "whole" || "LESSONS" in process.en
 export const sampleOf = (cases, stride) => cases.filter((_, index) => IS_WHOLE || index % stride === 0);
 
 /** The names of the lessons, in the order of the course. */
-export const LESSONS = readFileSync(new URL("../www/routes.txt", import.meta.url), "utf8")
+export const LESSONS = readFileSync(new URL("../www/site/routes.txt", import.meta.url), "utf8")
   .match(/(?<=^learn\/)[\w-]+/gm)
   .filter((name) => name.match(process.env.LESSONS ?? ""));

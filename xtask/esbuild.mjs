@@ -9,7 +9,7 @@ const PACKAGES = fileURLToPath(new URL("../node_modules", import.meta.url));
 const COMMON = { minify: true, target: [`chrome${RUNS_IN.chrome}`, `firefox${RUNS_IN.firefox}`, `safari${RUNS_IN.safari}`] };
 /** wasm-bindgen's glue code has the same key for each import of a module. */
 const QUIET = /** @type {const} */ ({ "duplicate-object-key": "silent" });
-/** What www/files.js tells the bundlers of host pages, and esbuild drops. */
+/** What www/element/program/load.js tells the bundlers of host pages, and esbuild drops. */
 const UNTOUCHED = "/* @vite-ignore */ /* webpackIgnore: true */";
 
 /**

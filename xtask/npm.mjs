@@ -12,8 +12,8 @@ import { unversioned, versionOf } from "./version.mjs";
 
 /** What is added to the built page, and where it is in the repository. */
 const OURS = {
-  "raft-playground.d.ts": "www/raft-playground.d.ts",
-  "host.d.ts": "www/host.d.ts",
+  "raft-playground.d.ts": "www/element/raft-playground.d.ts",
+  "host.d.ts": "www/embed/host.d.ts",
   "serve.mjs": "xtask/npm_serve.mjs",
   "raft-lab/raft-lab.mjs": "lab/node/raft-lab.mjs",
   "README.md": "xtask/npm.md",
@@ -36,13 +36,13 @@ try {
 function make() {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
-  const places = readFileSync(join(repository, "www/routes.txt"), "utf8").match(/^\w+/gm);
+  const places = readFileSync(join(repository, "www/site/routes.txt"), "utf8").match(/^\w+/gm);
   for (const name of readdirSync(dist)) {
     if (!LEFT_OUT.test(name) && !places.includes(name)) cpSync(join(dist, name), join(folder, name), { recursive: true });
   }
   // Each version of the package has its own files, and bundlers name them.
   const inner = join(folder, versionOf(folder));
-  // Bundlers wouldn't find the file of each lesson, so the program takes the part with all of them (www/addresses.js).
+  // Bundlers wouldn't find the file of each lesson, so the program takes the part with all of them (www/element/program/addresses.js).
   rmSync(join(inner, "lessons"), { recursive: true });
   cpSync(inner, folder, { recursive: true });
   rmSync(inner, { recursive: true });

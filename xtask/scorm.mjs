@@ -17,7 +17,7 @@ const PAGE = "raft-playground.html";
 export function files(dist, lessons = []) {
   return {
     "imsmanifest.xml": Buffer.from(manifest(lessons.length ? lessons.map(item) : topics().map(topicItem))),
-    "scorm.html": readFileSync(join(repository, "www/scorm.html")),
+    "scorm.html": readFileSync(join(repository, "www/homework/scorm.html")),
     [PAGE]: readFileSync(join(dist, PAGE)),
   };
 }

@@ -1,6 +1,6 @@
 // Compiles the catalog of each language, and makes its copy of Write Raft. Bundles what Write Raft can't load as it is: the
-// libraries of its editor, and the judges, which must each be one classic script. Adds Python. Puts www/tokens.css into the style
-// sheets that import it, and the translations of the element's screens into www/screen-texts.js.
+// libraries of its editor, and the judges, which must each be one classic script. Adds Python. Puts www/styles/tokens.css into the style
+// sheets that import it, and the translations of the element's screens into www/element/screen-texts.js.
 //
 //     node xtask/write.mjs DIRECTORY
 import { rmSync } from "node:fs";

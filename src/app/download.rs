@@ -1,4 +1,4 @@
-//! Downloads parts and lessons, with `www/parts.js`.
+//! Downloads parts and lessons, with `www/element/program/parts.js`.
 
 use std::cell::OnceCell;
 

@@ -1,4 +1,4 @@
-//! A web worker (`www/worker.js`) for long work, such as an experiment. A job is a text that any instance of the program can
+//! A web worker (`www/element/program/background-worker.js`) for long work, such as an experiment. A job is a text that any instance of the program can
 //! answer piece by piece (`experiments::job`). Where there can't be a worker, the page does the work itself, in short
 //! pieces: the host page's policy may forbid workers, or the playground may be a single file.
 

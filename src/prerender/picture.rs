@@ -1,11 +1,11 @@
 //! The first picture, which is part of a page and visible before the program has loaded, and the pictures in a lesson's text.
 //!
 //! The page also has the styles and the script that shows the first picture, so it needs no other download. A test keeps that
-//! of the start page in `www/first-picture.html`, so that `cargo xtask serve` needn't draw it. If the URL has settings or a
+//! of the start page in `www/site/first-picture.html`, so that `cargo xtask serve` needn't draw it. If the URL has settings or a
 //! link, or the page is reloaded, there is no picture, because it would be the wrong one.
 //!
-//! The picture is interactive. `www/poster.js` records what the visitor clicks and types. When the program has loaded, it
-//! continues from the same moment, and `www/early.js` replays these events on the program's elements.
+//! The picture is interactive. `www/site/poster.js` records what the visitor clicks and types. When the program has loaded, it
+//! continues from the same moment, and `www/element/held-events.js` replays these events on the program's elements.
 //!
 //! # Invariants
 //!

@@ -3,7 +3,7 @@
 use raft_playground::api::events::HostEvent;
 use raft_playground::features::shared::options::ATTRIBUTES;
 
-const DECLARATIONS: &str = include_str!("../../www/raft-playground.d.ts");
+const DECLARATIONS: &str = include_str!("../../www/element/raft-playground.d.ts");
 
 /// The body of an interface, with single spaces.
 fn interface(name: &str) -> String {

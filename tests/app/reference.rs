@@ -21,7 +21,7 @@ const EMBEDDING: &str = "docs/embedding.md";
 const CONTROLS: &str = "docs/controls.md";
 const TEACHING: &str = "docs/teaching.md";
 const GLOSSARY: &str = "docs/glossary.md";
-const FIRST_PICTURE: &str = "www/first-picture.html";
+const FIRST_PICTURE: &str = "www/site/first-picture.html";
 
 /// The file and name of each table. It stands between `<!-- name: … -->` and `<!-- /name -->`.
 fn tables() -> Vec<(&'static str, &'static str, String)> {
@@ -46,7 +46,7 @@ fn the_generated_tables_match_the_code() {
     }
 }
 
-/// `www/poster.js` shows it, and the program continues from there.
+/// `www/site/poster.js` shows it, and the program continues from there.
 #[test]
 fn the_first_picture_is_what_the_program_draws_first() {
     // A line for each element, so that Git shows what has changed. The page must not get more spaces.
@@ -57,7 +57,7 @@ fn the_first_picture_is_what_the_program_draws_first() {
 #[test]
 fn the_list_of_routes_has_every_place_of_the_site() {
     let lines = Route::all().into_iter().skip(1).map(|route| format!("{} {}\n", route.path(), route.title()));
-    renew("www/routes.txt", lines.collect());
+    renew("www/site/routes.txt", lines.collect());
 }
 
 fn read(file: &str) -> String {

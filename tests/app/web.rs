@@ -7,19 +7,19 @@ use wasm_bindgen_futures::JsFuture;
 use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Document, Element, HtmlElement};
 
-/// The modules that `www/element.js` imports, and those that they import.
+/// The modules that `www/element/controller.js` imports, and those that they import.
 const IMPORTED: [(&str, &str); 11] = [
     ("addresses", "export const ADDRESSES = {}, FOLDER = '';"),
-    ("early", include_str!("../../www/early.js")),
-    ("facade", include_str!("../../www/facade.js")),
-    ("languages", include_str!("../../www/languages.js")),
-    ("manners", include_str!("../../www/manners.js")),
-    ("mark", include_str!("../../www/mark.js")),
-    ("screen-texts", include_str!("../../www/screen-texts.js")),
-    ("screens", include_str!("../../www/screens.js")),
-    ("sight", include_str!("../../www/sight.js")),
-    ("site", include_str!("../../www/site.js")),
-    ("version", include_str!("../../www/version.js")),
+    ("early", include_str!("../../www/element/held-events.js")),
+    ("facade", include_str!("../../www/element/facade.js")),
+    ("languages", include_str!("../../www/language/languages.js")),
+    ("manners", include_str!("../../www/element/manners.js")),
+    ("mark", include_str!("../../www/site/mark.js")),
+    ("screen-texts", include_str!("../../www/element/screen-texts.js")),
+    ("screens", include_str!("../../www/element/screens.js")),
+    ("sight", include_str!("../../www/element/sight.js")),
+    ("site", include_str!("../../www/site/navigation.js")),
+    ("version", include_str!("../../www/element/program/version.js")),
 ];
 const NAME: &str = "raft-playground";
 
@@ -250,7 +250,7 @@ impl Page {
     }
 }
 
-/// Defines the element as `www/raft-playground.js` does, but with the program that is already running.
+/// Defines the element as `www/element/raft-playground.js` does, but with the program that is already running.
 async fn define_once() {
     let program = Object::new();
     let mount = Closure::<dyn Fn(Element, String) -> JsValue>::new(|host, query| {
@@ -290,11 +290,11 @@ async fn define_once() {
     function("define").call2(&JsValue::NULL, &NAME.into(), &controller).expect("the element is defined");
 }
 
-/// Loads `www/element.js` without a request for each module. The server of the test runner can leave one without an
+/// Loads `www/element/controller.js` without a request for each module. The server of the test runner can leave one without an
 /// answer if more than four arrive at once (`TaskPool::spawn` in tiny_http 0.12), and then no test runs.
 async fn element_module() -> JsValue {
     let import = Function::new_with_args("address", "return import(address)");
-    let module = import.call1(&JsValue::NULL, &inlined(include_str!("../../www/element.js")).into());
+    let module = import.call1(&JsValue::NULL, &inlined(include_str!("../../www/element/controller.js")).into());
     JsFuture::from(Promise::from(module.expect("a promise"))).await.expect("the modules load")
 }
 

@@ -1,10 +1,10 @@
 // The judge of the tasks beyond Figure 2. exercises.test.mjs has their typical mistakes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { answerOf, operationsIn } from "../../www/write/beyond/chart.js";
-import { explain } from "../../www/write/explain.js";
-import { joined } from "../../www/write/raft.js";
-import { fileOf, taskOf } from "../../www/write/tasks.js";
+import { answerOf, operationsIn } from "../../www/write/view/client-chart.js";
+import { explain } from "../../www/write/view/explain.js";
+import { joined } from "../../www/write/tasks/raft-file.js";
+import { fileOf, taskOf } from "../../www/write/tasks/tasks.js";
 import { sampleOf } from "../sweep.mjs";
 import { judge } from "./judging.mjs";
 import { OTHER_SOLUTIONS } from "./other_solutions.mjs";

@@ -1,8 +1,8 @@
 // The exercises of Write Raft.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ERRORS } from "../../www/write/explain.js";
-import { exerciseOf, NAMES, titleOf } from "../../www/write/tasks.js";
+import { ERRORS } from "../../www/write/view/explain.js";
+import { exerciseOf, NAMES, titleOf } from "../../www/write/tasks/tasks.js";
 import { plain } from "../page/writing.mjs";
 import { IS_WHOLE, sampleOf } from "../sweep.mjs";
 import { judge } from "./judging.mjs";

@@ -1,8 +1,8 @@
 // The judge of Write Raft and programs in the styles of students. Each is a change to our own Raft.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { EXERCISES } from "../../www/write/exercises.js";
-import { Outline } from "../../www/write/syntax.js";
+import { EXERCISES } from "../../www/write/tasks/exercises.js";
+import { Outline } from "../../www/write/editor/syntax.js";
 import { sampleOf } from "../sweep.mjs";
 import { judge } from "./judging.mjs";
 import { RAFT } from "../page/writing.mjs";

@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { mock } from "node:test";
-import { explain, unsupportedIn } from "../../www/write/explain.js";
-import { TopicJudge } from "../../www/write/judge/beyond/check.js";
-import { Judge } from "../../www/write/judge/check.js";
+import { explain, unsupportedIn } from "../../www/write/view/explain.js";
+import { TopicJudge } from "../../www/write/judge/beyond/topic-judge.js";
+import { Judge } from "../../www/write/judge/judge.js";
 import { Cluster } from "../../www/write/judge/cluster.js";
 import { Server } from "../../www/write/judge/server.js";
-import { asFunction, asScript } from "../../www/write/program.js";
-import { checkOf, fileOf, loadTask, taskOf } from "../../www/write/tasks.js";
+import { asFunction, asScript } from "../../www/write/sandbox/script.js";
+import { checkOf, fileOf, loadTask, taskOf } from "../../www/write/tasks/tasks.js";
 import { DIST, FILES } from "../page/serve.mjs";
 import { plain } from "../page/writing.mjs";
 import { assertProven } from "./proofs.mjs";

@@ -1,8 +1,8 @@
 // The law that measures the judge: each mutant of our solution is refused, or is listed as correct and passes.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { joined } from "../../www/write/raft.js";
-import { checkOf, fileOf, taskOf } from "../../www/write/tasks.js";
+import { joined } from "../../www/write/tasks/raft-file.js";
+import { checkOf, fileOf, taskOf } from "../../www/write/tasks/tasks.js";
 import { sampleOf } from "../sweep.mjs";
 import { judge } from "./judging.mjs";
 import { mutantsOf } from "./mutants.mjs";

@@ -1,8 +1,8 @@
 // The random runs of a summit, on several workers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { inParallel } from "../../www/write/pool.js";
-import { checkOf } from "../../www/write/tasks.js";
+import { inParallel } from "../../www/write/sandbox/pool.js";
+import { checkOf } from "../../www/write/tasks/tasks.js";
 import { RAFT } from "../page/writing.mjs";
 import { judge, sandboxWith } from "./judging.mjs";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { EXERCISES } from "../../www/write/exercises.js";
+import { EXERCISES } from "../../www/write/tasks/exercises.js";
 import { BYTES } from "../../www/write/python/interpreter.js";
 import { MODULES } from "../../www/write/python/modules.js";
 import { START } from "../../www/write/python/start.js";

@@ -1,6 +1,6 @@
 // A store as a learner builds it: each step does what the instruction of one stage says, and no more.
 import assert from "node:assert/strict";
-import { loadTask, taskOf } from "../../www/write/tasks.js";
+import { loadTask, taskOf } from "../../www/write/tasks/tasks.js";
 
 await loadTask("store");
 

@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sceneNamed } from "../../www/write/judge/beyond/named.js";
 import { TOPICS } from "../../www/write/judge/beyond/topics.js";
-import { SCENES } from "../../www/write/judge/check.js";
-import { RAFT_STAGES, STORE_STAGES } from "../../www/write/stages.js";
-import { Suite } from "../../www/write/suite.js";
-import { Outline } from "../../www/write/syntax.js";
-import { checkOf, taskOf } from "../../www/write/tasks.js";
+import { SCENES } from "../../www/write/judge/judge.js";
+import { RAFT_STAGES, STORE_STAGES } from "../../www/write/tasks/stages.js";
+import { Suite } from "../../www/write/sandbox/suite.js";
+import { Outline } from "../../www/write/editor/syntax.js";
+import { checkOf, taskOf } from "../../www/write/tasks/tasks.js";
 import { sampleOf } from "../sweep.mjs";
 import { judge, sandboxWith } from "./judging.mjs";
 import { PATIENT, storeAfter } from "./staged_store.mjs";
@@ -24,7 +24,7 @@ test("the stages have each scene of the whole check, with logs that get full, an
   );
   const staged = namesIn(STORE_STAGES.filter(({ isRoomy }) => !isRoomy)).map(sceneNamed);
   const missing = TOPICS.store.scenes.filter((scene) => !staged.includes(scene)).map(({ about }) => about);
-  assert.deepEqual(missing, [], "Add these scenes to www/write/stages.js");
+  assert.deepEqual(missing, [], "Add these scenes to www/write/tasks/stages.js");
 });
 
 test("a store that has done the first stages passes those, fails the next one, and leaves the rest untried", async () => {

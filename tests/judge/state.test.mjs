@@ -1,7 +1,7 @@
 // The judge finds a store's first wrong state.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { verdictOn } from "../../www/write/grading.js";
+import { verdictOn } from "../../www/write/sandbox/grading.js";
 import { sampleOf } from "../sweep.mjs";
 import { judge } from "./judging.mjs";
 import { BASE, changed, DESIGNS, STORE, solution } from "./stores.mjs";

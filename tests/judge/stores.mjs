@@ -1,7 +1,7 @@
 // Our store, and changes to it.
 import assert from "node:assert/strict";
-import { joined } from "../../www/write/raft.js";
-import { fileOf, loadTask, taskOf } from "../../www/write/tasks.js";
+import { joined } from "../../www/write/tasks/raft-file.js";
+import { fileOf, loadTask, taskOf } from "../../www/write/tasks/tasks.js";
 
 await loadTask("store");
 

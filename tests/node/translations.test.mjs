@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
-import { isSameCode, joined } from "../../www/write/raft.js";
+import { isSameCode, joined } from "../../www/write/tasks/raft-file.js";
 import { bundle } from "../../xtask/esbuild.mjs";
 import { extract, textsInRust } from "../../xtask/language/extract.mjs";
 import { entriesOf, TRANSLATED, translatorFor } from "../../xtask/language/po.mjs";

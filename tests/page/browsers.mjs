@@ -5,7 +5,7 @@
 // The main tests run in Chromium. These check that a visitor's first steps work in other browsers, too. The script
 // prints a summary, and exits with 1 if a test failed. --brief runs only the last test.
 import assert from "node:assert/strict";
-import { EXERCISES } from "../../www/write/exercises.js";
+import { EXERCISES } from "../../www/write/tasks/exercises.js";
 import { changed } from "../judge/python/programs.mjs";
 import { startHost } from "./host.mjs";
 import { serveDist } from "./serve.mjs";

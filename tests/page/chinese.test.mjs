@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after } from "node:test";
 import { pathToFileURL } from "node:url";
-import { ALL_OF_RAFT } from "../../www/write/all.js";
+import { ALL_OF_RAFT } from "../../www/write/tasks/all-of-raft.js";
 import { installRuler } from "./layout.mjs";
 import { DIST } from "./serve.mjs";
 import { test } from "./test.mjs";
@@ -87,7 +87,7 @@ test("a browser that prefers Chinese is offered it, and downloads none of it", a
 });
 
 test("each lesson has a Chinese page that can be read without scripts, linked with the English one", async () => {
-  for (const path of readFileSync("www/routes.txt", "utf8").match(/^learn\/\S+/gm)) {
+  for (const path of readFileSync("www/site/routes.txt", "utf8").match(/^learn\/\S+/gm)) {
     for (const [folder, language] of Object.entries({ "": "en", "zh/": "zh-Hans" })) {
       const html = readFileSync(`${DIST}${folder}${path}index.html`, "utf8");
       const twins = [...html.matchAll(/rel="alternate" hreflang="(.*?)" href="(.*?)"/g)];

@@ -1,8 +1,8 @@
 // Measures Write Raft for docs/write.md (after cargo xtask dist, on a quiet computer):
 //
 //     node tests/page/measure_writing.mjs
-import { joined } from "../../www/write/raft.js";
-import { checkOf, exerciseOf, fileOf, loadTask, NAMES } from "../../www/write/tasks.js";
+import { joined } from "../../www/write/tasks/raft-file.js";
+import { checkOf, exerciseOf, fileOf, loadTask, NAMES } from "../../www/write/tasks/tasks.js";
 import { launch, serveDist } from "./serve.mjs";
 import { RAFT, editor, learner, plain, result, write } from "./writing.mjs";
 

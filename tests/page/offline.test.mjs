@@ -127,7 +127,7 @@ test("Make available offline stores all lessons, the tools and Write Raft, whose
     await page.locator("#text").waitFor();
   }
   for (const path of sampleOf(
-    readFileSync("www/routes.txt", "utf8")
+    readFileSync("www/site/routes.txt", "utf8")
       .match(/^(?!learn\/\w)\S+\//gm)
       .toReversed(),
     100,

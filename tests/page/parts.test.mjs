@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after } from "node:test";
-import { HELD } from "../../www/early.js";
+import { HELD } from "../../www/element/held-events.js";
 import { PROGRAM } from "./serve.mjs";
 import { test } from "./test.mjs";
 import { aLeader, axeFindings, control, elapse, holds, look, newPage, pass, ready, start, state, until } from "./visit.mjs";
@@ -43,7 +43,7 @@ test("an embedded lesson downloads only its own text, also while it is played to
 });
 
 test("the style of the parts changes nothing else, so nothing jumps when it arrives", async () => {
-  const css = readFileSync(new URL("../../www/tools.css", import.meta.url), "utf8");
+  const css = readFileSync(new URL("../../www/styles/tools.css", import.meta.url), "utf8");
   for (const query of ["", "scenario=basics-6-split&start=end", "scenario=log-figure-8&start=end&present", "scenario=bug-leader-deletes&start=end", "scenario=ops-task&start=end"]) {
     const { page, close } = await open(`?${query}`, { firstVisit: !query });
     await page.locator("[data-server='2']").first().click();

@@ -6,8 +6,8 @@
 // Each shows what its alt text says, so look at those that changed. They have 256 colors if Python has Pillow.
 import { spawnSync } from "node:child_process";
 import { readdirSync, writeFileSync } from "node:fs";
-import { MARK } from "../../www/mark.js";
-import { EXERCISES } from "../../www/write/exercises.js";
+import { MARK } from "../../www/site/mark.js";
+import { EXERCISES } from "../../www/write/tasks/exercises.js";
 import { appears, chooseFile, control, drawn, holds, named, newPage, openPanel, pass, ready, shows, start, state } from "./visit.mjs";
 import { learner, result, write } from "./writing.mjs";
 

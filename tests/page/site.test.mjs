@@ -13,7 +13,7 @@ after(stop);
 const FIRST = { firstVisit: true };
 const SECTIONS = ["Learn", "Playground", "Write Raft", "Your cluster", "Teach"];
 const PHONE = { width: 390, height: 664 };
-const [A_PRACTICE] = readFileSync("www/routes.txt", "utf8").match(/^practice\/\S+/m);
+const [A_PRACTICE] = readFileSync("www/site/routes.txt", "utf8").match(/^practice\/\S+/m);
 /** Where the element begins, and what it keeps free for the header. */
 const [SHARED, APART] = ["0 48px 48px 52px", "48"];
 
@@ -27,7 +27,7 @@ const marked = (page) => page.locator("#site [aria-current]").allTextContents();
 const step = (page) => page.locator(".lesson-top small").textContent();
 
 test("every place has a page with its title", () => {
-  for (const [, path, title] of readFileSync("www/routes.txt", "utf8").matchAll(/^(\S+) (.*)$/gm)) {
+  for (const [, path, title] of readFileSync("www/site/routes.txt", "utf8").matchAll(/^(\S+) (.*)$/gm)) {
     assert.ok(existsSync(`${DIST}${path}index.html`), path);
     assert.ok(readFileSync(`${DIST}${path}index.html`, "utf8").includes(`<title>${title}</title>`), path);
   }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { pathToFileURL } from "node:url";
-import { EXERCISES } from "../../www/write/exercises.js";
+import { EXERCISES } from "../../www/write/tasks/exercises.js";
 import { FILES, DIST, serveDist } from "./serve.mjs";
 import { test } from "./test.mjs";
 import { axeFindings, control, elapse, holds, saved, start, state, until } from "./visit.mjs";

@@ -1,8 +1,8 @@
 // The tasks of Write Raft beyond Figure 2, in the page. tests/judge has their verdicts.
 import assert from "node:assert/strict";
 import { after } from "node:test";
-import { joined } from "../../www/write/raft.js";
-import { fileOf, loadTask, taskOf } from "../../www/write/tasks.js";
+import { joined } from "../../www/write/tasks/raft-file.js";
+import { fileOf, loadTask, taskOf } from "../../www/write/tasks/tasks.js";
 import { FILES } from "./serve.mjs";
 import { test } from "./test.mjs";
 import { axeFindings, start } from "./visit.mjs";

@@ -1,7 +1,7 @@
 // The editor of Write Raft, its console and its variables, and that no work is lost.
 import assert from "node:assert/strict";
 import { after } from "node:test";
-import { EXERCISES } from "../../www/write/exercises.js";
+import { EXERCISES } from "../../www/write/tasks/exercises.js";
 import { test } from "./test.mjs";
 import { axeFindings, holds, start, state } from "./visit.mjs";
 import { editor, learner, ours, RAFT, replace, result, textIn, write } from "./writing.mjs";

@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import { after } from "node:test";
 import { pathToFileURL } from "node:url";
 import { brotliCompressSync } from "node:zlib";
-import { linkTo } from "../../www/write/link.js";
+import { linkTo } from "../../www/write/storage/link.js";
 import { changed, SOLUTION } from "../judge/python/programs.mjs";
 import { IS_WHOLE } from "../sweep.mjs";
 import { DIST, FILES } from "./serve.mjs";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import { after } from "node:test";
-import { linkTo } from "../../www/write/link.js";
+import { linkTo } from "../../www/write/storage/link.js";
 import { test } from "./test.mjs";
 import { start } from "./visit.mjs";
 import { editor, learner, result, textIn, write } from "./writing.mjs";

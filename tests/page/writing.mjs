@@ -1,6 +1,6 @@
 // A learner in Write Raft.
-import { EXERCISES } from "../../www/write/exercises.js";
-import { joined, pieces } from "../../www/write/raft.js";
+import { EXERCISES } from "../../www/write/tasks/exercises.js";
+import { joined, pieces } from "../../www/write/tasks/raft-file.js";
 import { IS_WHOLE } from "../sweep.mjs";
 import { elapse, newPage } from "./visit.mjs";
 
@@ -78,7 +78,7 @@ export async function write(place, code) {
 /** The browser also reports the syntax errors of the learner's code, which runs whenever the typing pauses. */
 export const ours = (errors) => errors.filter((error) => !error.startsWith("SyntaxError"));
 
-export { plain } from "../../www/write/dom.js";
+export { plain } from "../../www/write/view/dom.js";
 
 /** In the page: keeps whether the sandbox has got a check, and which of the learner's functions it says that it calls. */
 export function keepCalls() {

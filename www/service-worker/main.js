@@ -4,8 +4,8 @@
 // version in the address of each file, so it still gets its own.
 import { clientsClaim } from "workbox-core";
 import { registerRoute } from "workbox-routing";
-import { FIRST_FILE, isKnown, LANGUAGES, languageOf, pathOf, shellFor, TOP, VERSION, versionIn, withNeeds, worker } from "./files.js";
-import { isOfStorage, isWanted, missing, remove, report, serving, store, stored, takeOver, tidy, want } from "./storage.js";
+import { FIRST_FILE, isKnown, LANGUAGES, languageOf, pathOf, shellFor, TOP, VERSION, versionIn, withNeeds, worker } from "./listing.js";
+import { isOfStorage, isWanted, missing, remove, report, serving, store, stored, takeOver, tidy, want } from "./caches.js";
 /** @import { Question, Status } from "../site/protocol.js" */
 
 worker.addEventListener("install", (event) => {

@@ -1,5 +1,5 @@
-// Registers the service worker, and has it store what this page has used. www/site.js loads this when the page has all it needs.
-import { tr } from "../tr.js";
+// Registers the service worker, and has it store what this page has used. www/site/navigation.js loads this when the page has all it needs.
+import { tr } from "../language/tr.js";
 import { cachePrefix } from "./protocol.js";
 /** @import { Question } from "./protocol.js" */
 

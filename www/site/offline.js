@@ -1,5 +1,5 @@
-// The page offline/ (www/offline.html): stores the whole copy of the site in the page's language, and removes it.
-import { tr } from "../tr.js";
+// The page offline/ (www/site/offline.html): stores the whole copy of the site in the page's language, and removes it.
+import { tr } from "../language/tr.js";
 /** @import { Question, Status } from "./protocol.js" */
 
 /** @type {typeof import("./keep.js")} The header loads it, too, so it isn't in this bundle. */

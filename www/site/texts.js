@@ -1,12 +1,12 @@
-// What the site has besides the program: the text below a lesson or a chapter. www/site.js loads this at the first place
+// What the site has besides the program: the text below a lesson or a chapter. www/site/navigation.js loads this at the first place
 // that has one.
-import { tr } from "../tr.js";
+import { tr } from "../language/tr.js";
 
 /** The places with a text, in a file of its own (xtask/site/places.mjs). */
 const WITH_TEXT = /^((learn|chapter|recap)\/[^/]+|recap|paper)\/$/;
 
 const root = new URL("../", import.meta.url);
-/** It names the version (www/site.js). */
+/** It names the version (www/site/navigation.js). */
 const { search } = new URL(import.meta.url);
 /** @type {string | null | undefined} */
 let wanted = document.getElementById("text")?.dataset.path;

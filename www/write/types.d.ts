@@ -1,9 +1,9 @@
 // What the view and the judge in the sandbox tell each other, and what a task is made of.
 import type { Extension } from "@codemirror/state";
-import type { Checklist } from "./checklist.js";
-import type { Part } from "./dom.js";
-import type { Sandbox } from "./sandbox.js";
-import type { Outline } from "./syntax.js";
+import type { Checklist } from "./view/checklist.js";
+import type { Part } from "./view/dom.js";
+import type { Sandbox } from "./sandbox/sandbox.js";
+import type { Outline } from "./editor/syntax.js";
 
 /** A run that can be repeated: its seed, its actions as in `2300000 crash S1`, and its end. Times are in microseconds. */
 export interface Film {
@@ -263,7 +263,7 @@ export interface Task {
   topic?: string;
   dialect?: Dialect;
   /** What a summit shows when it has passed. */
-  proudResult?: typeof import("./proud.js").proudResult;
+  proudResult?: typeof import("./view/success.js").proudResult;
   /** The stages and the tests of a summit. */
   checklist?: (check: Check, sandbox: Sandbox, actions: ConstructorParameters<typeof Checklist>[3]) => Checklist;
   chart?: (seek: (at: number) => void) => Chart;

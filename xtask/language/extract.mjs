@@ -52,7 +52,7 @@ export function extract() {
   const lessons = filesIn("scenarios").filter((file) => /^scenarios\/[^/]+\.raft$/.test(file));
   return [
     ...from(["index.html"], (source) => [...(source.match(IN_TEMPLATE) ?? []), DESCRIPTION]),
-    ...from(["www/offline.html"], (source) => source.match(IN_TEMPLATE) ?? []),
+    ...from(["www/site/offline.html"], (source) => source.match(IN_TEMPLATE) ?? []),
     ...textsInRust(rust),
     ...from(scripts, (source) => callsIn(source).map(({ text }) => text)),
     ...from(lessons, (source) => [...source.matchAll(SHOWN), ...source.matchAll(NAMED_KEY)].map(([, text]) => text), "lesson"),

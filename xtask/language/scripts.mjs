@@ -1,5 +1,5 @@
 // Scripts are translated when they are built: each language gets a copy, with other texts in the calls of `tr`
-// (www/tr.js). So English readers download nothing for it, and two languages can share a host page.
+// (www/language/tr.js). So English readers download nothing for it, and two languages can share a host page.
 import { readdirSync } from "node:fs";
 import { sep } from "node:path";
 import { parser } from "@lezer/javascript";

@@ -87,7 +87,7 @@ export function htmlOf(markdown, root) {
 }
 
 /**
- * An example with the addresses of this site. Its style is in www/site/text.css, because the security policy blocks it here.
+ * An example with the addresses of this site. Its style is in www/styles/text.css, because the security policy blocks it here.
  *
  * @param {string} html
  * @param {string} root

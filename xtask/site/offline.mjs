@@ -30,7 +30,7 @@ const PROGRAM = /\/(playground\.(js|css)|panels\.css|playground-tools\.css|playg
  * @param {Site & { version: string }} site
  */
 export async function addOffline(dist, site) {
-  const places = ["", ...(read("www/routes.txt").match(/^\S+\/(?= )/gm) ?? [])];
+  const places = ["", ...(read("www/site/routes.txt").match(/^\S+\/(?= )/gm) ?? [])];
   for (const { src } of ICONS) copyFileSync(join("www", src), join(dist, src));
   for (const language of LANGUAGES) addPages(dist, site, language, places);
 
@@ -56,7 +56,7 @@ export async function addOffline(dist, site) {
     };
   });
   const listed = new Set(copies.flatMap(({ places, whole }) => [...places, ...whole]));
-  /** @type {import("../../www/service-worker/files.js").Listing} */
+  /** @type {import("../../www/service-worker/listing.js").Listing} */
   const listing = {
     version: site.version,
     others: paths.filter((path) => !listed.has(path)),
@@ -90,7 +90,7 @@ function isFor(tag, path) {
 function addPages(dist, site, language, places) {
   const [top, start] = [join(dist, language.folder), startPage(language, "")];
   const page = { path: "offline/", language, isTranslated: true, description: start.description };
-  write(join(top, "offline/index.html"), render(site, page, read("www/offline.html")));
+  write(join(top, "offline/index.html"), render(site, page, read("www/site/offline.html")));
   for (const depth of new Set(places.map((path) => path.split("/").length - 1))) {
     write(join(top, `site/shell-${depth}.html`), render(site, { ...start, root: rootOf("/".repeat(depth)), isShell: true }));
   }

@@ -23,7 +23,7 @@ const FOR_TEACHERS = ["homework", "check", "course", "course/elections", "course
  * @param {string} [picture]
  * @returns {Page}
  */
-export const startPage = (language = LANGUAGES[0], picture = read("www/first-picture.html")) => ({
+export const startPage = (language = LANGUAGES[0], picture = read("www/site/first-picture.html")) => ({
   path: "",
   language,
   isTranslated: true,
@@ -45,7 +45,7 @@ export function addPlaces(dist, site, language, drawn) {
   const [top, panels, tools] = [join(dist, language.folder), styleOf("panels"), styleOf("tools")];
   const start = language.folder ? startPage(language, drawn?.start ?? "<div></div>") : startPage();
   write(join(top, "index.html"), render(site, start));
-  for (const [, path, name] of read("www/routes.txt").matchAll(/^(\S+) (.*) · Raft Playground$/gm)) {
+  for (const [, path, name] of read("www/site/routes.txt").matchAll(/^(\S+) (.*) · Raft Playground$/gm)) {
     const place = drawn?.places.find((place) => place.path === path);
     const title = `${(path.startsWith("learn/") && language.translationOf(name, "lesson")) || language.translationOf(name) || name} · Raft Playground`;
     /** @type {Partial<Page>} */

@@ -1,7 +1,7 @@
 // Makes a page from index.html, the template of all of them.
 import { Liquid } from "liquidjs";
-import { SETTINGS } from "../../www/element.js";
-import { MARK } from "../../www/mark.js";
+import { SETTINGS } from "../../www/element/controller.js";
+import { MARK } from "../../www/site/mark.js";
 import { minifyScript, minifyStyle } from "../esbuild.mjs";
 import { TRANSLATED, translatorFor } from "../language/po.mjs";
 import { digestOf, escaped, part, read, rootOf, sheetOf } from "./html.mjs";
@@ -61,7 +61,7 @@ export const styleOf = (name) => minifyStyle(sheetOf(name));
 
 /** Inline, so that the first picture appears without waiting. */
 const [POSTER_SCRIPT, PICTURE_STYLE, PAGE_STYLES] = [
-  minifyScript(read("www/poster.js"), { SETTINGS: JSON.stringify([...SETTINGS, "lang"]) }),
+  minifyScript(read("www/site/poster.js"), { SETTINGS: JSON.stringify([...SETTINGS, "lang"]) }),
   styleOf("playground"),
   ["page", "header"].map(styleOf),
 ];
@@ -74,7 +74,7 @@ const MARK_PATHS = MARK.map(pathOf).join("");
 /** It has its own paper, because a tab may have any color. */
 const ICON = `<svg xmlns='http://www.w3.org/2000/svg' viewBox='-2 -2 36 36' color='#171b24'><rect x='-2' y='-2' width='36' height='36' rx='7' fill='#f6f4ef'/>${MARK_PATHS}</svg>`;
 /** The frame of the sandbox may inherit the page's policy. */
-const SANDBOX_SCRIPT = part(read("www/write/frame.html"), /(?<=<script>)[^]*(?=<\/script>)/);
+const SANDBOX_SCRIPT = part(read("www/write/sandbox/frame.html"), /(?<=<script>)[^]*(?=<\/script>)/);
 
 /**
  * The sources of a policy that allow the inline scripts and styles of a page with a playground, after these.
@@ -117,7 +117,7 @@ const PARSED = liquid.parse(TEMPLATE);
  */
 export function render(site, { language = LANGUAGES[0], ...page }, source) {
   const root = page.root ?? rootOf(page.path);
-  // Without a folder for each language, one page has the header in both (www/languages.js).
+  // Without a folder for each language, one page has the header in both (www/language/languages.js).
   const isBilingual = site.hasFolders === false && page.playground;
   const inOther = isBilingual && language === LANGUAGES[0] && render(site, { ...page, language: LANGUAGES[1] });
   const html = liquid.renderSync(source ? liquid.parse(source) : PARSED, {

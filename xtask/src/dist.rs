@@ -10,7 +10,7 @@
 //!    and the service worker.
 //! 5. With `--url`, `xtask/publish.mjs` adds a sitemap and the pictures for previews.
 //!
-//! The address of each file of the program has the version in it: a part fits only its own first file. `www/version.js`
+//! The address of each file of the program has the version in it: a part fits only its own first file. `www/element/program/version.js`
 //! notices that the site was updated.
 
 use std::fs;

@@ -23,7 +23,7 @@ entry! {
 
 fn check_codes(file: Vec<u8>, past: &str, passes: &[u8], separator: char) -> Result<String, String> {
     let mut class = Class::check_with(&homework::table_of(file)?, Past::new(past));
-    // As in `www/write/grading.js`.
+    // As in `www/write/sandbox/grading.js`.
     class.take_verdicts(passes.iter().map(|verdict| match verdict {
         0 => RunVerdict::Fails,
         2 => RunVerdict::PassedEarlier,

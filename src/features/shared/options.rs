@@ -163,7 +163,7 @@ pub const ATTRIBUTES: [Attribute; 20] = [
     attribute("write", "text", "none")
         .allowed("the number of an exercise, all, all-python, store, or nothing for the next one")
         .describe("Shows Write Raft instead of a playground. Only `for` and `theme` apply to it.")
-        // www/element.js reads it before it mounts a playground.
+        // www/element/controller.js reads it before it mounts a playground.
         .read(|_, _| Ok(())),
     attribute("plan", "text", "none")
         .allowed("a plan from Copy link, or nothing for the example")
@@ -241,7 +241,7 @@ pub const ATTRIBUTES: [Attribute; 20] = [
         .allowed("en or zh")
         .describe("The language of all that a learner meets: English or Simplified Chinese. The tools for operators stay English.")
         .read(|_, value| {
-            // The element chooses the instance of the program by it (www/languages.js).
+            // The element chooses the instance of the program by it (www/language/languages.js).
             let language = value.split('-').next().unwrap_or_default().to_ascii_lowercase();
             if matches!(&*language, "en" | "zh") { Ok(()) } else { Err(None) }
         }),
@@ -337,7 +337,7 @@ impl Options {
 
     fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         let Some(setting) = ATTRIBUTES.iter().find(|setting| setting.name == name) else {
-            // www/frame.js reads `origin`. If it is misspelled, any page can send messages.
+            // www/embed/frame.js reads `origin`. If it is misspelled, any page can send messages.
             let names = [&Options::names()[..], &["origin"]].concat();
             let is_ours = names.iter().any(|known| is_typo(name, known));
             return if is_ours { Err(unknown(name, "not a setting", &names, "")) } else { Ok(()) };

@@ -1,6 +1,6 @@
 //! The places of the site, each with its address and its title.
 //!
-//! `www/routes.txt` lists them for `cargo xtask`, which writes a page for each, so that they work on any static host.
+//! `www/site/routes.txt` lists them for `cargo xtask`, which writes a page for each, so that they work on any static host.
 //!
 //! # Invariants
 //!

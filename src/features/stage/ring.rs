@@ -47,7 +47,7 @@ const LABEL: f64 = 52.0;
 /// The size of words, and that in a small picture or on a projector.
 const LETTERS: f64 = 15.0;
 pub(super) const LARGE_LETTERS: f64 = 18.0;
-/// A narrower picture is that of a phone, whose height is worth using. `www/poster.js` has the same limit.
+/// A narrower picture is that of a phone, whose height is worth using. `www/site/poster.js` has the same limit.
 const NARROW_PX: f64 = 420.0;
 /// Half the width of a label.
 const LABEL_HALF_WIDTH: f64 = 60.0;

@@ -1,10 +1,10 @@
 // The judge of a file in Python, right here in Node.js, with the interpreter that ships.
 import { webcrypto } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { explain, unsupportedIn } from "../../../www/write/explain.js";
-import { PythonJudge } from "../../../www/write/judge/python/mirror.js";
+import { explain, unsupportedIn } from "../../../www/write/view/explain.js";
+import { PythonJudge } from "../../../www/write/python/runtime/mirror.js";
 import { Server } from "../../../www/write/judge/server.js";
-import { checkOf, fileOf, loadTask, PYTHON, taskOf } from "../../../www/write/tasks.js";
+import { checkOf, fileOf, loadTask, PYTHON, taskOf } from "../../../www/write/tasks/tasks.js";
 import { SOURCES } from "../../../xtask/python.mjs";
 import { versionOf } from "../../../xtask/version.mjs";
 import { DIST } from "../../page/serve.mjs";

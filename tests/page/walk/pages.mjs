@@ -9,7 +9,7 @@ import { installWatch } from "./page.mjs";
 const GUEST = "guest.html";
 
 /** The pages that a reload can come from, because the address follows the visitor. */
-const PLACES = ["", ...(await readFile("www/routes.txt", "utf8")).match(/^\S+/gm)].map((path) => `${path}index.html`);
+const PLACES = ["", ...(await readFile("www/site/routes.txt", "utf8")).match(/^\S+/gm)].map((path) => `${path}index.html`);
 
 let walks = 0;
 

@@ -1,6 +1,6 @@
 // The five servers of one run after another. src/features/parts/sandbox.rs calls `begin`, `start`, `tell` and `stop`, with the
 // lines of docs/own-raft.md, and `deliver` and `nextStep`.
-import { tr } from "../../tr.js";
+import { tr } from "../../language/tr.js";
 import { Fault } from "./fault.js";
 import { Server } from "./server.js";
 /** @import { Anything, Command, Create, RecordedCall } from "./types.js" */

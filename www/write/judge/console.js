@@ -1,5 +1,5 @@
 // The `console` of a server. Only a film keeps what it prints.
-import { tr } from "../../tr.js";
+import { tr } from "../../language/tr.js";
 import { written } from "./values.js";
 /** @import { Anything } from "./types.js" */
 

@@ -1,5 +1,5 @@
 // The messages between the learner's servers. They may have any other fields, and other names than those of Figure 2.
-import { tr } from "../../tr.js";
+import { tr } from "../../language/tr.js";
 import { Fault } from "./fault.js";
 import { copy, isIndex, quoted } from "./values.js";
 /** @import { Anything, Message } from "./types.js" */

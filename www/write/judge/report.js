@@ -1,5 +1,5 @@
 // What the view is told about the latest run: its first wrong decision, and its calls.
-import { tr } from "../../tr.js";
+import { tr } from "../../language/tr.js";
 import { Fault } from "./fault.js";
 import { symptom } from "./symptoms.js";
 import { brief } from "./variables.js";

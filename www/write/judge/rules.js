@@ -1,5 +1,5 @@
 // The rules of Figure 2 that a log doesn't show, because they are about timers or about a single call. crates/sim judges the others.
-import { tr } from "../../tr.js";
+import { tr } from "../../language/tr.js";
 import { Fault } from "./fault.js";
 /** @import { FinishedCall } from "./types.js" */
 /** @import { Server } from "./server.js" */

@@ -1,6 +1,6 @@
 // Everything around the learner's code that makes it a server: its timers, its disk, the key-value store, and the log that the
 // judge reads (docs/trace.md). The folder beyond has subclasses.
-import { tr } from "../../tr.js";
+import { tr } from "../../language/tr.js";
 import { consoleOf } from "./console.js";
 import { Fault } from "./fault.js";
 import { argsOf, checkTruth, replyHandlerOf, replyOf, requestOf } from "./messages.js";

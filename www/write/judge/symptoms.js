@@ -1,5 +1,5 @@
 // Why a cluster gets nothing done, which no rule for a single decision forbids. A function is the `cause` only if its calls show it.
-import { tr } from "../../tr.js";
+import { tr } from "../../language/tr.js";
 /** @import { RecordedCall } from "./types.js" */
 /** @import { Seen, Wrong } from "../types.js" */
 /** @import { Cluster } from "./cluster.js" */

@@ -1,5 +1,5 @@
 // Copies, compares and prints the learner's values.
-import { tr } from "../../tr.js";
+import { tr } from "../../language/tr.js";
 import { Fault } from "./fault.js";
 /** @import { Anything } from "./types.js" */
 

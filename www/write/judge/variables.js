@@ -1,5 +1,5 @@
 // Reads a server's variables: those of Figure 2 for the judge, and all of them for the learner.
-import { tr } from "../../tr.js";
+import { tr } from "../../language/tr.js";
 import { Fault } from "./fault.js";
 import { copy, isIndex, isSame, quoted, written } from "./values.js";
 /** @import { Anything, Sight } from "./types.js" */

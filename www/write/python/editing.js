@@ -1,8 +1,8 @@
 // What the editor does for Python: it colors, indents, underlines what can't work, and completes.
-import { APPEND_ENTRIES, APPENDED, ENTRY, fieldsOf, offered, REQUEST_VOTE, VOTE } from "../completion.js";
-import { tr } from "../../tr.js";
-import { autocompletion, EditorState, indentService, indentUnit, syntaxTree } from "../libraries.js";
-import { underlining } from "../marks.js";
+import { APPEND_ENTRIES, APPENDED, ENTRY, fieldsOf, offered, REQUEST_VOTE, VOTE } from "../editor/completion.js";
+import { tr } from "../../language/tr.js";
+import { autocompletion, EditorState, indentService, indentUnit, syntaxTree } from "../editor/libraries.js";
+import { underlining } from "../editor/marks.js";
 import { pythonLanguage } from "./grammar.js";
 import { inPython, reworded } from "./names.js";
 import { around, isInServer, PythonOutline } from "./outline.js";

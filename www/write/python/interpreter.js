@@ -1,7 +1,7 @@
 // Downloads Python for the sandbox, and shows how far that is.
-import { make } from "../dom.js";
-import { fetched } from "../sandbox.js";
-import { tr } from "../../tr.js";
+import { make } from "../view/dom.js";
+import { fetched } from "../sandbox/sandbox.js";
+import { tr } from "../../language/tr.js";
 /** @import { Interpreter } from "../types.js" */
 
 /** About the size of the WebAssembly. A server that compresses tells only the size after that. */

@@ -1,5 +1,5 @@
 // The typical mistakes that end in an error whose words don't say what Raft needs.
-import { tr } from "../../tr.js";
+import { tr } from "../../language/tr.js";
 /** @import { Mistake } from "../types.js" */
 
 /** @type {Mistake[]} */

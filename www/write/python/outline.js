@@ -1,7 +1,7 @@
 // What a parser can tell about a file in Python: the methods and attributes of its server, its slips, and what can't work in the
 // sandbox. The parser refuses some valid Python, so only CPython reports syntax errors.
-import { tr } from "../../tr.js";
-import { NO_TIMERS, Source } from "../syntax.js";
+import { tr } from "../../language/tr.js";
+import { NO_TIMERS, Source } from "../editor/syntax.js";
 import { pythonLanguage } from "./grammar.js";
 import { MODULES } from "./modules.js";
 import { inPython } from "./names.js";

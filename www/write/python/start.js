@@ -1,5 +1,5 @@
 // The file that All of Raft begins with in Python.
-import { tr } from "../../tr.js";
+import { tr } from "../../language/tr.js";
 
 /** A docstring. Its translation has as many lines. @param {string} text */
 const doc = (text, indent = "        ") => `"""${text}${text.includes("\n") ? "\n" : ""}"""`.replace(/\n(?=.)/g, `\n${indent}`);

@@ -10,7 +10,7 @@ use wasm_split_cli_support::{Options, transform};
 use crate::Result;
 use crate::compact::compact;
 
-/// A smaller chunk is not worth a request. Each part that needs it gets a copy, in a custom section (`www/parts.js`).
+/// A smaller chunk is not worth a request. Each part that needs it gets a copy, in a custom section (`www/element/program/parts.js`).
 const MIN_FILE_BYTES: usize = 30_000;
 
 /// Writes `main.wasm`, a file for each part, a chunk for each set of parts that share code, and `parts.json`, which lists the

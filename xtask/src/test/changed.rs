@@ -125,7 +125,7 @@ mod tests {
     #[test]
     fn a_change_runs_the_parts_that_depend_on_it() {
         assert_eq!(parts_for("scenarios/log-figure-8.raft"), ["sweeps", "lessons"]);
-        assert_eq!(parts_for("www/panels.css"), ["lessons", "site", "tools"]);
+        assert_eq!(parts_for("www/styles/panels.css"), ["lessons", "site", "tools"]);
         assert_eq!(parts_for("www/write/judge/rules.js"), ["site", "mutants", "tools"]);
         assert_eq!(parts_for("lab/examples/go/go.mod"), ["go", "adapters", "tools"]);
         assert_eq!(
@@ -139,7 +139,7 @@ mod tests {
     #[test]
     fn if_only_lessons_have_changed_the_others_are_left_out() {
         assert_eq!(only_lessons(&["scenarios/a.raft", "scenarios/b.raft"]), Some(vec!["a", "b"]));
-        assert_eq!(only_lessons(&["scenarios/a.raft", "www/panels.css"]), None);
+        assert_eq!(only_lessons(&["scenarios/a.raft", "www/styles/panels.css"]), None);
     }
 
     #[test]

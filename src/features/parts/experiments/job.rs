@@ -1,7 +1,7 @@
 //! Long work, such as an experiment, done piece by piece.
 //!
 //! Requests and answers are text, so any instance of the program can answer one. `app::worker` sends it to a web worker
-//! (`www/worker.js`), or does the work on the page where there can't be a worker. A worker knows only English, so for
+//! (`www/element/program/background-worker.js`), or does the work on the page where there can't be a worker. A worker knows only English, so for
 //! another language the page repeats the one run that was found, and describes it itself.
 
 use std::cell::Cell;

@@ -2,7 +2,7 @@
 // tolerates, in the scenario language, and waits for states. So it works whatever the timing of the learner's servers.
 import { symptom } from "../symptoms.js";
 /** @import { Seen } from "../../types.js" */
-/** @import { TopicCluster } from "./cluster.js" */
+/** @import { TopicCluster } from "./ledger-cluster.js" */
 /** @import { Scene, Steps } from "./types.js" */
 
 const SERVERS = ["S1", "S2", "S3", "S4", "S5"];

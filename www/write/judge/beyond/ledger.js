@@ -1,5 +1,5 @@
 // The committed entries of a run, and what a correct state machine makes of them. The servers delete them, but the judge needs them.
-import { tr } from "../../../tr.js";
+import { tr } from "../../../language/tr.js";
 /** @import { Anything, Command } from "../types.js" */
 
 /** @typedef {Record<string, number>} Values */

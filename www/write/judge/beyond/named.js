@@ -1,7 +1,7 @@
-// The scenes by the names that www/write/stages.js gives them, and those that only the store's first stage needs.
-import { tr } from "../../../tr.js";
-import * as clients from "./scenes/clients.js";
-import * as snapshots from "./scenes/snapshots.js";
+// The scenes by the names that www/write/tasks/stages.js gives them, and those that only the store's first stage needs.
+import { tr } from "../../../language/tr.js";
+import * as clients from "../scenes/clients.js";
+import * as snapshots from "../scenes/snapshots.js";
 /** @import { Director } from "./director.js" */
 /** @import { Scene, Steps } from "./types.js" */
 

@@ -1,10 +1,10 @@
 // Looks into the variables and functions of the given file, so that a mistake is named in the call that makes it.
-import { tr } from "../../../tr.js";
+import { tr } from "../../../language/tr.js";
 import { Fault } from "../fault.js";
 import { isSame, quoted } from "../values.js";
-import { broken } from "./snapshot_rules.js";
+import { broken } from "./snapshot-rules.js";
 /** @import { Anything, FinishedCall } from "../types.js" */
-/** @import { StoreServer } from "./store.js" */
+/** @import { StoreServer } from "./store-server.js" */
 
 /**
  * A snapshot has the state after its last entry, and that entry's term.

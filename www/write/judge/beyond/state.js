@@ -1,12 +1,12 @@
 // Compares a server's state machine with the ledger after each call, to find the first wrong state. `peek` shows the values, and a wrong
 // one ends the run. Without it, a variable that has had the right values is only a guess, so it can only explain a wrong answer.
-import { tr } from "../../../tr.js";
+import { tr } from "../../../language/tr.js";
 import { Fault } from "../fault.js";
 import { quoted } from "../values.js";
 import { KEYS, nameOf, operationOf } from "./ledger.js";
 /** @import { Anything, FinishedCall } from "../types.js" */
 /** @import { Values } from "./ledger.js" */
-/** @import { StoreServer } from "./store.js" */
+/** @import { StoreServer } from "./store-server.js" */
 /** @import { Note } from "./types.js" */
 
 /** @typedef {string[]} Place The names that lead to the values, or to a function that reads them. */

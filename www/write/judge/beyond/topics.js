@@ -1,12 +1,12 @@
 // What is checked in each task beyond Figure 2: the rules for its servers, and its scenes. The first scene shows what goes wrong
 // without the learner's part.
-import { BackupServer } from "./backup.js";
-import { PreVoteServer } from "./pre_vote.js";
+import { BackupServer } from "./backup-server.js";
+import { PreVoteServer } from "./pre-vote-server.js";
 import { probeAccess, probeSnapshot } from "./probes.js";
-import * as clients from "./scenes/clients.js";
-import * as elections from "./scenes/elections.js";
-import * as snapshots from "./scenes/snapshots.js";
-import { StoreServer } from "./store.js";
+import * as clients from "../scenes/clients.js";
+import * as elections from "../scenes/elections.js";
+import * as snapshots from "../scenes/snapshots.js";
+import { StoreServer } from "./store-server.js";
 /** @import { Topic } from "./types.js" */
 
 const SNAPSHOTS = [...snapshots.TAKE, ...snapshots.SEND, ...snapshots.INSTALL];

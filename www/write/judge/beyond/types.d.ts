@@ -4,7 +4,7 @@ import type { Fault } from "../fault.js";
 import type { Server } from "../server.js";
 import type { FinishedCall, RecordedCall } from "../types.js";
 import type { Director } from "./director.js";
-import type { StoreServer } from "./store.js";
+import type { StoreServer } from "./store-server.js";
 
 export interface Topic {
   Kind: typeof Server;

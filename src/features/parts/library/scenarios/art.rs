@@ -70,7 +70,7 @@ fn draw(shape: &Shape) -> Html {
     }
 }
 
-/// The mark of the site, which shows where the reader is. `www/mark.js` has the same paths.
+/// The mark of the site, which shows where the reader is. `www/site/mark.js` has the same paths.
 pub(super) fn raft() -> Html {
     html! {
         <svg viewBox="0 0 32 26" aria-hidden="true">

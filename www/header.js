@@ -1,8 +1,0 @@
-// The header on a page that isn't the playground's own.
-import { followLanguage } from "./languages.js";
-import { keepOffline, shareAddress } from "./site.js";
-
-if (window !== parent) document.documentElement.classList.add("framed");
-shareAddress();
-followLanguage();
-addEventListener("load", keepOffline);

@@ -1,0 +1,41 @@
+// On a phone, code is hard to type. So the lines of the solution stand there to choose from, mixed with wrong ones.
+import { button, fill, make } from "../view/dom.js";
+import { tr } from "../../language/tr.js";
+/** @import { Exercise } from "../types.js" */
+
+const linesOf = (/** @type {string} */ text) =>
+  text
+    .split("\n")
+    .map((line) => line.trim())
+    .filter(Boolean);
+
+/** The lines with their indentation. @param {string[]} lines @param {number} depth */
+function indented(lines, depth) {
+  return lines
+    .map((line) => {
+      depth -= Number(/^[})]/.test(line));
+      const text = "  ".repeat(Math.max(depth, 0)) + line;
+      depth += Number(/[{(]$/.test(line));
+      return text;
+    })
+    .join("\n");
+}
+
+/**
+ * @param {Exercise} exercise
+ * @param {() => string} text reads the learner's part
+ * @param {(text: string) => void} set replaces it
+ */
+export function choicesOf({ solution, start, mistakes }, text, set) {
+  const wrong = mistakes.map(({ change }) => solution.replace(...change));
+  // In the order of the alphabet, which gives nothing away.
+  const all = [...new Set([solution, ...wrong].flatMap(linesOf))].sort();
+  const chosen = () => (text() === start ? [] : linesOf(text()));
+  const put = (/** @type {string[]} */ lines) => set(lines.length ? indented(lines, Number(solution.startsWith(" "))) : start);
+  return fill(
+    make("div", { className: "choices", role: "group", "aria-label": tr("Lines to choose from") }),
+    make("p", {}, tr("Tap the lines that you need, in their order.")),
+    all.map((line) => button(make("code", {}, line), () => put([...chosen(), line]))),
+    button(tr("Remove the last line"), () => put(chosen().slice(0, -1)), { className: "undo" }),
+  );
+}

@@ -1,0 +1,124 @@
+// Scenes about what happens around an election: finding the place in a follower's log (§5.3), and Pre-Vote (thesis 9.6).
+import { tr } from "../../../language/tr.js";
+/** @import { Director } from "../beyond/director.js" */
+/** @import { Scene, Steps } from "../beyond/types.js" */
+
+/** Two terms with entries that all servers have. @param {Director} director @param {string[]} servers @returns {Steps} */
+function* commonPast(director, [leader, ...others]) {
+  yield* director.append(leader, 3);
+  yield* director.reelect(leader, others);
+  yield* director.append(leader, 2);
+  yield* director.pass(60);
+}
+
+/** A follower misses seven entries and an election. @param {Director} director @param {string[]} servers @returns {Steps} */
+function* fallBehind(director, servers) {
+  const [leader, follower, ...others] = servers;
+  yield* commonPast(director, servers);
+  yield* director.do(`crash ${follower}`);
+  yield* director.append(leader, 7);
+  yield* director.reelect(leader, others);
+  yield* director.do("heal", `restart ${follower}`);
+}
+
+/** @type {Scene[]} */
+export const BACKUP = [
+  { about: tr("In this run, a follower misses some entries and an election."), play: fallBehind },
+  ...[7, 1].map((count) => ({
+    about:
+      count === 1
+        ? tr("In this run, a deposed leader returns with an entry that was never committed.")
+        : tr("In this run, a deposed leader returns with entries that were never committed."),
+    /** @type {Scene["play"]} */
+    *play(director, servers) {
+      const [leader, next, ...others] = servers;
+      yield* commonPast(director, servers);
+      yield* director.reelect(leader, [next, ...others]);
+      yield* director.do("cut all -> all");
+      yield* director.append(leader, count);
+      yield* director.do(`crash ${leader}`);
+      yield* director.elect(next, others);
+      yield* director.append(next, count);
+      yield* director.reelect(next, others);
+    },
+  })),
+  {
+    about: tr("In this run, a refusal arrives after its follower has caught up."),
+    *play(director, servers) {
+      const [leader, follower] = servers;
+      yield* fallBehind(director, servers);
+      yield* director.do(`intercept hold ${follower}->${leader}`);
+      yield* director.pass(150);
+      yield* director.do("intercept off");
+      yield* director.until(() => director.seen(leader)?.matchIndex?.[follower[1]] === director.lastIndex(leader));
+      yield* director.do("deliver all");
+    },
+  },
+];
+
+/**
+ * Only one server can ask for pre-votes, and the replies are held.
+ *
+ * @param {Director} director
+ * @param {string[]} servers
+ * @returns {Steps}
+ */
+function* holdPreVotes(director, [, asker, ...others]) {
+  yield* director.connect(asker, others);
+  yield* director.do(`intercept hold to ${asker}`);
+  yield* director.pass(1_300);
+  yield* director.do("intercept off");
+}
+
+/** @type {Scene[]} */
+export const PRE_VOTE = [
+  {
+    about: tr("In this run, a follower is cut off for two seconds."),
+    *play(director, [leader, follower]) {
+      yield* director.append(leader, 2);
+      yield* director.do(`partition ${follower}`);
+      yield* director.pass(2_000);
+    },
+  },
+  {
+    about: tr("In this run, a follower doesn't hear the leader, but reaches all others."),
+    *play(director, [leader, follower]) {
+      yield* director.do(`cut ${leader} -> ${follower}`);
+      yield* director.pass(1_500);
+    },
+  },
+  {
+    about: tr("In this run, a follower misses entries and an election, and then reaches two others that have no leader."),
+    *play(director, [leader, follower, next, ...others]) {
+      yield* director.do(`crash ${follower}`);
+      yield* director.append(leader, 2);
+      yield* director.pass(60);
+      yield* director.elect(next, others);
+      yield* director.pass(30);
+      yield* director.connect(follower, others);
+      yield* director.do(`restart ${follower}`);
+      yield* director.pass(2_000);
+    },
+  },
+  {
+    about: tr("In this run, pre-votes arrive when their server hears its leader again."),
+    *play(director, servers) {
+      yield* holdPreVotes(director, servers);
+      yield* director.connect(servers[0], servers.slice(1));
+      yield* director.pass(150);
+      yield* director.do(`deliver all to ${servers[1]}`);
+    },
+  },
+  {
+    about: tr("In this run, pre-votes arrive after the term that they were for."),
+    *play(director, servers) {
+      const [, asker, next, ...others] = servers;
+      yield* holdPreVotes(director, servers);
+      yield* director.elect(next, [asker, ...others]);
+      yield* director.pass(60);
+      yield* director.do(`cut all <-> ${asker}`);
+      yield* director.pass(700);
+      yield* director.do(`deliver all to ${asker}`);
+    },
+  },
+];

@@ -1,0 +1,54 @@
+// All of Raft in Python. Only those who choose it download this, and the folder python.
+import { save } from "../../element/screens.js";
+import { button, copying, make, paragraph } from "../view/dom.js";
+import { tr } from "../../language/tr.js";
+import { extensions } from "./editing.js";
+import { interpreterOf } from "./interpreter.js";
+import { MISTAKES } from "./mistakes.js";
+import { inPython, reworded } from "./names.js";
+import { PythonOutline } from "./outline.js";
+import { START } from "./start.js";
+/** @import { Dialect, Task } from "../types.js" */
+
+/** xtask/python.mjs makes the first two, and xtask/write.mjs the third. */
+const FILES = {
+  wasm: new URL("../python/python.wasm", import.meta.url),
+  pyodide: new URL("../python/pyodide.js", import.meta.url),
+  judge: new URL("./judge-python.js", import.meta.url),
+};
+const FILE = "my_raft.py";
+const COMMANDS = ["raft-lab adapter python-raft > raft.py", `raft-lab try -- python3 raft.py ${FILE}`];
+
+/** @type {Dialect["saving"]} */
+const saving = (text) =>
+  button(tr("Save file"), () => save(FILE, text()), { title: tr("Save this code as a file, for an editor and for raft-lab try") });
+
+/** @type {Dialect} */
+const PYTHON = {
+  name: "Python",
+  print: "print",
+  named: inPython,
+  reworded,
+  outline: (text) => new PythonOutline(text),
+  extensions,
+  interpreter: interpreterOf([FILES.pyodide, FILES.judge], FILES.wasm),
+  saving,
+  nextStep: () =>
+    make(
+      "details",
+      {},
+      make("summary", {}, tr("Go on in a terminal")),
+      paragraph(tr(`Choose Save file, and install \`raft-lab\` with \`cargo install --path lab\` in a clone of this project. Then:`)),
+      COMMANDS.map((command) =>
+        make(
+          "p",
+          { className: "code" },
+          make("code", {}, command),
+          copying(tr("Copy"), () => command),
+        ),
+      ),
+    ),
+};
+
+/** @param {Task} task All of Raft in JavaScript @returns {Task} */
+export const withPython = (task) => ({ ...task, start: START, mistakes: [...task.mistakes, ...MISTAKES], dialect: PYTHON });

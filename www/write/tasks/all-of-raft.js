@@ -1,0 +1,137 @@
+// All of Raft: the empty file, and the mistakes that a run shows.
+import { ALL_FAULTS } from "./exercises.js";
+import { tr } from "../../language/tr.js";
+import { comment } from "./raft-file.js";
+/** @import { Mistake, Task } from "../types.js" */
+
+const EMPTY = `\
+${comment(tr('Each of the five servers runs this file. It has:\n  me                      its number, from 1 to 5\n  peers                   the numbers of the other four\n  send(peer, name, args)  sends "RequestVote" or "AppendEntries"\n  restartElectionTimer()  with a new random time, 300 to 600 ms\nRequests and replies can be lost, come late, or arrive twice. They and the\nentries may have fields of your own.\nWhen commitIndex rises, the entries are applied and the clients answered.'))}
+
+let currentTerm = 0, votedFor = null;
+let log = [{ term: 0 }];  ${comment(tr("log[1] is the first entry: { term, command }"))}
+let state = "follower";   ${comment(tr('or "candidate", or "leader"'))}
+let commitIndex = 0;
+
+${comment(tr("The names of the variables that survive a crash."))}
+const onDisk = [];
+
+${comment(tr("The election timer has elapsed. A leader has none."))}
+function onElectionTimeout() {
+}
+
+${comment(tr("Return { term, voteGranted }."))}
+function RequestVote({ term, candidateId, lastLogIndex, lastLogTerm }) {
+}
+
+${comment(tr("`peer` has replied to the RequestVote `args`."))}
+function onVote(peer, args, reply) {
+}
+
+${comment(tr("A client asks the leader."))}
+function onCommand(command) {
+}
+
+${comment(tr("Called on the leader every 100 ms."))}
+function onHeartbeat() {
+}
+
+${comment(tr("Return { term, success }."))}
+function AppendEntries({ term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit }) {
+}
+
+${comment(tr("`peer` has replied to the AppendEntries `args`."))}
+function onAppended(peer, args, reply) {
+}
+`;
+
+const peersIn = (/** @type {{ peer: number }[]} */ replies) => new Set(replies.map(({ peer }) => peer)).size;
+
+/** @type {Mistake[]} Only what a run shows whatever the code looks like. */
+const MISTAKES = [
+  {
+    sign: /CommittedWithoutMajority/,
+    when: ({ heard, after }) => heard.some(({ args, reply }) => reply.success && args.term < after.currentTerm),
+    reply: tr(
+      "In this term, the leader has got a yes to a request of an earlier one. Its log has changed since, so that yes confirms nothing. Compare `args.term` with `currentTerm`.",
+    ),
+  },
+  {
+    sign: /CommittedWithoutMajority/,
+    when: ({ heard, after }) => 2 <= peersIn(heard.filter(({ reply, lastIndex }) => reply.success && after.commitIndex <= lastIndex)),
+    reply: tr("The leader's log may have grown since it sent this request. The reply confirms only what was in `args`."),
+  },
+  {
+    sign: /Thrown|Misuse/,
+    when: ({ heard, before }) =>
+      heard.some(({ args }) => args.term < before.currentTerm && before.log.length < args.prevLogIndex + args.entries?.length) &&
+      Object.values(before.nextIndex ?? {}).some((next) => before.log.length + 1 < next),
+    reply: tr(
+      "`nextIndex` is beyond the log, after a reply to a request of an earlier term. The log was longer then. Compare `args.term` with `currentTerm`.",
+    ),
+  },
+  {
+    sign: /LedWithoutMajority/,
+    when: ({ heard, after }) => heard.some(({ args, reply }) => reply.voteGranted && args.term < after.currentTerm),
+    reply: tr(
+      "In this election, the candidate has got a yes that answers its request in an earlier term. Compare `args.term` with `currentTerm`.",
+    ),
+  },
+  {
+    sign: /LedWithoutMajority/,
+    when: ({ heard }) =>
+      heard.some(
+        ({ peer, reply }, at) => reply.voteGranted && heard.slice(0, at).some((other) => other.peer === peer && other.reply.voteGranted),
+      ),
+    reply: tr("The network has delivered one server's yes twice in this election. Count the voters, not the replies."),
+  },
+  {
+    sign: /LedWithoutMajority/,
+    when: ({ heard }) => 2 <= peersIn(heard) && heard.some(({ reply }) => reply.voteGranted === false),
+    reply: tr("In this election, the candidate has got a no. Does it count that, too? Look at `reply.voteGranted`."),
+  },
+  {
+    sign: /LedWithoutMajority/,
+    when: ({ after }) => 1 < after.currentTerm,
+    reply: tr("Does the candidate still count the voters of an earlier election? Each election begins with only its own vote."),
+  },
+  {
+    sign: /RefusedVote$/,
+    when: ({ before, after }) => before.currentTerm < after.currentTerm && after.votedFor !== null && after.votedFor === before.votedFor,
+    reply: tr("`votedFor` is the vote in the current term. In a new term, the server hasn't voted yet."),
+  },
+  {
+    sign: /./,
+    when: ({ name, before, after }) => name !== "start" && after.currentTerm < before.currentTerm,
+    reply: tr("A late message can carry an older term. Take on only a term that is higher."),
+  },
+  {
+    sign: /NoCommit/,
+    when: (_, { running }) => running === 3,
+    reply: tr("The leader has the entry, too. With it, two followers are a majority."),
+  },
+  {
+    sign: /CommittedOldTerm/,
+    reply: tr("You have found the most famous trap in Raft, Figure 8 of the paper. Count only for entries of `currentTerm`."),
+  },
+  {
+    sign: /Thrown/,
+    when: (_, { headline }) => /\.\w+ is not a function/.test(headline),
+    reply: tr("Messages and the disk carry only data. An instance of a class comes back from them as a plain object, without its methods."),
+  },
+  {
+    sign: /Storm/,
+    reply: tr(
+      "If each reply leads to a new request, every heartbeat and every duplicate starts one more chain of them. Send again only if the reply has moved `nextIndex`.",
+    ),
+  },
+];
+
+/** @type {Task} */
+export const ALL_OF_RAFT = {
+  task: tr(
+    "Write Figure 2, and let it survive 1,000 runs with crashes, lost messages and an adversary. Begin with elections: the result says what is missing next. With the empty file:",
+  ),
+  start: EMPTY,
+  mistakes: MISTAKES,
+  check: { faults: ALL_FAULTS, runs: 1_000, seconds: 10, isStrict: false },
+};

@@ -1,0 +1,138 @@
+// The stages of the two summits, with their instructions and their tests. A scene is named by its array and its index: `FIXED` is
+// in judge/check.js, and judge/beyond/named.js has the others. It belongs to the first stage whose instruction is enough to pass it.
+import { tr } from "../../language/tr.js";
+
+/**
+ * @typedef {object} Test
+ * @property {string} name
+ * @property {string[]} [scenes]
+ * @property {number} [seed] of a single random run
+ * @property {boolean} [isExtra] whether it runs only when it is chosen
+ *
+ * @typedef {object} Stage
+ * @property {string} name
+ * @property {string} instruction
+ * @property {Test[]} tests
+ * @property {boolean} [isRoomy] see `Check`
+ */
+
+/** @type {(name: string, ...scenes: string[]) => Test} */
+const test = (name, ...scenes) => ({ name, scenes });
+const scenesIn = (/** @type {Stage[]} */ stages) => stages.flatMap(({ tests }) => tests.flatMap(({ scenes = [] }) => scenes));
+
+/** @type {Test} */
+export const RANDOM = { name: tr("Random runs") };
+/** @type {Test} */
+export const NEW_SEEDS = { name: tr("Try new seeds"), isExtra: true };
+
+/** @type {(...tests: Test[]) => Stage} */
+const lastStage = (...tests) => ({
+  name: tr("Any faults"),
+  instruction: tr(
+    "Now the faults are random, and in every third run an adversary chooses them. These runs have the same seeds each time. You can also try new seeds until you stop them. A seed that fails joins the list, so that you can run it again after a change.",
+  ),
+  tests: [...tests, RANDOM, NEW_SEEDS],
+});
+
+/** @type {Stage[]} */
+export const RAFT_STAGES = [
+  {
+    name: tr("No faults"),
+    instruction: tr(
+      "Write Figure 2. Begin with elections and heartbeats. Then let the leader append each command, send it to its followers, and commit it. The result says what is missing next.",
+    ),
+    tests: [test(tr("Elect a leader and commit"), "FIXED 0"), test(tr("Commit a single request"), "FIXED 1")],
+  },
+  {
+    name: tr("Simple faults"),
+    instruction: tr(
+      "Elections can fail, and followers can fall behind. A majority must be enough to commit, and the leader must find the place where a follower's log agrees with its own.",
+    ),
+    tests: [
+      test(tr("Messages are slow"), "FIXED 2"),
+      test(tr("All servers are cut off"), "FIXED 3"),
+      test(tr("Two servers are down"), "FIXED 4"),
+      test(tr("A follower misses an election"), "FIXED 5"),
+    ],
+  },
+  lastStage(),
+];
+
+/** @type {Stage[]} */
+const BEFORE_SNAPSHOTS = [
+  {
+    name: tr("Apply"),
+    instruction: tr(
+      "Whenever `commitIndex` rises, on the leader and on the followers, apply the new entries in order: raise `lastApplied`, and call `operate` with the entry's `command`, if it has one.",
+    ),
+    tests: [test(tr("Every server applies the log"), "APPLY 0"), test(tr("A follower restarts"), "APPLY 1")],
+  },
+  {
+    name: tr("Answer"),
+    instruction: tr(
+      "`onCommand` gets `{ client, serial, type, key, value }`, and now a second parameter, `answer`. Keep it, and call `answer(result)` when that command's entry is applied. If another leader has put its own entry at that index, say nothing: the client asks again.",
+    ),
+    tests: [test(tr("Add, set and get"), "CALM 0"), test(tr("Another entry takes the index"), "ANSWERS 0")],
+  },
+  {
+    name: tr("Repeats"),
+    instruction: tr(
+      "A client repeats a command, with the same `serial`, until it has an answer. So the log can have it twice, even after that client's next command. Execute it only once, on every server. A client's serials rise, and it waits only for its latest command, so keep that one's result for a repeat.",
+    ),
+    tests: [
+      test(tr("An answer is lost"), "RETRIES 0"),
+      test(tr("A client asks the next leader"), "RETRIES 1"),
+      test(tr("A set is repeated"), "REPEATED_SETS 0", "REPEATED_SETS 1"),
+      test(tr("An old request arrives late"), "RETRIES 2", "ANSWERS 2"),
+      test(tr("A deposed leader leads again"), "ANSWERS 1"),
+    ],
+  },
+];
+
+/** @type {Stage[]} */
+export const STORE_STAGES = [
+  ...BEFORE_SNAPSHOTS.map((stage) => ({ ...stage, isRoomy: true })),
+  {
+    name: tr("Snapshot"),
+    instruction: tr(
+      "Now a log has room for 6 applied entries. In `onLogFull`, replace them with a snapshot: a copy of the values and of the table of clients. `log[0]` then has the term of entry `lastIncludedIndex`, so each use of `log` needs that offset; indexes in messages stay. Put that variable and the snapshot in `onDisk`, and restore the state, `lastApplied` and `commitIndex` in `onStart`. For now, send nothing to a follower that needs a deleted entry.",
+    ),
+    tests: [
+      test(tr("The log is full"), "TAKE 0"),
+      test(tr("Some entries aren't committed"), "TAKE 1"),
+      test(tr("A repeat after a restart"), "RETRIES 3"),
+    ],
+  },
+  {
+    name: tr("Install"),
+    instruction: tr(
+      'A follower that needs a deleted entry gets the snapshot: send it `"InstallSnapshot"`, with the snapshot as `data`. Follow Figure 13 in `InstallSnapshot`, and handle the reply in `onInstalled`. Both messages can arrive late or twice.',
+    ),
+    tests: [
+      test(tr("A follower needs a snapshot"), "SEND 0", "SEND 1", "TAKE 2"),
+      test(tr("A snapshot or a reply is late"), "SEND 2", "SEND 3", "SEND 4", "INSTALL 0", "INSTALL 4"),
+      test(tr("A late snapshot after a restart"), "INSTALL 5"),
+      test(tr("A repeat is in the snapshot"), "INSTALL 6"),
+      test(tr("A candidate gets a snapshot"), "STEP_DOWN 0"),
+      test(tr("A log goes past the snapshot"), "INSTALL 1", "INSTALL 2"),
+      test(tr("Old entries arrive again"), "TAKE 3", "INSTALL 3"),
+      test(tr("Stages 2 and 3 with full logs"), ...scenesIn(BEFORE_SNAPSHOTS.slice(1))),
+    ],
+  },
+  {
+    name: tr("Reads"),
+    instruction: tr(
+      "Reads come to `onCommand`, and it is correct to put them in the log. To answer them without an entry, write `onRead(command, answer)`. The leader must then make sure that it still leads, and that it has applied everything that is committed (exercise 19). It may add fields to messages, and entries without a command.",
+    ),
+    tests: [
+      test(tr("A leader is cut off"), "READS 0", "READS 2", "READS 10"),
+      test(tr("A leader is frozen"), "READS 1", "READS 8"),
+      test(tr("A read follows another one"), "READS 7"),
+      test(tr("Followers vote right away"), "READS 9"),
+      test(tr("A new leader gets a read"), "READS 3", "READS 5"),
+      test(tr("A read waits for a later term"), "READS 4"),
+      test(tr("Two servers are down"), "READS 6"),
+    ],
+  },
+  lastStage(test(tr("Elections and replication"), ...scenesIn(RAFT_STAGES))),
+];

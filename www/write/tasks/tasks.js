@@ -1,0 +1,101 @@
+// What a learner can work on: an exercise by its number, or a summit, which is a whole file. Each knows its file, and how it is checked.
+import { EXERCISES } from "./exercises.js";
+import { tr } from "../../language/tr.js";
+import { pieces } from "./raft-file.js";
+/** @import { Check, Exercise, Piece, Task } from "../types.js" */
+
+/** @type {{ group: string, titles: Record<string, string> }[]} The titles, by the names in the setting `write`. */
+export const GROUPS = [
+  {
+    group: tr("Elections"),
+    titles: {
+      1: tr("One vote in each term"),
+      2: tr("A newer term"),
+      3: tr("Start an election"),
+      4: tr("Count the votes"),
+      5: tr("Follow a leader"),
+    },
+  },
+  {
+    group: tr("The log"),
+    titles: {
+      6: tr("Send entries"),
+      7: tr("The consistency check"),
+      8: tr("Entries in conflict"),
+      9: tr("Find the place in a follower's log"),
+      10: tr("Commit"),
+      11: tr("Who may lead"),
+      12: tr("What is on disk"),
+      all: tr("All of Raft"),
+    },
+  },
+  {
+    group: tr("Beyond Figure 2"),
+    titles: {
+      13: tr("Catch up quickly"),
+      14: tr("Take a snapshot"),
+      15: tr("Send a snapshot"),
+      16: tr("Install a snapshot"),
+      17: tr("Exactly once"),
+      18: tr("Answer the right client"),
+      19: tr("Read without the log"),
+      20: tr("Pre-Vote"),
+      store: tr("A key–value store"),
+    },
+  },
+];
+const TITLES = new Map(GROUPS.flatMap(({ titles }) => Object.entries(titles)));
+export const NAMES = [...TITLES.keys()];
+
+/** All of Raft in Python. It has its own text, but lists and completion codes call it `all`. */
+export const PYTHON = "all-python";
+/** Stands before the text in a completion code. No JavaScript that has passed begins like this. */
+export const PYTHON_MARK = "#!python\n";
+
+export const listedAs = (/** @type {string} */ name) => (name === PYTHON ? "all" : name);
+
+export const titleOf = (/** @type {string} */ name) => TITLES.get(listedAs(name)) ?? "";
+
+/** @type {Record<string, Task>} */
+const TASKS = Object.fromEntries(EXERCISES.map((exercise, at) => [at + 1, exercise]));
+
+/** Downloads a task, unless it is there. All that follows needs that. @param {string} name */
+export async function loadTask(name) {
+  if (TASKS[name]) return;
+  const [{ LATER_TASKS }, python] = await Promise.all([import("./lazy-tasks.js"), name === PYTHON && import("../python/dialect.js")]);
+  Object.assign(TASKS, LATER_TASKS, python && { [PYTHON]: python.withPython(LATER_TASKS.all) });
+}
+
+export const taskOf = (/** @type {string} */ name) => TASKS[name];
+
+/** Undefined for a summit. @param {string} name */
+export const exerciseOf = (name) => (Number(name) ? /** @type {Exercise} */ (TASKS[name]) : undefined);
+
+/**
+ * The file for a task.
+ *
+ * @param {string} name
+ * @param {string} text the learner's part
+ * @param {object} [how]
+ * @param {(name: string) => string | undefined} [how.solved] the learner's parts of earlier exercises
+ * @param {boolean} [how.isEarlier] see `Check`
+ * @returns {Piece[]}
+ */
+export function fileOf(name, text, { solved, isEarlier } = {}) {
+  const { topic, dialect } = taskOf(name);
+  const [open, exercise] = [{ text, isOpen: true, isOwn: true, topic, dialect }, exerciseOf(name)];
+  if (!exercise) return [open];
+  // An earlier text may declare a `peek` of its own.
+  const given = isEarlier ? exercise.given?.replace("function peek(", "function peek$(") : exercise.given;
+  return pieces((number) => {
+    if (String(number) === name) return open;
+    const own = number < Number(name) ? solved?.(String(number)) : undefined;
+    if (own !== undefined) return { text: own, isOwn: true };
+    const { solution } = /** @type {Exercise} */ (TASKS[number]);
+    const change = isEarlier ? undefined : exercise.around?.[number];
+    return { text: change ? solution.replace(...change) : solution };
+  }, given);
+}
+
+/** @type {(name: string) => Check} */
+export const checkOf = (name) => ({ faults: exerciseOf(name)?.faults ?? "", runs: 60, seconds: 5, isStrict: true, ...taskOf(name).check });
