@@ -16,8 +16,7 @@ const milliseconds = (what) => {
 
 const time = (count) => {
   const worlds = { simulation: simulate, experiment };
-  const run = () =>
-    worlds[scenario]?.(count) ?? replicate(parseInt(scenario, 10), scenario.endsWith("-batched"), count);
+  const run = () => worlds[scenario]?.(count) ?? replicate(parseInt(scenario, 10), scenario.endsWith("-batched"), count);
   // The engine optimizes only code that has run for a while.
   run();
   let counted;

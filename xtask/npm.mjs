@@ -21,7 +21,8 @@ const OURS = {
   "LICENSE-APACHE": "LICENSE-APACHE",
 };
 /** The single file holds everything a second time, and the pages of text are for a website (xtask/site.mjs). */
-const LEFT_OUT = /^(npm|raft-playground\.html|\..*|site|zh|manual|glossary|paxos|offline|404\.html|sitemap\.xml|(robots|version)\.txt|service-worker\.js|manifest\.json)$/;
+const LEFT_OUT =
+  /^(npm|raft-playground\.html|\..*|site|zh|manual|glossary|paxos|offline|404\.html|sitemap\.xml|(robots|version)\.txt|service-worker\.js|manifest\.json)$/;
 
 const [dist, folder, lab, url] = process.argv.slice(2);
 const repository = fileURLToPath(new URL("..", import.meta.url));
@@ -57,7 +58,9 @@ function make() {
   for (const [name, from] of Object.entries(OURS)) cpSync(join(repository, from), join(folder, name));
   for (const command of ["serve.mjs", "raft-lab/raft-lab.mjs"]) chmodSync(join(folder, command), 0o755);
   writeFileSync(join(folder, "package.json"), manifest());
-  const files = readdirSync(folder, { recursive: true }).map((name) => statSync(join(folder, name))).filter((file) => file.isFile());
+  const files = readdirSync(folder, { recursive: true })
+    .map((name) => statSync(join(folder, name)))
+    .filter((file) => file.isFile());
   const bytes = files.reduce((sum, { size }) => sum + size, 0);
   console.log(`${folder} is an npm package: ${files.length} files, ${bytes.toLocaleString("en")} bytes`);
 }

@@ -22,12 +22,14 @@ let now = start;
 let random = seed;
 let count = 0;
 
-const timer = (repeats) => (act, ms = 0, ...words) => {
-  count += 1;
-  const every = Math.max(1_000, ms * 1_000);
-  timers.set(count, { at: now + every, every: repeats && every, act: () => act(...words) });
-  return count;
-};
+const timer =
+  (repeats) =>
+  (act, ms = 0, ...words) => {
+    count += 1;
+    const every = Math.max(1_000, ms * 1_000);
+    timers.set(count, { at: now + every, every: repeats && every, act: () => act(...words) });
+    return count;
+  };
 globalThis.setTimeout = timer(false);
 globalThis.setInterval = timer(true);
 globalThis.clearTimeout = globalThis.clearInterval = (id) => timers.delete(id);

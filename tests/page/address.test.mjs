@@ -26,7 +26,8 @@ before(async () => {
   run("address", PUBLISHED);
   run("site", "--prerendered", PRERENDERED, "--url", PUBLISHED);
   // Two lessons are enough: each takes a while to photograph.
-  for (const lesson of LESSONS.filter((name) => !/^log-figure-[78]$/.test(name))) await rm(join(folder, "learn", lesson), { recursive: true });
+  for (const lesson of LESSONS.filter((name) => !/^log-figure-[78]$/.test(name)))
+    await rm(join(folder, "learn", lesson), { recursive: true });
   run("publish", PUBLISHED);
   browser = await launch();
 });
@@ -80,7 +81,9 @@ test("each page has its canonical address, a line in the sitemap, and a preview 
     ["manual/embedding/", "Embedding", /embed/],
   ]) {
     const html = await read(`${path}index.html`);
-    const tags = Object.fromEntries([...html.matchAll(/<meta property="og:([^"]+)" content="([^"]+)"/g)].map(([, name, content]) => [name, content]));
+    const tags = Object.fromEntries(
+      [...html.matchAll(/<meta property="og:([^"]+)" content="([^"]+)"/g)].map(([, name, content]) => [name, content]),
+    );
     assert.ok(tags.title.includes(title), tags.title);
     assert.match(tags.description, description);
     assert.equal(tags.url, PUBLISHED + path);
@@ -89,7 +92,10 @@ test("each page has its canonical address, a line in the sitemap, and a preview 
     assert.ok(tags.image.startsWith(PUBLISHED), tags.image);
     pictures.push(await read(tags.image.slice(PUBLISHED.length)));
   }
-  assert.deepEqual(pictures.map((picture) => picture.slice(1, 4)), ["PNG", "PNG", "PNG", "PNG"]);
+  assert.deepEqual(
+    pictures.map((picture) => picture.slice(1, 4)),
+    ["PNG", "PNG", "PNG", "PNG"],
+  );
   assert.equal(new Set(pictures).size, 3, "each lesson has a picture of its own");
   assert.ok((await read("404.html")).includes(`href="${PUBLISHED}learn/"`));
 });

@@ -3,7 +3,20 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { sampleOf } from "../sweep.mjs";
 import { test } from "./test.mjs";
-import { aLeader, axeFindings, drawn, holds, inShare, look, ONLY_COLOURS, openLesson, openPanel, shows, start, unfoldWorld } from "./visit.mjs";
+import {
+  aLeader,
+  axeFindings,
+  drawn,
+  holds,
+  inShare,
+  look,
+  ONLY_COLOURS,
+  openLesson,
+  openPanel,
+  shows,
+  start,
+  unfoldWorld,
+} from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -20,9 +33,13 @@ const VIEWS = [
 ];
 
 const click = (page, control) =>
-  look(page, (root, control) => {
-    root.querySelector(`[data-control="${control}"]`).click();
-  }, control);
+  look(
+    page,
+    (root, control) => {
+      root.querySelector(`[data-control="${control}"]`).click();
+    },
+    control,
+  );
 
 /** The part of the page that changes when something is opened. Without a name here, it is the whole page. */
 const PART = {

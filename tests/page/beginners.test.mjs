@@ -76,7 +76,10 @@ test("who listens hears each question before the answer, then the explanation, a
   assert.deepEqual(errors, []);
 });
 
-for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
+for (const viewport of [
+  { width: 1280, height: 800 },
+  { width: 390, height: 844 },
+]) {
   test(`the main button is always at the same place, and waits at a question, at ${viewport.width} px`, async () => {
     const { page, errors } = await visit("?scenario=basics-2-majority", { viewport });
     const forward = wayForward(page);
@@ -127,7 +130,10 @@ test("a double click counts once, so that nobody skips a question, a sentence or
     if (await question(page)) {
       await page.getByRole("button", { name: "That x is 7", exact: true }).dblclick();
       await settle(page);
-      assert.match(await look(page, (root) => root.querySelector(".turn > .told").innerText), /✓ That x is 7[^]*Right\.\s+You said: That x is 7\./);
+      assert.match(
+        await look(page, (root) => root.querySelector(".turn > .told").innerText),
+        /✓ That x is 7[^]*Right\.\s+You said: That x is 7\./,
+      );
     }
     read.push((await state(page)).scenario.sentence);
   }

@@ -53,13 +53,20 @@ async function scrubToTheMiddle(browser) {
 
 /** Waits until Write Raft shows these words below the code. */
 const resultHas = (browser, words) =>
-  browser.until((words) => document.querySelector("raft-playground")?.shadowRoot?.querySelector(".result")?.textContent.includes(words), words);
+  browser.until(
+    (words) => document.querySelector("raft-playground")?.shadowRoot?.querySelector(".result")?.textContent.includes(words),
+    words,
+  );
 
-const type = (browser, code) => browser.run((value) => {
-  // The editor takes over what changes in its element.
-  const lines = value.split("\n").map((line) => Object.assign(document.createElement("div"), { textContent: line }));
-  document.querySelector("raft-playground").shadowRoot.querySelector(".cm-content").replaceChildren(...lines);
-}, code);
+const type = (browser, code) =>
+  browser.run((value) => {
+    // The editor takes over what changes in its element.
+    const lines = value.split("\n").map((line) => Object.assign(document.createElement("div"), { textContent: line }));
+    document
+      .querySelector("raft-playground")
+      .shadowRoot.querySelector(".cm-content")
+      .replaceChildren(...lines);
+  }, code);
 
 const JOURNEYS = {
   async "a lesson opens after a deployment, and with the offline copy lessons and Write Raft work without a network"(browser) {

@@ -72,7 +72,10 @@ test("a violation of linearizability is explained by the contradicting answers",
   assert.match(witnesses[0], /1\s*Client 2 set x to 2 and learned that it was 1 before\./);
   assert.match(witnesses[1], /2\s*Client 3 read x = 1\./);
   const marked = await page.locator(".lane .against").allInnerTexts();
-  assert.deepEqual(marked.map((text) => text.replace(/\s+/g, " ").trim()), ["1 x←2", "2 x=1"]);
+  assert.deepEqual(
+    marked.map((text) => text.replace(/\s+/g, " ").trim()),
+    ["1 x←2", "2 x=1"],
+  );
   assert.match(await page.locator(".lane .against button").first().getAttribute("aria-label"), /Contradicting operation 1$/);
 
   assert.deepEqual(await axeFindings(page), []);

@@ -85,19 +85,21 @@ export function installClock() {
   };
 
   /** Resolves when everything that a frame set off is done. Unlike a timer, it is not rounded up. */
-  const nextTask = () => new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => {
-      port1.close();
-      resolve();
-    };
-    port2.postMessage(null);
-  });
+  const nextTask = () =>
+    new Promise((resolve) => {
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = () => {
+        port1.close();
+        resolve();
+      };
+      port2.postMessage(null);
+    });
   /** The next frame of the browser. It makes none for a window that it takes for hidden. */
-  const nextFrame = () => new Promise((resolve) => {
-    realFrame(resolve);
-    setTimeout(resolve, 100);
-  });
+  const nextFrame = () =>
+    new Promise((resolve) => {
+      realFrame(resolve);
+      setTimeout(resolve, 100);
+    });
   const passFrame = async (ms) => {
     now += ms;
     window.testTimers.pass(ms);

@@ -26,11 +26,19 @@ async function say(page, text) {
   const before = await answers.count();
   await page.keyboard.type(text);
   await page.keyboard.press("Enter");
-  await shows(page, (root, [before, text]) => {
-    const answers = root.querySelectorAll(".answers > div");
-    const newest = answers[0];
-    return (before < answers.length || before === 20) && newest.querySelector("code").textContent.includes(text.trim()) && newest.className !== "under-way";
-  }, [before, text]);
+  await shows(
+    page,
+    (root, [before, text]) => {
+      const answers = root.querySelectorAll(".answers > div");
+      const newest = answers[0];
+      return (
+        (before < answers.length || before === 20) &&
+        newest.querySelector("code").textContent.includes(text.trim()) &&
+        newest.className !== "under-way"
+      );
+    },
+    [before, text],
+  );
   const newest = answers.first();
   return { kind: await newest.getAttribute("class"), text: await newest.locator("p").innerText(), newest };
 }
@@ -125,8 +133,36 @@ test("random lines get an answer, and none becomes markup", async () => {
     const root = playground.shadowRoot;
     const field = root.querySelector(selector);
     const form = field.form;
-    const odd = ["<img src=x onerror=alert(1)>", "</code><script>x()</script>", "&lt;b&gt;", "\u202e\u0000\ud800", "😀", "𝒳".repeat(50), "'\"`", "S99", "#", "=", "<->", "9".repeat(30)];
-    const sound = ["crash S1", "restart all", "say", "expect S1 leads", "drop any", "request set x 1", "partition S1 | S2 S3", "heal all -> all", "option pre-vote on", "until", "wait 1ms", "expect refused", "try", "add S4"];
+    const odd = [
+      "<img src=x onerror=alert(1)>",
+      "</code><script>x()</script>",
+      "&lt;b&gt;",
+      "\u202e\u0000\ud800",
+      "😀",
+      "𝒳".repeat(50),
+      "'\"`",
+      "S99",
+      "#",
+      "=",
+      "<->",
+      "9".repeat(30),
+    ];
+    const sound = [
+      "crash S1",
+      "restart all",
+      "say",
+      "expect S1 leads",
+      "drop any",
+      "request set x 1",
+      "partition S1 | S2 S3",
+      "heal all -> all",
+      "option pre-vote on",
+      "until",
+      "wait 1ms",
+      "expect refused",
+      "try",
+      "add S4",
+    ];
     let seed = 7;
     const pick = (from) => {
       seed = (seed * 48271) % 2147483647;

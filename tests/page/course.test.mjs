@@ -14,75 +14,105 @@ after(stop);
  */
 const MOMENTS = {
   "course/elections.html": {
-    waiting: ["all is follower and no leader and all term 0", [
-      ["wait for the first candidate", "S3 is candidate and S3 term 1", 1],
-      ["Finish the election", "S3 leads term 1", 1],
-    ]],
-    voting: ["S1 is candidate and message S1->S2 RequestVote and message S1->S3 RequestVote", [
-      ["drop the request to S2", "not message S1->S2 RequestVote", 0],
-      ["wait for a leader", "S1 leads term 1 and S2 vote none and S3 vote S1", 1],
-    ]],
-    crash: ["S1 leads term 1 and all is running", [
-      ["Crash the leader", "S1 is crashed and no leader", 0],
-      ["wait for a new one", "a leader and leader term >= 2", 0],
-      ["Crash the leader", "no leader", 0],
-      ["wait for a new one", "a leader and leader term >= 3", 0],
-      ["crash the third", "not majority is running and no leader", 1],
-      // Without a majority, the two start one election after another.
-      ["wait two seconds", "no leader and not all term < 8", 1],
-      ["Restart S1", "a leader and majority is running", 1],
-    ]],
-    split: ["all is candidate and all term 1 and no leader", [
-      ["Continue", "one leader", 0],
-      ["go back", "all term 1 and no leader", 0],
-      ["remove the randomness", "all is candidate and all term 1 and no leader", 0],
-      ["wait three seconds", "no leader and all term >= 12", 1],
-    ]],
-    stale: ["S1 leads term 1 and S5 leads term 2 and not one leader", [
-      ["heal the network", "one leader and S5 leads term 2 and S1 is follower", 1],
-    ]],
-    fit: ["S1 is crashed and S2 log 1 and S3 log 0 and S2 commit 1", [
-      ["S3 asks S2", "S2 said refused-vote and S3 is candidate", 0],
-      ["wait for a leader", "S2 leads", 1],
-      ["go back", "S2 is follower and S2 term 1", 1],
-      ["switch the rule off", null, 1],
-      ["let S3 start an election", "S3 leads and S3 log 0 and violation leader-completeness", 2],
-    ]],
+    waiting: [
+      "all is follower and no leader and all term 0",
+      [
+        ["wait for the first candidate", "S3 is candidate and S3 term 1", 1],
+        ["Finish the election", "S3 leads term 1", 1],
+      ],
+    ],
+    voting: [
+      "S1 is candidate and message S1->S2 RequestVote and message S1->S3 RequestVote",
+      [
+        ["drop the request to S2", "not message S1->S2 RequestVote", 0],
+        ["wait for a leader", "S1 leads term 1 and S2 vote none and S3 vote S1", 1],
+      ],
+    ],
+    crash: [
+      "S1 leads term 1 and all is running",
+      [
+        ["Crash the leader", "S1 is crashed and no leader", 0],
+        ["wait for a new one", "a leader and leader term >= 2", 0],
+        ["Crash the leader", "no leader", 0],
+        ["wait for a new one", "a leader and leader term >= 3", 0],
+        ["crash the third", "not majority is running and no leader", 1],
+        // Without a majority, the two start one election after another.
+        ["wait two seconds", "no leader and not all term < 8", 1],
+        ["Restart S1", "a leader and majority is running", 1],
+      ],
+    ],
+    split: [
+      "all is candidate and all term 1 and no leader",
+      [
+        ["Continue", "one leader", 0],
+        ["go back", "all term 1 and no leader", 0],
+        ["remove the randomness", "all is candidate and all term 1 and no leader", 0],
+        ["wait three seconds", "no leader and all term >= 12", 1],
+      ],
+    ],
+    stale: [
+      "S1 leads term 1 and S5 leads term 2 and not one leader",
+      [["heal the network", "one leader and S5 leads term 2 and S1 is follower", 1]],
+    ],
+    fit: [
+      "S1 is crashed and S2 log 1 and S3 log 0 and S2 commit 1",
+      [
+        ["S3 asks S2", "S2 said refused-vote and S3 is candidate", 0],
+        ["wait for a leader", "S2 leads", 1],
+        ["go back", "S2 is follower and S2 term 1", 1],
+        ["switch the rule off", null, 1],
+        ["let S3 start an election", "S3 leads and S3 log 0 and violation leader-completeness", 2],
+      ],
+    ],
   },
   "course/replication.html": {
-    way: ["S1 leads and all log 0", [
-      ["S1 has it", "S1 log 1 and S2 log 0", 0],
-      ["all have it", "S2 S3 log 1 and not message S2->S1 AppendEntriesReply", 0],
-      ["all have it on disk", "message S2->S1 AppendEntriesReply and S1 commit 0", 0],
-      ["S1 marks it as committed", "S1 commit 1 and S1 value x 7 and C1 waits", 0],
-      ["the client gets its answer", "C1 answered and S2 S3 commit 0", 1],
-      ["the others know", "all commit 1 and all value x 7", 1],
-      ["go to the answer", "S1 value x 7 and S2 value x none and S3 value x none", 1],
-    ]],
-    majority: ["S1 leads and S4 S5 is crashed", [
-      ["Set x to 1", "C1 answered and S1 commit 1 and S1 S2 S3 log 1", 1],
-      ["crash S3", "S3 is crashed", 1],
-      ["set y to 2", "C2 waits and S1 S2 log 2 and S1 commit 1", 2],
-      ["restart S4", "C2 answered and S4 log 2 and S1 commit 2", 3],
-    ]],
-    repair: ["S1 leads term 4 and S3 log 4 and S3 entry 3 term 2", [
-      ["S3 rejects the message", "S3 said refused-mismatch", 0],
-      ["S1 goes back", "S1 next S3 3", 0],
-      ["S3 copies the entry of S1", "S3 log 3 and S3 entry 3 term 3", 1],
-    ]],
-    minority: ["S1 leads term 1 and S1 S2 log 2 and not one leader and leader value x 3", [
-      ["heal the network", "all value x 3 and one leader and C2 waits", 1],
-    ]],
-    count: ["S1 leads term 4 and S1 S2 S3 entry 2 term 2 and S1 commit 0 and S5 is crashed", [
-      ["S1 crashes, S5 wins", "S5 leads term 5", 0],
-      ["S5 repairs the logs", "S2 S3 S4 S5 entry 2 term 3", 1],
-      ["go back to (c)", "S1 leads term 4 and S1 S2 S3 entry 2 term 2", 1],
-      ["S1 commits entry 3", "S1 commit 3 and S2 S3 entry 3 term 4", 1],
-      ["S1 crashes, S5 starts an election", "S2 S3 said refused-vote and not S5 leads", 2],
-    ]],
-    off: ["S1 applied 2 and S1 entry 2 term 2 and no violation", [
-      ["continue", "violation leader-completeness and violation state-machine-safety", 1],
-    ]],
+    way: [
+      "S1 leads and all log 0",
+      [
+        ["S1 has it", "S1 log 1 and S2 log 0", 0],
+        ["all have it", "S2 S3 log 1 and not message S2->S1 AppendEntriesReply", 0],
+        ["all have it on disk", "message S2->S1 AppendEntriesReply and S1 commit 0", 0],
+        ["S1 marks it as committed", "S1 commit 1 and S1 value x 7 and C1 waits", 0],
+        ["the client gets its answer", "C1 answered and S2 S3 commit 0", 1],
+        ["the others know", "all commit 1 and all value x 7", 1],
+        ["go to the answer", "S1 value x 7 and S2 value x none and S3 value x none", 1],
+      ],
+    ],
+    majority: [
+      "S1 leads and S4 S5 is crashed",
+      [
+        ["Set x to 1", "C1 answered and S1 commit 1 and S1 S2 S3 log 1", 1],
+        ["crash S3", "S3 is crashed", 1],
+        ["set y to 2", "C2 waits and S1 S2 log 2 and S1 commit 1", 2],
+        ["restart S4", "C2 answered and S4 log 2 and S1 commit 2", 3],
+      ],
+    ],
+    repair: [
+      "S1 leads term 4 and S3 log 4 and S3 entry 3 term 2",
+      [
+        ["S3 rejects the message", "S3 said refused-mismatch", 0],
+        ["S1 goes back", "S1 next S3 3", 0],
+        ["S3 copies the entry of S1", "S3 log 3 and S3 entry 3 term 3", 1],
+      ],
+    ],
+    minority: [
+      "S1 leads term 1 and S1 S2 log 2 and not one leader and leader value x 3",
+      [["heal the network", "all value x 3 and one leader and C2 waits", 1]],
+    ],
+    count: [
+      "S1 leads term 4 and S1 S2 S3 entry 2 term 2 and S1 commit 0 and S5 is crashed",
+      [
+        ["S1 crashes, S5 wins", "S5 leads term 5", 0],
+        ["S5 repairs the logs", "S2 S3 S4 S5 entry 2 term 3", 1],
+        ["go back to (c)", "S1 leads term 4 and S1 S2 S3 entry 2 term 2", 1],
+        ["S1 commits entry 3", "S1 commit 3 and S2 S3 entry 3 term 4", 1],
+        ["S1 crashes, S5 starts an election", "S2 S3 said refused-vote and not S5 leads", 2],
+      ],
+    ],
+    off: [
+      "S1 applied 2 and S1 entry 2 term 2 and no violation",
+      [["continue", "violation leader-completeness and violation state-machine-safety", 1]],
+    ],
   },
 };
 const PAGES = ["course.html", ...Object.keys(MOMENTS), "course/recipes.html"];
@@ -107,13 +137,12 @@ const section = (page, id) => page.locator("section", { has: page.locator(`#${id
 const untilHolds = (page, id, condition) =>
   until(page, async ([id, condition]) => document.getElementById(id).holds(condition), [id, condition]);
 
-const holds = (page, id, condition) =>
-  page.evaluate(([id, condition]) => document.getElementById(id).holds(condition), [id, condition]);
+const holds = (page, id, condition) => page.evaluate(([id, condition]) => document.getElementById(id).holds(condition), [id, condition]);
 
 /** The number of visible answers in a section. */
 const answers = (page, id) =>
-  section(page, id).evaluate((section) =>
-    [...section.querySelectorAll("[data-raft-show]")].filter((answer) => answer.checkVisibility()).length,
+  section(page, id).evaluate(
+    (section) => [...section.querySelectorAll("[data-raft-show]")].filter((answer) => answer.checkVisibility()).length,
   );
 
 for (const [path, moments] of Object.entries(MOMENTS)) {
@@ -123,17 +152,24 @@ for (const [path, moments] of Object.entries(MOMENTS)) {
       await come(page, id);
       await untilHolds(page, id, first);
       assert.equal(await answers(page, id), 0, "no answer is given away");
-      const hasLogs = await page.locator(`#${id}`).getAttribute("panels").then((panels) => panels.includes("logs"));
+      const hasLogs = await page
+        .locator(`#${id}`)
+        .getAttribute("panels")
+        .then((panels) => panels.includes("logs"));
       assert.equal(await page.locator(`#${id} .logs`).count(), hasLogs ? 1 : 0, "the logs are shown only if the page asks for them");
       for (const [words, condition, shown] of acts) {
         if (condition) assert.ok(!(await holds(page, id, condition)) || words === "remove the randomness", `before “${words}”`);
         await section(page, id).getByRole("button", { name: words, exact: true }).first().click();
         if (condition) await untilHolds(page, id, condition);
-        await until(page, ([id, shown]) => {
-          const section = document.getElementById(id).closest("section");
-          const answers = [...section.querySelectorAll("[data-raft-show]")];
-          return answers.filter((answer) => answer.checkVisibility()).length === shown;
-        }, [id, shown]);
+        await until(
+          page,
+          ([id, shown]) => {
+            const section = document.getElementById(id).closest("section");
+            const answers = [...section.querySelectorAll("[data-raft-show]")];
+            return answers.filter((answer) => answer.checkVisibility()).length === shown;
+          },
+          [id, shown],
+        );
         assert.deepEqual(await page.locator(".raft-note").allInnerTexts(), [], `“${words}”`);
       }
       assert.deepEqual(errors, []);
@@ -149,17 +185,30 @@ for (const [path, moments] of Object.entries(MOMENTS)) {
         [...section.querySelectorAll("[data-raft], [data-raft-go]")].map((act) => act.textContent.trim()),
       ]),
     );
-    assert.deepEqual(found.map(([id]) => id), Object.keys(moments));
+    assert.deepEqual(
+      found.map(([id]) => id),
+      Object.keys(moments),
+    );
     assert.equal(found.length, 6);
     for (const [id, words] of found) {
       const tried = moments[id][1].map(([words]) => words);
-      assert.deepEqual(words.filter((act) => !tried.includes(act)), [], id);
+      assert.deepEqual(
+        words.filter((act) => !tried.includes(act)),
+        [],
+        id,
+      );
       assert.equal(moments[id][1].at(-1)[2], await page.locator(`section:has(#${id}) [data-raft-show]`).count(), id);
     }
   });
 }
 
-for (const viewport of sampleOf([{ width: 390, height: 844 }, { width: 1280, height: 800 }], 2)) {
+for (const viewport of sampleOf(
+  [
+    { width: 390, height: 844 },
+    { width: 1280, height: 800 },
+  ],
+  2,
+)) {
   test(`axe finds no problems in the course at ${viewport.width} px, light or dark`, async () => {
     const told = [];
     for (const path of sampleOf(PAGES, 4)) {
@@ -171,7 +220,10 @@ for (const viewport of sampleOf([{ width: 390, height: 844 }, { width: 1280, hei
         await section(page, "voting").getByRole("button", { name: "wait for a leader" }).click();
         await section(page, "voting").getByText("Yes. Its own vote").waitFor();
       }
-      for (const [colorScheme, rules] of [["light", {}], ["dark", ONLY_COLOURS]]) {
+      for (const [colorScheme, rules] of [
+        ["light", {}],
+        ["dark", ONLY_COLOURS],
+      ]) {
         await page.emulateMedia({ colorScheme });
         await drawn(page);
         for (const finding of await axeFindings(page, rules)) told.push(`${path}, ${colorScheme}: ${finding}`);

@@ -8,8 +8,7 @@ const { open, stop } = await start();
 after(stop);
 
 const button = (page, control) => page.locator(`.card [data-control="${control}"]`);
-const another = (page, old) =>
-  holds(page, (state, old) => ![old, null].includes(state.leader), old);
+const another = (page, old) => holds(page, (state, old) => ![old, null].includes(state.leader), old);
 
 test("a leader crashes, a new one is elected, and the first comes back and catches up", async () => {
   const { page, errors } = await open("?seed=1&speed=1&load=0");
@@ -27,14 +26,21 @@ test("a leader crashes, a new one is elected, and the first comes back and catch
   assert.equal((await state(page)).servers[leader - 1].running, false);
   await page.keyboard.press(String(leader));
   await button(page, "restart").click();
-  await holds(page, (state, id) => {
-    const { running, role, machine } = state.servers[id - 1];
-    return running && role === "follower" && machine.x === 1;
-  }, leader);
+  await holds(
+    page,
+    (state, id) => {
+      const { running, role, machine } = state.servers[id - 1];
+      return running && role === "follower" && machine.x === 1;
+    },
+    leader,
+  );
   assert.deepEqual(errors, []);
 });
 
-for (const [control, kept] of [["crash", 0], ["crash-synced", 1]]) {
+for (const [control, kept] of [
+  ["crash", 0],
+  ["crash-synced", 1],
+]) {
   test(`${control} leaves term ${kept} on a disk that is still writing term 1`, async () => {
     const { page, errors } = await open("?seed=1&load=0&paused");
     await page.keyboard.press("2");
@@ -101,10 +107,11 @@ test("a paused leader is replaced, and notices it when it resumes", async () => 
 
 test("Enter moves into an open card, and Escape back to its server", async () => {
   const { page, errors } = await open("?seed=1&load=0&paused");
-  const focused = () => look(page, (root) => {
-    const { activeElement } = root;
-    return activeElement?.dataset.control ?? activeElement?.dataset.server;
-  });
+  const focused = () =>
+    look(page, (root) => {
+      const { activeElement } = root;
+      return activeElement?.dataset.control ?? activeElement?.dataset.server;
+    });
   await page.locator('[data-server="3"]').focus();
   await page.keyboard.press("Enter");
   await page.locator(".card").waitFor();

@@ -9,7 +9,11 @@ import { aLeader, holds, start } from "./visit.mjs";
 const { open, stop } = await start();
 after(stop);
 
-const source = ts.createSourceFile("raft-playground.d.ts", await readFile("www/element/raft-playground.d.ts", "utf8"), ts.ScriptTarget.ES2022);
+const source = ts.createSourceFile(
+  "raft-playground.d.ts",
+  await readFile("www/element/raft-playground.d.ts", "utf8"),
+  ts.ScriptTarget.ES2022,
+);
 const interfaces = Object.fromEntries(source.statements.filter(ts.isInterfaceDeclaration).map((one) => [one.name.text, one]));
 const names = (name) => [...new Set(interfaces[name].members.map((member) => member.name.text))];
 

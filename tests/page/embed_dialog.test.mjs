@@ -8,16 +8,25 @@ import { control, drawn, holds, look, shows, start, state } from "./visit.mjs";
 const { browser, site, open, stop } = await start();
 after(stop);
 
-const FORMS = [["tag", "copy-tag"], ["frame", "copy-frame"], ["link", "copy-embed-link"], ["markdown", "copy-markdown"]];
+const FORMS = [
+  ["tag", "copy-tag"],
+  ["frame", "copy-frame"],
+  ["link", "copy-embed-link"],
+  ["markdown", "copy-markdown"],
+];
 const menu = (page, name) => page.locator(`[data-menu="embed-${name}"]`);
 const check = (page, name) => page.locator(`dialog.embed [data-check="${name}"]`);
 
 /** Waits until a condition holds for the playground in the dialog. */
 const preview = (page, holds, argument) =>
-  shows(page, `(root, argument) => {
+  shows(
+    page,
+    `(root, argument) => {
     const element = root.querySelector(".preview raft-playground");
     return element?.state && (${holds})(element, argument);
-  }`, argument);
+  }`,
+    argument,
+  );
 
 const isAt = (element, digest) => element.state.digest === digest;
 const hasLeft = (element, digest) => element.state.digest !== digest;
@@ -69,13 +78,13 @@ test("the preview shows all choices, and each of the four formats opens the same
   const { digest } = await state(page);
   await preview(page, isAt, digest);
   await menu(page, "panels").selectOption("Cluster and explanations");
-  await preview(page, (element) => !element.shadowRoot.querySelector('.top') && element.shadowRoot.querySelector('[data-control=play]'));
+  await preview(page, (element) => !element.shadowRoot.querySelector(".top") && element.shadowRoot.querySelector("[data-control=play]"));
   await check(page, "server").check();
   await menu(page, "size").selectOption({ index: 2 });
   await menu(page, "theme").selectOption({ index: 2 });
   const box = () => page.locator(".preview > div").evaluate((box) => [box.parentElement.clientWidth - box.clientWidth, box.clientHeight]);
   assert.deepEqual(await box(), [2, 420]);
-  await preview(page, (element) => element.getAttribute('theme') === 'dark' && element.getAttribute('controls') === '-server');
+  await preview(page, (element) => element.getAttribute("theme") === "dark" && element.getAttribute("controls") === "-server");
   await preview(page, isAt, digest);
   for (const [form, id] of FORMS) {
     const snippet = await copied(page, id);
@@ -182,7 +191,7 @@ test("events of the preview do not reach the host page", async () => {
     }
   });
   await menu(page, "panels").selectOption("Cluster and playback");
-  await preview(page, (element) => element.getAttribute('panels') === 'transport');
+  await preview(page, (element) => element.getAttribute("panels") === "transport");
   await page.locator('.preview [data-control="next-event"]').first().click();
   await preview(page, (element) => element.state.events === 21);
   assert.deepEqual(await page.evaluate(() => window.told), []);
@@ -196,7 +205,9 @@ for (const width of [320, 390]) {
     await preview(page, (element) => element.state.events === 5);
     const wide = await look(page, (root) => {
       const dialog = root.querySelector("dialog");
-      return [...dialog.querySelectorAll("*")].filter((one) => one.getBoundingClientRect().right > innerWidth + 1).map((one) => one.outerHTML.slice(0, 80));
+      return [...dialog.querySelectorAll("*")]
+        .filter((one) => one.getBoundingClientRect().right > innerWidth + 1)
+        .map((one) => one.outerHTML.slice(0, 80));
     });
     assert.deepEqual(wide, []);
     assert.deepEqual(errors, []);

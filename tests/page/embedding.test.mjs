@@ -10,8 +10,7 @@ const { open, openPage, stop } = await start();
 after(stop);
 
 const TEXT = "title A page's own\nservers 3\nseed 4\n\nelect S1\nexpect S1 leads\n";
-const eager = (attributes = "", content = "") =>
-  `<raft-playground loading=eager ${attributes}>${content}</raft-playground>`;
+const eager = (attributes = "", content = "") => `<raft-playground loading=eager ${attributes}>${content}</raft-playground>`;
 
 test("several changed settings restart a playground once", async () => {
   const { page, errors } = await open("course.html");
@@ -50,9 +49,7 @@ test("two playgrounds on a course page clean up when removed", async () => {
     for (const one of document.querySelectorAll("raft-playground")) one.play();
   });
   await allThere(page);
-  const [first, second] = await page.evaluate(() =>
-    [...document.querySelectorAll("raft-playground")].map((element) => element.state),
-  );
+  const [first, second] = await page.evaluate(() => [...document.querySelectorAll("raft-playground")].map((element) => element.state));
   assert.notEqual(first.seed, second.seed);
   assert.notEqual(first.servers.length, second.servers.length);
   await until(page, () => window.testClock.wantsFrames());
@@ -87,16 +84,17 @@ test("six playgrounds have separate clusters and share one program", async () =>
   const servers = await page.evaluate(() =>
     [...document.querySelectorAll("raft-playground")].map(({ state }) => [state.seed, state.servers.length]),
   );
-  assert.deepEqual(servers, [1, 2, 3, 4, 5, 6].map((i) => [i, i]));
+  assert.deepEqual(
+    servers,
+    [1, 2, 3, 4, 5, 6].map((i) => [i, i]),
+  );
   assert.equal(asked.filter((path) => path.endsWith(".wasm")).length, 1);
   assert.equal(asked.filter((path) => path.endsWith(".css")).length, 2);
   assert.deepEqual(errors, []);
 });
 
 test("a playground can be moved a hundred times and continues where it was", async () => {
-  const { page, errors } = await openPage(
-    `<div id=a>${eager("seed=3 paused")}</div><div id=b></div><div id=c></div>`,
-  );
+  const { page, errors } = await openPage(`<div id=a>${eager("seed=3 paused")}</div><div id=b></div><div id=c></div>`);
   await allThere(page);
   const found = await page.evaluate(async () => {
     const element = document.querySelector("raft-playground");
@@ -262,7 +260,10 @@ test("a playground far down the page only loads a picture until it is near", asy
   const button = page.getByRole("button", { name: "Start" });
   await button.waitFor();
   await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
-  assert.deepEqual(asked.filter((url) => /wasm|css|playground\.js$/.test(url) && !/raft-playground/.test(url)), []);
+  assert.deepEqual(
+    asked.filter((url) => /wasm|css|playground\.js$/.test(url) && !/raft-playground/.test(url)),
+    [],
+  );
   assert.equal(await page.locator("raft-playground strong").innerText(), "An election");
   const before = await page.locator("raft-playground").boundingBox();
   await page.evaluate(() => scrollTo(0, 3000));
@@ -292,7 +293,12 @@ test("a method call loads a waiting playground and gets its reply", async () => 
   });
   assert.equal(found, false);
   await holds(page, (state) => 0 < state.events);
-  const refused = await page.evaluate(() => document.createElement("raft-playground").play().catch(({ message }) => message));
+  const refused = await page.evaluate(() =>
+    document
+      .createElement("raft-playground")
+      .play()
+      .catch(({ message }) => message),
+  );
   assert.equal(refused, "The playground is not on a page. Add the element to the document first.");
   assert.deepEqual(errors, []);
 });
@@ -305,7 +311,12 @@ test("without WebAssembly the fallback content appears with the reason", async (
   });
   await page.getByText("Here three servers elect a leader.").waitFor();
   await page.getByRole("alert").getByText("This browser does not support WebAssembly.").waitFor();
-  const said = await page.evaluate(() => document.querySelector("raft-playground").play().catch(({ message }) => message));
+  const said = await page.evaluate(() =>
+    document
+      .querySelector("raft-playground")
+      .play()
+      .catch(({ message }) => message),
+  );
   assert.equal(said, "This browser does not support WebAssembly.");
   assert.deepEqual(errors, []);
 });

@@ -65,9 +65,14 @@ test("no labels of a diagram overlap, however narrow it is", async () => {
     for (const width of [320, 440]) {
       await page.locator(".curves").evaluate((curves, width) => (curves.style.width = `${width}px`), width);
       await shows(page, (root) => root.querySelector(".curves svg").viewBox.baseVal.width === root.querySelector(".curves").clientWidth);
-      const boxes = await page.locator(".curves text").evaluateAll((all) => all.map((text) => ({ ...text.getBoundingClientRect().toJSON(), text: text.textContent })));
+      const boxes = await page
+        .locator(".curves text")
+        .evaluateAll((all) => all.map((text) => ({ ...text.getBoundingClientRect().toJSON(), text: text.textContent })));
       const overlaps = (a) => boxes.some((b) => a !== b && a.left < b.right && b.left < a.right && Math.abs(a.top - b.top) < 10);
-      assert.deepEqual(boxes.filter(overlaps).map(({ text }) => text), []);
+      assert.deepEqual(
+        boxes.filter(overlaps).map(({ text }) => text),
+        [],
+      );
     }
   }
 });
@@ -131,7 +136,10 @@ test("a search finds two leaders, and shows how they were elected", async () => 
   await page.locator('[data-menu="suspect"]').selectOption("vote twice");
   await control(page, "search").click();
   await control(page, "watch-found").waitFor();
-  assert.match(await page.locator("section:nth-last-child(2) .acts ~ p").last().innerText(), /^Election Safety is broken: .* Found after \d+ runs/);
+  assert.match(
+    await page.locator("section:nth-last-child(2) .acts ~ p").last().innerText(),
+    /^Election Safety is broken: .* Found after \d+ runs/,
+  );
   await control(page, "watch-found").press("Enter");
   await shows(page, (root) => root.querySelectorAll(".evidence li").length > 2);
   assert.equal(await look(page, (root) => root.activeElement.closest(".evidence") !== null), true, "the keyboard goes on there");
@@ -142,7 +150,9 @@ test("a search finds two leaders, and shows how they were elected", async () => 
 test("without a flaw the search goes on, and ends when the playground is removed", async () => {
   const { page, errors } = await asking(0);
   await control(page, "search").click();
-  await shows(page, (root) => /\d runs with [\d,]+ events, and no violation\./.test(root.querySelector("section:nth-last-child(2) .acts ~ p").textContent));
+  await shows(page, (root) =>
+    /\d runs with [\d,]+ events, and no violation\./.test(root.querySelector("section:nth-last-child(2) .acts ~ p").textContent),
+  );
   await page.evaluate(() => document.querySelector("raft-playground").remove());
   await alone(page);
   assert.deepEqual(errors, []);

@@ -7,8 +7,7 @@ import { aLeader, holds, look, shows, start, state, unfoldWorld } from "./visit.
 const { open, stop } = await start();
 after(stop);
 
-const focused = (page) =>
-  look(page, (root) => root.activeElement?.closest("[data-flaw]")?.dataset.flaw);
+const focused = (page) => look(page, (root) => root.activeElement?.closest("[data-flaw]")?.dataset.flaw);
 
 /** Switches a flaw on in the World panel, with Tab and Space. */
 async function switchOn(page, flaw) {
@@ -56,7 +55,13 @@ test("without a rule a guarantee is broken, its evidence is shown, and the repla
   assert.equal(await witnesses.count(), 2);
   assert.match(await witnesses.first().innerText(), /S\d commits entry \d+/);
   assert.match(await witnesses.last().innerText(), /S\d becomes leader of term \d+/);
-  assert.deepEqual(await page.locator(".server .witness").allTextContents().then((all) => all.sort()), ["1", "2"]);
+  assert.deepEqual(
+    await page
+      .locator(".server .witness")
+      .allTextContents()
+      .then((all) => all.sort()),
+    ["1", "2"],
+  );
   await witnesses.first().locator("button").focus();
   await page.keyboard.press("Enter");
   await holds(page, (state, events) => state.events < events, there.events);

@@ -32,7 +32,10 @@ test("an open dialog keeps its keys, and closing it returns the focus to where i
   await control(page, "help").click();
   await page.locator("dialog.help[open]").waitFor();
   for (const key of ["3", "c"]) await page.keyboard.press(key);
-  assert.ok((await state(page)).servers.every(({ running }) => running), "no server crashes behind the dialog");
+  assert.ok(
+    (await state(page)).servers.every(({ running }) => running),
+    "no server crashes behind the dialog",
+  );
   await page.locator('.help [data-control="close"]').click();
   await page.locator(".help").waitFor({ state: "detached" });
   await page.keyboard.press("ArrowRight");
@@ -62,8 +65,7 @@ async function hasKeys(page) {
 
 /** The state of a control, which its keys would change. */
 const controlValues = (page) =>
-  look(page, (root) =>
-    [...root.querySelectorAll("input, select, details")].map((one) => `${one.checked} ${one.value} ${one.open}`).join());
+  look(page, (root) => [...root.querySelectorAll("input, select, details")].map((one) => `${one.checked} ${one.value} ${one.open}`).join());
 
 /** What can be clicked, by the panel or the server that shows it. The space–time diagram keeps the arrow keys. */
 const CLICKED = {
@@ -71,7 +73,14 @@ const CLICKED = {
   "open-space-time": ['[data-control="strip-zoom-in"]'],
   "open-why": ['[type="checkbox"]', '[data-chip="S2"]', ".sentences li >> nth=2"],
   2: [".card summary", '.card [data-control="pause-server"]', '.card [data-control="close"]'],
-  "": [".logs tbody th", '[data-control="open-space-time"]', '[data-control="next-event"]', "[data-tape]", '[data-server="3"]', '[data-control="cut"]'],
+  "": [
+    ".logs tbody th",
+    '[data-control="open-space-time"]',
+    '[data-control="next-event"]',
+    "[data-tape]",
+    '[data-server="3"]',
+    '[data-control="cut"]',
+  ],
 };
 
 test("after a click on any control, Space plays and the arrow keys step", async () => {
@@ -288,7 +297,11 @@ test("a screen reader finds headings, a summary, and the servers before the link
   for (const name of ["Cluster", "Logs", "What happened, and why", "Playback"]) assert.ok(headings.includes(name), name);
   await page.getByText("Five servers. There is no leader. No entry is committed.").waitFor();
   const names = await namesRead(page);
-  assert.equal(names.findIndex((name) => name.startsWith("Link")), 5, names.join("; "));
+  assert.equal(
+    names.findIndex((name) => name.startsWith("Link")),
+    5,
+    names.join("; "),
+  );
   assert.deepEqual(errors, []);
 });
 
@@ -299,7 +312,10 @@ test("with increased contrast, links and empty log cells stand out, and no text 
     await page.emulateMedia({ colorScheme, contrast: "more" });
     const found = await look(page, (root) => {
       const light = (colour) => {
-        const parts = colour.match(/[\d.]+/g).slice(0, 3).map((part) => part / 255);
+        const parts = colour
+          .match(/[\d.]+/g)
+          .slice(0, 3)
+          .map((part) => part / 255);
         const [r, g, b] = parts.map((part) => (part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4));
         return 0.2126 * r + 0.7152 * g + 0.0722 * b;
       };

@@ -66,7 +66,10 @@ test("a page from another origin says hello, controls the playground, and receiv
   await ready(frame);
 
   const run = await page.evaluate(() => ask("run", "elect S2"));
-  assert.ok(run.result.every((sentence) => typeof sentence === "string"), JSON.stringify(run));
+  assert.ok(
+    run.result.every((sentence) => typeof sentence === "string"),
+    JSON.stringify(run),
+  );
   assert.deepEqual((await page.evaluate(() => ask("holds", "S2 leads"))).result, true);
   assert.deepEqual((await page.evaluate(() => ask("value", "leader"))).result, "S2");
   assert.equal((await page.evaluate(() => ask("state"))).result.leader, 2);
@@ -123,8 +126,17 @@ test("malformed messages are rejected and counted", async () => {
     say({ raft: 1, id: 1, verb: "play", args: [] });
     await ask("hello");
     const odd = [
-      null, 7, "play", [], {}, { raft: "1", id: 1, verb: "play" }, { raft: 1, verb: "play" }, { raft: 1, id: {}, verb: "play" },
-      { raft: 1, id: 1 }, { raft: 1, id: 1, verb: "run", args: "crash S1" }, { raft: 1, id: 1, verb: "run", args: [{}] },
+      null,
+      7,
+      "play",
+      [],
+      {},
+      { raft: "1", id: 1, verb: "play" },
+      { raft: 1, verb: "play" },
+      { raft: 1, id: {}, verb: "play" },
+      { raft: 1, id: 1 },
+      { raft: 1, id: 1, verb: "run", args: "crash S1" },
+      { raft: 1, id: 1, verb: "run", args: [{}] },
       { context: "h5p", action: "explode" },
     ];
     for (const message of odd) say(message);
@@ -217,7 +229,10 @@ const H5P = `<script>
   }
 </script>`;
 
-for (const [name, isFirst] of [["before the frame", true], ["after the frame", false]]) {
+for (const [name, isFirst] of [
+  ["before the frame", true],
+  ["after the frame", false],
+]) {
   test(`H5P's resizer adjusts the height of the frame, if it loads ${name}`, async () => {
     const script = isFirst ? `${H5P}<script>listenToH5p()</script>` : H5P;
     const { page, frame, errors } = await openAround({ script });
@@ -253,10 +268,22 @@ for (const [name, isFirst] of [["before the frame", true], ["after the frame", f
       const playground = RaftFrame.of(document.querySelector("iframe"));
       const told = new Promise((resolve) => playground.addEventListener("leader", ({ detail }) => detail.leader && resolve(detail.leader)));
       await playground.run("elect S3");
-      return [await told, await playground.value("leader"), (await playground.state).leader, playground === RaftFrame.of(document.querySelector("iframe"))];
+      return [
+        await told,
+        await playground.value("leader"),
+        (await playground.state).leader,
+        playground === RaftFrame.of(document.querySelector("iframe")),
+      ];
     });
     assert.deepEqual(leader, [3, "S3", 3, true]);
-    assert.match(await page.evaluate(() => RaftFrame.of(document.querySelector("iframe")).run("crsh S1").catch(({ message }) => message)), /crash/);
+    assert.match(
+      await page.evaluate(() =>
+        RaftFrame.of(document.querySelector("iframe"))
+          .run("crsh S1")
+          .catch(({ message }) => message),
+      ),
+      /crash/,
+    );
     await until(page, () => 600 < document.querySelector("iframe").clientHeight);
     assert.deepEqual(errors, []);
   });
@@ -304,7 +331,9 @@ test("a frame passes on every event of the reference", async () => {
   assert.deepEqual(result.events.toSorted(), ["ready", ...documented].sort());
   await ready(frame);
   await page.evaluate(() => ask("open", "basics-1-crash"));
-  await frame.evaluate(() => document.querySelector("raft-playground").dispatchEvent(new CustomEvent("next", { detail: { scenario: "a" } })));
+  await frame.evaluate(() =>
+    document.querySelector("raft-playground").dispatchEvent(new CustomEvent("next", { detail: { scenario: "a" } })),
+  );
   await until(page, () => heard.some(({ data }) => data.event === "next" && data.detail.scenario === "a"));
 });
 

@@ -23,10 +23,15 @@ test("it takes no focus on load and does not scroll the page", async () => {
 });
 
 test("Tab moves into the playground, through it, and out at the other end; and back", async () => {
-  const { page, errors } = await openPage(`<button id=before>before</button>${playground("seed=3 paused")}<button id=behind>behind</button>`);
+  const { page, errors } = await openPage(
+    `<button id=before>before</button>${playground("seed=3 paused")}<button id=behind>behind</button>`,
+  );
   await allThere(page);
   const at = () => page.evaluate(() => document.activeElement.id || document.activeElement.localName);
-  for (const [key, from, to] of [["Tab", "before", "behind"], ["Shift+Tab", "behind", "before"]]) {
+  for (const [key, from, to] of [
+    ["Tab", "before", "behind"],
+    ["Shift+Tab", "behind", "before"],
+  ]) {
     await page.locator(`#${from}`).focus();
     const places = [];
     for (let i = 0; i < 150 && places.at(-1) !== to; i += 1) {
@@ -105,13 +110,15 @@ test("the wheel scrolls the host page until the visitor has clicked into the pla
   });
   await page.evaluate(() => scrollTo(0, 250));
   // All scrollable elements, and the picture.
-  const places = await look(page, (root) => [...root.querySelectorAll(".app *")]
+  const places = await look(page, (root) =>
+    [...root.querySelectorAll(".app *")]
       .filter((node) => ["auto", "scroll"].includes(getComputedStyle(node).overflowY) && node.clientHeight + 20 < node.scrollHeight)
       .concat(root.querySelector(".picture"))
       .map((node) => {
         const { x, y, width, height } = node.getBoundingClientRect();
         return { what: node.className, x: x + width / 2, y: y + height / 2 };
-      }));
+      }),
+  );
   assert.ok(1 < places.length, "there is a list that could take the wheel");
   for (const { what, x, y } of places) {
     await page.evaluate(() => scrollTo(0, 250));
@@ -163,7 +170,10 @@ test("on a right-to-left page, its text stays left-to-right", async () => {
     return found;
   });
   assert.ok(0 < stops.length, "there is a sentence");
-  assert.deepEqual(stops.filter(([, isLast]) => !isLast), []);
+  assert.deepEqual(
+    stops.filter(([, isLast]) => !isLast),
+    [],
+  );
   assert.deepEqual(errors, []);
 });
 
@@ -174,7 +184,9 @@ test("it is dark on a dark page and light on a light one", async () => {
   );
   await allThere(page);
   const papers = await page.evaluate(() =>
-    [...document.querySelectorAll("raft-playground")].map((host) => getComputedStyle(host.shadowRoot.querySelector(".app")).backgroundColor),
+    [...document.querySelectorAll("raft-playground")].map(
+      (host) => getComputedStyle(host.shadowRoot.querySelector(".app")).backgroundColor,
+    ),
   );
   assert.deepEqual(papers, ["rgb(15, 18, 22)", "rgb(246, 244, 239)"]);
   assert.deepEqual(errors, []);
@@ -351,12 +363,16 @@ test("in print there are the stage and its link, but no buttons", async () => {
 });
 
 test("print gets the picture of a playground that wasn't scrolled to, and a Chinese one links to Chinese", async () => {
-  const { page } = await openPage(`${playground("paused lang=zh")}${tall(4000)}<raft-playground id=far lang=zh scenario=log-figure-8></raft-playground>`);
+  const { page } = await openPage(
+    `${playground("paused lang=zh")}${tall(4000)}<raft-playground id=far lang=zh scenario=log-figure-8></raft-playground>`,
+  );
   await allThere(page, "raft-playground[paused]");
   await elapse(page, 800);
   await shows(page, (root) => root.querySelector(".printed a").href.includes("?lang=zh-Hans#r"));
   // Browsers lay out the pages before any other task.
-  await page.evaluate(() => addEventListener("afterprint", () => (window.printed = window.far.shadowRoot.querySelectorAll("[data-server]").length)));
+  await page.evaluate(() =>
+    addEventListener("afterprint", () => (window.printed = window.far.shadowRoot.querySelectorAll("[data-server]").length)),
+  );
   await page.pdf();
   assert.equal(await page.evaluate(() => window.printed), 5);
   assert.match(await page.locator("#far .printed a").textContent(), /\?scenario=log-figure-8&lang=zh$/);

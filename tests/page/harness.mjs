@@ -23,14 +23,15 @@ export function harness() {
   const now_shown = () => element().shadowRoot.querySelector('[data-show="now"]')?.textContent;
 
   /** Resolves when everything that is due now is done. Unlike a timer, it is not rounded up. */
-  const tick = () => new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => {
-      port1.close();
-      resolve();
-    };
-    port2.postMessage(null);
-  });
+  const tick = () =>
+    new Promise((resolve) => {
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = () => {
+        port1.close();
+        resolve();
+      };
+      port2.postMessage(null);
+    });
 
   const frame = async () => {
     now += FRAME_MS;
@@ -66,7 +67,7 @@ export function harness() {
 
     watchPointer(selector) {
       // An element that moves as a whole has its position in its style.
-      const shown = () => selector ? element().shadowRoot.querySelector(selector).getAttribute("style") : now_shown();
+      const shown = () => (selector ? element().shadowRoot.querySelector(selector).getAttribute("style") : now_shown());
       let moved = null;
       let before = shown();
       addEventListener("pointermove", () => (moved ??= performance.now()), { capture: true });

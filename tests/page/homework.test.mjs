@@ -97,7 +97,8 @@ test("lecturers paste a table into a page, and get the results and the wrong ans
 });
 
 /** The points in check.html, row by row. */
-const points = (page) => page.locator("#points tr").evaluateAll((rows) => rows.map((row) => [...row.cells].map((cell) => cell.textContent)));
+const points = (page) =>
+  page.locator("#points tr").evaluateAll((rows) => rows.map((row) => [...row.cells].map((cell) => cell.textContent)));
 
 test("lecturers choose an Excel workbook, and download the points of each student for their spreadsheet", async () => {
   const { page, errors } = await newPage(browser, { realFrames: true });
@@ -107,7 +108,10 @@ test("lecturers choose an Excel workbook, and download the points of each studen
   const sheet = `<worksheet><sheetData><row r="1">${cell("A1", "Name")}${cell("B1", "Number")}</row>
     <row r="3">${cell("A3", "Ada")}<c r="B3" t="s"><v>0</v></c>${cell("D3", codes)}</row>
     <row r="4">${cell("A4", "=1+1")}<c r="B4"><v>4.712E3</v></c></row></sheetData></worksheet>`;
-  const buffer = zip({ "xl/sharedStrings.xml": Buffer.from("<sst><si><t>04711</t></si></sst>"), "xl/worksheets/sheet1.xml": Buffer.from(sheet) });
+  const buffer = zip({
+    "xl/sharedStrings.xml": Buffer.from("<sst><si><t>04711</t></si></sst>"),
+    "xl/worksheets/sheet1.xml": Buffer.from(sheet),
+  });
   await page.locator("#file").setInputFiles({ name: "a.xlsx", mimeType: "application/octet-stream", buffer });
   await page.getByRole("status").filter({ hasText: "2 codes, 2 valid, 1 missing" }).waitFor();
   assert.deepEqual(await points(page), [
@@ -136,6 +140,9 @@ test("codes of a lecturer's own scenario need its file", async () => {
   const buffer = Buffer.from("title A\nservers 3\nelect S1\nask Does S1 lead?\ndecide S1 leads term 1\n");
   await page.locator("#file").setInputFiles({ name: "a.raft", mimeType: "text/plain", buffer });
   await page.getByRole("status").filter({ hasText: "1 code, 1 valid" }).waitFor();
-  assert.deepEqual(await points(page), [["student", "own-0999e84c (of 1)", "total (of 1)", "note"], ["4711", "1", "1", ""]]);
+  assert.deepEqual(await points(page), [
+    ["student", "own-0999e84c (of 1)", "total (of 1)", "note"],
+    ["4711", "1", "1", ""],
+  ]);
   assert.deepEqual(errors, []);
 });

@@ -15,7 +15,11 @@ const LOGS = new URL("../../crates/incident/tests/logs/", import.meta.url);
 const QUORUM_LOST = "No leader for 13.6 s: node-1 and node-3 had stopped.";
 
 const filesOf = (folder) =>
-  readdirSync(new URL(folder, LOGS)).map((name) => ({ name, mimeType: "text/plain", buffer: readFileSync(new URL(`${folder}/${name}`, LOGS)) }));
+  readdirSync(new URL(folder, LOGS)).map((name) => ({
+    name,
+    mimeType: "text/plain",
+    buffer: readFileSync(new URL(`${folder}/${name}`, LOGS)),
+  }));
 
 const headline = (page, text) => page.getByRole("heading", { name: text }).waitFor();
 
@@ -26,7 +30,9 @@ const bring = (page, what) =>
       const data = new DataTransfer();
       if (typeof what === "string") data.setData("text/plain", what);
       else for (const [name, bytes] of what) data.items.add(new File([Uint8Array.from(atob(bytes), (byte) => byte.charCodeAt(0))], name));
-      const event = data.files.length ? new DragEvent("drop", { dataTransfer: data, bubbles: true }) : new ClipboardEvent("paste", { clipboardData: data, bubbles: true });
+      const event = data.files.length
+        ? new DragEvent("drop", { dataTransfer: data, bubbles: true })
+        : new ClipboardEvent("paste", { clipboardData: data, bubbles: true });
       document.querySelector("raft-playground").shadowRoot.querySelector(".app").dispatchEvent(event);
     },
     typeof what === "string" ? what : what.map(({ name, buffer }) => [name, buffer.toString("base64")]),
@@ -97,7 +103,10 @@ test("the saved picture has the headline and the lanes, with invented names if t
   await control(page, "incident-names").click();
   const invented = await picture();
   assert.ok(invented.includes("server-1 and server-3 had stopped") && !invented.includes("node-"));
-  assert.equal(await page.evaluate((text) => new DOMParser().parseFromString(text, "image/svg+xml").querySelector("parsererror"), invented), null);
+  assert.equal(
+    await page.evaluate((text) => new DOMParser().parseFromString(text, "image/svg+xml").querySelector("parsererror"), invented),
+    null,
+  );
 });
 
 test("the empty view has commands to copy, and the summary has the other errors, with invented names if wanted", async () => {
@@ -148,17 +157,30 @@ test("TiKV has a menu of regions, and CockroachDB and a damaged zip archive get 
   await page.locator(".incident-proof", { hasText: "region_id=44" }).waitFor();
 });
 
-for (const viewport of sampleOf([{ width: 390, height: 844 }, { width: 1280, height: 800 }], 2)) {
+for (const viewport of sampleOf(
+  [
+    { width: 390, height: 844 },
+    { width: 1280, height: 800 },
+  ],
+  2,
+)) {
   test(`the picture of each recording fits ${viewport.width} pixels, and axe finds nothing in light and dark`, async () => {
     const { page } = await open("?seed=1", { viewport });
     await page.evaluate(installRuler, { letters: 12, target: 24 });
-    for (const folder of sampleOf(readdirSync(LOGS).filter((name) => !name.endsWith(".txt")), 6)) {
+    for (const folder of sampleOf(
+      readdirSync(LOGS).filter((name) => !name.endsWith(".txt")),
+      6,
+    )) {
       await bring(page, filesOf(folder));
       await control(page, "incident-close").waitFor();
-      await page.waitForFunction(() => {
-        const picture = document.querySelector("raft-playground").shadowRoot.querySelector(".incident-lanes svg");
-        return Math.abs(picture.viewBox.baseVal.width - picture.clientWidth) <= 1;
-      }, null, { polling: 10 });
+      await page.waitForFunction(
+        () => {
+          const picture = document.querySelector("raft-playground").shadowRoot.querySelector(".incident-lanes svg");
+          return Math.abs(picture.viewBox.baseVal.width - picture.clientWidth) <= 1;
+        },
+        null,
+        { polling: 10 },
+      );
       assert.deepEqual(await page.evaluate(() => window.ruler.faults()), [], folder);
       await control(page, "incident-close").click();
     }

@@ -13,10 +13,14 @@ test("everything works with the keyboard alone", async () => {
   const { leader } = await state(page);
   await page.keyboard.press(String(leader));
   await page.keyboard.press("c");
-  await holds(page, (state, old) => {
-    const { leader } = state;
-    return leader && leader !== old;
-  }, leader);
+  await holds(
+    page,
+    (state, old) => {
+      const { leader } = state;
+      return leader && leader !== old;
+    },
+    leader,
+  );
   await page.keyboard.press("c");
   await holds(page, (state) => state.servers.every((server) => server.running));
   await page.keyboard.press("r");
@@ -149,7 +153,10 @@ test("every shortcut in the help works", async () => {
   await page.keyboard.press("S");
   const span = (text) => page.locator(".strip-acts b", { hasText: text }).waitFor();
   await span("120 ms");
-  for (const [key, text] of [["{", "250 ms"], ["}", "120 ms"]]) {
+  for (const [key, text] of [
+    ["{", "250 ms"],
+    ["}", "120 ms"],
+  ]) {
     await page.keyboard.press(key);
     await span(text);
   }
@@ -176,8 +183,10 @@ test("the focus is always visible, and never trapped", async () => {
       const on = root.activeElement;
       if (!on) return null;
       const ring = [on.parentElement, on, ...on.querySelectorAll("*")].map((element) => getComputedStyle(element));
-      const seen = ring.some(({ outlineStyle, outlineWidth, stroke, strokeWidth }) =>
-        (outlineStyle !== "none" && 2 <= parseFloat(outlineWidth)) || (stroke !== "none" && 3 <= parseFloat(strokeWidth)));
+      const seen = ring.some(
+        ({ outlineStyle, outlineWidth, stroke, strokeWidth }) =>
+          (outlineStyle !== "none" && 2 <= parseFloat(outlineWidth)) || (stroke !== "none" && 3 <= parseFloat(strokeWidth)),
+      );
       return { name: on.dataset.control ?? on.getAttribute("aria-label") ?? on.tagName, seen };
     });
     if (!place) break;

@@ -24,7 +24,11 @@ export function installRuler(least) {
     if (!element) return { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
     if (!known.has(element)) {
       const { overflow, contain, position } = getComputedStyle(element);
-      let frame = frameOf(position === "absolute" ? (element.offsetParent ?? element.parentElement) : element.parentElement, scrolled, known);
+      let frame = frameOf(
+        position === "absolute" ? (element.offsetParent ?? element.parentElement) : element.parentElement,
+        scrolled,
+        known,
+      );
       if (scrolled && /auto|scroll/.test(overflow)) frame = { ...frame, top: -Infinity, bottom: Infinity };
       else if (overflow !== "visible" || /content|strict/.test(contain)) frame = common(frame, element.getBoundingClientRect());
       known.set(element, frame);
@@ -68,7 +72,9 @@ export function installRuler(least) {
   function pointsOf({ element, box }, frame) {
     const wire = element.querySelector(".wire");
     if (wire) {
-      const along = [0.5, 0.4, 0.6, 0.3, 0.7].map((part) => wire.getPointAtLength(part * wire.getTotalLength()).matrixTransform(wire.getScreenCTM()));
+      const along = [0.5, 0.4, 0.6, 0.3, 0.7].map((part) =>
+        wire.getPointAtLength(part * wire.getTotalLength()).matrixTransform(wire.getScreenCTM()),
+      );
       return along.flatMap(({ x, y }) => [0, -8, 8].map((aside) => ({ x: x + aside, y })));
     }
     const seen = common(box, frame);
@@ -88,7 +94,12 @@ export function installRuler(least) {
   /** What is wrong with the screen. */
   function measure() {
     const faults = new Set();
-    const [now, reachable] = [false, true].map((scrolled) => ((known) => (element) => frameOf(element, scrolled, known))(new Map()));
+    const [now, reachable] = [false, true].map((scrolled) =>
+      (
+        (known) => (element) =>
+          frameOf(element, scrolled, known)
+      )(new Map()),
+    );
     const texts = lines();
     for (const { element, letters, box, name } of texts) {
       if (letters < (element.closest("svg") ? (least.drawn ?? least.letters) : least.letters) - 0.05) faults.add(`small letters: ${name}`);
@@ -104,7 +115,9 @@ export function installRuler(least) {
     for (const message of all(".msg .box").map((element) => element.getBoundingClientRect())) {
       const isOn = ({ box: { left, top, width } }) => {
         const [x, y] = [left + width / 2, top + width / 2];
-        return Math.hypot(Math.max(message.left - x, x - message.right, 0), Math.max(message.top - y, y - message.bottom, 0)) < width / 2 - 1;
+        return (
+          Math.hypot(Math.max(message.left - x, x - message.right, 0), Math.max(message.top - y, y - message.bottom, 0)) < width / 2 - 1
+        );
       };
       if (bodies.some(isOn)) faults.add("a message lies on a server");
     }
@@ -115,7 +128,8 @@ export function installRuler(least) {
     seen.forEach((one, place) => {
       const others = seen.slice(place + 1).filter((other) => one.element !== other.element && isInMenu(one) === isInMenu(other));
       for (const other of others) if (touch(one, other)) faults.add(`text on text: ${one.name}, ${other.name}`);
-      if (!one.element.closest("svg, .popup") && bodies.some((body) => touch(one, { box: common(body.box, now(body.element)) }))) faults.add(`text on a server: ${one.name}`);
+      if (!one.element.closest("svg, .popup") && bodies.some((body) => touch(one, { box: common(body.box, now(body.element)) })))
+        faults.add(`text on a server: ${one.name}`);
     });
 
     const pressed = targets();
@@ -150,7 +164,8 @@ export function installRuler(least) {
       if (menu && !element.closest("svg") && touch({ box }, { box: menu })) faults.add(`under the menu: ${nameOf(element)}`);
     }
     // What the step names is marked in the cluster and in the logs. The end of a task says how things stand instead.
-    const said = root.querySelector(".lesson-top") && !isOver() && !root.querySelector(".answered") ? root.querySelector(".sentence").textContent : "";
+    const said =
+      root.querySelector(".lesson-top") && !isOver() && !root.querySelector(".answered") ? root.querySelector(".sentence").textContent : "";
     for (const [, number] of said.matchAll(/\bS(\d)\b/g)) {
       if (all(`:is([data-server="${number}"], [data-log="${number}"]):not(.named)`).length) faults.add(`not marked: S${number}`);
     }
@@ -173,7 +188,9 @@ export function installRuler(least) {
     }
   };
   const press = async (selector) => {
-    all(selector).find(isSeen)?.dispatchEvent(new MouseEvent("click", { bubbles: true, composed: true }));
+    all(selector)
+      .find(isSeen)
+      ?.dispatchEvent(new MouseEvent("click", { bubbles: true, composed: true }));
     await done();
   };
   const key = async (key) => {
@@ -190,7 +207,8 @@ export function installRuler(least) {
       field.dispatchEvent(new InputEvent("input", { bubbles: true, composed: true }));
       await done();
     }
-    if (root.querySelector(".quiz")) await press(field ? ".quiz [data-control=answer]" : ".quiz > [data-control=answer]:not(:has(~ [data-control=answer]))");
+    if (root.querySelector(".quiz"))
+      await press(field ? ".quiz [data-control=answer]" : ".quiz > [data-control=answer]:not(:has(~ [data-control=answer]))");
     else await key("PageDown");
     if (playground.state.playing && !isOver()) await key("PageDown");
     // A long jump takes several frames.

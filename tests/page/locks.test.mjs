@@ -12,12 +12,16 @@ const allRun = async (page) => assert.ok((await state(page)).servers.every((serv
 
 /** Drops a file onto the playground. */
 const drop = (page, text) =>
-  look(page, (root, text) => {
-    const files = new DataTransfer();
-    files.items.add(new File([text], "mine.raft"));
-    const app = root.querySelector(".app");
-    app.dispatchEvent(new DragEvent("drop", { dataTransfer: files, bubbles: true, cancelable: true }));
-  }, text);
+  look(
+    page,
+    (root, text) => {
+      const files = new DataTransfer();
+      files.items.add(new File([text], "mine.raft"));
+      const app = root.querySelector(".app");
+      app.dispatchEvent(new DragEvent("drop", { dataTransfer: files, bubbles: true, cancelable: true }));
+    },
+    text,
+  );
 
 /** A paused page with the leader selected. */
 async function led(path = LOCKED) {
@@ -67,7 +71,11 @@ test("the console, messages and dropped scenarios cannot use locked controls", a
   const said = await page.evaluate(async () => {
     const { forOthers } = await import("./raft-playground.js");
     const one = document.querySelector("raft-playground")[forOthers];
-    const why = (promise) => promise.then(() => "done", (error) => error.message);
+    const why = (promise) =>
+      promise.then(
+        () => "done",
+        (error) => error.message,
+      );
     return [await why(one.run("crash leader")), await why(one.open("servers 3\ncrash S1\n")), await why(one.run("pause S1"))];
   });
   const why = "This page does not allow that";

@@ -37,12 +37,16 @@ test("with thousands of entries only the visible ones are rendered, and all can 
 
   for (const index of [first + 1_000, first, first + 1_400]) {
     await scroller.evaluate((scroller, left) => (scroller.scrollLeft = left), (index - first) * 51);
-    await shows(page, (root, index) => {
-      const scroller = root.querySelector(".scroller").getBoundingClientRect();
-      const columns = [...root.querySelectorAll(".logs thead th[aria-colindex]")];
-      const column = columns.find((column) => column.innerText === String(index))?.getBoundingClientRect();
-      return column && scroller.left < column.left && column.right < scroller.right;
-    }, index);
+    await shows(
+      page,
+      (root, index) => {
+        const scroller = root.querySelector(".scroller").getBoundingClientRect();
+        const columns = [...root.querySelectorAll(".logs thead th[aria-colindex]")];
+        const column = columns.find((column) => column.innerText === String(index))?.getBoundingClientRect();
+        return column && scroller.left < column.left && column.right < scroller.right;
+      },
+      index,
+    );
     assert.ok((await count()) < 1_400, `${await count()} elements`);
   }
   await page.locator('[data-control="end-of-logs"]').click();
@@ -54,10 +58,14 @@ test("the logs stay at the end until the visitor scrolls back", async () => {
   const { page, errors } = await open("?seed=3&servers=3&load=100&speed=5");
   await holds(page, (state) => 40 < state.servers[0].log.length);
   const isInSight = (page, index) =>
-    shows(page, (root, index) => {
-      const columns = root.querySelectorAll(".logs thead th[aria-colindex]");
-      return index <= Number([...columns].at(-1).innerText);
-    }, index);
+    shows(
+      page,
+      (root, index) => {
+        const columns = root.querySelectorAll(".logs thead th[aria-colindex]");
+        return index <= Number([...columns].at(-1).innerText);
+      },
+      index,
+    );
   await isInSight(page, 40);
   await page.locator(".scroller").evaluate((scroller) => (scroller.scrollLeft = 200));
   await page.locator('[data-control="end-of-logs"]').waitFor();
@@ -105,7 +113,8 @@ test("a selected entry shows where it is stored, why it is committed or not, and
 
 test("a ring shows that keys move within the grid, but not after a click", async () => {
   const { page, errors } = await open("?seed=1&load=0&paused");
-  const hasRing = (is) => shows(page, (root, is) => (getComputedStyle(root.querySelector(".scroller")).outlineStyle === "solid") === is, is);
+  const hasRing = (is) =>
+    shows(page, (root, is) => (getComputedStyle(root.querySelector(".scroller")).outlineStyle === "solid") === is, is);
   await page.locator(".logs tbody th").first().click();
   await hasRing(false);
   await page.keyboard.press("ArrowRight");

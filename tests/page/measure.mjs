@@ -37,7 +37,8 @@ const WAYS = {
   },
   "tag with a scenario": {
     head: SCRIPT,
-    one: (seed) => `<raft-playground seed="${seed}" panels="stage caption transport" autoplay loading="eager"><script type="text/raft">elect S2\nrequest set x 1</script></raft-playground>`,
+    one: (seed) =>
+      `<raft-playground seed="${seed}" panels="stage caption transport" autoplay loading="eager"><script type="text/raft">elect S2\nrequest set x 1</script></raft-playground>`,
   },
   iframe: { head: "", one: (seed) => `<iframe src="/?seed=${seed}" width="900" height="600"></iframe>` },
   "one file": { head: "", one: (seed) => `<iframe src="/raft-playground.html?seed=${seed}" width="900" height="600"></iframe>` },
@@ -81,8 +82,7 @@ function say(what, value, unit, budget, more = "") {
 async function load() {
   const times = await loadSlowly(LOADS, ["pictured", "moving", "complete", "led"]);
   const how = `median of ${LOADS} loads; worst `;
-  const tell = (what, name, budget) =>
-    say(what, median(times[name]), "ms", budget, how + Math.max(...times[name]).toFixed(0));
+  const tell = (what, name, budget) => say(what, median(times[name]), "ms", budget, how + Math.max(...times[name]).toFixed(0));
   console.log("at 1.6 Mbit/s, 150 ms, 4× CPU slowdown, brotli, nothing cached, from navigation on:");
   tell("  a picture of the cluster is painted", "pictured", 600);
   tell("  something moves, and a click is not lost", "moving", 800);
@@ -412,9 +412,7 @@ async function embed() {
   for (const name of await readdir(DIST)) {
     if (/\.(html|js|css|wasm)$/.test(name)) await fetch(site.url + name);
   }
-  console.log(
-    "on a host page, at 1.6 Mbit/s, 150 ms, 4× CPU slowdown, brotli, nothing cached; all of them eager:",
-  );
+  console.log("on a host page, at 1.6 Mbit/s, 150 ms, 4× CPU slowdown, brotli, nothing cached; all of them eager:");
   const cells = (...cells) => cells.map((cell) => String(cell).padStart(14)).join("");
   console.log("  ".padEnd(26) + cells("bytes", "to poster", "running", "to ready", "of"));
   for (const [way, { head, one }] of Object.entries(WAYS)) {
@@ -490,10 +488,7 @@ async function comings() {
   const context = await browser.newContext(DESKTOP);
   const page = await context.newPage();
   const cdp = await context.newCDPSession(page);
-  site.pages.set(
-    "/lesson.html",
-    `<!doctype html><title>A lesson</title><link rel="icon" href="data:,">${SCRIPT}<div id="place"></div>`,
-  );
+  site.pages.set("/lesson.html", `<!doctype html><title>A lesson</title><link rel="icon" href="data:,">${SCRIPT}<div id="place"></div>`);
   await page.goto(`${site.url}lesson.html`);
   const come = (times) => page.evaluate(comeAndGo, times);
   await come(MOUNTS.few);
@@ -501,7 +496,10 @@ async function comings() {
   await come(MOUNTS.many - MOUNTS.few);
   const many = await weigh(page, cdp);
   const mb = (bytes) => `${(bytes / 2 ** 20).toFixed(1)} MB`;
-  for (const [what, name] of [["JavaScript's heap", "heap"], ["wasm memory", "wasm"]]) {
+  for (const [what, name] of [
+    ["JavaScript's heap", "heap"],
+    ["wasm memory", "wasm"],
+  ]) {
     const told = `${mb(few[name])} after ${MOUNTS.few}, ${mb(many[name])} after ${MOUNTS.many}`;
     console.log(`  mounted and removed, ${what}: ${told}`);
   }
@@ -512,7 +510,12 @@ async function comings() {
 async function comeAndGo(times) {
   for (let i = 0; i < times; i += 1) {
     const element = document.createElement("raft-playground");
-    for (const [name, value] of [["seed", i + 1], ["load", 250], ["loading", "eager"]]) element.setAttribute(name, value);
+    for (const [name, value] of [
+      ["seed", i + 1],
+      ["load", 250],
+      ["loading", "eager"],
+    ])
+      element.setAttribute(name, value);
     document.getElementById("place").append(element);
     while (!element.state) await new Promise((resolve) => setTimeout(resolve, 1));
     for (let frame = 0; frame < 10; frame += 1) await new Promise(requestAnimationFrame);

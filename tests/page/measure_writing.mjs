@@ -36,9 +36,14 @@ for (const name of NAMES.filter(Number)) {
   await close();
 }
 console.log(`${named.filter(Boolean).length} of ${named.length} mistakes get their reply`);
-for (const [name, times, goal] of [["words", words, 300], ["picture", pictures, 1_000]]) {
+for (const [name, times, goal] of [
+  ["words", words, 300],
+  ["picture", pictures, 1_000],
+]) {
   times.sort((one, other) => one - other);
-  console.log(`${name}: median ${times[times.length >> 1]} ms, most ${times.at(-1)} ms, ${times.filter((ms) => ms <= goal).length} within ${goal} ms`);
+  console.log(
+    `${name}: median ${times[times.length >> 1]} ms, most ${times.at(-1)} ms, ${times.filter((ms) => ms <= goal).length} within ${goal} ms`,
+  );
 }
 const store = joined(fileOf("19", exerciseOf("19").solution));
 for (const [task, code = exerciseOf(task).solution] of [["12"], ["16"], ["all", RAFT], ["store", store]]) {

@@ -9,14 +9,18 @@ after(stop);
 
 /** Waits until all servers of a configuration use it, and no joint configuration is left. */
 const settled = (page, voters, learners = []) =>
-  holds(page, (state, [voters, learners]) => {
-    const { servers } = state;
-    const same = (one, other) => String(one) === String(other);
-    return [...voters, ...learners].every((id) => {
-      const server = servers[id - 1];
-      return server && same(server.voters, voters) && same(server.learners, learners) && !server.outgoing.length;
-    });
-  }, [voters, learners]);
+  holds(
+    page,
+    (state, [voters, learners]) => {
+      const { servers } = state;
+      const same = (one, other) => String(one) === String(other);
+      return [...voters, ...learners].every((id) => {
+        const server = servers[id - 1];
+        return server && same(server.voters, voters) && same(server.learners, learners) && !server.outgoing.length;
+      });
+    },
+    [voters, learners],
+  );
 
 async function members(query) {
   const visit = await open(query);

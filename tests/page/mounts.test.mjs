@@ -39,7 +39,13 @@ function comeAndGo(page, times) {
   return page.evaluate(async (times) => {
     for (let i = 0; i < times; i += 1) {
       const element = document.createElement("raft-playground");
-      for (const [name, value] of [["seed", i], ["load", 250], ["paused", ""], ["loading", "eager"]]) element.setAttribute(name, value);
+      for (const [name, value] of [
+        ["seed", i],
+        ["load", 250],
+        ["paused", ""],
+        ["loading", "eager"],
+      ])
+        element.setAttribute(name, value);
       document.body.append(element);
       while (!element.state) await new Promise((resolve) => setTimeout(resolve, 1));
       element.seek("0.3s");

@@ -25,7 +25,11 @@ const places = (page) =>
 
 const isMoving = (page) => look(page, (root) => root.getAnimations().some(({ effect }) => effect.target.querySelector("[data-message]")));
 
-for (const [query, name] of [["", "five servers"], ["&servers=9", "nine servers"], ["&speed=1/500", "a low speed"]]) {
+for (const [query, name] of [
+  ["", "five servers"],
+  ["&servers=9", "nine servers"],
+  ["&speed=1/500", "a low speed"],
+]) {
   test(`with ${name}, everything stops where the browser has moved it`, async () => {
     const { page, errors } = await open(`?seed=3&load=250${query}`);
     await aLeader(page);

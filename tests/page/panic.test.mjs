@@ -65,11 +65,15 @@ test("after a panic, the session can be saved as a file that opens again", async
   assert.equal(name, "raft-playground.raft-session");
   await button(page, "Start again").click();
   await ready(page);
-  await look(page, (root, bytes) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([new Uint8Array(bytes)], "mine.raft-session"));
-    root.querySelector(".app").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
-  }, [...bytes]);
+  await look(
+    page,
+    (root, bytes) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([new Uint8Array(bytes)], "mine.raft-session"));
+      root.querySelector(".app").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+    },
+    [...bytes],
+  );
   await holds(page, (state, digest) => state.digest === digest, before.digest);
 });
 
@@ -139,9 +143,16 @@ test("on a host page, each playground goes back on its own", async () => {
   const crash = () => Promise.all([...document.querySelectorAll("raft-playground")].map((element) => element.run("crash S1")));
   await page.evaluate(crash);
   await panic(page);
-  for (let left = 2; left > 0; left -= 1) await page.getByRole("button", { name: "Go back" }).nth(left - 1).click();
+  for (let left = 2; left > 0; left -= 1)
+    await page
+      .getByRole("button", { name: "Go back" })
+      .nth(left - 1)
+      .click();
   await allThere(page);
   const seen = () => [...document.querySelectorAll("raft-playground")].map(({ state }) => [state.seed, state.servers[0].running]);
-  assert.deepEqual(await page.evaluate(seen), [[3, true], [4, true]]);
+  assert.deepEqual(await page.evaluate(seen), [
+    [3, true],
+    [4, true],
+  ]);
   assert.equal(await page.evaluate(() => sessionStorage.length), 0, "the storage belongs to the host page");
 });

@@ -42,17 +42,20 @@ test("with shortcuts alone the leader is separated from the majority, which elec
   assert.equal(await page.locator(".island").count(), 2);
   await page.locator(".island-name", { hasText: "majority" }).waitFor();
   await page.locator(".island-name", { hasText: `S${leader} can't commit` }).waitFor();
-  await holds(page, (state, [leader, other]) => {
-    const now = state.leader;
-    return now !== leader && now !== other;
-  }, [leader, other]);
+  await holds(
+    page,
+    (state, [leader, other]) => {
+      const now = state.leader;
+      return now !== leader && now !== other;
+    },
+    [leader, other],
+  );
   await page.keyboard.press("Z");
   assert.deepEqual(await cut(page), []);
   await page.locator(".island").first().waitFor({ state: "detached" });
   await holds(page, (state) => {
     const { servers } = state;
-    return servers.filter((server) => server.role === "leader").length === 1
-      && new Set(servers.map((server) => server.term)).size === 1;
+    return servers.filter((server) => server.role === "leader").length === 1 && new Set(servers.map((server) => server.term)).size === 1;
   });
   assert.deepEqual(errors, []);
 });
@@ -62,8 +65,17 @@ test("a loop around a server, or a line across the ring, makes a partition; its 
   await page.locator('[data-control="cut"]').click();
   const { x, y } = await middle(page, 1);
   const [wide, high] = [62, 58];
-  const around = [[-wide, high], [-wide, -high], [wide, -high], [wide, high], [-wide + 9, high + 4]];
-  await draw(page, around.map(([dx, dy]) => ({ x: x + dx, y: y + dy })));
+  const around = [
+    [-wide, high],
+    [-wide, -high],
+    [wide, -high],
+    [wide, high],
+    [-wide + 9, high + 4],
+  ];
+  await draw(
+    page,
+    around.map(([dx, dy]) => ({ x: x + dx, y: y + dy })),
+  );
   assert.deepEqual(await cut(page), between([1]));
   await page.keyboard.press("q");
   await page.getByRole("button", { name: "Heal all links between S1 and the others" }).click();
@@ -71,9 +83,12 @@ test("a loop around a server, or a line across the ring, makes a partition; its 
 
   await page.keyboard.press("q");
   const [left, right] = [await on(page, 4, 5, 0.5), await on(page, 3, 2, 0.5)];
-  await draw(page, [{ x: left.x - 70, y: left.y }, { x: right.x + 70, y: right.y }]);
+  await draw(page, [
+    { x: left.x - 70, y: left.y },
+    { x: right.x + 70, y: right.y },
+  ]);
   assert.deepEqual(await cut(page), between([3, 4]));
-  assert.equal((await page.locator(".tear").count()), 1);
+  assert.equal(await page.locator(".tear").count(), 1);
   await page.keyboard.press("q");
   const heal = page.locator(".heal");
   await heal.focus();
@@ -89,7 +104,10 @@ test("a click cuts a link and another heals it; a button and a shortcut cut one 
     await page.mouse.click(x, y);
   };
   await click();
-  assert.deepEqual(await cut(page), [[1, 2], [2, 1]]);
+  assert.deepEqual(await cut(page), [
+    [1, 2],
+    [2, 1],
+  ]);
   await page.getByRole("button", { name: "S1 to S2 is cut. Heal it" }).click();
   assert.deepEqual(await cut(page), [[2, 1]]);
   assert.equal(await page.locator('[data-link="1-2"]').getAttribute("aria-label"), "Link S1–S2: cut from S2 to S1");
@@ -126,11 +144,18 @@ test("with the cut tool selected, the keyboard moves between links", async () =>
   await page.keyboard.press("Tab");
   assert.equal(await look(page, (root) => root.activeElement.dataset.link), "1-3");
   await page.keyboard.press("Enter");
-  assert.deepEqual(await cut(page), [[1, 3], [3, 1]]);
+  assert.deepEqual(await cut(page), [
+    [1, 3],
+    [3, 1],
+  ]);
   assert.deepEqual(errors, []);
 });
 
-for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }, { width: 320, height: 640 }]) {
+for (const viewport of [
+  { width: 1280, height: 800 },
+  { width: 390, height: 844 },
+  { width: 320, height: 640 },
+]) {
   test(`at ${viewport.width} pixels the tools and heal buttons are large enough for a finger`, async () => {
     const { page } = await open("?seed=1&paused", { viewport });
     for (const key of ["z", "1", "5", "z"]) await page.keyboard.press(key);

@@ -17,7 +17,15 @@ const WORLD = '[aria-label="World"]';
 async function embed(attributes, before = () => {}) {
   const visit = await openPage(`<raft-playground loading="click" ${attributes} style="height: 700px"></raft-playground>`);
   const downloads = [];
-  visit.page.on("request", (request) => downloads.push(...(request.url().match(/\/playground-([a-z]+)\b|\/lessons\/(.*)\.raft/)?.slice(1).filter(Boolean) ?? [])));
+  visit.page.on("request", (request) =>
+    downloads.push(
+      ...(request
+        .url()
+        .match(/\/playground-([a-z]+)\b|\/lessons\/(.*)\.raft/)
+        ?.slice(1)
+        .filter(Boolean) ?? []),
+    ),
+  );
   await before(visit.page);
   await visit.page.getByRole("button", { name: "Start" }).click();
   return { ...visit, downloads };
@@ -44,15 +52,25 @@ test("an embedded lesson downloads only its own text, also while it is played to
 
 test("the style of the parts changes nothing else, so nothing jumps when it arrives", async () => {
   const css = readFileSync(new URL("../../www/styles/tools.css", import.meta.url), "utf8");
-  for (const query of ["", "scenario=basics-6-split&start=end", "scenario=log-figure-8&start=end&present", "scenario=bug-leader-deletes&start=end", "scenario=ops-task&start=end"]) {
+  for (const query of [
+    "",
+    "scenario=basics-6-split&start=end",
+    "scenario=log-figure-8&start=end&present",
+    "scenario=bug-leader-deletes&start=end",
+    "scenario=ops-task&start=end",
+  ]) {
     const { page, close } = await open(`?${query}`, { firstVisit: !query });
     await page.locator("[data-server='2']").first().click();
-    const matched = await look(page, (root, css) => {
-      const sheet = new CSSStyleSheet();
-      sheet.replaceSync(css);
-      const selectors = (rules) => [...rules].flatMap((rule) => rule.selectorText ?? selectors(rule.cssRules ?? []));
-      return selectors(sheet.cssRules).filter((selector) => root.querySelector(selector.replace(/::[\w-]+/g, "")));
-    }, css);
+    const matched = await look(
+      page,
+      (root, css) => {
+        const sheet = new CSSStyleSheet();
+        sheet.replaceSync(css);
+        const selectors = (rules) => [...rules].flatMap((rule) => rule.selectorText ?? selectors(rule.cssRules ?? []));
+        return selectors(sheet.cssRules).filter((selector) => root.querySelector(selector.replace(/::[\w-]+/g, "")));
+      },
+      css,
+    );
     assert.deepEqual(matched, [], query);
     await close();
   }
@@ -67,8 +85,15 @@ test("the site's own page fetches the likely parts by itself, and no tool for sp
   await ready(page);
   await elapse(page, 1_000);
   await last;
-  for (const name of ["story-1-one-server.raft", "-library.", "-panels."]) assert.ok(asked.some((url) => url.includes(name)), name);
-  assert.deepEqual(asked.filter((url) => /-(incidents|plan|files|traces|catch|experiments|homework|sandbox)\./.test(url)), []);
+  for (const name of ["story-1-one-server.raft", "-library.", "-panels."])
+    assert.ok(
+      asked.some((url) => url.includes(name)),
+      name,
+    );
+  assert.deepEqual(
+    asked.filter((url) => /-(incidents|plan|files|traces|catch|experiments|homework|sandbox)\./.test(url)),
+    [],
+  );
 });
 
 test("a slow part says that it is coming, and the cluster can be used meanwhile", async () => {
@@ -119,7 +144,10 @@ test("after a failed download the visitor can try again with the keyboard, and t
   assert.equal((await state(page)).digest, digest);
 });
 
-for (const [where, visit] of Object.entries({ "its own page": () => open("?seed=1&speed=1"), "a host page": () => embed('seed="1" speed="1" panels="all"') })) {
+for (const [where, visit] of Object.entries({
+  "its own page": () => open("?seed=1&speed=1"),
+  "a host page": () => embed('seed="1" speed="1" panels="all"'),
+})) {
   test(`after an update of the site, the run continues with a reload of ${where}`, async () => {
     const { page } = await visit();
     await aLeader(page);
@@ -135,10 +163,12 @@ for (const [where, visit] of Object.entries({ "its own page": () => open("?seed=
 }
 
 test("a panel that the host page names is there when the playground is ready", async () => {
-  const { page } = await embed('panels="world"', (page) => page.evaluate((world) => {
-    const element = document.querySelector("raft-playground");
-    element.addEventListener("ready", () => (window.hasPanel = Boolean(element.shadowRoot.querySelector(world))));
-  }, WORLD));
+  const { page } = await embed('panels="world"', (page) =>
+    page.evaluate((world) => {
+      const element = document.querySelector("raft-playground");
+      element.addEventListener("ready", () => (window.hasPanel = Boolean(element.shadowRoot.querySelector(world))));
+    }, WORLD),
+  );
   await until(page, () => "hasPanel" in window);
   assert.equal(await page.evaluate(() => window.hasPanel), true);
 });
@@ -172,7 +202,10 @@ test("a lesson that can't be downloaded rejects the host page's promise, and the
   const { page } = await embed("paused");
   await ready(page);
   await page.route("**/*.raft", (route) => route.abort());
-  await assert.rejects(page.evaluate(() => document.querySelector("raft-playground").open("election-first")), /could not be downloaded/);
+  await assert.rejects(
+    page.evaluate(() => document.querySelector("raft-playground").open("election-first")),
+    /could not be downloaded/,
+  );
   await page.unroute("**/*.raft");
   await control(page, "retry-download").click();
   await holds(page, ({ scenario }) => scenario?.name === "election-first");
@@ -181,7 +214,9 @@ test("a lesson that can't be downloaded rejects the host page's promise, and the
 test("a lesson opens although its file was changed on the way, or the parts have the wrong type", async () => {
   const { page, errors } = await embed('scenario="election-first"', async (page) => {
     await page.route("**/*.raft", (route) => route.fulfill({ body: "title Sign in" }));
-    await page.route("**/playground-*.wasm", async (route) => route.fulfill({ response: await route.fetch(), contentType: "application/octet-stream" }));
+    await page.route("**/playground-*.wasm", async (route) =>
+      route.fulfill({ response: await route.fetch(), contentType: "application/octet-stream" }),
+    );
   });
   await holds(page, ({ scenario }) => scenario?.name === "election-first");
   assert.deepEqual(errors, []);
@@ -237,5 +272,8 @@ test("no event reaches the program before the playground is ready", async () => 
   await ready(page);
   const awaited = await page.evaluate(() => [...globalThis.awaited]);
   assert.ok(awaited.includes("click"));
-  assert.deepEqual(awaited.filter((type) => !HELD.includes(type)), []);
+  assert.deepEqual(
+    awaited.filter((type) => !HELD.includes(type)),
+    [],
+  );
 });

@@ -124,7 +124,10 @@ for (const [how, viewport, adjust] of sampleOf(READERS, 4)) {
     await control(tools, "open-world").click();
     await check(tools, "world");
     await closeTools();
-    assert.deepEqual(Object.entries(found).filter(([, misfits]) => misfits.length), []);
+    assert.deepEqual(
+      Object.entries(found).filter(([, misfits]) => misfits.length),
+      [],
+    );
   });
 }
 
@@ -144,7 +147,9 @@ function misfits(root) {
   const found = [];
   const isOnlyHeard = (element) => element && (getComputedStyle(element).clipPath === "inset(50%)" || isOnlyHeard(element.parentElement));
   const isSeen = (element) =>
-    element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !isOnlyHeard(element) && !element.closest("style, .earlier");
+    element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) &&
+    !isOnlyHeard(element) &&
+    !element.closest("style, .earlier");
   /** What is left of a box inside the ancestors that cut it off: all of them, or only those that can't be scrolled. */
   const rest = (element, { left, top, right, bottom }, withScrollers) => {
     for (let at = element; at; at = at.parentElement) {
@@ -164,7 +169,9 @@ function misfits(root) {
   ];
 
   // Words with an explanation are part of a text. A link between servers is as wide as its stroke.
-  const all = root.querySelectorAll("a[data-control], button, select, input, textarea, summary, [role=button]:not([data-link], .word), [role=slider]");
+  const all = root.querySelectorAll(
+    "a[data-control], button, select, input, textarea, summary, [role=button]:not([data-link], .word), [role=slider]",
+  );
   const targets = [...all].filter(isSeen).map((target) => {
     // The whole entry of a lesson can be pressed.
     const element = target.closest("label, [data-lesson], [data-control=chapter]")?.closest("label, li") ?? target;
@@ -178,10 +185,12 @@ function misfits(root) {
 
   const range = document.createRange();
   const texts = [...root.querySelectorAll(":not(svg *, select *, .tape *)")].filter(isSeen).flatMap((element) =>
-    [...element.childNodes].filter((node) => node.nodeType === Node.TEXT_NODE && node.data.trim()).flatMap((node) => {
-      range.selectNodeContents(node);
-      return [...range.getClientRects()].map((box) => ({ element, name: node.data.trim().slice(0, 30), box }));
-    }),
+    [...element.childNodes]
+      .filter((node) => node.nodeType === Node.TEXT_NODE && node.data.trim())
+      .flatMap((node) => {
+        range.selectNodeContents(node);
+        return [...range.getClientRects()].map((box) => ({ element, name: node.data.trim().slice(0, 30), box }));
+      }),
   );
   for (const { element, name, box } of texts) {
     const [width, height] = size(rest(element, box, false));

@@ -10,7 +10,8 @@ const { open, stop } = await start();
 after(stop);
 
 const says = (page, text) => appears(page, page.getByText(text).first());
-const isSharp = (page) => shows(page, (root) => root.querySelector(".compared table") && root.querySelector(".plan progress").value === 100);
+const isSharp = (page) =>
+  shows(page, (root) => root.querySelector(".compared table") && root.querySelector(".plan progress").value === 100);
 
 test("with the keyboard alone, a visitor plans a cluster, compares it, watches the crash, and comes back", async () => {
   const { page, errors } = await open("", { firstVisit: true });
@@ -69,7 +70,13 @@ test("a wrong field says what to write, and the figures stay", async () => {
   await says(page, "After a crash");
 });
 
-for (const viewport of sampleOf([{ width: 390, height: 844 }, { width: 1280, height: 800 }], 2)) {
+for (const viewport of sampleOf(
+  [
+    { width: 390, height: 844 },
+    { width: 1280, height: 800 },
+  ],
+  2,
+)) {
   test(`a plan fits ${viewport.width} pixels, and axe finds nothing in light and dark`, async () => {
     const { page } = await open("?plan", { viewport });
     await says(page, "What if?");

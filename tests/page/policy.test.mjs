@@ -46,22 +46,24 @@ async function open(path) {
 
 const strangers = (asked) => asked.filter((url) => !url.startsWith(site.url) && !/^(data|blob):/.test(url));
 
-
 /** What a button saves, as text. */
 const saves = async (page, name) => (await saved(page, () => control(page, name).click())).bytes.toString("latin1");
 
 /** Drops a file on the playground. */
 const drop = (page, text) =>
-  look(page, (root, text) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([text], "mine.raft"));
-    const app = root.querySelector(".app");
-    app.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true, composed: true }));
-  }, text);
+  look(
+    page,
+    (root, text) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], "mine.raft"));
+      const app = root.querySelector(".app");
+      app.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true, composed: true }));
+    },
+    text,
+  );
 
 /** The number of elements with a style attribute. */
-const styled = (page) =>
-  look(page, (root) => root.querySelectorAll("[style]").length);
+const styled = (page) => look(page, (root) => root.querySelectorAll("[style]").length);
 
 test("the policy allows only its own two inline scripts, no style attribute, no evaluation and no other server", () => {
   const directives = Object.fromEntries(POLICY.split(";").map((one) => one.trim().split(/ (.*)/s).slice(0, 2)));
@@ -161,7 +163,10 @@ test("a whole visit breaks no rule of the policy, and contacts no other server",
 
   assert.deepEqual(errors, []);
   assert.deepEqual(strangers(asked), []);
-  assert.ok(asked.some((url) => url.endsWith(".wasm")), "requests are recorded");
+  assert.ok(
+    asked.some((url) => url.endsWith(".wasm")),
+    "requests are recorded",
+  );
 });
 
 test("links and a failed download break no rule either", async () => {
@@ -180,7 +185,10 @@ test("links and a failed download break no rule either", async () => {
   const screen = page.locator(".screen[role=alert]");
   await screen.waitFor();
   assert.notEqual(await screen.evaluate((box) => getComputedStyle(box).paddingTop), "0px", "the message is styled");
-  assert.deepEqual(errors.filter((error) => !/ERR_FAILED/.test(error)), []);
+  assert.deepEqual(
+    errors.filter((error) => !/ERR_FAILED/.test(error)),
+    [],
+  );
 });
 
 test("an old browser gets a message with the versions from the README", async () => {

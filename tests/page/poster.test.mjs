@@ -50,20 +50,23 @@ function assertSame(after, before, where = "the start page") {
 
 /** The fraction of values that clearly differ between two pictures. */
 const difference = (page, ...shots) =>
-  page.evaluate(async (shots) => {
-    const [before, after] = await Promise.all(
-      shots.map(async (shot) => {
-        const image = new Image();
-        image.src = `data:image/png;base64,${shot}`;
-        await image.decode();
-        const canvas = new OffscreenCanvas(image.width, image.height).getContext("2d");
-        canvas.drawImage(image, 0, 0);
-        return canvas.getImageData(0, 0, image.width, image.height).data;
-      }),
-    );
-    const differing = before.filter((value, i) => Math.abs(value - after[i]) > 64).length;
-    return differing / before.length;
-  }, shots.map((shot) => shot.toString("base64")));
+  page.evaluate(
+    async (shots) => {
+      const [before, after] = await Promise.all(
+        shots.map(async (shot) => {
+          const image = new Image();
+          image.src = `data:image/png;base64,${shot}`;
+          await image.decode();
+          const canvas = new OffscreenCanvas(image.width, image.height).getContext("2d");
+          canvas.drawImage(image, 0, 0);
+          return canvas.getImageData(0, 0, image.width, image.height).data;
+        }),
+      );
+      const differing = before.filter((value, i) => Math.abs(value - after[i]) > 64).length;
+      return differing / before.length;
+    },
+    shots.map((shot) => shot.toString("base64")),
+  );
 
 /** Stops time when the program starts, because its next frame would be a different picture. */
 const holdFrames = (page) =>
@@ -108,7 +111,10 @@ async function assertNoJump(lessons, viewport) {
     const release = await hold(page, "**/*.wasm");
     await page.goto(`${site.url}learn/${lesson}/`, { waitUntil: "domcontentloaded" });
     const first = await still();
-    assert.ok(first.some(({ what }) => what.startsWith("g server")), lesson);
+    assert.ok(
+      first.some(({ what }) => what.startsWith("g server")),
+      lesson,
+    );
     release();
     await page.waitForFunction(() => document.querySelector("raft-playground").state, null, { polling: 20 });
     // The program measures the stage in the next frame, which this waits for.
@@ -124,8 +130,16 @@ test("the program takes over from the page of each lesson without a jump, on a p
   assertNoJump(sampleOf(LESSONS, 24), { width: 390, height: 844 }));
 
 test("the program takes over from the pages of lessons without a jump in other windows", async () => {
-  const some = sampleOf(LESSONS.filter((_, index) => index % 20 === 0), 4);
-  for (const [width, height] of [[1366, 650], [360, 640], [844, 390]]) await assertNoJump(some, { width, height });
+  const some = sampleOf(
+    LESSONS.filter((_, index) => index % 20 === 0),
+    4,
+  );
+  for (const [width, height] of [
+    [1366, 650],
+    [360, 640],
+    [844, 390],
+  ])
+    await assertNoJump(some, { width, height });
 });
 
 test("a lesson's page keeps a tap on Next for the program, and the cluster fits a stage that has changed", async () => {
@@ -190,13 +204,7 @@ test("the page loads each byte once", async () => {
   page.on("request", (request) => asked.push(unversioned(new URL(request.url()).pathname)));
   await page.goto(site.url);
   await ready(page);
-  assert.deepEqual(asked.sort(), [
-    "/",
-    "/panels.css",
-    "/playground.js",
-    "/playground_bg.wasm",
-    "/raft-playground.js",
-  ]);
+  assert.deepEqual(asked.sort(), ["/", "/panels.css", "/playground.js", "/playground_bg.wasm", "/raft-playground.js"]);
 });
 
 test("a page that was slow to arrive asks for the program before its scripts are there", async () => {
@@ -211,7 +219,9 @@ test("a page that was slow to arrive asks for the program before its scripts are
 test("a page with embedded playgrounds needs no first picture", async () => {
   const { page, release } = await openHeld("course.html");
   // Only then does it have its size.
-  await page.evaluate(() => customElements.whenDefined("raft-playground").then(() => document.querySelector("raft-playground").scrollIntoView()));
+  await page.evaluate(() =>
+    customElements.whenDefined("raft-playground").then(() => document.querySelector("raft-playground").scrollIntoView()),
+  );
   await page.getByText("Loading Raft Playground").first().waitFor();
   release();
   await ready(page);

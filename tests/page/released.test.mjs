@@ -51,7 +51,8 @@ test("a released host page with the element still works", async () => {
   assert.deepEqual(log, ["S1", true, "1", 2, 1, true, "7", false, "3", "5", true, true, true, "Figure 8, with the rule"]);
   await until(page, () => document.querySelector("#two").state?.digest === window.wanted);
   const told = await page.evaluate(() => [...window.told].map((line) => line.split(" ").slice(0, 2).join(" ")));
-  for (const event of ["one ready", "two ready", "one change", "one leader", "two commit", "one line"]) assert.ok(told.includes(event), `${event}: ${told}`);
+  for (const event of ["one ready", "two ready", "one change", "one leader", "two commit", "one line"])
+    assert.ok(told.includes(event), `${event}: ${told}`);
   assert.deepEqual(errors, []);
 });
 

@@ -23,8 +23,7 @@ async function tabTo(page, name, key = "Tab") {
   assert.fail(`${name} cannot be reached by ${key}`);
 }
 
-const sentenceIs = (page, place) =>
-  holds(page, (state, place) => state.scenario?.sentence === place, place);
+const sentenceIs = (page, place) => holds(page, (state, place) => state.scenario?.sentence === place, place);
 
 test("a scenario is stepped through, edited, corrected and run, with the keyboard alone", async () => {
   const { page, errors } = await open("?seed=1&speed=1&load=250");

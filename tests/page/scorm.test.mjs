@@ -50,7 +50,10 @@ async function visit() {
   const unpacked = { ...contents, "": html, "runtime.js": RUNTIME };
   for (const [name, body] of Object.entries(unpacked)) {
     const contentType = name.endsWith(".js") ? "text/javascript" : "text/html";
-    await context.route((url) => url.href.split("?")[0] === LMS + name, (route) => route.fulfill({ contentType, body }));
+    await context.route(
+      (url) => url.href.split("?")[0] === LMS + name,
+      (route) => route.fulfill({ contentType, body }),
+    );
   }
   await page.goto(LMS);
   /** Opens a lesson at the address in the manifest. Its record has this name. */
@@ -74,7 +77,10 @@ async function play(lesson, answer) {
     await next.or(choice).or(code).first().waitFor();
     if (await code.isVisible()) return code.textContent();
     // The button may disappear when the lesson goes on by itself.
-    await (await choice.isVisible() ? choice : next).first().evaluate((button) => button.click()).catch(() => {});
+    await ((await choice.isVisible()) ? choice : next)
+      .first()
+      .evaluate((button) => button.click())
+      .catch(() => {});
   }
 }
 
@@ -137,7 +143,10 @@ test("a student who leaves early is told where that was, and the platform how lo
   await page.evaluate(() => document.querySelector("iframe").remove());
   const calls = await page.evaluate(() => window.calls);
   const visits = Array(3).fill(["LMSInitialize", "LMSCommit", "0000:00:##.##", "LMSFinish"]).flat();
-  assert.deepEqual(calls.map((call) => call.replace(/\d\d\.\d\d$/, "##.##")), visits);
+  assert.deepEqual(
+    calls.map((call) => call.replace(/\d\d\.\d\d$/, "##.##")),
+    visits,
+  );
   assert.deepEqual(errors, []);
 });
 
@@ -177,7 +186,9 @@ test("a task is a point, unless its solution was shown", async () => {
   await lesson.locator('[data-control="next-sentence"]:visible').first().click();
   await until(page, () => window.API.cmi.core.lesson_location);
   const detail = { code: "raft1.basics-8-your-turn.4711.ed22b023.3.aa0ed342", right: 1, questions: 1, task: "shown" };
-  await lesson.locator("raft-playground").evaluate((element, detail) => element.dispatchEvent(new CustomEvent("complete", { bubbles: true, detail })), detail);
+  await lesson
+    .locator("raft-playground")
+    .evaluate((element, detail) => element.dispatchEvent(new CustomEvent("complete", { bubbles: true, detail })), detail);
   await sco.getByRole("status").filter({ hasText: "Your result is stored." }).waitFor();
   assert.equal((await record("basics-8-your-turn")).core.score.raw, "50");
 });
@@ -195,7 +206,10 @@ test("a long code is stored in several answers, because SCORM limits the length 
   const { suspend_data, ...rest } = await record("basics-8-your-turn");
   assert.equal(suspend_data, "", "there is room for 4,096 characters");
   const interactions = Object.values(rest.interactions);
-  assert.deepEqual(interactions.slice(0, 2).map(({ id }) => id), ["basics_8_your_turn", "basics_8_your_turn_part_2"]);
+  assert.deepEqual(
+    interactions.slice(0, 2).map(({ id }) => id),
+    ["basics_8_your_turn", "basics_8_your_turn_part_2"],
+  );
   assert.ok(interactions.every(({ student_response }) => student_response.length <= 255));
   assert.equal(interactions.map(({ student_response }) => student_response).join(""), code);
   assert.deepEqual(errors, []);

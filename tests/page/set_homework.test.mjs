@@ -135,7 +135,10 @@ test("two tabs share their work, and first answers stay whichever tab gave them"
 
   await page.getByRole("button", { name: "Hand in what I have" }).click();
   await page.getByLabel("Hand in this code").waitFor();
-  assert.match(await page.getByLabel("Hand in this code").inputValue(), /^raft1\.own-\w+\.maximiliane-872d14e4\.\w+\.no\.shown\.unfinished\./);
+  assert.match(
+    await page.getByLabel("Hand in this code").inputValue(),
+    /^raft1\.own-\w+\.maximiliane-872d14e4\.\w+\.no\.shown\.unfinished\./,
+  );
 
   await answer(page, "No");
   await finish(page);
@@ -246,6 +249,9 @@ test("a remote gets through the plan for a lecture, and a reload comes back to t
   await page.goto(`${site.url}homework.html`);
   await page.getByLabel("What happens to x?").waitFor();
   const known = await page.locator("[name=do]").evaluateAll((boxes) => boxes.map(({ value }) => value));
-  assert.deepEqual(others.filter((name) => !known.includes(name)), []);
+  assert.deepEqual(
+    others.filter((name) => !known.includes(name)),
+    [],
+  );
   assert.deepEqual(errors, []);
 });

@@ -8,14 +8,28 @@ const { browser, site, open, openPage, stop } = await start();
 after(stop);
 
 const MOMENT = "seed=1&start=400ms";
-const PARTS = { header: ".top", caption: ".caption", transport: ".transport", tape: ".tape", logs: ".logs", panel: ".panel", tabs: ".tab-list" };
+const PARTS = {
+  header: ".top",
+  caption: ".caption",
+  transport: ".transport",
+  tape: ".tape",
+  logs: ".logs",
+  panel: ".panel",
+  tabs: ".tab-list",
+};
 
 /** The visible parts of the page. */
 const shown = (page) =>
-  look(page, (root, parts) => {
-    const isShown = ([, selector]) => root.querySelector(selector)?.checkVisibility();
-    return Object.entries(parts).filter(isShown).map(([name]) => name);
-  }, PARTS);
+  look(
+    page,
+    (root, parts) => {
+      const isShown = ([, selector]) => root.querySelector(selector)?.checkVisibility();
+      return Object.entries(parts)
+        .filter(isShown)
+        .map(([name]) => name);
+    },
+    PARTS,
+  );
 
 const chosenTab = (page) =>
   look(page, (root) => {
@@ -39,7 +53,11 @@ test("only the named panels are visible, and the first one is open", async () =>
   await check("logs", ["logs"]);
   await check("clients", ["panel"]);
   await check("space-time+why", ["panel", "tabs"], "open-space-time");
-  await check("-header+-tape", all.filter((part) => !["header", "tape"].includes(part)), "open-why");
+  await check(
+    "-header+-tape",
+    all.filter((part) => !["header", "tape"].includes(part)),
+    "open-why",
+  );
   await check("logs+clients+transport", ["transport", "logs", "panel"]);
 });
 
@@ -78,7 +96,9 @@ test("the theme can be set, whatever the host page uses", async () => {
 });
 
 test("`lang` sets the language whatever the host page uses, and `page` is where links lead", async () => {
-  const tags = ["lang=en page=https://raft.example/play/", "lang=zh", ""].map((more) => `<raft-playground loading=eager paused ${more}></raft-playground>`);
+  const tags = ["lang=en page=https://raft.example/play/", "lang=zh", ""].map(
+    (more) => `<raft-playground loading=eager paused ${more}></raft-playground>`,
+  );
   const { page, errors } = await openPage(tags.join(""), { html: "lang=zh" });
   await allThere(page);
   assert.deepEqual(await page.locator(".app").evaluateAll((apps) => apps.map(({ lang }) => lang)), ["en", "zh-Hans", "en"]);
@@ -123,7 +143,8 @@ test("a pin is compared at the starting moment, and differences are reported", a
   const { digest, leader, servers, events } = await state(first.page);
   await first.close();
   const [term, commit] = ["term", "commit_index"].map((name) => Math.max(...servers.map((server) => server[name])));
-  const pin = (leader, term) => `1-${digest.replace(/^./, (digit) => (term === 9 ? (digit === "0" ? "1" : "0") : digit))}-S${leader}-t${term}-c${commit}-e${events}`;
+  const pin = (leader, term) =>
+    `1-${digest.replace(/^./, (digit) => (term === 9 ? (digit === "0" ? "1" : "0") : digit))}-S${leader}-t${term}-c${commit}-e${events}`;
   const check = async (pin, expected) => {
     const { page, close } = await open(`?${MOMENT}&pin=${pin}`);
     assert.deepEqual(await notices(page), expected);
@@ -173,7 +194,10 @@ test("in a small frame the stage gets the space, with play, step and speed", asy
   for (const query of [MOMENT, "scenario=log-replication"]) {
     const { page, errors, close } = await framed(`${query}&panels=all`, 320, 240);
     for (const [width, height] of SIZES) {
-      await page.page().locator("iframe").evaluate((frame, size) => ([frame.width, frame.height] = size), [width, height]);
+      await page
+        .page()
+        .locator("iframe")
+        .evaluate((frame, size) => ([frame.width, frame.height] = size), [width, height]);
       await until(page, ([width, height]) => innerWidth === width && innerHeight === height, [width, height]);
       await drawn(page);
       const size = `${width} × ${height}, ${query}`;

@@ -9,7 +9,6 @@ import { aLeader, chooseFile, control, holds, inShare, look, newPage, notice, pa
 const { browser, site, open, stop } = await start();
 after(stop);
 
-
 /** What is visible of a session. */
 const sight = async (page) => {
   const { seed, now_us, events, digest, branch, branches, end_us } = await state(page);
@@ -17,8 +16,7 @@ const sight = async (page) => {
 };
 
 /** Waits until a page shows a moment. */
-const comesTo = (page, digest) =>
-  holds(page, (state, digest) => state.digest === digest, digest);
+const comesTo = (page, digest) => holds(page, (state, digest) => state.digest === digest, digest);
 
 /** Plays a session with a crash and a second branch, and steps back from its end. */
 async function play(page) {
@@ -240,7 +238,11 @@ test("a reload restores the session, and a new visit does not", async () => {
 test("missing storage causes no problems", async () => {
   const { page, errors, close } = await newPage(browser);
   await page.addInitScript(() => {
-    Object.defineProperty(window, "sessionStorage", { get: () => { throw new DOMException("no", "SecurityError"); } });
+    Object.defineProperty(window, "sessionStorage", {
+      get: () => {
+        throw new DOMException("no", "SecurityError");
+      },
+    });
   });
   await page.goto(`${site.url}?seed=7&paused`);
   await ready(page);
@@ -272,26 +274,29 @@ test("the stage is saved as SVG and PNG, and looks the same as on the page", asy
     assert.doesNotMatch(svg, /class=|style=|var\(|tabindex/, "it needs no style sheet");
     const { bytes: png } = await saves(page, "save-png");
     // Open each file as an image of its own.
-    const opened = await page.evaluate(async ([svg, png]) => {
-      const look = async (type, bytes) => {
-        const image = new Image();
-        image.src = `data:${type};base64,${bytes}`;
-        await image.decode();
-        const canvas = document.createElement("canvas");
-        [canvas.width, canvas.height] = [image.naturalWidth, image.naturalHeight];
-        const context = canvas.getContext("2d");
-        context.drawImage(image, 0, 0);
-        const { data } = context.getImageData(0, 0, canvas.width, canvas.height);
-        const colours = new Map();
-        for (let at = 0; at < data.length; at += 4) {
-          const colour = `${data[at]}, ${data[at + 1]}, ${data[at + 2]}`;
-          colours.set(colour, (colours.get(colour) ?? 0) + 1);
-        }
-        const common = [...colours].sort(([, one], [, other]) => other - one).map(([colour]) => colour);
-        return { width: canvas.width, height: canvas.height, paper: `rgb(${common[0]})`, colours: colours.size, common };
-      };
-      return [await look("image/svg+xml", svg), await look("image/png", png)];
-    }, [Buffer.from(svg).toString("base64"), png.toString("base64")]);
+    const opened = await page.evaluate(
+      async ([svg, png]) => {
+        const look = async (type, bytes) => {
+          const image = new Image();
+          image.src = `data:${type};base64,${bytes}`;
+          await image.decode();
+          const canvas = document.createElement("canvas");
+          [canvas.width, canvas.height] = [image.naturalWidth, image.naturalHeight];
+          const context = canvas.getContext("2d");
+          context.drawImage(image, 0, 0);
+          const { data } = context.getImageData(0, 0, canvas.width, canvas.height);
+          const colours = new Map();
+          for (let at = 0; at < data.length; at += 4) {
+            const colour = `${data[at]}, ${data[at + 1]}, ${data[at + 2]}`;
+            colours.set(colour, (colours.get(colour) ?? 0) + 1);
+          }
+          const common = [...colours].sort(([, one], [, other]) => other - one).map(([colour]) => colour);
+          return { width: canvas.width, height: canvas.height, paper: `rgb(${common[0]})`, colours: colours.size, common };
+        };
+        return [await look("image/svg+xml", svg), await look("image/png", png)];
+      },
+      [Buffer.from(svg).toString("base64"), png.toString("base64")],
+    );
     const [lines, dots] = opened;
     assert.equal(lines.width, Math.round(shown.width));
     assert.equal(dots.width, Math.trunc(shown.width * 2));
@@ -383,12 +388,16 @@ const bomb = () => packed(`raft-session 1\n${"x".repeat(100 << 20)}`);
 
 /** Sends the event of a file that is dragged over the page or dropped on it. */
 const drag = (page, event, text) =>
-  look(page, (root, [event, text]) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([text], "some.raft-session"));
-    const app = root.querySelector(".app");
-    app.dispatchEvent(new DragEvent(event, { dataTransfer, bubbles: true, cancelable: true, composed: true }));
-  }, [event, text]);
+  look(
+    page,
+    (root, [event, text]) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], "some.raft-session"));
+      const app = root.querySelector(".app");
+      app.dispatchEvent(new DragEvent(event, { dataTransfer, bubbles: true, cancelable: true, composed: true }));
+    },
+    [event, text],
+  );
 
 /** Repeatable random numbers from 0 to 1. */
 function rolled(seed) {

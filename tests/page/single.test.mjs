@@ -81,7 +81,10 @@ test("the first picture appears before the program, which continues with it", as
   const html = await readFile(join(DIST, NAME), "utf8");
   assert.ok(html.includes(`data-seed="${seed}"`), `${seed} is the seed of the picture`);
   const places = ['<template id="poster"', "<raft-playground ", "application/gzip;base64"].map((part) => html.indexOf(part));
-  assert.ok(places.every((place, i) => place > (places[i - 1] ?? 0)), String(places));
+  assert.ok(
+    places.every((place, i) => place > (places[i - 1] ?? 0)),
+    String(places),
+  );
 });
 
 test("in a frame without an origin it works and creates links", async (t) => {
@@ -95,14 +98,17 @@ test("in a frame without an origin it works and creates links", async (t) => {
   const site = `http://127.0.0.1:${server.address().port}/`;
   for (const how of ["src", "srcdoc"]) {
     const { page, errors, others, close } = await open(site, { offline: false });
-    await page.evaluate(([how, html]) => {
-      const frame = document.createElement("iframe");
-      frame.sandbox = "allow-scripts";
-      frame.width = 1000;
-      frame.height = 700;
-      frame[how] = how === "src" ? "single.html?seed=3&speed=1" : html;
-      document.body.append(frame);
-    }, [how, html]);
+    await page.evaluate(
+      ([how, html]) => {
+        const frame = document.createElement("iframe");
+        frame.sandbox = "allow-scripts";
+        frame.width = 1000;
+        frame.height = 700;
+        frame[how] = how === "src" ? "single.html?seed=3&speed=1" : html;
+        document.body.append(frame);
+      },
+      [how, html],
+    );
     const frame = await (await page.waitForSelector("iframe")).contentFrame();
     await holds(frame, (state) => state.leader);
     assert.equal(await frame.evaluate(() => origin), "null", "it has no origin");
@@ -110,8 +116,14 @@ test("in a frame without an origin it works and creates links", async (t) => {
     await frame.locator("[data-control=share]").click();
     await shows(frame, (root) => root.querySelector("dialog input")?.value);
     // The browser does not let a frame of another origin take the focus, and that is fine.
-    assert.deepEqual(errors.filter((error) => !error.startsWith("Blocked autofocusing")), []);
-    assert.deepEqual(others().filter((url) => !url.startsWith(`${site}single`)), []);
+    assert.deepEqual(
+      errors.filter((error) => !error.startsWith("Blocked autofocusing")),
+      [],
+    );
+    assert.deepEqual(
+      others().filter((url) => !url.startsWith(`${site}single`)),
+      [],
+    );
     await close();
   }
 });
@@ -131,13 +143,19 @@ test("after a panic it starts again with fresh memory", async () => {
 test("its policy only allows its own content", async () => {
   const html = await readFile(join(DIST, NAME), "utf8");
   const policy = html.match(/Content-Security-Policy"\s+content="([^"]+)"/)[1];
-  assert.match(policy, /^default-src 'none'; script-src ('sha256-[\w+/]+=*' )+'wasm-unsafe-eval'; style-src( 'sha256-[\w+/]+=*')+; connect-src data:;/);
+  assert.match(
+    policy,
+    /^default-src 'none'; script-src ('sha256-[\w+/]+=*' )+'wasm-unsafe-eval'; style-src( 'sha256-[\w+/]+=*')+; connect-src data:;/,
+  );
 });
 
 test("its header changes the language, and keeps the place", async () => {
   const { page, errors } = await open(`${address}?at=learn/log-figure-8/`, { firstVisit: true });
   await ready(page);
-  for (const [link, words, label] of [["中文", "图\u00a08", "学习"], ["English", "Figure 8", "Learn"]]) {
+  for (const [link, words, label] of [
+    ["中文", "图\u00a08", "学习"],
+    ["English", "Figure 8", "Learn"],
+  ]) {
     await page.locator("#site").getByRole("link", { name: link }).click();
     await page.locator("#site [data-control=lessons]", { hasText: label }).waitFor();
     await shows(page, (root, words) => root.textContent.includes(words), words);

@@ -11,14 +11,20 @@ const strip = (page) => page.locator("[data-strip]");
 const path = (page, sort) => page.locator(`.drawing .arrows.${sort}`).getAttribute("d");
 const lines = async (page, sort) => ((await path(page, sort)).match(/M/g) ?? []).length;
 /** The position of the drawing, which moves with scrolling and during playback. */
-const place = (page) => look(page, (root) => {
-  return [root.querySelector(".drawing .time").textContent, root.querySelector(".drawing .time").getBoundingClientRect().x].join(" ");
-});
+const place = (page) =>
+  look(page, (root) => {
+    return [root.querySelector(".drawing .time").textContent, root.querySelector(".drawing .time").getBoundingClientRect().x].join(" ");
+  });
 /** Waits until the list of events in the diagram has these words. */
-const isListed = (page, words) => shows(page, (root, words) => {
-  const items = [...root.querySelectorAll('[data-show="strip-list"] li')];
-  return new RegExp(words).test(items.map((item) => item.textContent).join("\n"));
-}, words.source ?? words);
+const isListed = (page, words) =>
+  shows(
+    page,
+    (root, words) => {
+      const items = [...root.querySelectorAll('[data-show="strip-list"] li')];
+      return new RegExp(words).test(items.map((item) => item.textContent).join("\n"));
+    },
+    words.source ?? words,
+  );
 const span = (page) => page.locator(".strip-acts b").innerText();
 
 /** The middle of the first arrow that is in sight. */
@@ -28,7 +34,10 @@ function arrowInSight() {
   const drawing = root.querySelector(".drawing");
   const left = drawing.getBoundingClientRect().left;
   for (const sort of ["routine", "entries", "answers"]) {
-    for (const [, x0, y0, x1, y1] of drawing.querySelector(`.${sort}`).getAttribute("d").matchAll(/M([\d.-]+) ([\d.-]+)L([\d.-]+) ([\d.-]+)/g)) {
+    for (const [, x0, y0, x1, y1] of drawing
+      .querySelector(`.${sort}`)
+      .getAttribute("d")
+      .matchAll(/M([\d.-]+) ([\d.-]+)L([\d.-]+) ([\d.-]+)/g)) {
       const [x, y] = [left + (Number(x0) + Number(x1)) / 2, diagram.top + (Number(y0) + Number(y1)) / 2];
       if (Math.abs(y1 - y0) > 20 && diagram.left + 20 < x && x < diagram.left + diagram.width / 2) return [x, y];
     }
@@ -116,7 +125,11 @@ test("it scrolls and zooms with keys, buttons and the pointer, and returns to th
   await page.locator('[data-control="strip-to-cursor"]').click();
   await page.locator('[data-control="strip-to-cursor"]').waitFor({ state: "detached" });
   const there = await state(page);
-  assert.deepEqual([there.digest, there.now_us, there.branches.length], [before.digest, before.now_us, before.branches.length], "looking around changes nothing");
+  assert.deepEqual(
+    [there.digest, there.now_us, there.branches.length],
+    [before.digest, before.now_us, before.branches.length],
+    "looking around changes nothing",
+  );
   assert.ok(0 < (await lines(page, "routine")) || 0 < (await lines(page, "votes")));
   await page.locator('[data-control="strip-heartbeats"]').uncheck();
   assert.equal(await lines(page, "routine"), 0);
@@ -145,7 +158,10 @@ test("an arrow is explained after a click or a key, and a click on a lane goes t
   await page.locator(".drawing .told").first().waitFor({ state: "attached" });
   const numbers = await page.locator(".drawing .told text").allTextContents();
   const beneath = await page.locator(".space-time .follows i").allInnerTexts();
-  assert.ok(numbers.every((number) => beneath.includes(number)), `${numbers} of ${beneath}`);
+  assert.ok(
+    numbers.every((number) => beneath.includes(number)),
+    `${numbers} of ${beneath}`,
+  );
   await page.keyboard.press("Escape");
   await page.locator(".story").waitFor({ state: "detached" });
 
@@ -183,7 +199,11 @@ test("on a phone it has all lanes, and nothing is wider than the screen", async 
   const seen = await look(page, (root) => {
     const panel = root.querySelector(".space-time");
     const buttons = [...panel.querySelectorAll("button")].map((button) => button.getBoundingClientRect());
-    return { wide: panel.scrollWidth - panel.clientWidth, page: document.scrollingElement.scrollWidth, small: buttons.filter((box) => box.width < 24 || box.height < 24).length };
+    return {
+      wide: panel.scrollWidth - panel.clientWidth,
+      page: document.scrollingElement.scrollWidth,
+      small: buttons.filter((box) => box.width < 24 || box.height < 24).length,
+    };
   });
   assert.deepEqual(seen, { wide: 0, page: 390, small: 0 });
   assert.equal(await page.locator(".lane-names button").count(), 5);

@@ -88,7 +88,10 @@ test("an action in the past creates a branch that can be opened, compared, renam
   await page.keyboard.press(String(leader));
   await page.keyboard.press("c");
   let now = await state(page);
-  assert.deepEqual(now.branches.map((branch) => branch.name), ["the first run", `crash S${leader} instead`]);
+  assert.deepEqual(
+    now.branches.map((branch) => branch.name),
+    ["the first run", `crash S${leader} instead`],
+  );
   assert.equal(now.branches[1].fork_us, past.now_us);
   const [first, second] = now.branches.map((branch) => branch.id);
   assert.equal(now.branch, second);

@@ -18,7 +18,10 @@ const bring = (page, kind, name, text) =>
     ([kind, name, text]) => {
       const data = new DataTransfer();
       data.items.add(new File([text], name));
-      const event = kind === "drop" ? new DragEvent(kind, { dataTransfer: data, bubbles: true }) : new ClipboardEvent(kind, { clipboardData: data, bubbles: true });
+      const event =
+        kind === "drop"
+          ? new DragEvent(kind, { dataTransfer: data, bubbles: true })
+          : new ClipboardEvent(kind, { clipboardData: data, bubbles: true });
       document.querySelector("raft-playground").shadowRoot.querySelector(".app").dispatchEvent(event);
     },
     [kind, name, text],

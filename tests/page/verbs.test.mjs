@@ -28,16 +28,22 @@ const state = (page) => page.evaluate(() => document.getElementById("one").state
 const told = (page, type) => page.evaluate((type) => told.filter((news) => news[0] === type).map((news) => news[1]), type);
 /** Calls a method, and returns its result or its error message. */
 const ask = (page, verb, ...words) =>
-  page.evaluate(([verb, words]) => document.getElementById("one")[verb](...words).catch((why) => `rejected: ${why.message}`), [
-    verb,
-    words,
-  ]);
+  page.evaluate(
+    ([verb, words]) =>
+      document
+        .getElementById("one")
+        [verb](...words)
+        .catch((why) => `rejected: ${why.message}`),
+    [verb, words],
+  );
 
 test("statements run one after the other, and each promise returns the results", async () => {
   const { page, errors } = await visit();
   const answers = await page.evaluate(() => {
     const one = document.getElementById("one");
-    return Promise.all(["elect S1", "request set x 7", "until all value x 7", "crash leader", "expect no leader"].map((line) => one.run(line)));
+    return Promise.all(
+      ["elect S1", "request set x 7", "until all value x 7", "crash leader", "expect no leader"].map((line) => one.run(line)),
+    );
   });
   assert.match(answers[0][0], /^At 0\.\d+ s: .*S1/);
   assert.match(answers[2][0], /^At 0\.\d+ s/);
@@ -108,7 +114,12 @@ test("each promise is settled: by another action, by a new run, and when the ele
     const { now_us } = await state(page);
     await page.evaluate(() => {
       const one = document.getElementById("one");
-      window.asked = ["wait 80000s", "crash S1"].map((line) => one.run(line).then(() => "done", (why) => why.message));
+      window.asked = ["wait 80000s", "crash S1"].map((line) =>
+        one.run(line).then(
+          () => "done",
+          (why) => why.message,
+        ),
+      );
     });
     // Wait until the first statement is running.
     await holds(page, (state, before) => before < state.now_us, now_us);

@@ -31,10 +31,23 @@ test("each audience has a page, whose entries lead to lessons, panels and other 
 
 test("five tabs have all the tools, and opening one or a server's card doesn't move the cluster", async () => {
   const { page } = await open("?seed=1&paused", { viewport: { width: 1366, height: 650 } });
-  const servers = () => look(page, (root) => JSON.stringify([...root.querySelectorAll(".server .body")].map((body) => body.getBoundingClientRect())));
+  const servers = () =>
+    look(page, (root) => JSON.stringify([...root.querySelectorAll(".server .body")].map((body) => body.getBoundingClientRect())));
   await drawn(page);
   const before = await servers();
-  for (const name of ["why-not", "figure-2", "catch", "space-time", "clients", "compare", "world", "cluster", "scenario", "experiments", "why"]) {
+  for (const name of [
+    "why-not",
+    "figure-2",
+    "catch",
+    "space-time",
+    "clients",
+    "compare",
+    "world",
+    "cluster",
+    "scenario",
+    "experiments",
+    "why",
+  ]) {
     await openPanel(page, name);
     await page.locator(`.tab-list.inner [aria-selected=true][data-control$="${name}"]`).waitFor();
     assert.deepEqual(await page.locator(".tab-list:not(.inner) > *").allTextContents(), ["Events", "Messages", "Cluster", "Rules", "Lab"]);

@@ -39,7 +39,14 @@ export async function start(how) {
 export async function newPage(browser, { realFrames = false, firstVisit = false, prefetches = false, stores = false, ...options } = {}) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, ...options });
   context.setDefaultTimeout(LIMIT_MS);
-  const scripts = [installTimers, liftShield, !realFrames && installClock, !firstVisit && showAllTools, !prefetches && saveData, !stores && withoutWorker].filter(Boolean);
+  const scripts = [
+    installTimers,
+    liftShield,
+    !realFrames && installClock,
+    !firstVisit && showAllTools,
+    !prefetches && saveData,
+    !stores && withoutWorker,
+  ].filter(Boolean);
   await context.addInitScript(scripts.map((script) => `(${script})();`).join("\n"));
   const page = await context.newPage();
   if (SLOWDOWN > 1) {
@@ -162,10 +169,15 @@ async function waitInPage(condition, options) {
 
 /** Lets time pass until something holds of the first playground's state. */
 export const holds = (page, condition, argument, how) =>
-  until(page, `(argument) => {
+  until(
+    page,
+    `(argument) => {
     const state = document.querySelector("raft-playground")?.state;
     return state && (${condition})(state, argument);
-  }`, argument, how);
+  }`,
+    argument,
+    how,
+  );
 
 /** Lets this many milliseconds pass in the page. */
 export const pass = (page, ms) => page.evaluate((ms) => window.testClock.pass(ms), ms);
@@ -221,10 +233,14 @@ export const look = (page, read, argument) =>
 
 /** Lets time pass until something holds in the first playground's shadow root, and no part of it is still coming. */
 export const shows = (page, condition, argument) =>
-  until(page, `(argument) => {
+  until(
+    page,
+    `(argument) => {
     const root = document.querySelector("raft-playground").shadowRoot;
     return !root.querySelector(".coming") && (${condition})(root, argument);
-  }`, argument);
+  }`,
+    argument,
+  );
 
 /** Free play has these controls among its four buttons, too, before those of the open card or tool. */
 const TWICE = ["crash", "restart", "time-out", "part"];

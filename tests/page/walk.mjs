@@ -18,7 +18,13 @@ const SHORTENING_MS = 300_000;
 const HOW = { longestMs: Number(process.env.LONGEST_MS ?? 1_000) };
 
 const text = { type: "string" };
-const options = { browser: { ...text, default: "chromium" }, from: { ...text, default: "1" }, seeds: text, steps: { ...text, default: "100" }, minutes: text };
+const options = {
+  browser: { ...text, default: "chromium" },
+  from: { ...text, default: "1" },
+  seeds: text,
+  steps: { ...text, default: "100" },
+  minutes: text,
+};
 
 function understand() {
   const { values, positionals } = parseArgs({ options, allowPositionals: true });

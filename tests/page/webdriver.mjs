@@ -145,12 +145,7 @@ class Browser {
   /** Presses the mouse at a place, moves it over the others, and releases it. */
   drag([x, y], ...places) {
     const move = ([x, y]) => ({ type: "pointerMove", x: Math.round(x), y: Math.round(y), duration: 50 });
-    const actions = [
-      move([x, y]),
-      { type: "pointerDown", button: 0 },
-      ...places.map(move),
-      { type: "pointerUp", button: 0 },
-    ];
+    const actions = [move([x, y]), { type: "pointerDown", button: 0 }, ...places.map(move), { type: "pointerUp", button: 0 }];
     return this.#perform({ type: "pointer", id: "mouse", parameters: { pointerType: "mouse" }, actions });
   }
 

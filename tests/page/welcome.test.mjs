@@ -21,7 +21,10 @@ async function settle(page) {
   await holds(page, ({ playing }) => !playing);
 }
 
-for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
+for (const viewport of [
+  { width: 1280, height: 800 },
+  { width: 390, height: 844 },
+]) {
   test(`a stranger reads what Raft is for, and chooses between two buttons, at ${viewport.width} px`, async () => {
     const { page, errors, button } = await firstVisit({ viewport });
     await page.getByText("Raft is a way to keep the same data on several servers").waitFor();
@@ -100,7 +103,10 @@ test("with the keyboard alone, a lesson leads to the next one, and the progress 
   assert.deepEqual(errors, []);
 });
 
-for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 844 }]) {
+for (const viewport of [
+  { width: 1366, height: 650 },
+  { width: 390, height: 844 },
+]) {
   test(`two clicks time out a server, and two send a request, at ${viewport.width} px`, async () => {
     for (const [name, happened] of [
       ["Time out S2", ({ leader }) => leader === 2],

@@ -19,7 +19,10 @@ test("an event leads to its moment, its causes and its effects", async () => {
   const { page, errors } = await open("?seed=7&speed=1/2&load=250");
   await untilCommitted(page);
   const later = await state(page);
-  await page.locator(".sentences li", { hasText: /S\d commits entry 2/ }).first().click();
+  await page
+    .locator(".sentences li", { hasText: /S\d commits entry 2/ })
+    .first()
+    .click();
   const there = await state(page);
   assert.ok(there.events < later.events && !there.playing, "it has gone back, and is paused");
   const story = page.locator(".story");
@@ -61,7 +64,10 @@ test("the list follows its filters, and heartbeats are optional", async () => {
   await page.locator('[data-menu="topic"]').selectOption("elections");
   await shows(page, (root) => !root.querySelector(".sentences").innerText.includes("commits"));
   const elections = await headlines(page);
-  assert.ok(elections.some((line) => /becomes leader|election/.test(line)), elections.join("\n"));
+  assert.ok(
+    elections.some((line) => /becomes leader|election/.test(line)),
+    elections.join("\n"),
+  );
   await page.locator('[data-chip="S2"]').click();
   assert.equal(await page.locator('[data-chip="S2"]').getAttribute("aria-pressed"), "true");
   const ofS2 = await headlines(page);
@@ -102,10 +108,16 @@ test("the arrow keys move between events, and Enter goes to the moment", async (
   await untilCommitted(page);
   const { events } = await state(page);
   await page.locator('.sentences button[tabindex="0"]').focus();
-  const focused = () =>
-    look(page, (root) => root.activeElement?.innerText);
+  const focused = () => look(page, (root) => root.activeElement?.innerText);
   const lines = await headlines(page);
-  for (const [key, line] of [["ArrowDown", 1], ["ArrowDown", 2], ["ArrowUp", 1], ["End", lines.length - 1], ["Home", 0], ["ArrowDown", 1]]) {
+  for (const [key, line] of [
+    ["ArrowDown", 1],
+    ["ArrowDown", 2],
+    ["ArrowUp", 1],
+    ["End", lines.length - 1],
+    ["Home", 0],
+    ["ArrowDown", 1],
+  ]) {
     await page.keyboard.press(key);
     assert.equal(await focused(), lines[line], key);
   }
@@ -129,12 +141,21 @@ test("why not answers questions about the selection, or from the menus", async (
   await panel.getByText(`S${other} follows S${leader}`).waitFor();
   assert.match(await panel.innerText(), /§5\.2/);
   await page.keyboard.press("c");
-  await panel.getByText(/crashed/).first().waitFor();
+  await panel
+    .getByText(/crashed/)
+    .first()
+    .waitFor();
   await page.locator('[data-menu="who"]').selectOption(`S${leader}`);
   await page.locator('[data-menu="what"]').selectOption("is not the leader");
-  await panel.getByText(new RegExp(`S${leader} is the leader`)).first().waitFor();
+  await panel
+    .getByText(new RegExp(`S${leader} is the leader`))
+    .first()
+    .waitFor();
   await page.locator('[data-control="ask-of-choice"]').click();
-  await panel.getByText(/crashed/).first().waitFor();
+  await panel
+    .getByText(/crashed/)
+    .first()
+    .waitFor();
   await page.locator(".logs td.cell").last().click();
   await shows(page, (root) => /entry \d+/.test(root.querySelector('[data-menu="what"]').selectedOptions[0].text));
   assert.match(await panel.innerText(), /[Ee]ntry \d+/);

@@ -64,7 +64,11 @@ test("a value is typed exactly, changed with the slider's keys, and undone; an i
   await fieldIs("loss", "30 %");
   assert.equal(await events(), before + 3);
 
-  for (const [text, count] of [["15 %", 2], ["12.5 %", 1], ["0 %", 0]]) {
+  for (const [text, count] of [
+    ["15 %", 2],
+    ["12.5 %", 1],
+    ["0 %", 0],
+  ]) {
     await page.locator('.transport [data-control="undo"]').click();
     await fieldIs("loss", text);
     assert.equal(await events(), before + count);
@@ -125,7 +129,10 @@ test("the verdict of §5.6 follows the settings, and matches the run", async () 
   await setTo(field("election-timeout"), "150–300");
   await fieldIs("election-timeout", "150–300 ms");
   await leaderOnlyStays();
-  const { leader, servers: [{ term }] } = await state(page);
+  const {
+    leader,
+    servers: [{ term }],
+  } = await state(page);
   await page.keyboard.press("Escape");
   // The current leader can stay, because its heartbeats are already in flight, but no new one can be elected.
   await page.locator(`[data-server='${leader}']`).click();
@@ -219,10 +226,11 @@ test("clocks, disks and the load can be set", async () => {
 
 test("the panel works with the keyboard alone", async () => {
   const { page, errors, field, fieldIs } = await world();
-  const on = () => look(page, (root) => {
-    const on = root.activeElement;
-    return on?.id || on?.dataset.handle || on?.dataset.cell || on?.dataset.control || on?.dataset.menu || on?.tagName || "";
-  });
+  const on = () =>
+    look(page, (root) => {
+      const on = root.activeElement;
+      return on?.id || on?.dataset.handle || on?.dataset.cell || on?.dataset.control || on?.dataset.menu || on?.tagName || "";
+    });
   const tabTo = async (place) => {
     const passed = [];
     for (let steps = 0; steps < 140; steps += 1) {
@@ -266,12 +274,20 @@ test("the panel works with the keyboard alone", async () => {
 
 test("on a phone the panel scrolls as a whole, and all targets are large enough", async () => {
   const { page, errors } = await world("?seed=3&speed=1&load=0", { viewport: { width: 390, height: 844 }, hasTouch: true });
-  const small = await page.locator(".world :is(button, select, summary, input, [role=slider])").evaluateAll((targets) =>
-    targets.map((target) => [target.outerHTML.slice(0, 80), target.getBoundingClientRect()]).filter(([, { width, height }]) => width && (width < 24 || height < 24)));
+  const small = await page
+    .locator(".world :is(button, select, summary, input, [role=slider])")
+    .evaluateAll((targets) =>
+      targets
+        .map((target) => [target.outerHTML.slice(0, 80), target.getBoundingClientRect()])
+        .filter(([, { width, height }]) => width && (width < 24 || height < 24)),
+    );
   assert.deepEqual(small, []);
-  assert.ok(await look(page, (root) => {
-    const panel = root.querySelector(".world");
-    return panel.scrollWidth <= panel.clientWidth;
-  }), "nothing scrolls sideways");
+  assert.ok(
+    await look(page, (root) => {
+      const panel = root.querySelector(".world");
+      return panel.scrollWidth <= panel.clientWidth;
+    }),
+    "nothing scrolls sideways",
+  );
   assert.deepEqual(errors, []);
 });

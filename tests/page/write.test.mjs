@@ -20,7 +20,10 @@ test("it is one click from the start page, loads nothing before, and opens at wh
   context.on("request", (request) => asked.push(request.url()));
   await page.reload();
   await holds(page, () => true);
-  assert.deepEqual(asked.filter((address) => address.includes("/write/")), []);
+  assert.deepEqual(
+    asked.filter((address) => address.includes("/write/")),
+    [],
+  );
   await page.getByRole("link", { name: "Write Raft" }).click();
   const { exercise, message } = await result(page);
   assert.equal(exercise, "1");
@@ -43,7 +46,21 @@ test("by keyboard, a pause runs the code and Esc, then Tab, leaves it, and the c
   await result(page, ({ result }) => result === "passed");
   assert.match(await page.locator(".work > [role=status]").textContent(), /^Your servers followed Raft/);
   await page.keyboard.press("Escape");
-  for (const _ of ["the fold", "Run", "Replay", "Copy link", "Start again", "the divider", "Save progress", "Load progress", "Test your own Raft", "the tabs", "the result", "Next"]) await page.keyboard.press("Tab");
+  for (const _ of [
+    "the fold",
+    "Run",
+    "Replay",
+    "Copy link",
+    "Start again",
+    "the divider",
+    "Save progress",
+    "Load progress",
+    "Test your own Raft",
+    "the tabs",
+    "the result",
+    "Next",
+  ])
+    await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await page.waitForURL(/write=8/);
   assert.equal(await page.locator(".own").textContent(), mine);
@@ -55,7 +72,10 @@ test("by keyboard, a pause runs the code and Esc, then Tab, leaves it, and the c
 test("the page shows the reply to a typical mistake, and that the solution passes", async () => {
   const { page, errors } = await open(`?write=${EXERCISES.length}`);
   assert.equal((await result(page)).result, "wrong");
-  const { solution, mistakes: [{ change, reply }] } = EXERCISES.at(-1);
+  const {
+    solution,
+    mistakes: [{ change, reply }],
+  } = EXERCISES.at(-1);
   const { words } = await write(page, solution.replace(...change));
   assert.ok(words.includes(plain(reply)), words);
   assert.equal((await write(page, solution)).result, "passed");
@@ -125,7 +145,10 @@ test("a click acts on the learner's servers, also in the past", async () => {
   await page.keyboard.press("x");
   await holds(page, ({ cut }) => 0 < cut.length);
   await seek("3s", 3_000_000);
-  assert.ok((await state(page)).servers.every(({ running }) => running), "the crash belonged to another future");
+  assert.ok(
+    (await state(page)).servers.every(({ running }) => running),
+    "the crash belonged to another future",
+  );
   await page.keyboard.press("Escape");
   await control(page, "heal-all").click();
   await holds(page, ({ cut }) => cut.length === 0);
@@ -163,7 +186,10 @@ test("on a phone, the lines of the solution can be chosen", async () => {
 test("a course page on another site shows one exercise, as an element and in an iframe", async () => {
   const [files, course] = [await serveDist({ headers: { "access-control-allow-origin": "*" } }), await serveDist()];
   const address = files.url.replace("127.0.0.1", "localhost");
-  course.pages.set("/a.html", `<script type=module src="${address}raft-playground.js"></script><raft-playground write="4"></raft-playground>`);
+  course.pages.set(
+    "/a.html",
+    `<script type=module src="${address}raft-playground.js"></script><raft-playground write="4"></raft-playground>`,
+  );
   course.pages.set("/b.html", `<iframe src="${address}?write=4" width="1200" height="700"></iframe>`);
   const { page, errors } = await learner(browser, `${course.url}a.html`);
   const { exercise, message } = await result(page);
@@ -176,7 +202,10 @@ test("a course page on another site shows one exercise, as an element and in an 
 
 /** Opens a page with one exercise, 420 px high, and waits for its result. */
 async function embedded(exercise, width) {
-  site.pages.set("/low.html", `<script type=module src="raft-playground.js"></script><raft-playground write=${exercise} style="height: 420px"></raft-playground>`);
+  site.pages.set(
+    "/low.html",
+    `<script type=module src="raft-playground.js"></script><raft-playground write=${exercise} style="height: 420px"></raft-playground>`,
+  );
   const { page } = await open("low.html", { viewport: { width, height: 600 } });
   await result(page);
   return page;
@@ -184,7 +213,11 @@ async function embedded(exercise, width) {
 
 test("a low embed shows the learner's lines, Run and the headline, which leads to the result", async () => {
   const page = await embedded(1, 640);
-  const isInside = (selector) => page.locator(selector).boundingBox().then(({ x, y, width, height }) => 0 <= y && y + height <= 428 && x + width <= page.viewportSize().width);
+  const isInside = (selector) =>
+    page
+      .locator(selector)
+      .boundingBox()
+      .then(({ x, y, width, height }) => 0 <= y && y + height <= 428 && x + width <= page.viewportSize().width);
   await page.locator(".to-result").getByText("S2 votes for S1").waitFor();
   assert.ok(await isInside(".cm-content"));
   for (const width of [1100, 360]) {
@@ -198,7 +231,10 @@ test("a low embed shows the learner's lines, Run and the headline, which leads t
 
 test("if the learner's candidates never lead, the picture has no leader either", async () => {
   const page = await embedded(4, 640);
-  await page.locator(".servers [data-caption]").getByText(/^There is no leader, and/).waitFor();
+  await page
+    .locator(".servers [data-caption]")
+    .getByText(/^There is no leader, and/)
+    .waitFor();
   await page.locator(".servers").getByText("5 of 5 votes").first().waitFor();
 });
 
@@ -231,14 +267,18 @@ test("an exercise can be homework, and check.html runs the code again", async ()
   await write(page, solution(7));
   await page.locator("#next").click();
   const code = await page.locator("#code").inputValue();
-  const codeFor = (...what) => page.evaluate(async ([files, what]) => (await (await import(files)).load()).written_code("7", ...what), [FILES, what]);
+  const codeFor = (...what) =>
+    page.evaluate(async ([files, what]) => (await (await import(files)).load()).written_code("7", ...what), [FILES, what]);
   const [unsolved, earlier] = [await codeFor("4712", "return true;"), await codeFor("4713", solution(7).replace("===", ">="))];
   await page.goto(`${site.url}check.html`);
   await page.locator("#codes").fill(`4711,${code}\n4712,${unsolved}\n4713,${earlier}`);
   await page.getByRole("button", { name: "Check", exact: true }).click();
   await page.locator("#results").waitFor();
   assert.deepEqual(await page.locator("#points td:nth-child(2)").allTextContents(), ["1", "0", "1"]);
-  assert.match(await page.locator("#points tr").last().innerText(), /had passed when the code was made, but today's stricter check refuses it/);
+  assert.match(
+    await page.locator("#points tr").last().innerText(),
+    /had passed when the code was made, but today's stricter check refuses it/,
+  );
   assert.deepEqual(errors, []);
 });
 

@@ -18,7 +18,9 @@ test("it reaches no server", async () => {
   const { page } = await learner(browser, `${site.url}?write=all`);
   await result(page);
   // It answers once every attempt has ended.
-  await write(page, `
+  await write(
+    page,
+    `
     const { Promise } = globalThis;
     const ended = (source) => new Promise((resolve, reject) => Object.assign(source, { onopen: resolve, onerror: reject }));
     const ways = [
@@ -30,7 +32,8 @@ test("it reaches no server", async () => {
       () => ended(new Worker("http://${address}")),
       () => { const request = new XMLHttpRequest(); request.open("GET", "http://${address}", false); request.send(); },
     ];
-    globalThis.tried ??= Promise.allSettled(ways.map((way) => Promise.resolve().then(way)));`);
+    globalThis.tried ??= Promise.allSettled(ways.map((way) => Promise.resolve().then(way)));`,
+  );
   const worker = await workerWith(page, "tried");
   const ends = await worker.evaluate(async () => (await globalThis.tried).map(({ status }) => status));
   assert.deepEqual(ends, Array(7).fill("rejected"));
@@ -53,10 +56,13 @@ test("it has no origin, no page and no storage, and what it posts doesn't reach 
     addEventListener("message", ({ data }) => window.heard.push(data));
     new BroadcastChannel("a").onmessage = ({ data }) => window.heard.push(data);
   });
-  const { message } = await write(page, `
+  const { message } = await write(
+    page,
+    `
     postMessage("a"); new BroadcastChannel("a").postMessage("a");
     let database = "open"; try { indexedDB.open("a"); } catch { database = "refused"; }
-    throw new Error([origin, typeof document, typeof parent, typeof localStorage, database]);`);
+    throw new Error([origin, typeof document, typeof parent, typeof localStorage, database]);`,
+  );
   assert.match(message, /: null,undefined,undefined,undefined,refused$/);
   assert.deepEqual(await page.evaluate(() => window.heard), []);
   assert.equal(await page.locator("iframe").getAttribute("sandbox"), "allow-scripts");
@@ -66,11 +72,19 @@ test("what it answers is only text, whatever its form", async () => {
   const { page, errors } = await learner(browser, `${site.url}?write=1`);
   const markup = "<img src=x onerror=alert(1)>";
   assert.ok((await write(page, `throw new Error("${markup}");`)).words.includes(markup));
-  const forged = { wrong: { sign: [], headline: markup, call: { name: {}, before: 1 }, stack: 5, at: "x" }, film: { seed: 1, acts: [], end: 1 }, log: markup, isDone: true };
-  await write(page, `
+  const forged = {
+    wrong: { sign: [], headline: markup, call: { name: {}, before: 1 }, stack: 5, at: "x" },
+    film: { seed: 1, acts: [], end: 1 },
+    log: markup,
+    isDone: true,
+  };
+  await write(
+    page,
+    `
     const post = MessagePort.prototype.postMessage;
     globalThis.isForged ??= MessagePort.prototype.postMessage = function (text) { post.call(this, text && JSON.stringify({ ...JSON.parse(text), ...${JSON.stringify(forged)} })); };
-    return true;`);
+    return true;`,
+  );
   assert.equal(await page.locator("img").count(), 0);
   assert.equal((await write(page, "return false;")).result, "wrong", "it still works");
   assert.deepEqual(errors, []);

@@ -16,7 +16,21 @@ import { holdEvents } from "./held-events.js";
 import { controllerOf, defineFacade, forAuthors, forOthers } from "./facade.js";
 import { LANGUAGES, languageFor, WRITE_IN } from "../language/languages.js";
 import { giveBack, handOnWheel, isSecondClick, keepKey, outliveTranslation } from "./manners.js";
-import { baseSheet, button, choices, element, linkLine, loading, paragraph, poster, preformatted, save, screen, translatorFor, without } from "./screens.js";
+import {
+  baseSheet,
+  button,
+  choices,
+  element,
+  linkLine,
+  loading,
+  paragraph,
+  poster,
+  preformatted,
+  save,
+  screen,
+  translatorFor,
+  without,
+} from "./screens.js";
 import { followRoutes, pathIn } from "../site/navigation.js";
 import { watchSight, whenNear } from "./sight.js";
 import { isStored, newerVersion, reload, renewPage, successorIn } from "./program/version.js";
@@ -47,8 +61,25 @@ const ADAPTABLE = ["speed", "panels", "controls"];
 const TEXT = ':scope > script[type="text/raft"]';
 /** The settings that are also properties; `lang` exists on every element. A test compares them with the program. */
 export const SETTINGS = [
-  "seed", "servers", "speed", "load", "paused", "scenario", "at", "for", "answers", "autoplay", "present", "panels", "controls", "theme", "start",
-  "pin", "link", "write", "plan",
+  "seed",
+  "servers",
+  "speed",
+  "load",
+  "paused",
+  "scenario",
+  "at",
+  "for",
+  "answers",
+  "autoplay",
+  "present",
+  "panels",
+  "controls",
+  "theme",
+  "start",
+  "pin",
+  "link",
+  "write",
+  "plan",
 ];
 
 /** Defines the element. False if another script has done so. */
@@ -79,7 +110,9 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
       return loaded;
     }),
   );
-  const [sheet, panels, tools] = [style, panelStyle, toolStyle].map((address) => once(() => (address ? fetchSheet(address) : new CSSStyleSheet())));
+  const [sheet, panels, tools] = [style, panelStyle, toolStyle].map((address) =>
+    once(() => (address ? fetchSheet(address) : new CSSStyleSheet())),
+  );
 
   return class {
     /** The element, and the function that gives it another controller. */
@@ -188,7 +221,10 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
 
     /** The methods for other pages: locked controls stay locked. */
     get [forOthers]() {
-      const verb = (name) => (...words) => this.#ask((playground) => playground[name](...words.map(String), true));
+      const verb =
+        (name) =>
+        (...words) =>
+          this.#ask((playground) => playground[name](...words.map(String), true));
       return {
         play: verb("play"),
         pause: verb("pause"),
@@ -320,7 +356,9 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
         // Not on the root, because Chromium does not wait for listeners there.
         this.#host.addEventListener("wheel", (event) => handOnWheel(event, this.#host), { signal, passive: false });
       }
-      addEventListener("hashchange", () => this.#ownsAddress && this.#ask((playground) => playground.open(location.hash)).catch(() => {}), { signal });
+      addEventListener("hashchange", () => this.#ownsAddress && this.#ask((playground) => playground.open(location.hash)).catch(() => {}), {
+        signal,
+      });
       // Print doesn't wait for a download, but a program that is here can draw a picture at once.
       addEventListener("beforeprint", () => this.wake(), { signal });
       // A hidden page may never be shown again, without any further event.
@@ -332,13 +370,16 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
     #observe(settings) {
       const observer = new MutationObserver((changes) => {
         const isChanged = ({ type, target, attributeName: name, oldValue }) =>
-          type === "attributes" && target === this.#host && this.#host.getAttribute(name) !== oldValue &&
+          type === "attributes" &&
+          target === this.#host &&
+          this.#host.getAttribute(name) !== oldValue &&
           !(name === "theme" && THEMES.includes(this.#host.theme));
         const changed = changes.filter(isChanged).map(({ attributeName }) => attributeName);
         // Another language continues the run.
         const session = this.#isReady && String(changed) === "lang" && this.#readText() === this.#text && this.#playground.session();
         if (session) return void this.#start(undefined, (playground) => playground.reopen(session, true));
-        if (!changed.every((name) => !this.#writing && ADAPTABLE.includes(name)) || this.#readText() !== this.#text) return void this.#start();
+        if (!changed.every((name) => !this.#writing && ADAPTABLE.includes(name)) || this.#readText() !== this.#text)
+          return void this.#start();
         this.#wear();
         if (changed.length > 0) this.#adapt(changed, settings);
       });
@@ -635,7 +676,14 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
       this.#writing?.stop();
       clearTimeout(this.#printing);
       this.#observer?.disconnect();
-      this.#stopWaiting = this.#stopWatching = this.#stopTranslating = this.#stopFollowing = this.#observer = this.#held = this.#writing = null;
+      this.#stopWaiting =
+        this.#stopWatching =
+        this.#stopTranslating =
+        this.#stopFollowing =
+        this.#observer =
+        this.#held =
+        this.#writing =
+          null;
       if (!dead) this.#playground?.destroy();
       this.#playground = null;
       this.#isReady = false;
@@ -804,7 +852,9 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
       };
       const tr = translatorFor(this.#language);
       const aboutSeed = seed === undefined ? "" : tr(" The seed of this run is #.").replace("#", seed);
-      const way = earlier ? tr("You can go back to before your last action, or save your work as a file.") : tr("You can save your work as a file.");
+      const way = earlier
+        ? tr("You can go back to before your last action, or save your work as a file.")
+        : tr("You can save your work as a file.");
       this.#show(
         screen(this.#language, tr("The playground has stopped"), [
           paragraph(tr("This is a bug in Raft Playground, not your mistake.") + aboutSeed),
@@ -837,8 +887,12 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
       const isUnstored = isStored() && error instanceof TypeError;
       const title = this.#task === null ? tr("The playground could not be loaded") : tr("Write Raft could not be loaded");
       const why = isUnstored
-        ? tr("It isn't stored on this device, and there is no connection. When you have one, reload the page. The page “Offline” in the menu can store the whole course.")
-        : tr("The download failed, or this browser is too old. Check your connection and try again. If that doesn't help, reload the page.");
+        ? tr(
+            "It isn't stored on this device, and there is no connection. When you have one, reload the page. The page “Offline” in the menu can store the whole course.",
+          )
+        : tr(
+            "The download failed, or this browser is too old. Check your connection and try again. If that doesn't help, reload the page.",
+          );
       const said = screen(this.#language, title, [paragraph(why), ...(isUnstored ? [] : [preformatted(message)]), again]);
       this.#show(...(this.#ownsAddress ? [] : [element("slot")]), said);
       this.#tell("error", { message });

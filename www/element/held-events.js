@@ -4,8 +4,26 @@
 const KEPT = ["click", "input", "change", "keydown", "submit"];
 /** All events that the program waits for. */
 export const HELD = [
-  ...KEPT, "pointerdown", "pointermove", "pointerup", "pointerleave", "pointercancel", "mousedown", "mouseover", "mouseout",
-  "keyup", "focus", "blur", "focusin", "focusout", "scroll", "paste", "dragover", "dragleave", "drop", "transitionend",
+  ...KEPT,
+  "pointerdown",
+  "pointermove",
+  "pointerup",
+  "pointerleave",
+  "pointercancel",
+  "mousedown",
+  "mouseover",
+  "mouseout",
+  "keyup",
+  "focus",
+  "blur",
+  "focusin",
+  "focusout",
+  "scroll",
+  "paste",
+  "dragover",
+  "dragleave",
+  "drop",
+  "transitionend",
 ];
 
 /** Keeps the events in `root` from the program in `place`, until `repeat` does them again. */

@@ -45,7 +45,8 @@ function takes(node, deltaX, deltaY) {
  * Whether a click is the second one of a double click in a lesson or on the start page. Many beginners double-click, and
  * by then another button can be there.
  */
-export const isSecondClick = ({ detail, target }) => 0 < detail && detail % 2 === 0 && Boolean(target.closest(".frame:not(.with-tools) :is(.guide, .server)"));
+export const isSecondClick = ({ detail, target }) =>
+  0 < detail && detail % 2 === 0 && Boolean(target.closest(".frame:not(.with-tools) :is(.guide, .server)"));
 
 /** Content that belongs to the page, not to the fallback inside the tag. */
 const AROUND = "raft-playground, [data-raft], [data-raft-go], [data-raft-show], [data-raft-value], h1, h2, h3";

@@ -43,11 +43,7 @@ export interface RaftPlaygroundElement extends HTMLElement, RaftPlaygroundSettin
     listener: (this: HTMLElement, event: HTMLElementEventMap[Type]) => unknown,
     options?: boolean | AddEventListenerOptions,
   ): void;
-  addEventListener(
-    type: string,
-    listener: EventListenerOrEventListenerObject,
-    options?: boolean | AddEventListenerOptions,
-  ): void;
+  addEventListener(type: string, listener: EventListenerOrEventListenerObject, options?: boolean | AddEventListenerOptions): void;
   removeEventListener<Type extends keyof RaftPlaygroundEventMap>(
     type: Type,
     listener: (this: RaftPlaygroundElement, event: RaftPlaygroundEventMap[Type]) => unknown,
@@ -58,20 +54,11 @@ export interface RaftPlaygroundElement extends HTMLElement, RaftPlaygroundSettin
     listener: (this: HTMLElement, event: HTMLElementEventMap[Type]) => unknown,
     options?: boolean | EventListenerOptions,
   ): void;
-  removeEventListener(
-    type: string,
-    listener: EventListenerOrEventListenerObject,
-    options?: boolean | EventListenerOptions,
-  ): void;
+  removeEventListener(type: string, listener: EventListenerOrEventListenerObject, options?: boolean | EventListenerOptions): void;
 }
 
 /** A moment: `2.4s`, `2400ms`, `start`, `end`, or a line of the scenario text, `line 12`. */
-export type RaftPlaygroundMoment =
-  | "start"
-  | "end"
-  | `${number}s`
-  | `${number}ms`
-  | `line ${number}`;
+export type RaftPlaygroundMoment = "start" | "end" | `${number}s` | `${number}ms` | `line ${number}`;
 
 /** The settings, which are attributes and properties. Null means not set. */
 export interface RaftPlaygroundSettings {

@@ -16,7 +16,17 @@ const VERSION = 1;
 const EVENTS = ["ready", "change", "leader", "commit", "goal", "violation", "line", "answer", "complete", "result", "next", "error"];
 /** The methods, with the number of their arguments. */
 const VERBS = {
-  hello: 0, play: 0, pause: 0, step: 0, seek: 1, run: 1, open: 1, holds: 1, value: 1, state: 0, link: 0,
+  hello: 0,
+  play: 0,
+  pause: 0,
+  step: 0,
+  seek: 1,
+  run: 1,
+  open: 1,
+  holds: 1,
+  value: 1,
+  state: 0,
+  link: 0,
 };
 /** Anything above these limits is a mistake or an attack. */
 const LONGEST_WORDS = 200_000;

@@ -28,8 +28,7 @@ export function watch(root) {
   const kept = new Kept(root);
   root.addEventListener("click", act);
   // Capturing, because not all of these events bubble in a form.
-  const hear = (type, heard) =>
-    root.addEventListener(type, ({ target, detail }) => isPlayground(target) && heard(target, detail), true);
+  const hear = (type, heard) => root.addEventListener(type, ({ target, detail }) => isPlayground(target) && heard(target, detail), true);
   for (const type of CHANGES) hear(type, (playground) => kept.look(playground));
   hear("change", (playground, { playing }) => kept.go(playground, playing));
   hear("ready", (playground) => checkActs(root, playground));
@@ -87,7 +86,10 @@ function statementsOf(found) {
   const lines = (found.getAttribute(ACT) ?? "").split("\n");
   return lines.flatMap((line, i) => {
     const place = lines.length === 1 ? "" : `, line ${i + 1}`;
-    return line.split(";").map((part) => ({ words: part.trim(), place })).filter(({ words }) => words);
+    return line
+      .split(";")
+      .map((part) => ({ words: part.trim(), place }))
+      .filter(({ words }) => words);
   });
 }
 
@@ -216,7 +218,9 @@ class Kept {
         if (!changed.includes(playground)) continue;
         // If the playground was removed or has stopped, the author cannot fix anything.
         const words = one.getAttribute(attribute).trim();
-        work(one, playground).catch(naming(attribute, words)).catch((why) => playground.state && wrong(why));
+        work(one, playground)
+          .catch(naming(attribute, words))
+          .catch((why) => playground.state && wrong(why));
       } catch (why) {
         wrong(why);
       }

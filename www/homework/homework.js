@@ -83,28 +83,42 @@ async function choose() {
   });
   // The browser keeps the files after a reload.
   by("own").dispatchEvent(new Event("change"));
-  by("choose").querySelector("form").addEventListener("submit", async (event) => {
-    event.preventDefault();
-    const [chosen, own, like] = [new FormData(event.target).getAll("do"), await reviewed, typedIn("like")];
-    const broken = own.find(({ mistakes }) => mistakes.length);
-    if (broken) return refuse("made", `Fix ${broken.file} first, and choose it again.`);
-    const settings = [...chosen, ...(await Promise.all(own.map(({ text }) => packed(text))))].map((lesson) => ["do", lesson]);
-    if (settings.length === 0) return refuse("made", "Choose at least one lesson.");
-    if (like && !isNumber(like)) return refuse("made", `No student can have the number “${like}”. ${TAKES}.`);
-    const lead = (text, settings) => element("a", { href: link(settings), target: "_blank" }, [text]);
-    const students = lead(settings.length === 1 ? "1 lesson" : `${settings.length} lessons`, like ? [...settings, ["like", like]] : settings);
-    const button = element("button", { type: "button", className: "dark", onclick: () => copy(students.href, button) }, ["Copy link"]);
-    const projector = lead("present them", [...settings, ["present", 1]]);
-    by("made").replaceChildren(element("span", {}, ["For your students: ", students]), button, element("span", {}, ["For the projector: ", projector]));
-    by("made").scrollIntoView({ block: "nearest" });
-  });
+  by("choose")
+    .querySelector("form")
+    .addEventListener("submit", async (event) => {
+      event.preventDefault();
+      const [chosen, own, like] = [new FormData(event.target).getAll("do"), await reviewed, typedIn("like")];
+      const broken = own.find(({ mistakes }) => mistakes.length);
+      if (broken) return refuse("made", `Fix ${broken.file} first, and choose it again.`);
+      const settings = [...chosen, ...(await Promise.all(own.map(({ text }) => packed(text))))].map((lesson) => ["do", lesson]);
+      if (settings.length === 0) return refuse("made", "Choose at least one lesson.");
+      if (like && !isNumber(like)) return refuse("made", `No student can have the number “${like}”. ${TAKES}.`);
+      const lead = (text, settings) => element("a", { href: link(settings), target: "_blank" }, [text]);
+      const students = lead(
+        settings.length === 1 ? "1 lesson" : `${settings.length} lessons`,
+        like ? [...settings, ["like", like]] : settings,
+      );
+      const button = element("button", { type: "button", className: "dark", onclick: () => copy(students.href, button) }, ["Copy link"]);
+      const projector = lead("present them", [...settings, ["present", 1]]);
+      by("made").replaceChildren(
+        element("span", {}, ["For your students: ", students]),
+        button,
+        element("span", {}, ["For the projector: ", projector]),
+      );
+      by("made").scrollIntoView({ block: "nearest" });
+    });
   // After a change, the next step is a new link.
   by("choose").addEventListener("input", () => by("made").querySelector("button")?.classList.remove("dark"));
 }
 
 /** What is wrong with an own scenario, and buttons that show it as students will see it. */
 function told({ file, text, mistakes, doubts }) {
-  const list = (lines) => element("ul", {}, lines.map((line) => element("li", {}, [line])));
+  const list = (lines) =>
+    element(
+      "ul",
+      {},
+      lines.map((line) => element("li", {}, [line])),
+    );
   if (mistakes.length) return [element("p", { className: "error" }, [element("b", {}, [`Students couldn't do ${file}:`])]), list(mistakes)];
   const see = (number) => {
     by("preview").replaceChildren(element("p", {}, [element("b", {}, [`${file} for student ${number}`])]), playgroundFor(number, { text }));
@@ -112,7 +126,11 @@ function told({ file, text, mistakes, doubts }) {
   };
   const buttons = EXAMPLES.map((number) => element("button", { type: "button", onclick: () => see(number) }, [`Student ${number}`]));
   const verdict = doubts.length ? [element("p", {}, [element("b", {}, [`${file} may not be true for every student:`])]), list(doubts)] : [];
-  return [...verdict, element("p", {}, [doubts.length ? "See it as" : `${file} works. See it as`]), element("p", { className: "row" }, buttons)];
+  return [
+    ...verdict,
+    element("p", {}, [doubts.length ? "See it as" : `${file} works. See it as`]),
+    element("p", { className: "row" }, buttons),
+  ];
 }
 
 // ── For the projector ──
@@ -121,7 +139,8 @@ function told({ file, text, mistakes, doubts }) {
 async function present(settings) {
   const lessons = settings.getAll("do").filter((lesson) => !lesson.startsWith(WRITE));
   const playground = document.createElement("raft-playground");
-  for (const [name, value] of Object.entries({ address: "", page: "./", present: "", controls: "-play-lesson" })) playground.setAttribute(name, value);
+  for (const [name, value] of Object.entries({ address: "", page: "./", present: "", controls: "-play-lesson" }))
+    playground.setAttribute(name, value);
   const open = async (number) => {
     const lesson = lessons[number - 1];
     if (!lesson) return;
@@ -330,18 +349,20 @@ async function study(homework, written) {
   } catch {
     news = ". Your unfinished code didn't come along, because the link is damaged. Copy it again on the other computer";
   }
-  by("who").querySelector("form").addEventListener("submit", (event) => {
-    event.preventDefault();
-    const number = typedIn("number");
-    if (homework.like && form(number) !== form(homework.like)) {
-      refuse("takes", `${number} doesn't look like ${homework.like}. Check your number.`);
-    } else if (!isNumber(number)) {
-      refuse("takes", `“${number}” isn't a student number. ${TAKES}.`);
-    } else {
-      homework.begin(number);
-      work(homework);
-    }
-  });
+  by("who")
+    .querySelector("form")
+    .addEventListener("submit", (event) => {
+      event.preventDefault();
+      const number = typedIn("number");
+      if (homework.like && form(number) !== form(homework.like)) {
+        refuse("takes", `${number} doesn't look like ${homework.like}. Check your number.`);
+      } else if (!isNumber(number)) {
+        refuse("takes", `“${number}” isn't a student number. ${TAKES}.`);
+      } else {
+        homework.begin(number);
+        work(homework);
+      }
+    });
   by("next").addEventListener("click", () => {
     work(homework);
     by("state").focus();

@@ -8,25 +8,70 @@ const WRITTEN = { Ctrl: "Control", Esc: "Escape", "→": "ArrowRight", "←": "A
 /** Every shortcut, from the table in the docs. */
 const SHORTCUTS = [...text("docs/controls.md").matchAll(/^\| .* \| (?<keys>`.*`) \|$/gm)]
   .flatMap(({ groups }) => [...groups.keys.matchAll(/`(?<key>[^`]+)`/g)].map(({ groups }) => groups.key))
-  .map((key) => key.split(/(?<=.)\+/).map((part) => WRITTEN[part] ?? part).join("+"))
+  .map((key) =>
+    key
+      .split(/(?<=.)\+/)
+      .map((part) => WRITTEN[part] ?? part)
+      .join("+"),
+  )
   // This one is not on a keyboard with English letters.
   .filter((key) => key !== "−");
 /** Keys of the browser itself, and of fields and lists. */
-const KEYS = ["Tab", "Shift+Tab", "Enter", "Space", "Escape", "Backspace", "ArrowUp", "ArrowDown", "ArrowLeft", "ArrowRight", "Home", "End", "PageUp", "PageDown"];
+const KEYS = [
+  "Tab",
+  "Shift+Tab",
+  "Enter",
+  "Space",
+  "Escape",
+  "Backspace",
+  "ArrowUp",
+  "ArrowDown",
+  "ArrowLeft",
+  "ArrowRight",
+  "Home",
+  "End",
+  "PageUp",
+  "PageDown",
+];
 const STATEMENTS = statements();
 const FILES = names();
 const LINKS = JSON.parse(text("tests/released/links.json")).map(({ link }) => link);
 const LESSONS = FILES.flatMap((name) => /^scenarios\/([^/]+)\.raft$/.exec(name)?.[1] ?? []);
-const WORDS = ["x", "0", "-1", "9", "4711", "0.5", "150ms..300ms", "10%", "set x 7", "get x", "S1 S2", "leader", "☃ é", "18446744073709551616"];
+const WORDS = [
+  "x",
+  "0",
+  "-1",
+  "9",
+  "4711",
+  "0.5",
+  "150ms..300ms",
+  "10%",
+  "set x 7",
+  "get x",
+  "S1 S2",
+  "leader",
+  "☃ é",
+  "18446744073709551616",
+];
 const SIZES = ["1280x800", "1280x800", "1920x1080", "1024x768", "768x1024", "844x390", "390x844", "360x640", "320x240"];
 const SPEEDS = ["10", "1", "1", "1/5", "1/20", "1/50", "1/500"];
-const PANELS = ["all", "none", "caption+transport", "logs+why", "space-time+tape", "-header", "scenario", "figure-2+card+logs+transport+tape"];
+const PANELS = [
+  "all",
+  "none",
+  "caption+transport",
+  "logs+why",
+  "space-time+tape",
+  "-header",
+  "scenario",
+  "figure-2+card+logs+transport+tape",
+];
 const LOCKS = ["time", "none", "-crash+-restart", "-time", "server+stage", "-scenario+-console", "-share+-open-why"];
 
 /** Where a walk starts. */
 export function opening(dice) {
   const touch = dice.percent(25) ? " touch" : "";
-  const free = () => `/?seed=${dice.number(1, 99)}&servers=${dice.number(1, 9)}&speed=${dice.one(SPEEDS)}&load=${dice.one([0, 100, 250, 1000])}`;
+  const free = () =>
+    `/?seed=${dice.number(1, 99)}&servers=${dice.number(1, 9)}&speed=${dice.one(SPEEDS)}&load=${dice.one([0, 100, 250, 1000])}`;
   const lesson = () => `/?scenario=${dice.one(LESSONS)}&speed=${dice.one(SPEEDS)}`;
   const [path, more] = dice.weighted([
     [6, [free(), ""]],

@@ -7,11 +7,39 @@
 export function installWatch({ walk, seed }) {
   const BEAT_MS = 50;
   /** Attributes whose values name a thing; the others change with every run, such as the number of a message. */
-  const NAMES = ["data-control", "data-server", "data-lesson", "data-flaw", "data-field", "data-dial", "data-menu", "data-option", "data-do"];
-  const THINGS = ["data-message", "data-link", "data-branch", "data-tape", "data-strip", "data-word", "data-client", "data-operation", "data-rule"];
+  const NAMES = [
+    "data-control",
+    "data-server",
+    "data-lesson",
+    "data-flaw",
+    "data-field",
+    "data-dial",
+    "data-menu",
+    "data-option",
+    "data-do",
+  ];
+  const THINGS = [
+    "data-message",
+    "data-link",
+    "data-branch",
+    "data-tape",
+    "data-strip",
+    "data-word",
+    "data-client",
+    "data-operation",
+    "data-rule",
+  ];
   const USED = [
-    "button", "summary", "a[href]", "input", "select", "textarea", "[tabindex='0']", "td.cell",
-    ...NAMES.map((name) => `[${name}]`), ...THINGS.map((name) => `[${name}]`),
+    "button",
+    "summary",
+    "a[href]",
+    "input",
+    "select",
+    "textarea",
+    "[tabindex='0']",
+    "td.cell",
+    ...NAMES.map((name) => `[${name}]`),
+    ...THINGS.map((name) => `[${name}]`),
   ].join(", ");
   const realFrame = window.requestAnimationFrame.bind(window);
 
@@ -65,10 +93,14 @@ export function installWatch({ walk, seed }) {
 
   // The walk never leaves the page: links lead to other sites. This must come first, because the page stops some events.
   for (const type of ["click", "auxclick", "dragstart"]) {
-    addEventListener(type, (event) => {
-      const link = event.composedPath().find((node) => node.localName === "a" && node.hasAttribute("href"));
-      if (link && !link.getAttribute("href").startsWith("#")) event.preventDefault();
-    }, { capture: true });
+    addEventListener(
+      type,
+      (event) => {
+        const link = event.composedPath().find((node) => node.localName === "a" && node.hasAttribute("href"));
+        if (link && !link.getAttribute("href").startsWith("#")) event.preventDefault();
+      },
+      { capture: true },
+    );
   }
   window.open = () => null;
   // Nor does it open a window of the browser itself.

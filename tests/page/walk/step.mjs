@@ -45,7 +45,10 @@ const OPEN = /^open \/(?<path>\S*) (?<width>\d+)x(?<height>\d+)(?<touch> touch)?
 
 /** Reads the steps of a walk; throws an error for the first line that is none. */
 export function read(text) {
-  const lines = text.split("\n").map((line) => line.trim()).filter((line) => line && !line.startsWith("#"));
+  const lines = text
+    .split("\n")
+    .map((line) => line.trim())
+    .filter((line) => line && !line.startsWith("#"));
   lines.forEach((line, at) => {
     if (at === 0 ? !OPEN.test(line) : !STEPS.some(([form]) => form.test(line))) {
       throw new Error(`“${line}” is not a step${at === 0 ? " that opens a page, such as “open /?speed=1 1280x800”" : ""}.`);

@@ -89,7 +89,12 @@ class Chromium extends Visitor {
   async open(address, { width, height, isTouch }) {
     const viewport = { width, height };
     // A window that the last walk left in full screen can't be resized.
-    const isResized = this.#isTouch === isTouch && (await this.#page.setViewportSize(viewport).then(() => true, () => false));
+    const isResized =
+      this.#isTouch === isTouch &&
+      (await this.#page.setViewportSize(viewport).then(
+        () => true,
+        () => false,
+      ));
     if (!isResized) {
       await this.#page?.context().close();
       this.#page = await this.#browser.newPage({ viewport, hasTouch: isTouch });
