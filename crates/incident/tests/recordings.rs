@@ -17,7 +17,7 @@ pub(crate) struct Recording {
     pub(crate) truth: Vec<Vec<&'static str>>,
 }
 
-/// The files of a folder in `tests/`.
+/// The files of a folder in `tests/`, without its README.
 pub(crate) fn files_in(folder: &str) -> LogFiles {
     let entries =
         fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(folder)).expect(folder);
@@ -25,6 +25,7 @@ pub(crate) fn files_in(folder: &str) -> LogFiles {
         (path.file_name().unwrap().to_string_lossy().into_owned(), fs::read_to_string(path).unwrap())
     };
     let mut files: LogFiles = entries.map(|entry| file(&entry.unwrap().path())).collect();
+    files.retain(|(name, _)| name != "README.md");
     files.sort();
     files
 }
