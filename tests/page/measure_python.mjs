@@ -1,4 +1,4 @@
-// Measures All of Raft in Python for docs/write.md (after cargo xtask dist, on a quiet computer):
+// Measures All of Raft in Python for docs/write-internals.md (after cargo xtask dist, on a quiet computer):
 //
 //     node tests/page/measure_python.mjs
 import assert from "node:assert/strict";

@@ -1,4 +1,4 @@
-// Measures Write Raft for docs/write.md (after cargo xtask dist, on a quiet computer):
+// Measures Write Raft for docs/write-internals.md (after cargo xtask dist, on a quiet computer):
 //
 //     node tests/page/measure_writing.mjs
 import { joined } from "../../www/write/tasks/raft-file.js";

@@ -1,4 +1,4 @@
-//! The code of *Write Raft*, as `www/write/storage/saved-code.js` stores it, and as lines of a file (`docs/write.md`).
+//! The code of *Write Raft*, as `www/write/storage/saved-code.js` stores it, and as lines of a file (`docs/write-internals.md`).
 
 use std::collections::BTreeSet;
 
