@@ -1,117 +1,140 @@
 // The page for lecturers that checks completion codes (docs/homework.md).
 import { load as loadProgram } from "../element/program/load.js";
 import { newerVersion, renewPage } from "../element/program/version.js";
+import { byId } from "./by-id.js";
+/** @import { CheckedCodes } from "./types.js" */
+
+/** @typedef {{ bytes: Uint8Array, file?: string }} Table The students and their codes. A pasted table has no file name. */
 
 newerVersion().then(renewPage);
 
-const by = (id) => document.getElementById(id);
-const say = (textContent, className = "") => Object.assign(by("state"), { textContent, className });
-const refuse = (text) => say(text, "error");
+/** @param {string} textContent */
+const showStatus = (textContent, className = "") => Object.assign(byId("state"), { textContent, className });
+/** @param {string} text */
+const showError = (text) => showStatus(text, "error");
 
 /** Where numbers have a decimal comma, spreadsheets expect semicolons. */
 const SEPARATOR = (0.5).toLocaleString().includes(",") ? ";" : ",";
 /** Without it, Excel doesn't read a table as UTF-8. */
 const BYTE_ORDER_MARK = "\ufeff";
 
-let program = null;
-/** The program, and the texts that lessons had before, loaded only once. If that fails, the next attempt tries again. */
+/** @type {Promise<[Awaited<ReturnType<typeof loadProgram>>, string]> | null} */
+let loading = null;
+/** Loads the program and the earlier texts of lessons, only once. If that fails, the next call tries again. */
 function loadOnce() {
-  program ??= Promise.all([loadProgram(), pastLessons()]);
-  program.catch(() => (program = null));
-  return program;
+  loading ??= Promise.all([loadProgram(), fetchPastLessons()]);
+  loading.catch(() => (loading = null));
+  return loading;
 }
 
-async function pastLessons() {
+async function fetchPastLessons() {
   const response = await fetch(new URL("./past-lessons.txt", import.meta.url));
   if (!response.ok) throw new Error(`past-lessons.txt is missing (${response.status})`);
   return response.text();
 }
 
 /** The lecturer's own scenarios, in the format of past-lessons.txt. */
-let own = "";
-/** The table that was checked last, and the name of its file if it has one. */
-let last = null;
+let ownScenarios = "";
+/** @type {Table | null} The table of the latest check. A check of an earlier one shows no results. */
+let latestTable = null;
 
+/** Checks the codes in a table, and shows the results. @param {Table} table */
 async function check(table) {
-  last = table;
+  latestTable = table;
   const { bytes, file } = table;
-  say("Checking …");
-  by("results").hidden = true;
+  showStatus("Checking …");
+  byId("results").hidden = true;
   try {
-    const [{ check_codes }, past] = await loadOnce();
-    // The browser shows the words above first.
+    const [{ check_codes }, pastLessons] = await loadOnce();
+    // The check blocks the page, so the browser has to paint the status first.
     await new Promise((resolve) => setTimeout(resolve, 20));
-    const checked = async (verdicts) => JSON.parse(await check_codes(bytes, past + own, Uint8Array.from(verdicts), SEPARATOR));
-    const first = await checked([]);
-    const [summary, grades, results, , lines] = first[3].length ? await checked(await run(first[3], table)) : first;
-    if (last !== table) return;
-    by("summary").replaceChildren(...summary.split("\n").filter(Boolean).map(paragraph));
-    show("points", grades);
-    show("each", results);
-    by("download").href = URL.createObjectURL(new Blob([BYTE_ORDER_MARK, lines.join("\r\n")], { type: "text/csv" }));
-    by("results").hidden = !results[1];
-    if (results[1]) say(`${file ? `${file}: ` : ""}${summary.split("\n")[0]}`);
-    else refuse(`There are no codes in ${file ?? "this text"}.`);
+    /** @type {(verdicts: number[]) => Promise<CheckedCodes>} */
+    const checkWith = async (verdicts) =>
+      JSON.parse(await check_codes(bytes, pastLessons + ownScenarios, Uint8Array.from(verdicts), SEPARATOR));
+    // The first pass finds the solutions for Write Raft. If there are any, a second pass counts their verdicts.
+    const firstPass = await checkWith([]);
+    const solutions = firstPass[3];
+    const [summary, grades, results, , csvLines] = solutions.length ? await checkWith(await runSolutions(solutions, table)) : firstPass;
+    if (latestTable !== table) return;
+    byId("summary").replaceChildren(...summary.split("\n").filter(Boolean).map(summaryLine));
+    fillTable("points", grades);
+    fillTable("each", results);
+    byId("download").href = URL.createObjectURL(new Blob([BYTE_ORDER_MARK, csvLines.join("\r\n")], { type: "text/csv" }));
+    byId("results").hidden = !results[1];
+    if (results[1]) showStatus(`${file ? `${file}: ` : ""}${summary.split("\n")[0]}`);
+    else showError(`There are no codes in ${file ?? "this text"}.`);
   } catch (error) {
-    const isTheFile = typeof error === "string";
-    refuse(isTheFile ? `Can't read ${file}: ${error}.` : `Can't check the codes: ${error.message}. Reload the page and try again.`);
+    // The program rejects an unreadable file with a string.
+    if (typeof error === "string") showError(`Can't read ${file}: ${error}.`);
+    else showError(`Can't check the codes: ${/** @type {Error} */ (error).message}. Reload the page and try again.`);
   }
 }
 
-/** The verdicts on the students' code. It runs in the sandbox of Write Raft. */
-async function run(written, table) {
+/**
+ * Runs the students' code in the sandbox of Write Raft, and returns a verdict on each solution.
+ *
+ * @param {CheckedCodes[3]} solutions
+ * @param {Table} table the one that they are from
+ */
+async function runSolutions(solutions, table) {
   const { Sandbox, verdictOn } = await import("../write/sandbox/grading.js");
-  const [sandbox, results] = [new Sandbox(document.body), []];
+  const sandbox = new Sandbox(document.body);
+  const verdicts = [];
   try {
-    for (const [task, text] of written) {
-      if (last !== table) break;
-      say(`Running the students' code: ${results.length + 1} of ${written.length} …`);
-      results.push(await verdictOn(sandbox, task, text));
+    for (const [task, code] of solutions) {
+      if (latestTable !== table) break;
+      showStatus(`Running the students' code: ${verdicts.length + 1} of ${solutions.length} …`);
+      verdicts.push(await verdictOn(sandbox, task, code));
     }
   } finally {
     sandbox.remove();
   }
-  return results;
+  return verdicts;
 }
 
-/** A line of the summary. Its indentation shows what it is about. */
-function paragraph(line) {
+/** The indentation of a line shows whether it is about a lesson, a question or an answer. @param {string} line */
+function summaryLine(line) {
   const className = line.startsWith("   ") ? "answer" : line.startsWith(" ") ? "question" : "lesson";
   return Object.assign(document.createElement("p"), { className, textContent: line.trim() });
 }
 
-/** The first row has the names of the columns. */
-function show(id, rows) {
-  by(id).replaceChildren(
-    ...rows.map((cells, at) => {
+/**
+ * @param {string} id
+ * @param {string[][]} rows the first one has the names of the columns
+ */
+function fillTable(id, rows) {
+  byId(id).replaceChildren(
+    ...rows.map((cells, index) => {
       const row = document.createElement("tr");
-      for (const text of cells) row.appendChild(document.createElement(at ? "td" : "th")).textContent = text;
+      for (const text of cells) row.appendChild(document.createElement(index ? "td" : "th")).textContent = text;
       return row;
     }),
   );
 }
 
-document.querySelector("form").addEventListener("submit", (event) => {
+document.querySelector("form")?.addEventListener("submit", (event) => {
   event.preventDefault();
-  const text = by("codes").value;
+  const text = byId("codes").value;
   if (text.trim()) check({ bytes: new TextEncoder().encode(text) });
-  else if (last?.file) check(last);
-  else refuse("Paste a table, or choose its file.");
+  else if (latestTable?.file) check(latestTable);
+  else showError("Paste a table, or choose its file.");
 });
-by("file").addEventListener("change", async ({ target }) => {
-  let table = last;
+
+const fileInput = byId("file");
+fileInput.addEventListener("change", async () => {
+  let table = latestTable;
   try {
-    for (const file of target.files) {
+    for (const file of fileInput.files ?? []) {
       const bytes = new Uint8Array(await file.arrayBuffer());
-      if (file.name.endsWith(".raft")) own += `=== own\n${new TextDecoder().decode(bytes)}\n`;
+      if (file.name.endsWith(".raft")) ownScenarios += `=== own\n${new TextDecoder().decode(bytes)}\n`;
       else table = { bytes, file: file.name };
     }
-  } catch ({ message }) {
-    return refuse(`Can't read this file: ${message} Choose it again.`);
+  } catch (error) {
+    return showError(`Can't read this file: ${/** @type {Error} */ (error).message} Choose it again.`);
   } finally {
-    // The same file can be chosen again after a change.
-    target.value = "";
+    // Otherwise choosing the same file again, after editing it, would fire no event.
+    fileInput.value = "";
   }
   if (table) check(table);
-  else say("Your scenario is ready. Now choose the table with the codes.");
+  else showStatus("Your scenario is ready. Now choose the table with the codes.");
 });

@@ -1,0 +1,165 @@
+// Takes a student through a homework: asks for their number, shows one lesson after another, and then the code to hand in.
+import { load as loadProgram } from "../element/program/load.js";
+import { unpack } from "../write/storage/packed.js";
+import { storeOf } from "../write/storage/saved-code.js";
+import { byId } from "./by-id.js";
+import { MAX_TEXT_LENGTH, OWN_PREFIX, unpackScenario, WRITE_PREFIX } from "./homework-link.js";
+import { copy, formIn, playgroundFor, show, showError } from "./homework-view.js";
+import { isStudentNumber, NUMBER_RULE, numberIn, patternOf } from "./student-number.js";
+/** @import { Homework } from "./student-work.js" */
+
+/**
+ * The unfinished lesson in this tab: its index in the homework, the answers that it was opened with, and those that it has now.
+ *
+ * @type {{ index: number, atStart: string, answers: string } | null}
+ */
+let currentLesson = null;
+
+/**
+ * @param {Homework} homework
+ * @param {string | null} packedCode the student's unfinished code for Write Raft, if the link brings it from another computer
+ */
+export async function startHomework(homework, packedCode) {
+  let notice = "";
+  try {
+    if (packedCode && homework.number) storeOf(homework.number).import(await unpack(packedCode, MAX_TEXT_LENGTH));
+  } catch {
+    notice = ". Your unfinished code didn't come along, because the link is damaged. Copy it again on the other computer";
+  }
+  formIn("who").addEventListener("submit", (event) => {
+    event.preventDefault();
+    submitNumber(homework);
+  });
+  byId("next").addEventListener("click", () => {
+    showWork(homework);
+    byId("state").focus();
+  });
+  byId("early").addEventListener("click", () => {
+    handInEarly(homework).catch(({ message }) => showError("state", `Can't make the code: ${message}. Reload the page.`));
+  });
+  byId("copy").addEventListener("click", () => copy(byId("code").value, byId("copy")));
+  byId("elsewhere").addEventListener("click", async () => copy(await homework.link(), byId("elsewhere")));
+  byId("another").addEventListener("click", () => {
+    homework.setStudent(null);
+    askForNumber(homework);
+  });
+  // A phone freezes hidden tabs, so they miss the events of the storage.
+  for (const type of ["storage", "visibilitychange"]) addEventListener(type, () => syncWithOtherTabs(homework));
+  if (homework.number) showWork(homework, notice);
+  else askForNumber(homework);
+}
+
+/** @param {Homework} homework */
+function askForNumber({ sampleNumber }) {
+  currentLesson = null;
+  byId("place").replaceChildren();
+  show("work", false);
+  show("who");
+  byId("number").value = "";
+  const format = sampleNumber ? `It looks like ${sampleNumber}` : NUMBER_RULE;
+  byId("takes").textContent = `${format}. Check it: your questions and your code depend on it.`;
+  byId("number").focus();
+}
+
+/** @param {Homework} homework */
+function submitNumber(homework) {
+  const { sampleNumber } = homework;
+  const number = numberIn(byId("number"));
+  if (sampleNumber && patternOf(number) !== patternOf(sampleNumber)) {
+    showError("takes", `${number} doesn't look like ${sampleNumber}. Check your number.`);
+  } else if (!isStudentNumber(number)) {
+    showError("takes", `“${number}” isn't a student number. ${NUMBER_RULE}.`);
+  } else {
+    homework.setStudent(number);
+    showWork(homework);
+  }
+}
+
+/**
+ * Reads a lesson of the link. The result has its name, the text of a lecturer's own scenario, or what is wrong with that text.
+ *
+ * @param {string} setting the value of a setting `do`
+ * @returns {Promise<{ name?: string, text?: string, problem?: string }>}
+ */
+async function readLesson(setting) {
+  if (!setting.startsWith(OWN_PREFIX)) return { name: setting };
+  try {
+    return { text: await unpackScenario(setting) };
+  } catch (error) {
+    const isTooLong = error instanceof RangeError;
+    return { problem: isTooLong ? "a scenario in it has more than 1 MB" : "a part is missing" };
+  }
+}
+
+/**
+ * Shows the first unfinished lesson, or the code if all are finished.
+ *
+ * @param {Homework} homework
+ * @param {string} notice is appended to the status line
+ */
+async function showWork(homework, notice = "") {
+  const { number, lessons } = homework;
+  const { codes, answers } = homework.work;
+  const isFinished = lessons.length <= codes.length;
+  const status = `Number ${number}: lesson ${codes.length + 1} of ${lessons.length}`;
+  const thisLesson = isFinished ? null : { index: codes.length, atStart: answers, answers };
+  currentLesson = thisLesson;
+  show("who", false);
+  show("work");
+  show("next", false);
+  show("done", isFinished);
+  show("early", !isFinished);
+  byId("code").value = codes.join("+");
+  byId("state").textContent = isFinished ? `Number ${number}: all lessons are done.` : status + notice;
+  byId("place").replaceChildren();
+  if (!thisLesson) return;
+  const lesson = await readLesson(lessons[codes.length]);
+  if (currentLesson !== thisLesson) return;
+  if (lesson.problem) return showError("state", `This link is damaged: ${lesson.problem}. Ask for it again.`);
+  const playground = playgroundFor(number, lesson, answers);
+  playground.addEventListener("answer", ({ detail }) => {
+    if (currentLesson !== thisLesson) return;
+    thisLesson.answers = detail.answers;
+    homework.add({ codes, answers: detail.answers });
+    show("done", false);
+    syncWithOtherTabs(homework);
+  });
+  playground.addEventListener("complete", ({ detail }) => {
+    syncWithOtherTabs(homework);
+    if (currentLesson !== thisLesson) return;
+    currentLesson = null;
+    homework.add({ codes: [...codes, detail.code], answers: "" });
+    byId("state").textContent = `${status} is done.`;
+    byId("next").textContent = codes.length + 1 < lessons.length ? "Next lesson" : "Show my code";
+    show("next");
+    show("done", false);
+    byId("next").scrollIntoView({ block: "nearest" });
+  });
+  byId("place").replaceChildren(playground);
+}
+
+/** If another tab has answered a question or finished the lesson, continues from there. @param {Homework} homework */
+function syncWithOtherTabs(homework) {
+  const { codes, answers } = homework.work;
+  if (!currentLesson) return;
+  const ownAnswers = [currentLesson.atStart, currentLesson.answers];
+  /** @param {string} answer @param {number} index */
+  const isFromOtherTab = (answer, index) => answer && ownAnswers.every((own) => own.split(";")[index] !== answer);
+  if (currentLesson.index < codes.length || answers.split(";").some(isFromOtherTab)) {
+    showWork(homework, ", with your answers from another tab");
+  }
+}
+
+/** Shows a code for the finished lessons, and for the answers in the unfinished one. @param {Homework} homework */
+async function handInEarly(homework) {
+  const { codes, answers } = homework.work;
+  const unfinished = homework.lessons[codes.length];
+  if (!unfinished) return showWork(homework);
+  const [{ unfinished_code }, { name, text }] = await Promise.all([loadProgram(), readLesson(unfinished)]);
+  // A task of Write Raft has no code until it is solved.
+  const partialCodes = name?.startsWith(WRITE_PREFIX) ? [] : [await unfinished_code(name ?? text, homework.number, answers)];
+  if (codes.length + partialCodes.length === 0) return showError("state", "There is nothing to hand in yet: solve this exercise first.");
+  byId("code").value = [...codes, ...partialCodes].join("+");
+  show("done");
+  byId("code").focus();
+}

@@ -1,0 +1,36 @@
+/** The elements of homework.html and check.html of which the scripts need more than an `HTMLElement` has, by their ids. */
+interface SpecialElements {
+  own: HTMLInputElement;
+  like: HTMLInputElement;
+  number: HTMLInputElement;
+  code: HTMLTextAreaElement;
+  codes: HTMLTextAreaElement;
+  file: HTMLInputElement;
+  download: HTMLAnchorElement;
+}
+
+export type ElementWithId<Id extends string> = Id extends keyof SpecialElements ? SpecialElements[Id] : HTMLElement;
+
+/** What a student has done. */
+export interface Work {
+  /** The completion codes of the finished lessons. */
+  codes: string[];
+  /** The first answers in the unfinished lesson, with semicolons between them. */
+  answers: string;
+}
+
+/** What the browser stores about one homework. These names are released. */
+export interface StoredHomework {
+  /** The number of the student who has used this browser most recently. Null if they have left. */
+  here: string | null;
+  students: (Work & { number: string | null })[];
+}
+
+/** What `check_codes` in src/element.rs returns, as JSON. */
+export type CheckedCodes = [
+  summary: string,
+  grades: string[][],
+  results: string[][],
+  solutionsToRun: [task: string, code: string][],
+  csvLines: string[],
+];
