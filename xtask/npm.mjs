@@ -13,7 +13,7 @@ import { unversioned, versionOf } from "./version.mjs";
 /** What is added to the built page, and where it is in the repository. */
 const OURS = {
   "raft-playground.d.ts": "www/element/raft-playground.d.ts",
-  "host.d.ts": "www/embed/host.d.ts",
+  "host.d.ts": "www/element/host.d.ts",
   "serve.mjs": "xtask/npm_serve.mjs",
   "raft-lab/raft-lab.mjs": "lab/node/raft-lab.mjs",
   "README.md": "xtask/npm.md",

@@ -11,54 +11,67 @@
 //
 // Frames from the folder of this script are connected automatically, even if they are added later.
 
-const VERSION = 1;
-const FOLDER = import.meta.url.replace(/[^/]*$/, "");
-const LOWEST = 240;
-const HIGHEST = 2_000;
+import { clampHeight, VERSION } from "./frame-protocol.js";
+/** @import { RaftFrame as Published } from "../element/host.js" */
+/** @import { FrameEvent, FrameReply, FrameRequest, Greeting } from "./types.js" */
 
+const FOLDER = import.meta.url.replace(/[^/]*$/, "");
+
+/** @type {WeakMap<HTMLIFrameElement, RaftFrame>} */
 const frames = new WeakMap();
 
-/** A playground in a frame. It has the events of the element, and "resize". */
+/** A playground in a frame. It has the events of the element, and "resize". Its published types are in www/element/host.d.ts. */
 export class RaftFrame extends EventTarget {
   #iframe;
-  #asked = 0;
-  #waiting = new Map();
-  /** The requests from before the frame had loaded. */
-  #early = [];
-  #isThere = false;
+  #latestId = 0;
+  /** @type {Map<number | string, { resolve(result: unknown): void, reject(error: Error): void }>} The unanswered requests, by id. */
+  #pending = new Map();
+  /** @type {FrameRequest[]} The requests that wait until the frame has answered "hello". */
+  #queue = [];
+  #isConnected = false;
+  /** Whether the listeners have had the event "ready" of the frame's current page. */
   #isReady = false;
 
-  /** The instance for this frame; always the same one. */
+  /** The instance for this frame; always the same one. @param {HTMLIFrameElement} iframe */
   static of(iframe) {
     if (!frames.has(iframe)) frames.set(iframe, new RaftFrame(iframe));
-    return frames.get(iframe);
+    return /** @type {RaftFrame} */ (frames.get(iframe));
   }
 
-  /** Use `of` instead, because two instances would both handle the frame. */
+  /** Use `of` instead, because two instances would both handle the frame. @param {HTMLIFrameElement} iframe */
   constructor(iframe) {
     super();
     this.#iframe = iframe;
-    addEventListener("message", (event) => this.#hear(event));
+    addEventListener("message", (event) => this.#onMessage(event));
     // The frame may have loaded already. If not, it sends "hello" when it does.
-    this.#sayHello();
+    this.#sendHello();
   }
 
-  play = () => this.#ask("play");
-  pause = () => this.#ask("pause");
-  step = () => this.#ask("step");
-  seek = (moment) => this.#ask("seek", moment);
-  run = (statement) => this.#ask("run", statement);
-  open = (scenario) => this.#ask("open", scenario);
-  holds = (condition) => this.#ask("holds", condition);
-  value = (name) => this.#ask("value", name);
+  /** @type {Published["play"]} */
+  play = () => this.#request("play");
+  /** @type {Published["pause"]} */
+  pause = () => this.#request("pause");
+  /** @type {Published["step"]} */
+  step = () => this.#request("step");
+  /** @type {Published["seek"]} */
+  seek = (moment) => this.#request("seek", moment);
+  /** @type {Published["run"]} */
+  run = (statement) => this.#request("run", statement);
+  /** @type {Published["open"]} */
+  open = (scenario) => this.#request("open", scenario);
+  /** @type {Published["holds"]} */
+  holds = (condition) => this.#request("holds", condition);
+  /** @type {Published["value"]} */
+  value = (name) => this.#request("value", name);
 
-  /** A promise, unlike the property of the element. */
+  /** A promise, unlike the property of the element. @returns {Published["state"]} */
   get state() {
-    return this.#ask("state");
+    return this.#request("state");
   }
 
+  /** @returns {Published["link"]} */
   get link() {
-    return this.#ask("link");
+    return this.#request("link");
   }
 
   get #origin() {
@@ -71,68 +84,81 @@ export class RaftFrame extends EventTarget {
     return this.#origin === "null" || (this.#iframe.hasAttribute("sandbox") && !sandbox.contains("allow-same-origin"));
   }
 
-  #ask(verb, ...args) {
+  /**
+   * @template Result what the frame replies to this verb
+   * @param {string} verb
+   * @param {unknown[]} args
+   * @returns {Promise<Result>}
+   */
+  #request(verb, ...args) {
     return new Promise((resolve, reject) => {
-      this.#asked += 1;
-      this.#waiting.set(this.#asked, { resolve, reject });
-      const question = { raft: VERSION, id: this.#asked, verb, args: args.map(String) };
-      if (this.#isThere) this.#post(question);
-      else this.#early.push(question);
+      this.#latestId += 1;
+      this.#pending.set(this.#latestId, { resolve, reject });
+      const request = { raft: VERSION, id: this.#latestId, verb, args: args.map(String) };
+      if (this.#isConnected) this.#post(request);
+      else this.#queue.push(request);
     });
   }
 
-  #sayHello() {
+  #sendHello() {
     this.#post({ raft: VERSION, id: "hello", verb: "hello" });
   }
 
-  #post(message) {
-    this.#iframe.contentWindow?.postMessage(message, "*");
+  /** @param {FrameRequest} request */
+  #post(request) {
+    this.#iframe.contentWindow?.postMessage(request, "*");
   }
 
-  #hear({ source, origin, data }) {
+  /** @param {MessageEvent<FrameReply | FrameEvent | null>} event */
+  #onMessage({ source, origin, data }) {
     const isOurs = source !== null && source === this.#iframe.contentWindow && data?.raft === VERSION;
     if (!isOurs || origin !== (this.#isOpaque ? "null" : this.#origin)) return;
     if (data.event === "hello") {
       this.#isReady = false;
-      this.#sayHello();
-    } else if (data.event !== undefined) this.#happened(String(data.event), data.detail);
-    else if (data.id === "hello") this.#isGreeted(data.result);
-    else this.#settle(data);
+      this.#sendHello();
+    } else if (data.event !== undefined) this.#emit(String(data.event), data.detail);
+    else if (data.id === "hello") this.#onGreeting(/** @type {Greeting | undefined} */ (data.result));
+    else this.#onReply(data);
   }
 
-  #isGreeted(greeting) {
-    this.#isThere = true;
-    for (const question of this.#early.splice(0)) this.#post(question);
-    // It was ready before this script could listen.
-    if (greeting?.ready && !this.#isReady) this.#happened("ready", { version: greeting.version });
+  /** @param {Greeting | undefined} greeting */
+  #onGreeting(greeting) {
+    this.#isConnected = true;
+    for (const request of this.#queue.splice(0)) this.#post(request);
+    // The playground was ready before this script could listen.
+    if (greeting?.ready && !this.#isReady) this.#emit("ready", { version: greeting.version });
   }
 
-  #settle({ id, result, error }) {
-    const waiting = this.#waiting.get(id);
-    this.#waiting.delete(id);
-    if (error === undefined) waiting?.resolve(result);
-    else waiting?.reject(new Error(error));
+  /** @param {FrameReply} reply */
+  #onReply({ id, result, error }) {
+    const pending = this.#pending.get(id);
+    this.#pending.delete(id);
+    if (error === undefined) pending?.resolve(result);
+    else pending?.reject(new Error(error));
   }
 
-  #happened(type, detail) {
+  /** @param {string} type @param {unknown} detail */
+  #emit(type, detail) {
     if (type === "ready") this.#isReady = true;
-    if (type === "resize" && Number.isFinite(detail?.height)) {
-      this.#iframe.style.height = `${Math.min(HIGHEST, Math.max(LOWEST, detail.height))}px`;
-    }
+    if (type === "resize" && hasHeight(detail)) this.#iframe.style.height = `${clampHeight(detail.height)}px`;
     this.dispatchEvent(new CustomEvent(type, { detail }));
   }
 }
 
-function find(root) {
-  const found = [...(root.querySelectorAll?.("iframe") ?? [])];
-  if (root.localName === "iframe") found.push(root);
-  for (const iframe of found) if (iframe.src.startsWith(FOLDER)) RaftFrame.of(iframe);
+/** @type {(detail: unknown) => detail is { height: number }} */
+const hasHeight = (detail) => Number.isFinite(/** @type {{ height?: unknown } | undefined} */ (detail)?.height);
+
+/** Connects our frames in and below a node. @param {Node & Partial<Pick<Element, "localName" | "querySelectorAll">>} node */
+function connectFrames(node) {
+  const iframes = [...(node.querySelectorAll?.("iframe") ?? [])];
+  if (node.localName === "iframe") iframes.push(/** @type {HTMLIFrameElement} */ (node));
+  for (const iframe of iframes) if (iframe.src.startsWith(FOLDER)) RaftFrame.of(iframe);
 }
 
 // Servers that render pages import this file, too.
 if (globalThis.document) {
-  find(document);
+  connectFrames(document);
   new MutationObserver((changes) => {
-    for (const { addedNodes } of changes) addedNodes.forEach(find);
+    for (const { addedNodes } of changes) addedNodes.forEach(connectFrames);
   }).observe(document, { childList: true, subtree: true });
 }

@@ -1,5 +1,5 @@
 // The exports of host.js, for TypeScript 5.1 and newer. docs/embedding.md explains them.
-import type { RaftPlaygroundElement, RaftPlaygroundEventMap, RaftPlaygroundState } from "../element/raft-playground.js";
+import type { RaftPlaygroundElement, RaftPlaygroundEventMap, RaftPlaygroundState } from "./raft-playground.js";
 
 /** The events of a frame: those of the element, and the height that it asks for. */
 export interface RaftFrameEventMap extends RaftPlaygroundEventMap {
