@@ -4,37 +4,56 @@
 //     node wasm.mjs raft_bench.wasm hour SECONDS SEEKS    prints the same as bin/hour.rs
 import { readFile } from "node:fs/promises";
 
-const [file, scenario, ...counts] = process.argv.slice(2);
+/**
+ * The functions of bench/src. Wasm has no unsigned integers, so a large count arrives as a negative number.
+ *
+ * @typedef {object} Exports
+ * @property {(events: number) => number} simulate
+ * @property {(events: number) => number} experiment
+ * @property {(window: number, isBatched: boolean, commits: number) => number} replicate
+ * @property {(seconds: number) => number} record
+ * @property {() => number} keyframes
+ * @property {(number: number) => number} seek
+ * @property {(times: number) => number} clone_world
+ * @property {{ buffer: ArrayBuffer }} memory
+ */
+
+/** @type {{ instantiate(bytes: Uint8Array): Promise<{ instance: { exports: Exports } }> }} TypeScript declares it only for browsers. */
+const WebAssembly = Reflect.get(globalThis, "WebAssembly");
+
+const [file, scenario, ...args] = process.argv.slice(2);
 const { instance } = await WebAssembly.instantiate(await readFile(file));
 const { clone_world, experiment, keyframes, memory, record, replicate, seek, simulate } = instance.exports;
 
-const milliseconds = (what) => {
+/** Calls a function, and returns its result and the milliseconds that it took. @param {() => number} work */
+function measure(work) {
   const start = performance.now();
-  what();
-  return performance.now() - start;
-};
+  const result = work();
+  return { ms: performance.now() - start, result };
+}
 
-const time = (count) => {
+/** @param {number} count */
+function runScenario(count) {
+  /** @type {Record<string, Exports["simulate"] | undefined>} */
   const worlds = { simulation: simulate, experiment };
   const run = () => worlds[scenario]?.(count) ?? replicate(parseInt(scenario, 10), scenario.endsWith("-batched"), count);
   // The engine optimizes only code that has run for a while.
   run();
-  let counted;
-  const took = milliseconds(() => (counted = run()));
-  return [counted >>> 0, took / 1000];
-};
+  const { ms, result } = measure(run);
+  return [result >>> 0, ms / 1000];
+}
 
-const hour = (seconds, seeks) => {
-  let events;
-  const recorded = milliseconds(() => (events = record(seconds))) / 1000;
+/** @param {number} seconds @param {number} seeks */
+function runHour(seconds, seeks) {
+  const { ms: recordMs, result: events } = measure(() => record(seconds));
   const bytes = memory.buffer.byteLength;
-  const clone = milliseconds(() => clone_world(100)) / 100;
-  const numbers = [...Array(seeks).keys()];
-  const rounds = [1, 2, 3].map(() => numbers.map((number) => milliseconds(() => seek(number))));
-  const best = numbers.map((number) => Math.min(...rounds.map((round) => round[number])));
-  const took = best.sort((a, b) => a - b);
-  return [bytes, keyframes(), events >>> 0, recorded, clone, took[seeks >> 1], took[seeks - 1]];
-};
+  const cloneMs = measure(() => clone_world(100)).ms / 100;
+  const moments = [...Array(seeks).keys()];
+  const rounds = [1, 2, 3].map(() => moments.map((moment) => measure(() => seek(moment)).ms));
+  // Each seek counts with its fastest round.
+  const seekMs = moments.map((moment) => Math.min(...rounds.map((round) => round[moment]))).sort((a, b) => a - b);
+  return [bytes, keyframes(), events >>> 0, recordMs / 1000, cloneMs, seekMs[seeks >> 1], seekMs[seeks - 1]];
+}
 
-const numbers = scenario === "hour" ? hour(...counts.map(Number)) : time(...counts.map(Number));
-console.log(numbers.join(" "));
+const [count, seeks] = args.map(Number);
+console.log((scenario === "hour" ? runHour(count, seeks) : runScenario(count)).join(" "));

@@ -3,7 +3,7 @@
 //     node xtask/scorm.mjs DIRECTORY FILE [LESSON…]
 //
 // Reads the single-file version in DIRECTORY and writes the zip archive FILE. The platform opens `scorm.html` with the name
-// of a lesson; it reports the score and the completion code.
+// of a lesson, and that page reports the score and the completion code.
 import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -13,10 +13,15 @@ import { escaped } from "./site/html.mjs";
 const repository = join(dirname(fileURLToPath(import.meta.url)), "..");
 const PAGE = "raft-playground.html";
 
-/** The files of the package, which has these lessons in this order, or all: names and contents. */
+/**
+ * The contents of the package's files, by their names.
+ *
+ * @param {string} dist the folder of the built page
+ * @param {string[]} lessons their names, in order; without any, the package has all lessons
+ */
 export function files(dist, lessons = []) {
   return {
-    "imsmanifest.xml": Buffer.from(manifest(lessons.length ? lessons.map(item) : topics().map(topicItem))),
+    "imsmanifest.xml": Buffer.from(manifest(lessons.length ? lessons.map(lessonItem) : topics().map(topicItem))),
     "scorm.html": readFileSync(join(repository, "www/homework/scorm.html")),
     [PAGE]: readFileSync(join(dist, PAGE)),
   };
@@ -31,16 +36,22 @@ function topics() {
   return rows.map(([, title, names]) => ({ title, lessons: names.split("`, `") }));
 }
 
+/** @param {string} name a lesson */
 function titleOf(name) {
-  return readFileSync(join(repository, "scenarios", `${name}.raft`), "utf8").match(/^title +(.*)/m)[1];
+  const title = readFileSync(join(repository, "scenarios", `${name}.raft`), "utf8").match(/^title +(.*)/m);
+  if (!title) throw new Error(`scenarios/${name}.raft has no title.`);
+  return title[1];
 }
 
-const item = (name) =>
+/** @param {string} name */
+const lessonItem = (name) =>
   `<item identifier="${name}" identifierref="page" parameters="?scenario=${name}"><title>${escaped(titleOf(name))}</title></item>`;
 
-const topicItem = ({ title, lessons }, at) =>
-  `<item identifier="topic-${at + 1}"><title>${escaped(title)}</title>\n${lessons.map(item).join("\n")}\n</item>`;
+/** @type {(topic: { title: string, lessons: string[] }, index: number) => string} */
+const topicItem = ({ title, lessons }, index) =>
+  `<item identifier="topic-${index + 1}"><title>${escaped(title)}</title>\n${lessons.map(lessonItem).join("\n")}\n</item>`;
 
+/** @param {string[]} items the table of contents, in XML */
 function manifest(items) {
   return `<?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="raft-playground" version="1.2" xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2"
@@ -60,17 +71,22 @@ ${items.join("\n")}
 `;
 }
 
-/** A zip archive. All entries have the same date, so that the same files always give the same archive. */
+/**
+ * A zip archive. All entries have the same date, so that the same files always give the same archive.
+ *
+ * @param {Record<string, Uint8Array>} files
+ */
 export const zip = (files) => Buffer.from(zipSync(files, { level: 9, mtime: new Date(1980, 0, 1, 12) }));
 
-const [, called, dist, archive, ...lessons] = process.argv;
-if (called === fileURLToPath(import.meta.url)) {
+const [, script, dist, archive, ...lessons] = process.argv;
+// Tests import this file, too.
+if (script === fileURLToPath(import.meta.url)) {
   try {
     const bytes = zip(files(dist, lessons));
     writeFileSync(archive, bytes);
     console.log(`${archive} is a SCORM 1.2 package: ${bytes.length.toLocaleString("en")} bytes`);
   } catch (error) {
-    console.error(`Can't create the SCORM package from ${dist}/: ${error.message}`);
+    console.error(`Can't create the SCORM package from ${dist}/: ${/** @type {Error} */ (error).message}`);
     process.exit(1);
   }
 }

@@ -13,69 +13,82 @@ import { createInterface } from "node:readline";
 import { pathToFileURL } from "node:url";
 
 const [, , program] = process.argv;
+// raft-lab writes a line of JSON for each step, with the time and perhaps a message. All times are in microseconds.
 const lines = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
-const say = (line) => process.stdout.write(`${JSON.stringify(line)}\n`);
+/** @param {object} line */
+const send = (line) => process.stdout.write(`${JSON.stringify(line)}\n`);
 const { setImmediate } = globalThis;
 const { now: start, seed, disk, ...init } = JSON.parse((await lines.next()).value);
+/** @type {Map<number, { due: number, interval: number | false, callback: () => void }>} */
 const timers = new Map();
+/** @type {number} */
 let now = start;
-let random = seed;
-let count = 0;
+/** @type {number} */
+let randomState = seed;
+let latestTimerId = 0;
 
-const timer =
+/** @type {(repeats: boolean) => (callback: (...args: unknown[]) => void, ms?: number, ...args: unknown[]) => number} */
+const timerFunction =
   (repeats) =>
-  (act, ms = 0, ...words) => {
-    count += 1;
-    const every = Math.max(1_000, ms * 1_000);
-    timers.set(count, { at: now + every, every: repeats && every, act: () => act(...words) });
-    return count;
+  (callback, ms = 0, ...args) => {
+    latestTimerId += 1;
+    const delay = Math.max(1_000, ms * 1_000);
+    timers.set(latestTimerId, { due: now + delay, interval: repeats && delay, callback: () => callback(...args) });
+    return latestTimerId;
   };
-globalThis.setTimeout = timer(false);
-globalThis.setInterval = timer(true);
-globalThis.clearTimeout = globalThis.clearInterval = (id) => timers.delete(id);
+/** @param {number} id */
+const clearTimer = (id) => timers.delete(id);
+Object.assign(globalThis, {
+  setTimeout: timerFunction(false),
+  setInterval: timerFunction(true),
+  clearTimeout: clearTimer,
+  clearInterval: clearTimer,
+  raftLab: { disk, save: (/** @type {string} */ text) => send({ disk: text }) },
+});
 Date.now = performance.now = () => 1_700_000_000_000 + now / 1_000;
 // The generator mulberry32.
 Math.random = () => {
-  random = (random + 0x6d2b79f5) | 0;
-  let mixed = Math.imul(random ^ (random >>> 15), 1 | random);
+  randomState = (randomState + 0x6d2b79f5) | 0;
+  let mixed = Math.imul(randomState ^ (randomState >>> 15), 1 | randomState);
   mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
   return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
 };
-// As in Maelstrom, standard error is a log, even if a line looks like a message. Its lines keep their place among the others.
-let part = "";
-process.stderr.write = (text) => {
-  const whole = (part + text).split("\n");
-  part = whole.pop();
-  for (const line of whole) process.stdout.write(`stderr: ${line}\n`);
+// As in Maelstrom, standard error is a log, even if a line looks like a message. It goes to standard output with a prefix,
+// so that the lines of both stay in order.
+let unfinishedLine = "";
+process.stderr.write = (/** @type {string | Uint8Array} */ text) => {
+  const logLines = (unfinishedLine + text).split("\n");
+  unfinishedLine = logLines.pop() ?? "";
+  for (const line of logLines) process.stdout.write(`stderr: ${line}\n`);
   return true;
 };
-globalThis.raftLab = { disk, save: (text) => say({ disk: text }) };
-let input;
-/** A program can read on its top level, so that its import never ends. */
-const isReading = new Promise((resolve) => (input = new Readable({ read: resolve })));
-Object.defineProperty(process, "stdin", { value: input });
+const programInput = new Readable();
+/** A program may read in its top-level code, and then its import never finishes. */
+const startsReading = new Promise((resolve) => (programInput._read = resolve));
+Object.defineProperty(process, "stdin", { value: programInput });
 
 /** Waits until the program has reacted to everything. */
 async function settle() {
   for (let turn = 0; turn < 4; turn += 1) await new Promise((resolve) => setImmediate(resolve));
 }
 
-say({ wait: 0 });
+send({ wait: 0 });
 await lines.next();
-await Promise.race([import(pathToFileURL(program)), isReading]);
-input.push(`${JSON.stringify(init)}\n`);
+await Promise.race([import(pathToFileURL(program).href), startsReading]);
+programInput.push(`${JSON.stringify(init)}\n`);
 for (;;) {
   await settle();
-  say({ wait: Math.min(now + 3_600_000_000, ...[...timers.values()].map(({ at }) => at)) });
+  // Asks for the next step when the first timer is due, or else in an hour.
+  send({ wait: Math.min(now + 3_600_000_000, ...[...timers.values()].map(({ due }) => due)) });
   const { value, done } = await lines.next();
   if (done) process.exit();
-  const event = JSON.parse(value);
-  now = event.now;
-  if (event.message) input.push(`${JSON.stringify(event.message)}\n`);
-  for (const [id, due] of timers) {
-    if (due.at > now) continue;
-    if (due.every) due.at = now + due.every;
+  const step = JSON.parse(value);
+  now = step.now;
+  if (step.message) programInput.push(`${JSON.stringify(step.message)}\n`);
+  for (const [id, timer] of timers) {
+    if (timer.due > now) continue;
+    if (timer.interval) timer.due = now + timer.interval;
     else timers.delete(id);
-    due.act();
+    timer.callback();
   }
 }

@@ -1,198 +1,261 @@
 #!/usr/bin/env node
 // `raft-lab` in the npm package: the command of lab/ as WebAssembly (lab/src/node.rs).
 //
-// The command waits for the servers that it tries, and a thread that waits can't run processes in Node.js. So this
-// thread runs the processes, and the command runs in others. They all run the same command: the first one until there
-// are seeds to test, then all together, and then the one that found the first failure goes on alone.
+// The command blocks while it waits for the servers that it tries, and in Node.js a blocked thread can't run processes. So
+// the main thread runs the processes, and the command runs in workers. One worker runs it until there are seeds to test. Then
+// more workers run the same command, and share the seeds. The one that has found the first failure finishes the command alone.
 import { spawn } from "node:child_process";
 import { mkdtempSync, openSync, readSync, rmSync, statSync, writeFileSync, writeSync } from "node:fs";
 import { constants, cpus, tmpdir } from "node:os";
 import { join } from "node:path";
 import { isatty } from "node:tty";
 import { getSystemErrorMap } from "node:util";
-import { isMainThread, parentPort, receiveMessageOnPort, Worker, workerData } from "node:worker_threads";
+import { parentPort, receiveMessageOnPort, Worker, workerData } from "node:worker_threads";
+/** @import { ChildProcessWithoutNullStreams as Child, SpawnOptionsWithoutStdio } from "node:child_process" */
+/** @import { MessagePort } from "node:worker_threads" */
+/** @import { Node, NodeOutput } from "./command.js" */
 
-/** What the operating system says about an error, without the name of the function. */
-const explained = ({ errno, message }) => getSystemErrorMap().get(errno)?.[1] ?? message;
+/**
+ * What a worker can ask of the main thread. It waits for a reply to those that have a result here.
+ *
+ * @typedef {object} Requests
+ * @property {() => void} newFolder
+ * @property {(id: number, ...launch: Parameters<Node["start"]>) => string | undefined} start the result is an error message
+ * @property {(line: string) => undefined} announce
+ * @property {(text: string) => void} store
+ * @property {() => string[]} stored
+ * @property {() => void} catchInterrupt
+ * @property {(id: number, text: string) => void} writeStdin
+ * @property {(id: number) => string} status
+ * @property {(id: number) => void} kill
+ * @property {(count: number, failedSeed?: number) => number | undefined} nextSeed
+ */
 
-if (isMainThread) runThreads();
-else await runCommand(workerData);
+/** @typedef {{ reply: unknown } | NodeOutput} Message What the main thread sends to a worker. */
+/** @typedef {(message: Message) => void} Send */
+
+/**
+ * @typedef {object} WorkerData
+ * @property {string[]} args
+ * @property {boolean} colors
+ * @property {Int32Array} messageCount counts the messages to this worker, so that it can block until the next one
+ * @property {Int32Array} interrupted becomes 1 at Ctrl-C, if the command wants to end by itself then
+ */
+
+/** The operating system's text for an error, without the name of the call. @param {unknown} error */
+function describeError(error) {
+  const { errno = 0, message } = /** @type {NodeJS.ErrnoException} */ (error);
+  return getSystemErrorMap().get(errno)?.[1] ?? message;
+}
+
+const sharedInteger = () => new Int32Array(new SharedArrayBuffer(4));
+
+if (parentPort) await runCommand(parentPort, workerData);
+else runWorkers();
 
 // ── The main thread ──
 
-function runThreads() {
-  const words = process.argv.slice(2);
-  const colours = isatty(1) && !process.env.NO_COLOR;
+function runWorkers() {
+  const args = process.argv.slice(2);
+  const colors = isatty(1) && !process.env.NO_COLOR;
+  /** @type {Set<Child>} */
   const children = new Set();
-  const threads = [];
-  /** How many seeds have been started, the first one that failed, and how many threads have nothing to do. */
-  let [started, failed, idle] = [0, Infinity, 0];
-  /** The thread that goes on alone. */
-  let chosen;
+  let [workerCount, idleWorkers] = [0, 0];
+  let [startedSeeds, firstFailedSeed] = [0, Infinity];
+  /** @type {Send} Reaches the worker that finishes the command. */
+  let sendToFinisher;
 
-  /** The folders of runs, the lines that were announced, and what the threads keep for the end. */
-  const [folders, announced, kept] = [new Set(), new Set(), []];
-  /** Becomes 1 at Ctrl-C, if the command wants to end by itself then. */
-  const interrupted = new Int32Array(new SharedArrayBuffer(4));
+  /** @type {Set<string>} The temporary folders of the runs. */
+  const folders = new Set();
+  /** @type {Set<string>} Every worker announces the same lines, but each is printed once. */
+  const announced = new Set();
+  /** @type {string[]} What the workers have stored for the one that finishes. */
+  const stored = [];
+  const interrupted = sharedInteger();
   let catchesInterrupt = false;
 
+  /** @param {NodeJS.Signals} signal */
   const exitFor = (signal) => process.exit(128 + constants.signals[signal]);
-  const remove = (folder) => folders.delete(folder) && rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+  /** @param {string} folder */
+  const removeFolder = (folder) => folders.delete(folder) && rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   process.on("exit", () => {
-    for (const child of children.values()) child.kill("SIGKILL");
-    folders.forEach(remove);
+    for (const child of children) child.kill("SIGKILL");
+    folders.forEach(removeFolder);
   });
   for (const signal of ["SIGTERM", "SIGHUP"]) process.on(signal, exitFor);
   process.on("SIGINT", (signal) => (!catchesInterrupt || Atomics.exchange(interrupted, 0, 1)) && exitFor(signal));
-  startThread();
+  startWorker();
 
-  function startThread() {
-    const news = new Int32Array(new SharedArrayBuffer(4));
-    const thread = new Worker(new URL(import.meta.url), { workerData: { words, colours, news, interrupted } });
-    const own = new Map();
-    /** The folder of this thread's run, once a server needs it. */
+  function startWorker() {
+    const messageCount = sharedInteger();
+    /** @type {WorkerData} */
+    const workerData = { args, colors, messageCount, interrupted };
+    const worker = new Worker(new URL(import.meta.url), { workerData });
+    /** @type {Record<number, Child>} The processes of this worker, by their ids. */
+    const processes = {};
+    /** @type {string | undefined} The folder of this worker's run, once a server needs it. */
     let folder;
-    /** @param {object} message an `answer`, or what a process has written */
+    /** @type {Send} */
     const send = (message) => {
-      thread.postMessage(message);
-      Atomics.add(news, 0, 1);
-      Atomics.notify(news, 0);
+      worker.postMessage(message);
+      Atomics.add(messageCount, 0, 1);
+      Atomics.notify(messageCount, 0);
     };
-    const requests = {
+    /** @type {{ [Name in keyof Requests]: (...args: Parameters<Requests[Name]>) => void }} */
+    const handlers = {
       newFolder: () => {
-        remove(folder);
+        if (folder) removeFolder(folder);
         folder = undefined;
       },
-      start: (number, [program, ...words], fields, hasOwnFolder) => {
+      start: (id, argv, fields, useTempDir) => {
         try {
-          if (hasOwnFolder) {
+          if (useTempDir) {
             folder ??= mkdtempSync(join(tmpdir(), "raft-lab-"));
             folders.add(folder);
           }
         } catch (error) {
-          return send({ answer: explained(error) });
+          return send({ reply: describeError(error) });
         }
         const env = { ...process.env, ...(fields && { RAFT_LAB_FIELDS: fields }) };
-        own.set(number, startProcess(program, words, { cwd: folder, env }, number, send));
+        processes[id] = startProcess(id, argv, { cwd: folder, env }, send);
       },
       announce: (line) => {
         if (!announced.has(line)) writeSync(2, `${isatty(2) ? "\r\x1b[K" : ""}${line}\n`);
         announced.add(line);
-        send({ answer: undefined });
+        send({ reply: undefined });
       },
-      keep: (text) => kept.push(text),
-      kept: () => send({ answer: kept }),
+      store: (text) => stored.push(text),
+      stored: () => send({ reply: stored }),
       catchInterrupt: () => (catchesInterrupt = true),
-      tell: (number, text) => own.get(number).stdin.write(text),
-      status: (number) => {
-        const { exitCode, signalCode } = own.get(number);
-        send({ answer: signalCode ? `signal: ${signalCode}` : `exit status: ${exitCode}` });
+      writeStdin: (id, text) => processes[id].stdin.write(text),
+      status: (id) => {
+        const { exitCode, signalCode } = processes[id];
+        send({ reply: signalCode ? `signal: ${signalCode}` : `exit status: ${exitCode}` });
       },
-      kill: (number) => {
-        own.get(number).kill("SIGKILL");
-        own.delete(number);
+      kill: (id) => {
+        processes[id].kill("SIGKILL");
+        delete processes[id];
       },
-      next: (count, failure) => nextSeed(send, count, failure),
+      nextSeed: (count, failedSeed) => nextSeed(send, count, failedSeed),
     };
-    thread.on("message", ([request, ...details]) => requests[request](...details));
-    thread.on("exit", (status) => (Atomics.load(interrupted, 0) ? exitFor("SIGINT") : process.exit(status)));
-    threads.push(thread);
+    worker.on("message", (/** @type {[keyof Requests, ...unknown[]]} */ [name, ...args]) => Reflect.apply(handlers[name], null, args));
+    worker.on("exit", (status) => (Atomics.load(interrupted, 0) ? exitFor("SIGINT") : process.exit(status)));
+    workerCount += 1;
   }
 
-  function startProcess(program, words, options, number, send) {
-    const child = spawn(program, words, { ...options, windowsHide: true });
+  /**
+   * Starts a server. Replies when it runs or has failed to start, and then forwards its output.
+   *
+   * @param {number} id
+   * @param {string[]} argv
+   * @param {SpawnOptionsWithoutStdio} options
+   * @param {Send} send
+   */
+  function startProcess(id, [program, ...args], options, send) {
+    const child = spawn(program, args, { ...options, windowsHide: true });
     child.on("spawn", () => {
       children.add(child);
-      send({ answer: undefined });
+      send({ reply: undefined });
     });
-    child.on("error", (error) => child.pid === undefined && send({ answer: explained(error) }));
-    // It has ended, which the command notices.
+    child.on("error", (error) => child.pid === undefined && send({ reply: describeError(error) }));
+    // A write fails if the process has ended. The command learns that from its output.
     child.stdin.on("error", () => {});
-    child.stdout.on("data", (bytes) => send({ process: number, isError: false, bytes }));
+    child.stdout.on("data", (bytes) => send({ process: id, isStderr: false, bytes }));
     child.stderr.on("data", (bytes) => {
-      send({ process: number, isError: true, bytes });
-      // A flood has to wait, or it would fill the memory.
+      send({ process: id, isStderr: true, bytes });
+      // A process that floods its log is slowed down, or the messages would fill the memory.
       if (bytes.length < 16_384) return;
       child.stderr.pause();
       setTimeout(() => child.stderr.resume(), 10);
     });
     child.on("close", () => {
       children.delete(child);
-      send({ process: number, isError: false, bytes: new Uint8Array() });
+      send({ process: id, isStderr: false, bytes: new Uint8Array() });
     });
     return child;
   }
 
-  /** Answers with the next seed, counted from 0. If there is none, the thread waits until all are done. */
-  function nextSeed(send, count, failure) {
-    while (threads.length < Math.min(cpus().length, count)) startThread();
-    if (started === 0 || failure < failed) chosen = send;
-    failed = Math.min(failed, failure ?? Infinity);
-    if (started < Math.min(count, failed)) send({ answer: started++ });
-    else if (++idle === threads.length) chosen({ answer: undefined });
-    if (isatty(2)) writeSync(2, idle === threads.length ? "\r\x1b[K" : `\r${started} of ${count} …`);
+  /**
+   * Replies with the next seed, counted from 0. If none is left, the worker waits. When all wait, only the finisher gets a reply.
+   *
+   * @param {Send} send
+   * @param {number} count the number of seeds
+   * @param {number} failedSeed the worker's previous seed, if it has failed
+   */
+  function nextSeed(send, count, failedSeed = Infinity) {
+    while (workerCount < Math.min(cpus().length, count)) startWorker();
+    if (startedSeeds === 0 || failedSeed < firstFailedSeed) sendToFinisher = send;
+    firstFailedSeed = Math.min(firstFailedSeed, failedSeed);
+    if (startedSeeds < Math.min(count, firstFailedSeed)) send({ reply: startedSeeds++ });
+    else if (++idleWorkers === workerCount) sendToFinisher({ reply: undefined });
+    if (isatty(2)) writeSync(2, idleWorkers === workerCount ? "\r\x1b[K" : `\r${startedSeeds} of ${count} …`);
   }
 }
 
-// ── The other threads ──
+// ── The workers ──
 
-async function runCommand({ words, colours, news, interrupted }) {
+/**
+ * @param {MessagePort} port leads to the main thread
+ * @param {WorkerData} workerData
+ */
+async function runCommand(port, { args, colors, messageCount, interrupted }) {
   const { run } = await import("./command.js");
-  /** What processes have written while the command waited for an answer. */
+  /** @type {NodeOutput[]} What processes have written while the command waited for a reply. */
   const outputs = [];
-  let processes = 0;
+  let latestProcessId = 0;
 
-  /** The next message of the main thread, if there is one before this time. */
-  function receive(end) {
+  /**
+   * Blocks until the next message of the main thread, or until the deadline.
+   *
+   * @param {number} deadline a time of `performance.now`
+   * @returns {Message | undefined}
+   */
+  function receive(deadline) {
     for (;;) {
-      const seen = Atomics.load(news, 0);
-      const received = receiveMessageOnPort(parentPort);
+      const seen = Atomics.load(messageCount, 0);
+      const received = receiveMessageOnPort(port);
       if (received) return received.message;
-      if (Atomics.wait(news, 0, seen, end - performance.now()) === "timed-out") return undefined;
+      if (Atomics.wait(messageCount, 0, seen, deadline - performance.now()) === "timed-out") return undefined;
     }
   }
 
-  function ask(...request) {
-    parentPort.postMessage(request);
+  /** @type {<Name extends keyof Requests>(name: Name, ...args: Parameters<Requests[Name]>) => void} */
+  const post = (name, ...args) => port.postMessage([name, ...args]);
+
+  /**
+   * Sends a request, and blocks until its reply.
+   *
+   * @template {keyof Requests} Name
+   * @param {Name} name
+   * @param {Parameters<Requests[Name]>} args
+   */
+  function request(name, ...args) {
+    post(name, ...args);
     for (;;) {
-      const message = receive(Infinity);
-      if ("answer" in message) return message.answer;
+      const message = /** @type {Message} */ (receive(Infinity));
+      if ("reply" in message) return /** @type {ReturnType<Requests[Name]>} */ (message.reply);
       outputs.push(message);
     }
   }
 
-  /** Calls the operating system, again if a pipe that other programs use too isn't ready. */
-  function call(work) {
-    for (;;) {
-      try {
-        return work();
-      } catch (error) {
-        // At its end, Windows reports an error for standard input.
-        if (error.code === "EOF") return 0;
-        if (error.code !== "EAGAIN") throw { code: error.code, message: explained(error) };
-        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
-      }
-    }
-  }
-
-  /** `Node` in lab/src/node.rs. */
+  /** @type {Node} */
   const node = {
     now: () => performance.now(),
-    open: (file) => call(() => openSync(file)),
-    read: (file, part) => call(() => readSync(file, part)),
-    write: (file, part) => call(() => writeSync(file, part)),
-    save: (file, text) => call(() => writeFileSync(file, text)),
-    test(count, passes) {
-      for (let seed = ask("next", count); seed !== undefined; ) {
-        seed = ask("next", count, passes(seed) ? undefined : seed);
+    open: (file) => systemCall(() => openSync(file, "r")),
+    read: (descriptor, buffer) => systemCall(() => readSync(descriptor, buffer)),
+    write: (descriptor, buffer) => systemCall(() => writeSync(descriptor, buffer)),
+    save: (file, text) => systemCall(() => writeFileSync(file, text)),
+    testSeeds(count, passes) {
+      for (let seed = request("nextSeed", count); seed !== undefined; ) {
+        seed = request("nextSeed", count, passes(seed) ? undefined : seed);
       }
     },
-    announce: (line) => void ask("announce", line),
-    keep: (text) => parentPort.postMessage(["keep", text]),
-    kept: () => ask("kept"),
-    catchInterrupt: () => parentPort.postMessage(["catchInterrupt"]),
+    announce: (line) => request("announce", line),
+    store: (text) => post("store", text),
+    stored: () => request("stored"),
+    catchInterrupt: () => post("catchInterrupt"),
     isInterrupted: () => Atomics.load(interrupted, 0) === 1,
-    folder: () => process.cwd(),
+    currentDir: () => process.cwd(),
     isFile(path) {
       try {
         return statSync(path).isFile();
@@ -200,16 +263,38 @@ async function runCommand({ words, colours, news, interrupted }) {
         return false;
       }
     },
-    newFolder: () => parentPort.postMessage(["newFolder"]),
+    newFolder: () => post("newFolder"),
     start(...launch) {
-      const message = ask("start", ++processes, ...launch);
+      const message = request("start", ++latestProcessId, ...launch);
       if (message) throw { message };
-      return processes;
+      return latestProcessId;
     },
-    tell: (process, text) => parentPort.postMessage(["tell", process, text]),
-    hear: (withinMs) => outputs.shift() ?? receive(performance.now() + withinMs),
-    status: (process) => ask("status", process),
-    kill: (process) => parentPort.postMessage(["kill", process]),
+    writeStdin: (id, text) => post("writeStdin", id, text),
+    // No request is open, so the message can't be a reply.
+    receiveOutput: (timeoutMs) => outputs.shift() ?? /** @type {NodeOutput | undefined} */ (receive(performance.now() + timeoutMs)),
+    status: (id) => request("status", id),
+    kill: (id) => post("kill", id),
   };
-  process.exit(run(words, colours, node));
+  process.exit(run(args, colors, node));
+}
+
+/**
+ * Calls the operating system, and retries while a pipe that other programs share isn't ready. It throws an `OsError` of
+ * lab/src/node.rs.
+ *
+ * @template Result
+ * @param {() => Result} call
+ */
+function systemCall(call) {
+  for (;;) {
+    try {
+      return call();
+    } catch (error) {
+      const { code } = /** @type {NodeJS.ErrnoException} */ (error);
+      // Windows reports the end of standard input as an error.
+      if (code === "EOF") return 0;
+      if (code !== "EAGAIN") throw { code, message: describeError(error) };
+      Atomics.wait(sharedInteger(), 0, 0, 10);
+    }
+  }
 }

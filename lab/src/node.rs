@@ -26,19 +26,19 @@ extern "C" {
     fn write(this: &Node, file: i32, buffer: &[u8]) -> Result<usize, OsError>;
     #[wasm_bindgen(method, catch)]
     fn save(this: &Node, file: &str, text: &str) -> Result<(), OsError>;
-    #[wasm_bindgen(method, js_name = test)]
+    #[wasm_bindgen(method, js_name = testSeeds)]
     fn test_seeds(this: &Node, count: f64, passes: &dyn Fn(f64) -> bool);
     #[wasm_bindgen(method)]
     fn announce(this: &Node, line: &str);
-    #[wasm_bindgen(method, js_name = keep)]
+    #[wasm_bindgen(method)]
     fn store(this: &Node, text: &str);
-    #[wasm_bindgen(method, js_name = kept)]
+    #[wasm_bindgen(method)]
     fn stored(this: &Node) -> Vec<String>;
     #[wasm_bindgen(method, js_name = catchInterrupt)]
     fn catch_interrupt(this: &Node);
     #[wasm_bindgen(method, js_name = isInterrupted)]
     fn is_interrupted(this: &Node) -> bool;
-    #[wasm_bindgen(method, js_name = folder)]
+    #[wasm_bindgen(method, js_name = currentDir)]
     fn current_dir(this: &Node) -> String;
     #[wasm_bindgen(method, js_name = isFile)]
     fn is_file(this: &Node, path: &str) -> bool;
@@ -51,9 +51,9 @@ extern "C" {
         fields: Option<String>,
         use_temp_dir: bool,
     ) -> Result<u32, OsError>;
-    #[wasm_bindgen(method, js_name = tell)]
+    #[wasm_bindgen(method, js_name = writeStdin)]
     fn write_stdin(this: &Node, process: u32, text: &str);
-    #[wasm_bindgen(method, js_name = hear)]
+    #[wasm_bindgen(method, js_name = receiveOutput)]
     fn receive_output(this: &Node, timeout_ms: f64) -> Option<NodeOutput>;
     #[wasm_bindgen(method)]
     fn status(this: &Node, process: u32) -> String;
@@ -71,7 +71,7 @@ extern "C" {
     type NodeOutput;
     #[wasm_bindgen(method, getter)]
     fn process(this: &NodeOutput) -> u32;
-    #[wasm_bindgen(method, getter, js_name = isError)]
+    #[wasm_bindgen(method, getter, js_name = isStderr)]
     fn is_stderr(this: &NodeOutput) -> bool;
     #[wasm_bindgen(method, getter)]
     fn bytes(this: &NodeOutput) -> Vec<u8>;
