@@ -13,20 +13,20 @@ import { changed, STORE, solution } from "./stores.mjs";
 for (const [name, text] of sampleOf(Object.entries(OTHER_SOLUTIONS), 4)) {
   test(`exercise ${name} passes with a solution in another style`, () => {
     assert.ok(text.split("\n").length <= 15);
-    assert.match(judge(name, text, { isBrief: true }).words, /^It passes/);
+    assert.match(judge(name, text, { isVerdictOnly: true }).output, /^It passes/);
   });
 }
 
 test("a store of all those other solutions passes, with and without onRead", () => {
   for (const name of ["18", "19"]) {
     const file = fileOf(name, OTHER_SOLUTIONS[name], { solved: (earlier) => OTHER_SOLUTIONS[earlier] });
-    assert.match(judge("store", joined(file), { runs: 24, isBrief: true }).words, /^It passes/);
+    assert.match(judge("store", joined(file), { runs: 24, isVerdictOnly: true }).output, /^It passes/);
   }
 });
 
 test("the store leads from a whole Raft to the next missing part, step by step", () => {
   const without = (name) => joined(fileOf(name, taskOf(name).start));
-  for (const [text, words] of [
+  for (const [text, expected] of [
     [taskOf("store").start, /^S\d never applies entry 1/],
     [without("18"), /^C1 asks again and again, and gets no answer[^]*Keep the answer/],
     [without("17"), /^S\d executes C1's request 1 \(add x 5\) twice/],
@@ -37,7 +37,7 @@ test("the store leads from a whole Raft to the next missing part, step by step",
     [changed(STORE, "  commitIndex = lastApplied = lastIncludedIndex;\n", ""), /onStart must load the snapshot/],
     [changed(STORE, '"snapshot", ', ""), /Is the snapshot in onDisk/],
   ])
-    assert.match(judge("store", text, { isBrief: true }).words, words);
+    assert.match(judge("store", text, { isVerdictOnly: true }).output, expected);
 });
 
 test("the store refuses the typical mistakes of its exercises", () => {
@@ -45,8 +45,8 @@ test("the store refuses the typical mistakes of its exercises", () => {
     // A state that is ahead of its index does no harm in a store: its table of clients skips the entries that it has already.
     const harmful = taskOf(name).mistakes.filter(({ change }) => change[1] !== "data: saveState()");
     for (const { change } of sampleOf(harmful, 4)) {
-      const { wrong } = judge("store", joined(fileOf(name, solution(name).replace(...change))), { runs: 100, isBrief: true });
-      assert.ok(wrong, `${name}: ${change}`);
+      const { failure } = judge("store", joined(fileOf(name, solution(name).replace(...change))), { runs: 100, isVerdictOnly: true });
+      assert.ok(failure, `${name}: ${change}`);
     }
   }
 });
@@ -57,7 +57,7 @@ test("the client alone doesn't tell whose entry has taken an index", () => {
     "client?.term === entry.term",
     "client?.command.client === entry.command.client",
   );
-  assert.match(judge("18", text, { isBrief: true }).words, /a late copy of its previous request/);
+  assert.match(judge("18", text, { isVerdictOnly: true }).output, /a late copy of its previous request/);
 });
 
 test("the picture's log has a snapshot as an InstallSnapshot, also if its call fails", () => {
@@ -70,19 +70,19 @@ test("the picture's log has a snapshot as an InstallSnapshot, also if its call f
 
 test("a stale read is shown with the one write that it contradicts, and a retry with its servers", () => {
   const stale = judge("19", taskOf("19").start);
-  const words = (film, ids) => operationsIn(film.log).flatMap(({ id, words }) => (ids.includes(id) ? words : []));
-  assert.deepEqual(words(stale, stale.wrong.operations), ["C1's request 2 (set x 2)", "C2's request 1 (get x)"]);
+  const descriptions = (replay, ids) => operationsIn(replay.log).flatMap(({ id, description }) => (ids.includes(id) ? description : []));
+  assert.deepEqual(descriptions(stale, stale.failure.operations), ["C1's request 2 (set x 2)", "C2's request 1 (get x)"]);
   const [repeated] = operationsIn(judge("17", changed(solution("17"), "return session.result;", "return;")).log);
-  assert.ok(1 < repeated.attempts.length && repeated.called < repeated.ended, JSON.stringify(repeated));
+  assert.ok(1 < repeated.attempts.length && repeated.requestedAt < repeated.answeredAt, JSON.stringify(repeated));
 });
 
 test("an exception after a snapshot gets a hint about the log only if its line reads the log", () => {
   const replyTo = (line, next, headline = "Cannot read properties of undefined (reading 'term')") => {
     const before = { log: Array(7).fill(1), lastIncludedIndex: 6, nextIndex: { 2: next } };
     const call = { name: "onHeartbeat", server: 1, before, facts: [], variables: [], printed: [] };
-    const told = explain({ sign: "Thrown", headline, lines: [1], call }, taskOf("store"), fileOf("store", line));
-    assert.deepEqual(told.lines, [1]);
-    return told.reply ?? "";
+    const explanation = explain({ kind: "Thrown", headline, lines: [1], call }, taskOf("store"), fileOf("store", line));
+    assert.deepEqual(explanation.lines, [1]);
+    return explanation.reply ?? "";
   };
   assert.match(replyTo("term = entryAt(prevLogIndex).term;", 3), /^A follower needs entries/);
   assert.match(replyTo("term = log[prevLogIndex].term;", 8), /^This server has a snapshot/);
@@ -93,10 +93,10 @@ test("an exception after a snapshot gets a hint about the log only if its line r
 
 test("the headline, the detail and the chart agree on a wrong answer, and on the server that has sent it", () => {
   const text = changed(STORE, "client?.term === entry.term", "client");
-  const { words, wrong, log, answers } = judge("store", text, { scenes: ["ANSWERS 0"], runs: 0 });
-  const [, client, server] = words.match(/^Client (\d) .*\n.*\nS(\d) answers C\1's request 1/) ?? assert.fail(words);
-  assert.deepEqual(wrong.named, [`${client} 1`]);
-  const operation = operationsIn(log).find(({ id }) => id === wrong.named[0]);
-  assert.match(answerOf(operation, answers, wrong.at, true), RegExp(`^→ \\d+ from S${server}$`));
-  assert.equal(answerOf(operation, answers, wrong.at - 1, true), `waits for S${server}'s answer`);
+  const { output, failure, log, answers } = judge("store", text, { scenes: ["ANSWERS 0"], runs: 0 });
+  const [, client, server] = output.match(/^Client (\d) .*\n.*\nS(\d) answers C\1's request 1/) ?? assert.fail(output);
+  assert.deepEqual(failure.namedOperations, [`${client} 1`]);
+  const operation = operationsIn(log).find(({ id }) => id === failure.namedOperations[0]);
+  assert.match(answerOf(operation, answers, failure.at, true), RegExp(`^→ \\d+ from S${server}$`));
+  assert.equal(answerOf(operation, answers, failure.at - 1, true), `waits for S${server}'s answer`);
 });

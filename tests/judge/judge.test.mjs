@@ -1,4 +1,4 @@
-// The judge of Write Raft and programs in the styles of students. Each is a change to our own Raft.
+// Tests the judge of Write Raft with programs in the styles of students. Each is a change to our own Raft.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { EXERCISES } from "../../www/write/tasks/exercises.js";
@@ -9,14 +9,14 @@ import { RAFT } from "../page/writing.mjs";
 
 /** Each pair of texts is a replacement. */
 function changed(text, ...changes) {
-  for (let at = 0; at < changes.length; at += 2) {
-    assert.ok(text.includes(changes[at]), changes[at]);
-    text = text.replaceAll(changes[at], () => changes[at + 1]);
+  for (let index = 0; index < changes.length; index += 2) {
+    assert.ok(text.includes(changes[index]), changes[index]);
+    text = text.replaceAll(changes[index], () => changes[index + 1]);
   }
   return text;
 }
 const solution = (number, ...changes) => changed(EXERCISES[number - 1].solution, ...changes);
-/** Enough for each attack. */
+/** Twelve runs include each attack of the adversary. */
 const whole = (...changes) => judge("all", changed(RAFT, ...changes), { runs: 12 });
 const part = (number, text) => judge(String(number), text, { runs: 12 });
 
@@ -95,12 +95,12 @@ const CORRECT = {
 };
 
 for (const [style, changes] of sampleOf(Object.entries(CORRECT), 3)) {
-  test(`a Raft with ${style} passes`, () => assert.equal(whole(...changes).words, "It passes."));
+  test(`a Raft with ${style} passes`, () => assert.equal(whole(...changes).output, "It passes."));
 }
 
 test("a pre-vote that a vote wouldn't get is left out of the log, and so is its reply", () => {
   const text = changed(RAFT, ...PRE_VOTE('"PreVote", args', "true"));
-  const { log, moments } = judge("all", text, { film: { seed: 1, acts: ["0 latency 10ms..400ms"], end: 5_000_000 } });
+  const { log, moments } = judge("all", text, { replay: { seed: 1, actions: ["0 latency 10ms..400ms"], end: 5_000_000 } });
   const lines = log.split("\n").filter((line) => line.includes("preVote"));
   const keyOf = ({ server, from = server, args }) => `${args.candidateId} asks ${from} for term ${args.term}`;
   const [replies, requests] = [true, false].map((isReply) =>
@@ -126,21 +126,21 @@ test("an exercise passes with the whole function, with a yes or no that is only 
     [7, truncates],
     [10, solution(10, "!== currentTerm)", "!== currentTerm && others < 4)")],
   ]) {
-    assert.equal(part(number, text).words, "It passes.", text);
+    assert.equal(part(number, text).output, "It passes.", text);
   }
 });
 
 test("what is only wasteful or slow passes with a remark", () => {
-  assert.match(part(6, solution(6, "nextIndex[peer]", "1")).words, /^It passes\.\n.*repeat entries that their follower has confirmed/);
+  assert.match(part(6, solution(6, "nextIndex[peer]", "1")).output, /^It passes\.\n.*repeat entries that their follower has confirmed/);
   assert.match(
-    part(2, solution(2, "votedFor = null;", "votedFor = null; restartElectionTimer();")).words,
+    part(2, solution(2, "votedFor = null;", "votedFor = null; restartElectionTimer();")).output,
     /^It passes\.\n.*even if the vote is refused/,
   );
   const dropsFirst = [
     '  seeTerm(reply.term);\n  if (state !== "candidate") return;',
     '  if (state !== "candidate") return;\n  seeTerm(reply.term);',
   ];
-  assert.match(judge("all", changed(RAFT, ...dropsFirst), { runs: 40 }).words, /^It passes\.\n.*drop a late reply/);
+  assert.match(judge("all", changed(RAFT, ...dropsFirst), { runs: 40 }).output, /^It passes\.\n.*drop a late reply/);
 });
 
 for (const [number, remark, ...changes] of [
@@ -156,93 +156,96 @@ for (const [number, remark, ...changes] of [
       ],
       2,
     ))
-      assert.match(judge(name, changed(text, ...changes), { runs: 3, isBrief: true }).words, new RegExp(`^It passes\\.\\n${remark}`));
+      assert.match(
+        judge(name, changed(text, ...changes), { runs: 3, isVerdictOnly: true }).output,
+        new RegExp(`^It passes\\.\\n${remark}`),
+      );
   });
 }
 
-test("the adversary finds what random faults don't, and the earlier check still passes it", () => {
+test("the adversary finds what random faults don't, and the legacy check still passes it", () => {
   const firstOnly = `if (entries.length && log[prevLogIndex + 1]?.term !== entries[0].term) log.length = prevLogIndex + 1;
     log.push(...entries.slice(log.length - prevLogIndex - 1));`;
-  for (const [name, text, words] of [
+  for (const [name, text, expected] of [
     ["all", changed(RAFT, " || args.term !== currentTerm", ""), /request of an earlier.*\n.*an adversary/],
     ["7", solution(7, "===", ">="), /don't fit its log/],
     ["8", firstOnly, /conflicts with the leader's log/],
   ]) {
-    assert.match(judge(name, text, { runs: 24 }).words, words);
-    assert.equal(judge(name, text, { runs: 24, isEarlier: true }).wrong, undefined, text);
+    assert.match(judge(name, text, { runs: 24 }).output, expected);
+    assert.equal(judge(name, text, { runs: 24, usesLegacyCheck: true }).failure, undefined, text);
   }
 });
 
 test("code that is safe, but breaks a rule of Figure 2, is refused", () => {
-  assert.match(part(5, `restartElectionTimer();\n${solution(5)}`).words, /^S\d restarts its election timer for a deposed leader/);
-  assert.match(part(2, solution(2, "state =", 'if (state === "leader") state =')).words, /^S\d enters term \d+, but stays a candidate/);
-  assert.match(whole("if (voteGranted) restart", "restart").words, /refuses its vote to S\d, but restarts its election timer/);
+  assert.match(part(5, `restartElectionTimer();\n${solution(5)}`).output, /^S\d restarts its election timer for a deposed leader/);
+  assert.match(part(2, solution(2, "state =", 'if (state === "leader") state =')).output, /^S\d enters term \d+, but stays a candidate/);
+  assert.match(whole("if (voteGranted) restart", "restart").output, /refuses its vote to S\d, but restarts its election timer/);
   const onlyIfTheyFit = [
     "  restartElectionTimer();\n  return true;",
     "  return true;",
     "if (success) {",
     "if (success) {\nrestartElectionTimer();",
   ];
-  assert.match(whole(...onlyIfTheyFit).words, /even one whose entries don't fit[^]*in AppendEntries/);
+  assert.match(whole(...onlyIfTheyFit).output, /even one whose entries don't fit[^]*in AppendEntries/);
 });
 
 test("a function is named as the place to begin only if the run shows that it is the cause", () => {
   assert.match(
-    whole('  state = "candidate";', '  if (state === "candidate") return;\n  state = "candidate";').words,
+    whole('  state = "candidate";', '  if (state === "candidate") return;\n  state = "candidate";').output,
     /stopped asking[^]*Begin with onElectionTimeout/,
   );
-  assert.match(whole("isMajority(votes.size)", "isMajority(0)").words, /but stays a candidate[^]*Begin with onVote/);
-  const { words } = whole("leaderCommit: commitIndex", "leaderCommit: 0");
-  assert.match(words, /never learns/);
-  assert.doesNotMatch(words, /Begin with/);
+  assert.match(whole("isMajority(votes.size)", "isMajority(0)").output, /but stays a candidate[^]*Begin with onVote/);
+  const { output } = whole("leaderCommit: commitIndex", "leaderCommit: 0");
+  assert.match(output, /never learns/);
+  assert.doesNotMatch(output, /Begin with/);
 });
 
 test("all of Raft names a vote that arrives twice, a sort of numbers as texts, and the learner's own values", () => {
   const counts = judge("all", changed(RAFT, "votes.add(peer)", "votes.add(reply)", "null", "-1"), { runs: 100 });
-  assert.match(counts.words, /yes twice[^]*\nvotes Set/);
+  assert.match(counts.output, /yes twice[^]*\nvotes Set/);
   const median =
     "const n = [lastIndex(), ...Object.values(matchIndex)].sort()[2];\nif (commitIndex < n && log[n].term === currentTerm) commitIndex = n;";
   assert.match(
-    judge("all", changed(RAFT, solution(10), median), { runs: 100 }).words,
+    judge("all", changed(RAFT, solution(10), median), { runs: 100 }).output,
     /sorts numbers as texts[^]*You set commitIndex in line \d+\./,
   );
-  assert.match(whole('"votedFor", ', "", "null", "-1").words, /You set onDisk in line 10\.[^]*votedFor \d → -1/);
+  assert.match(whole('"votedFor", ', "", "null", "-1").output, /You set onDisk in line 10\.[^]*votedFor \d → -1/);
 });
 
 test("a storm of messages is called one", () => {
-  const { words } = whole("  commit();", "  commit();\n  sendEntries(peer);\n  sendEntries(peer);");
-  assert.match(words, /^The servers send too many messages[^]*most requests came from onAppended/);
+  const { output } = whole("  commit();", "  commit();\n  sendEntries(peer);\n  sendEntries(peer);");
+  assert.match(output, /^The servers send too many messages[^]*most requests came from onAppended/);
 });
 
 test("what can't work here is named with its line, and with what to use instead", () => {
   const line = RAFT.split("\n").findIndex((line) => line.startsWith("function onVote")) + 1;
   assert.match(
-    whole("function onVote", "async function onVote").words,
+    whole("function onVote", "async function onVote").output,
     new RegExp(`^Line ${line}: async can't work here\n.*the reply comes later`),
   );
-  assert.match(part(3, "// setTimeout\nsetTimeout(() => {}, 10);").words, /^Line 21: setTimeout can't work here\n.*onHeartbeat/);
-  assert.match(part(1, "if (term) {\nreturn true;").words, /^A } is missing: the { in line \d+ is never closed$/);
+  assert.match(part(3, "// setTimeout\nsetTimeout(() => {}, 10);").output, /^Line 21: setTimeout can't work here\n.*onHeartbeat/);
+  assert.match(part(1, "if (term) {\nreturn true;").output, /^A } is missing: the { in line \d+ is never closed$/);
   assert.deepEqual(new Outline("const setTimeout = 1, a = { async: setTimeout }; a.await;").unsupported, []);
 });
 
 test("a variable that hides the server's is named only where it can be the cause, and beside the hint about Raft", () => {
   const hides = part(1, solution(1, "  votedFor = candidateId;", "  { let votedFor = candidateId; }"));
-  assert.match(hides.words, /Remember the vote[^]*declares a second votedFor/);
+  assert.match(hides.output, /Remember the vote[^]*declares a second votedFor/);
   const counts = part(
     10,
     "for (let n = commitIndex + 1; n <= lastIndex(); n++) { let votes = 1; for (const p of peers) if (matchIndex[p] >= n) votes++; if (isMajority(votes)) commitIndex = n; }",
   );
   const indented = whole("    if (log[n].term !== currentTerm) continue;\n", "", "\n", "\n  ");
-  for (const { words } of [counts, indented]) {
-    assert.match(words, /Figure 8/);
-    assert.doesNotMatch(words, /declares a second/);
+  for (const { output } of [counts, indented]) {
+    assert.match(output, /Figure 8/);
+    assert.doesNotMatch(output, /declares a second/);
   }
 });
 
 test("the console has its other methods, and shows sets, maps and whole objects with their server and their time", () => {
   const prints = `const a = { log, text: "x".repeat(99) }; a.a = a; console.log("%s of %d", new Set([me]), 5, new Map([[1, a]]));
     console.assert(false, "no"); console.assert(true); console.group("g"); console.count(); console.groupEnd(); console.warn(1n); console.table([1]);`;
-  const { moments } = judge("3", prints, { film: { seed: 1, acts: [], end: 700_000 } });
+  const { moments } = judge("3", prints, { replay: { seed: 1, actions: [], end: 700_000 } });
   const { at, server, printed } = moments.find(({ printed }) => printed.length);
   assert.ok(300_000 <= at && at <= 600_000);
   const first = `Set { ${server} } of 5 Map { 1 => { log: [{ term: 0 }], text: "${"x".repeat(99)}", a: (itself) } }`;

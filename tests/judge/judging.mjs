@@ -1,4 +1,4 @@
-// The judge of Write Raft, right here in Node.js: a page would also play each run.
+// Runs the judge of Write Raft in Node.js, which is faster than a page, because nothing is drawn.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { mock } from "node:test";
@@ -23,54 +23,55 @@ const program = new Function(`return ${asScript(glue)}`)();
 program.initSync({ module, parts });
 export const simulation = await program.open_simulation();
 await loadTask("store");
-/** As in the worker. */
+/** The simulated time, as in the worker. */
 const SimulatedDate = { now: () => Math.floor(Server.current.now / 1_000) };
 
 /** The judge of a task with this file. Throws if that has a syntax error. */
 function judgeOf(name, file) {
-  // The page stops a worker that is stuck.
-  let turns = 0;
-  const turn = () => assert.ok(++turns < 1e6, "The loop never ends");
-  const create = new Function("Date", "turn", `return ${asFunction(file).replaceAll("while (", "while (turn(), ")}`)(SimulatedDate, turn);
+  // There is no page to stop an endless loop, so each `while` counts its iterations.
+  let ticks = 0;
+  const tick = () => assert.ok(++ticks < 1e6, "The loop never ends");
+  const create = new Function("Date", "tick", `return ${asFunction(file).replaceAll("while (", "while (tick(), ")}`)(SimulatedDate, tick);
   const { topic } = taskOf(name);
   return topic ? new TopicJudge(simulation, create, topic) : new Judge(simulation, new Cluster(create));
 }
 
-/** Stands in for a `Sandbox`. Each twin takes its turns more often, so that later seeds overtake earlier ones. */
+/** A fake `Sandbox`. Its extra workers are faster than it is, so that later seeds overtake earlier ones. */
 export function sandboxWith(name, text, slowness = 4) {
   const judge = judgeOf(name, fileOf(name, text));
   return {
-    twin: () => sandboxWith(name, text, 1),
-    dismiss() {},
-    async do({ check }, hear = () => {}) {
-      for (const news of judge.check(check)) {
-        const sent = JSON.parse(JSON.stringify({ id: 1, ...news }));
-        if (news.isDone) return sent;
-        hear(sent);
-        for (let left = slowness; left; left -= 1) await null;
+    createExtraWorker: () => sandboxWith(name, text, 1),
+    releaseExtraWorker() {},
+    async runJob({ check }, onUpdate = () => {}) {
+      for (const update of judge.check(check)) {
+        const sent = JSON.parse(JSON.stringify({ id: 1, ...update }));
+        if (update.isDone) return sent;
+        onUpdate(sent);
+        for (let remaining = slowness; remaining; remaining -= 1) await null;
       }
     },
   };
 }
 
 /**
- * Checks the learner's text for a task. The result has what is wrong, if anything, and the words that the learner reads.
- * `check` changes the task's check, and `film` is for a run of its own.
+ * Checks the learner's text for a task. The result has the `failure`, if any, and the `output` that the learner reads. `check` overrides
+ * the task's check. With `replay`, only that run is simulated.
  */
-export function judge(name, text, { film, ...check } = {}) {
+export function judge(name, text, { replay, ...check } = {}) {
   const file = fileOf(name, text, check);
-  let [last, runs] = [{ wrong: unsupportedIn(file) }, 0];
+  let [lastUpdate, runs] = [{ failure: unsupportedIn(file) }, 0];
   let judge;
   try {
     judge = judgeOf(name, file);
   } catch (error) {
-    last = { wrong: { sign: "Syntax", headline: String(error) } };
+    lastUpdate = { failure: { kind: "Syntax", headline: String(error) } };
   }
-  if (film) return judge.film(film, true);
-  for (const news of last.wrong ? [] : judge.check({ ...checkOf(name), ...check })) [last, runs] = [news, news.runs ?? runs];
-  if (!last.wrong) return { ...last, words: plain(["It passes.", ...last.remarks].join("\n")) };
-  const { headline, reply, detail, aside, where, inCall, facts } = explain(last.wrong, taskOf(name), file);
-  if (reply) assertProven(reply, last.wrong, judge.cluster.calls);
-  const words = [headline, reply, detail, aside, where, inCall, ...facts.map((fact) => fact.join(" "))].filter(Boolean).join("\n");
-  return { ...last, runs, reply, words: plain(words) };
+  if (replay) return judge.replay(replay, true);
+  for (const update of lastUpdate.failure ? [] : judge.check({ ...checkOf(name), ...check }))
+    [lastUpdate, runs] = [update, update.runs ?? runs];
+  if (!lastUpdate.failure) return { ...lastUpdate, output: plain(["It passes.", ...lastUpdate.remarks].join("\n")) };
+  const { headline, reply, detail, pitfall, where, callLabel, facts } = explain(lastUpdate.failure, taskOf(name), file);
+  if (reply) assertProven(reply, lastUpdate.failure, judge.cluster.calls);
+  const output = [headline, reply, detail, pitfall, where, callLabel, ...facts.map((fact) => fact.join(" "))].filter(Boolean).join("\n");
+  return { ...lastUpdate, runs, reply, output: plain(output) };
 }

@@ -8,9 +8,9 @@ import { judge } from "./judging.mjs";
 import { mutantsOf } from "./mutants.mjs";
 import { BASE, DESIGNS } from "./stores.mjs";
 
-/** As many as check.html gives a summit. */
+/** As many runs as check.html gives a whole-file task. */
 const RUNS = 100;
-/** Enough for each attack, twice. A mutant that is correct would otherwise take all runs. */
+/** These runs include each attack twice. A correct mutant would otherwise take all runs. */
 const RUNS_IF_CORRECT = 24;
 /** Beyond Figure 2, the scenes come first. */
 const RUNS_AFTER_SCENES = 3;
@@ -18,22 +18,22 @@ const RUNS_AFTER_SCENES = 3;
 const lineAt = (text, at) => text.slice(text.lastIndexOf("\n", at) + 1).split("\n", 1)[0];
 
 /**
- * The mutants of the file that an exercise is part of. Each has its `texts`: that for the summit, if there is one, and that for its
- * exercise unless it changes given code. Given lines that are in `known` have had their turn.
+ * The mutants of the file that an exercise is part of. Each has its `texts`: one for the whole-file task, if there is one, and one for its
+ * exercise, unless it changes given code. Given lines that are in `known` are skipped, because another file covers them.
  */
-function mutantsIn(exercise, summit, known = "") {
+function mutantsIn(exercise, wholeFileTask, known = "") {
   const file = fileOf(exercise, taskOf(exercise).solution);
   const whole = joined(file);
   const knownLines = new Set(known.split("\n"));
   return mutantsOf(whole).flatMap(({ name, from, to, insert }) => {
     const changed = (text, start) => text.slice(0, from - start) + insert + text.slice(to - start);
-    const texts = summit ? [[summit, changed(whole, 0)]] : [];
+    const texts = wholeFileTask ? [[wholeFileTask, changed(whole, 0)]] : [];
     let start = 0;
     for (const { text, exercise } of file) {
       if (exercise && start <= from && to <= start + text.length) texts.push([String(exercise), changed(text, start)]);
       start += text.length + 1;
     }
-    return texts.some(([task]) => task !== summit || !knownLines.has(lineAt(whole, from))) ? { name, texts } : [];
+    return texts.some(([task]) => task !== wholeFileTask || !knownLines.has(lineAt(whole, from))) ? { name, texts } : [];
   });
 }
 
@@ -69,7 +69,7 @@ export const BEYOND = {
 
 export const OTHER_DESIGNS = { mutants: Object.entries(DESIGNS).flatMap(mutantsOfDesign), correct: listIn("correct_mutants_designs.txt") };
 
-/** What the words must not claim about a call that has returned this. */
+/** What a headline must not claim about a call that has returned this. */
 const UNTRUE = [
   [/returned .*success: false/, /\b(accepts|confirms)\b/],
   [/returned .*success: true/, /\brefuses entries\b/],
@@ -82,11 +82,11 @@ function problemsWith({ name, texts }, correct) {
   return texts.flatMap(([task, text]) => {
     const isCorrect = correct.has(name) || correct.has(`${task} ${name}`);
     const runs = !isCorrect ? Math.min(checkOf(task).runs, RUNS) : taskOf(task).topic ? RUNS_AFTER_SCENES : RUNS_IF_CORRECT;
-    const { wrong, words } = judge(task, text, { runs, isBrief: true });
-    const [headline] = words.split("\n");
+    const { failure, output } = judge(task, text, { runs, isVerdictOnly: true });
+    const [headline] = output.split("\n");
     const isUntrue =
-      UNTRUE.some(([fact, claim]) => fact.test(words) && claim.test(headline)) || /makes no sense|NaN|\bS?undefined's/.test(headline);
-    return Boolean(wrong) === isCorrect || isUntrue ? [`${name}\n    in ${task}: ${words.replaceAll("\n", " | ")}`] : [];
+      UNTRUE.some(([fact, claim]) => fact.test(output) && claim.test(headline)) || /makes no sense|NaN|\bS?undefined's/.test(headline);
+    return Boolean(failure) === isCorrect || isUntrue ? [`${name}\n    in ${task}: ${output.replaceAll("\n", " | ")}`] : [];
   });
 }
 

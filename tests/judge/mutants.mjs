@@ -35,7 +35,7 @@ function* changesAt(node, textOf) {
   // As in `{ prevLogIndex }`, and in `matchIndex[peer] = 0`.
   const isShort = node.name === "PropertyDefinition" && !node.nextSibling && INDEX.test(text);
   const isFirst = node.name === "Number" && node.prevSibling?.name === "Equals" && INDEX.test(textOf(node.prevSibling.prevSibling));
-  if (isValue || isShort || isFirst) yield* ["+", "-"].map((sign) => `${isShort ? `${text}: ` : ""}(${text} ${sign} 1)`);
+  if (isValue || isShort || isFirst) yield* ["+", "-"].map((operator) => `${isShort ? `${text}: ` : ""}(${text} ${operator} 1)`);
 }
 
 /**
@@ -50,9 +50,9 @@ export function mutantsOf(text) {
       const { from, to } = node;
       let outer = node;
       while (outer.parent?.parent) outer = outer.parent;
-      const around = [text.slice(text.lastIndexOf("\n", from) + 1, from).trimStart(), firstLine(text.slice(to))];
+      const context = [text.slice(text.lastIndexOf("\n", from) + 1, from).trimStart(), firstLine(text.slice(to))];
       for (const insert of changesAt(node, textOf)) {
-        const change = around.join(`⟦${firstLine(textOf(node))} → ${firstLine(insert)}⟧`).replace(/\s*\/\/.*/, "");
+        const change = context.join(`⟦${firstLine(textOf(node))} → ${firstLine(insert)}⟧`).replace(/\s*\/\/.*/, "");
         mutants.push({ name: `${textOf(outer.getChild("VariableDefinition"))}: ${change}`, from, to, insert });
       }
     },

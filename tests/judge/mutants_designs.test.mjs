@@ -21,7 +21,7 @@ const CORRECT = {
 
 for (const [design, text] of IS_WHOLE ? Object.entries(CORRECT) : []) {
   test(`the store of the design ${design} passes`, () =>
-    assert.equal(judge("store", text, { runs: 100, isBrief: true }).words, "It passes."));
+    assert.equal(judge("store", text, { runs: 100, isVerdictOnly: true }).output, "It passes."));
 }
 
 test("each mutant of a store of another design is refused, unless it is listed as correct", (t) => {

@@ -1,54 +1,62 @@
-// The random runs of a summit, on several workers.
+// The random runs of a whole-file task, on several workers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { inParallel } from "../../www/write/sandbox/pool.js";
+import { runInParallel } from "../../www/write/sandbox/pool.js";
 import { checkOf } from "../../www/write/tasks/tasks.js";
 import { RAFT } from "../page/writing.mjs";
 import { judge, sandboxWith } from "./judging.mjs";
 
-const SHORT = { runs: 23, seconds: 2, scenes: [], isBrief: true };
-const on = (cores, text, hear = () => {}) => inParallel(sandboxWith("all", text), { ...checkOf("all"), ...SHORT }, hear, cores);
+const SHORT = { runs: 23, seconds: 2, scenes: [], isVerdictOnly: true };
+const on = (cores, text, onUpdate = () => {}) => runInParallel(sandboxWith("all", text), { ...checkOf("all"), ...SHORT }, onUpdate, cores);
 
 test("three workers give the counts and the remarks of one, and report each run once", async () => {
   const careless = RAFT.replace(/function (onVote|onAppended)\(.*\n/g, "$&  if (args.term !== currentTerm) return;\n");
   const alone = judge("all", careless, SHORT);
   assert.ok(alone.remarks.length);
-  const heard = [];
-  const { counts, remarks } = await on(3, careless, ({ runs }) => runs && heard.push(runs));
+  const updates = [];
+  const { counts, remarks } = await on(3, careless, ({ runs }) => runs && updates.push(runs));
   assert.deepEqual([counts, remarks], [alone.counts, alone.remarks]);
-  assert.deepEqual([heard.length, heard.at(-1)], [23, 23]);
+  assert.deepEqual([updates.length, updates.at(-1)], [23, 23]);
 });
 
 test("the first failure is that of the lowest seed, although another worker finds a later one first", async () => {
   const forgetful = RAFT.replace('"votedFor", ', "");
   const alone = judge("all", forgetful, SHORT);
-  assert.ok(judge("all", forgetful, { ...SHORT, firstSeed: 11 }).wrong && alone.runs < 10);
-  const { seed, wrong } = await on(3, forgetful);
-  assert.deepEqual([seed, wrong.at, wrong.headline], [alone.runs + 1, alone.wrong.at, alone.wrong.headline]);
+  assert.ok(judge("all", forgetful, { ...SHORT, firstSeed: 11 }).failure && alone.runs < 10);
+  const { seed, failure } = await on(3, forgetful);
+  assert.deepEqual([seed, failure.at, failure.headline], [alone.runs + 1, alone.failure.at, alone.failure.headline]);
 });
 
-test("a verdict is told before its picture, as soon as the earlier seeds have passed", async () => {
-  const [heard, wrong] = [[], { headline: "Wrong" }];
-  let pass, draw;
-  const fail = (hear) => {
-    hear({ wrong });
-    assert.deepEqual(heard, []);
+test("a failure is reported before its replay, as soon as the earlier seeds have passed", async () => {
+  const [updates, failure] = [[], { headline: "Wrong" }];
+  let pass, finishReplay;
+  const fail = (onUpdate) => {
+    onUpdate({ failure });
+    assert.deepEqual(updates, []);
     pass({});
-    return new Promise((resolve) => (draw = resolve));
+    return new Promise((resolve) => (finishReplay = resolve));
   };
-  const twin = () => ({ do: async ({ check }, hear) => (check.runs ? fail(hear) : {}) });
-  const sandbox = { twin, dismiss() {}, do: () => new Promise((resolve) => (pass = resolve)) };
-  const hear = (news) => heard.push(news) && draw({ wrong });
-  assert.equal((await inParallel(sandbox, { runs: 20 }, hear, 2)).seed, 2);
-  assert.deepEqual(heard, [{ wrong }]);
+  const createExtraWorker = () => ({ runJob: async ({ check }, onUpdate) => (check.runs ? fail(onUpdate) : {}) });
+  const sandbox = { createExtraWorker, releaseExtraWorker() {}, runJob: () => new Promise((resolve) => (pass = resolve)) };
+  const onUpdate = (update) => updates.push(update) && finishReplay({ failure });
+  assert.equal((await runInParallel(sandbox, { runs: 20 }, onUpdate, 2)).seed, 2);
+  assert.deepEqual(updates, [{ failure }]);
 });
 
 test("stopping the first sandbox removes the others, even if the runs have no end", async () => {
   const removed = new Set();
-  const twin = () => {
+  const createExtraWorker = () => {
     let end;
-    return { do: () => new Promise((resolve) => (end = resolve)), remove: () => removed.add(end) && end(null) };
+    return { runJob: () => new Promise((resolve) => (end = resolve)), remove: () => removed.add(end) && end(null) };
   };
-  assert.equal(await inParallel({ twin, dismiss: (twin) => twin.remove(), do: async () => null }, { runs: Infinity }, () => {}, 64), null);
+  assert.equal(
+    await runInParallel(
+      { createExtraWorker, releaseExtraWorker: (worker) => worker.remove(), runJob: async () => null },
+      { runs: Infinity },
+      () => {},
+      64,
+    ),
+    null,
+  );
   assert.equal(removed.size, 7);
 });

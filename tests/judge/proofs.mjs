@@ -1,9 +1,9 @@
-// What a run must have if a hint says so. judging.mjs holds every result to this, and so every typical mistake and every mutant.
+// Checks that what a hint claims has really happened in the run. judging.mjs applies this to every typical mistake and every mutant.
 import assert from "node:assert/strict";
 
 const lastNew = ({ prevLogIndex, entries }) => prevLogIndex + entries.length;
 const hasSnapshot = ({ before, after }) => 0 < (after ?? before)?.lastIncludedIndex;
-const losesEntry = ({ before, after }) => after && before?.log.some((term, at) => after.log[at] !== term);
+const losesEntry = ({ before, after }) => after && before?.log.some((term, index) => after.log[index] !== term);
 const isRepeat = ({ command }, at, calls) => command && calls.slice(0, at).some((call) => call.command === command);
 const isOfEarlierTerm = ({ reply, args, before }) => reply && args.term < before.currentTerm;
 
@@ -41,8 +41,8 @@ const PROOFS = [
 
 /** @param calls those of the run that went wrong */
 export function assertProven(reply, { call }, calls) {
-  for (const [words, proves, where] of PROOFS) {
-    const own = calls.filter(({ server }) => where || !call || server === call.server);
-    assert.ok(!words.test(reply) || own.some(proves), `The run doesn't prove “${reply}”`);
+  for (const [pattern, proves, where] of PROOFS) {
+    const relevant = calls.filter(({ server }) => where || !call || server === call.server);
+    assert.ok(!pattern.test(reply) || relevant.some(proves), `The run doesn't prove “${reply}”`);
   }
 }

@@ -1,4 +1,4 @@
-// All of Raft in Python. If python/judging.mjs can't even start it, an upgrade of Pyodide has broken judge/python/pyodide.js.
+// All of Raft in Python. If python/judging.mjs can't even start it, an upgrade of Pyodide has broken www/write/python/runtime/pyodide.js.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -13,14 +13,14 @@ import { judge, shipped } from "./python/judging.mjs";
 import { changed, MISTAKES, SOLUTION, TYPED } from "./python/programs.mjs";
 
 /** One run with the adversary. */
-const ONE_RUN = { scenes: [], firstSeed: 3, runs: 3, isBrief: true };
-const CRASH = { seed: 1, acts: ["900000 request C1 set x 7", "1200000 crash S2", "1300000 restart S2"], end: 1_500_000 };
+const ONE_RUN = { scenes: [], firstSeed: 3, runs: 3, isVerdictOnly: true };
+const CRASH = { seed: 1, actions: ["900000 request C1 set x 7", "1200000 crash S2", "1300000 restart S2"], end: 1_500_000 };
 const TIMEOUT = "    def on_election_timeout(self) -> None:\n";
 const inTimeout = (...lines) => [TIMEOUT, TIMEOUT + lines.map((line) => `        ${line}\n`).join("")];
 const inInit = (...lines) => ["        self.votes = set()\n", ["self.votes = set()", ...lines].map((line) => `        ${line}\n`).join("")];
 const atTop = (text) => ["class Raft(Server):", `${text}\nclass Raft(Server):`];
 const printedBy = (text) =>
-  judge(text, { film: CRASH }).moments.flatMap(({ server, printed }) => printed.map((line) => `S${server} ${line}`));
+  judge(text, { replay: CRASH }).moments.flatMap(({ server, printed }) => printed.map((line) => `S${server} ${line}`));
 
 test("the interpreter that ships is the pinned Pyodide, with its licenses and with each module that the page offers", () => {
   const { pyodide } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url))).devDependencies;
@@ -36,10 +36,10 @@ test("the interpreter that ships is the pinned Pyodide, with its licenses and wi
 });
 
 test("our solution has exactly the counts and the log of the one in JavaScript", () => {
-  const check = { runs: IS_WHOLE ? 300 : 6, isBrief: true };
+  const check = { runs: IS_WHOLE ? 300 : 6, isVerdictOnly: true };
   const [python, script] = [judge(SOLUTION, check), inJavaScript("all", RAFT, check)];
-  assert.deepEqual([python.words, python.counts], ["It passes.", script.counts]);
-  assert.equal(judge(SOLUTION, { film: CRASH }).log, inJavaScript("all", RAFT, { film: CRASH }).log);
+  assert.deepEqual([python.output, python.counts], ["It passes.", script.counts]);
+  assert.equal(judge(SOLUTION, { replay: CRASH }).log, inJavaScript("all", RAFT, { replay: CRASH }).log);
 });
 
 const STYLES = {
@@ -81,7 +81,7 @@ const STYLES = {
 };
 for (const [style, text] of Object.entries(STYLES)) {
   test(`a Raft with ${style} passes`, () =>
-    assert.match(judge(text, IS_WHOLE ? { runs: 30, isBrief: true } : ONE_RUN).words, /^It passes/));
+    assert.match(judge(text, IS_WHOLE ? { runs: 30, isVerdictOnly: true } : ONE_RUN).output, /^It passes/));
 }
 
 test("each typical mistake of Figure 2 is refused, and its cause is named without a name of JavaScript", () => {
@@ -90,14 +90,14 @@ test("each typical mistake of Figure 2 is refused, and its cause is named withou
     EXERCISES.map(({ mistakes }) => mistakes.length),
   );
   for (const [cause, ...changes] of sampleOf(MISTAKES.flat().reverse(), 9)) {
-    const { words } = judge(changed(...changes), { runs: 100 });
-    assert.match(words, cause);
-    assert.doesNotMatch(words, /\b[a-z]+[A-Z]|\b(null|undefined|NaN)\b|[⟪$]/);
+    const { output } = judge(changed(...changes), { runs: 100 });
+    assert.match(output, cause);
+    assert.doesNotMatch(output, /\b[a-z]+[A-Z]|\b(null|undefined|NaN)\b|[⟪$]/);
   }
 });
 
 // biome-ignore format: one line for each
-const SLIPS = [
+const PYTHON_ERRORS = [
   [/^No server ever asks for votes[^]*Begin with on_election_timeout, in line 29/, SOLUTION, START],
   [/^Line 32: SyntaxError: expected ':'$/, ...inTimeout("if self.me")],
   [/^Line 33: IndentationError: unexpected indent$/, ...inTimeout("pass", "  pass")],
@@ -136,26 +136,29 @@ const SLIPS = [
   [/^Line 6: numpy can't work here\nBesides raft, the page has these modules: /, ...atTop("import numpy as np")],
 ];
 
-test("a slip is named with its line, in the learner's names and in CPython's words", () => {
-  const results = SLIPS.map(([expected, ...changes]) => [expected, judge(changed(...changes), { runs: 3, isBrief: true }).words]);
+test("a programming error is named with its line, in the learner's names and in CPython's words", () => {
+  const results = PYTHON_ERRORS.map(([expected, ...changes]) => [
+    expected,
+    judge(changed(...changes), { runs: 3, isVerdictOnly: true }).output,
+  ]);
   assert.deepEqual(
-    results.filter(([expected, words]) => !expected.test(words)),
+    results.filter(([expected, output]) => !expected.test(output)),
     [],
   );
 });
 
 test("an exception shows the variables of its moment", () => {
-  const { words } = judge(changed(...inTimeout("self.votes = {9}", "raise ValueError")), { runs: 0 });
-  assert.match(words, /votes set\(\) → \{9\}/);
+  const { output } = judge(changed(...inTimeout("self.votes = {9}", "raise ValueError")), { runs: 0 });
+  assert.match(output, /votes set\(\) → \{9\}/);
 });
 
-test("a local copy of an attribute, and a fraction in a comparison, are no slips", () => {
+test("a local copy of an attribute, and a fraction in a comparison, are not reported as bugs", () => {
   const text = changed(
     ...["servers >= (len(self.peers) + 1) // 2 + 1", "servers > (len(self.peers) + 3) / 2"],
     ...["        self.voted_for = self.me\n", "        voted_for = self.me\n        self.voted_for = voted_for\n"],
   );
-  for (const wrong of [text, text.replace(">= self.last_index()", "> self.last_index()")])
-    assert.doesNotMatch(judge(wrong, { runs: 0, isBrief: true }).words, /It passes|local variable|divides/);
+  for (const variant of [text, text.replace(">= self.last_index()", "> self.last_index()")])
+    assert.doesNotMatch(judge(variant, { runs: 0, isVerdictOnly: true }).output, /It passes|local variable|divides/);
 });
 
 test("nothing but on_disk survives a crash, and servers share nothing", () => {
@@ -175,7 +178,7 @@ test("nothing but on_disk survives a crash, and servers share nothing", () => {
     ],
   );
   assert.deepEqual(new Set(printedBy(text).map((line) => line.slice(3))), new Set(["[[], [], [], [], [], []]"]));
-  const second = judge(text, { film: CRASH }).moments.filter(({ server }) => server === 2);
+  const second = judge(text, { replay: CRASH }).moments.filter(({ server }) => server === 2);
   const restart = second.findLastIndex(({ name }) => name === "start");
   const before = new Map(second.slice(0, restart).flatMap(({ changes }) => changes));
   const after = new Map(second[restart].changes);
@@ -197,12 +200,12 @@ test("a run repeats exactly, with random, the time, uuid, and sets of texts and 
     ),
   );
   const first = printedBy(text);
-  judge(TYPED, { film: CRASH });
+  judge(TYPED, { replay: CRASH });
   assert.deepEqual(printedBy(text), first);
   assert.match(first.slice(0, 3).join("\n"), /^S\d 0\.\d+ 0\.\d+ [\da-f-]{36} .* \{Box\(n=0\), .*\nS\d once(\nS\d 0|$)/);
 });
 
 test("a change inside an entry is seen", () => {
   const text = TYPED.replace("    def on_heartbeat(self) -> None:\n", "$&        self.log[1].term += len(self.log) > 2\n");
-  assert.match(judge(text, { runs: 0, isBrief: true }).words, /changes entry 1 of its own log/);
+  assert.match(judge(text, { runs: 0, isVerdictOnly: true }).output, /changes entry 1 of its own log/);
 });

@@ -1,9 +1,9 @@
-// The stages of the two summits.
+// The stages of the two whole-file tasks.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sceneNamed } from "../../www/write/judge/beyond/named.js";
 import { TOPICS } from "../../www/write/judge/beyond/topics.js";
-import { SCENES } from "../../www/write/judge/judge.js";
+import { FIGURE_2_SCENES } from "../../www/write/judge/judge.js";
 import { RAFT_STAGES, STORE_STAGES } from "../../www/write/tasks/stages.js";
 import { Suite } from "../../www/write/sandbox/suite.js";
 import { Outline } from "../../www/write/editor/syntax.js";
@@ -16,50 +16,50 @@ import { changed, STORE } from "./stores.mjs";
 const namesIn = (stages) => stages.flatMap(({ tests }) => tests.flatMap(({ scenes = [] }) => scenes));
 
 test("the stages have each scene of the whole check, with logs that get full, and name no other", () => {
-  const fixed = SCENES.map((_, at) => `FIXED ${at}`);
+  const fixed = FIGURE_2_SCENES.map((_, index) => `FIXED ${index}`);
   assert.deepEqual(namesIn(RAFT_STAGES), fixed);
   assert.deepEqual(
     namesIn(STORE_STAGES).filter((name) => !sceneNamed(name)),
     fixed,
   );
-  const staged = namesIn(STORE_STAGES.filter(({ isRoomy }) => !isRoomy)).map(sceneNamed);
-  const missing = TOPICS.store.scenes.filter((scene) => !staged.includes(scene)).map(({ about }) => about);
+  const staged = namesIn(STORE_STAGES.filter(({ hasUnlimitedLog }) => !hasUnlimitedLog)).map(sceneNamed);
+  const missing = TOPICS.store.scenes.filter((scene) => !staged.includes(scene)).map(({ description }) => description);
   assert.deepEqual(missing, [], "Add these scenes to www/write/tasks/stages.js");
 });
 
 test("a store that has done the first stages passes those, fails the next one, and leaves the rest untried", async () => {
   for (const done of sampleOf([0, 1, 2, 3, 4], 3)) {
     const suite = new Suite(STORE_STAGES, checkOf("store"), sandboxWith("store", storeAfter(done)));
-    const { wrong } = await suite.run(() => {});
-    const tried = STORE_STAGES.map(({ tests }) => tests.every((test) => suite.marks.has(test)));
-    assert.deepEqual([suite.at, tried.indexOf(false)], [done, done + 1], wrong.headline);
+    const { failure } = await suite.run(() => {});
+    const tried = STORE_STAGES.map(({ tests }) => tests.every((test) => suite.statuses.has(test)));
+    assert.deepEqual([suite.currentStage, tried.indexOf(false)], [done, done + 1], failure.headline);
   }
 });
 
 test("a stage needs no later one, also with another Raft and other timeouts", () => {
   const cases = [PATIENT, []].flatMap((raft) => [1, 2, 3, 4, 5, 6].map((rolls) => [raft, "restartElectionTimer();".repeat(rolls)]));
   for (const [raft, rolls] of sampleOf(cases, cases.length)) {
-    for (const [at, stage] of STORE_STAGES.slice(0, 4).entries()) {
-      const check = { scenes: namesIn([stage]), isRoomy: stage.isRoomy, runs: 0, isBrief: true };
-      assert.match(judge("store", `${storeAfter(at + 1, raft)}\n${rolls}`, check).words, /^It passes/, stage.name);
+    for (const [index, stage] of STORE_STAGES.slice(0, 4).entries()) {
+      const check = { scenes: namesIn([stage]), hasUnlimitedLog: stage.hasUnlimitedLog, runs: 0, isVerdictOnly: true };
+      assert.match(judge("store", `${storeAfter(index + 1, raft)}\n${rolls}`, check).output, /^It passes/, stage.name);
     }
   }
 });
 
-test("the picture of an early stage has room in its logs, too, also after a click", () => {
-  const { film } = judge("store", storeAfter(3), { scenes: ["TAKE 0"], isRoomy: true, runs: 0, isWatched: true });
-  assert.equal(judge("store", storeAfter(3), { film }).wrong, undefined);
-  assert.equal(judge("store", storeAfter(3), { film: { ...film, isRoomy: false } }).wrong.sign, "LogFull");
+test("the picture of an early stage has unlimited logs, too, also after a click", () => {
+  const { replay } = judge("store", storeAfter(3), { scenes: ["TAKE 0"], hasUnlimitedLog: true, runs: 0, replaysFirstRun: true });
+  assert.equal(judge("store", storeAfter(3), { replay }).failure, undefined);
+  assert.equal(judge("store", storeAfter(3), { replay: { ...replay, hasUnlimitedLog: false } }).failure.kind, "LogFull");
 });
 
 test("the stage Install finds a table of clients that outlives a snapshot, and a candidate that doesn't step down", () => {
   const { tests } = STORE_STAGES.find(({ name }) => name === "Install");
-  for (const [name, words, ...change] of [
+  for (const [name, expected, ...change] of [
     ["A repeat is in the snapshot", /twice/, "  loadState(data);", "  loadState(sessions[9] ? { ...data, sessions } : data);"],
     ["A candidate gets a snapshot", /stays a candidate/, "if (follow(term)) install", "if (term === currentTerm) install"],
   ]) {
-    const check = { scenes: tests.find((test) => test.name === name).scenes, runs: 0, isBrief: true };
-    assert.match(judge("store", changed(STORE, ...change), check).words, words);
+    const check = { scenes: tests.find((test) => test.name === name).scenes, runs: 0, isVerdictOnly: true };
+    assert.match(judge("store", changed(STORE, ...change), check).output, expected);
   }
 });
 

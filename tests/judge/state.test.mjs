@@ -17,9 +17,9 @@ const NOT_SAVED = changed(STORE, "  snapshot = data;\n", "");
 
 test("the result and the picture stop at the first wrong state, with or without peek", () => {
   for (const text of sampleOf([renamed(NOT_SAVED), NOT_SAVED], 2)) {
-    const { words, wrong, moments } = judge("store", text, { runs: 0 });
-    assert.match(words, /^S\d restarts with the wrong values\n.*must save it.*\n.*values are \{\}, where the log gives \{ x: \d+ \}/);
-    assert.equal(wrong.at, moments.findLast(({ name, server }) => name === "start" && server === wrong.call.server).at);
+    const { output, failure, moments } = judge("store", text, { runs: 0 });
+    assert.match(output, /^S\d restarts with the wrong values\n.*must save it.*\n.*values are \{\}, where the log gives \{ x: \d+ \}/);
+    assert.equal(failure.at, moments.findLast(({ name, server }) => name === "start" && server === failure.call.server).at);
   }
 });
 
@@ -30,28 +30,28 @@ test("values that are ahead of their index are blamed once an entry is executed 
     "({ values } = saved, sessions = { ...saved.sessions })",
   );
   assert.match(
-    judge("store", shared, { runs: 0, isBrief: true }).words,
+    judge("store", shared, { runs: 0, isVerdictOnly: true }).output,
     /^S\d has the wrong values after InstallSnapshot\n.*a copy of both/,
   );
 });
 
 test("a store without peek is told that it executes a request twice, even if that is its first one", () => {
-  const { words } = judge("store", changed(DESIGNS.log, "serial > (", "serial >= ("), { runs: 0, isBrief: true });
-  assert.match(words, /^S\d executes C1's request 1 \(add x 5\) twice/);
+  const { output } = judge("store", changed(DESIGNS.log, "serial > (", "serial >= ("), { runs: 0, isVerdictOnly: true });
+  assert.match(output, /^S\d executes C1's request 1 \(add x 5\) twice/);
 });
 
 test("a peek that shows no values refuses no store", () => {
-  const { words } = judge("store", `${renamed(STORE)}\nconst peek = (index) => entryAt(index).term;`, { runs: 0, isBrief: true });
-  assert.match(words, /^It passes\.\npeek doesn't return/);
+  const { output } = judge("store", `${renamed(STORE)}\nconst peek = (index) => entryAt(index).term;`, { runs: 0, isVerdictOnly: true });
+  assert.match(output, /^It passes\.\npeek doesn't return/);
 });
 
 test("a store that applies one entry in each call gets a remark", () => {
   const slow = changed(BASE, "while (lastApplied < commitIndex)", "if (lastApplied < commitIndex)");
-  assert.match(judge("store", slow, { scenes: ["APPLY 1"], runs: 0, isBrief: true }).words, /^It passes\.\n.*apply them in a loop/);
+  assert.match(judge("store", slow, { scenes: ["APPLY 1"], runs: 0, isVerdictOnly: true }).output, /^It passes\.\n.*apply them in a loop/);
 });
 
-test("a text keeps its point if only the earlier check passes it", async () => {
-  const verdict = (name, text) => verdictOn({ load() {}, do: ({ check }) => judge(name, text, { ...check, runs: 0 }) }, name, text);
+test("a text keeps its point if only the legacy check passes it", async () => {
+  const verdict = (name, text) => verdictOn({ load() {}, runJob: ({ check }) => judge(name, text, { ...check, runs: 0 }) }, name, text);
   const cases = [
     ["17", `${solution("17")}\nconst peek = 0;`, 2],
     ["store", changed(STORE, "  return values[key];", "  return 1;"), 2],
@@ -65,16 +65,16 @@ test("a text keeps its point if only the earlier check passes it", async () => {
 
 test("the result has the call that commits an entry which is never applied", () => {
   const lazy = changed(STORE, "lastNew));\n    apply();", "lastNew));\n    if (entries.length) apply();");
-  const { words } = judge("store", lazy, { scenes: ["APPLY 0"], runs: 0, isBrief: true });
-  assert.match(words, /never applies entry (\d)\n[^]*in AppendEntries[^]*entries: \[\][^]*\ncommitIndex \d → \1\n/);
+  const { output } = judge("store", lazy, { scenes: ["APPLY 0"], runs: 0, isVerdictOnly: true });
+  assert.match(output, /never applies entry (\d)\n[^]*in AppendEntries[^]*entries: \[\][^]*\ncommitIndex \d → \1\n/);
 });
 
 test("the result has the log that a late snapshot leaves", () => {
-  const { words } = judge("store", changed(STORE, "index <= commitIndex", "index <= lastIncludedIndex"), {
+  const { output } = judge("store", changed(STORE, "index <= commitIndex", "index <= lastIncludedIndex"), {
     scenes: ["INSTALL 4"],
     runs: 0,
   });
-  assert.match(words, /\nlog \(terms\) \[\(snapshot up to \d+\).*\] → \[\(snapshot up to 12\), 1\]/);
+  assert.match(output, /\nlog \(terms\) \[\(snapshot up to \d+\).*\] → \[\(snapshot up to 12\), 1\]/);
 });
 
 test("the result of a restart has the values and the snapshot, also if they haven't changed", () => {
@@ -85,6 +85,6 @@ test("the result of a restart has the values and the snapshot, also if they have
     "lastApplied = lastIncludedIndex;",
     "lastApplied = 0;",
   );
-  const { words } = judge("store", shared, { scenes: ["TAKE 2"], runs: 0 });
-  assert.match(words, /starts:[^]*\nsnapshot \{ values: [^→\n]*\n[^]*\nvalues \{ x: \d+ \}(\n|$)/);
+  const { output } = judge("store", shared, { scenes: ["TAKE 2"], runs: 0 });
+  assert.match(output, /starts:[^]*\nsnapshot \{ values: [^→\n]*\n[^]*\nvalues \{ x: \d+ \}(\n|$)/);
 });

@@ -33,7 +33,7 @@ const PRE_VOTE = [
   function campaign() {`,
 ];
 
-const WRONG = [
+const MISTAKES = [
   ["finds a repeat by its result", /twice\nThe first attempt had the result undefined/, "if (session && ", "if (session?.result && "],
   ["takes a set for idempotent", /twice\nA repeated "set"/, "if (session && ", 'if (command.type === "add" && session && '],
   [
@@ -78,8 +78,8 @@ const WRONG = [
   ["has a lease, and refuses only pre-votes", /rely on a lease[^]*right away/, ...lease("args.sentAt", 150), ...PRE_VOTE],
 ];
 
-for (const [mistake, words, ...changes] of sampleOf(WRONG, 12)) {
+for (const [mistake, expected, ...changes] of sampleOf(MISTAKES, 12)) {
   test(`a store that ${mistake} is refused`, () => {
-    assert.match(judge("store", changed(STORE, ...changes), { runs: 0, isBrief: true }).words, words);
+    assert.match(judge("store", changed(STORE, ...changes), { runs: 0, isVerdictOnly: true }).output, expected);
   });
 }

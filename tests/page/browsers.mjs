@@ -85,13 +85,13 @@ const JOURNEYS = {
     host.isDown = true;
     await opens("log-figure-8");
     await browser.goTo(`${host.url}?write=12`);
-    await browser.until(find, ".servers.there");
+    await browser.until(find, ".servers.loaded");
   },
 
   async "a learner's code runs in the sandbox, without an origin and without a network"(browser, site) {
     await browser.goTo(`${site.url}?write=11`);
     await resultHas(browser, "which Raft forbids");
-    await browser.until(find, ".servers.there");
+    await browser.until(find, ".servers.loaded");
     const line = RAFT.split("\n").findIndex((line) => line.startsWith("function isUpToDate(")) + 2;
     for (const [code, words] of [
       ["return 1 +* 2;", `Line ${line}: `],

@@ -193,7 +193,7 @@ test("the glossary is sorted by pinyin, and names the other usual word", () => {
 test("Write Raft words its task, its comments and its verdict in Chinese, and quotes the paper in both languages", async () => {
   const { page, errors } = await newPage(browser, { ...FIRST, realFrames: true });
   await page.goto(`${site.url}zh/?write=1`);
-  await page.locator(".servers.there").waitFor();
+  await page.locator(".servers.loaded").waitFor();
   assert.match(await page.locator(".pane").innerText(), /在任期\s1 投票给 S\d/);
   assert.match(await page.locator(".servers .app").innerText(), /任期/);
   assert.match(await page.locator(".file").innerText(), /\/\/ 如果本服务器把票投给这个候选人/);

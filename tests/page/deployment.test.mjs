@@ -23,7 +23,7 @@ async function visit(body = "") {
 }
 
 const lessonWorks = (page) => holds(page, ({ scenario }) => scenario?.name === "election-first");
-const codeIsJudged = (page) => page.locator(".servers.there").waitFor();
+const codeIsJudged = (page) => page.locator(".servers.loaded").waitFor();
 
 const VISITS = [
   ["a lesson's page", "learn/election-first/", lessonWorks],

@@ -8,14 +8,14 @@ import { keepResults, replace, result } from "./writing.mjs";
 
 /** In the page: the time from the next edit to the next headline. */
 function takeTime() {
-  const words = document.querySelector("raft-playground").shadowRoot.querySelector(".result");
+  const resultPane = document.querySelector("raft-playground").shadowRoot.querySelector(".result");
   window.results.length = 0;
   window.took = new Promise((resolve) => {
     let began;
     addEventListener("beforeinput", () => (began = performance.now()), { capture: true, once: true });
     new MutationObserver(() => {
-      if (words.matches(":not(.old):has(h3)")) resolve(performance.now() - began);
-    }).observe(words, { childList: true, attributes: true });
+      if (resultPane.matches(":not(.stale):has(h3)")) resolve(performance.now() - began);
+    }).observe(resultPane, { childList: true, attributes: true });
   });
 }
 
@@ -25,7 +25,7 @@ const page = await browser.newPage({ serviceWorkers: "block" });
 await page.addInitScript(keepResults);
 await page.goto(`${site.url}?write=all-python`);
 console.log(`the first result: ${Math.round((await result(page)).at)} ms after the visit`);
-await page.locator(".servers.there").waitFor();
+await page.locator(".servers.loaded").waitFor();
 
 /** In seconds, with the pause of 0.9 s. */
 async function timeOf(code, isCorrect = false) {

@@ -9,35 +9,35 @@ import { RAFT, editor, learner, plain, result, write } from "./writing.mjs";
 /** In the page: when the next Ctrl+Enter is pressed, when the words follow, and when the picture does. */
 function takeTimes() {
   const root = document.querySelector("raft-playground").shadowRoot;
-  const [words, picture] = [".result", ".servers"].map((selector) => root.querySelector(selector));
+  const [resultPane, picture] = [".result", ".servers"].map((selector) => root.querySelector(selector));
   const next = (listen) => new Promise((resolve) => listen(() => requestAnimationFrame(() => resolve(performance.now()))));
   window.times = Promise.all([
     new Promise((resolve) => root.addEventListener("keydown", ({ key, timeStamp }) => key === "Enter" && resolve(timeStamp), true)),
-    next((done) => new MutationObserver(done).observe(words, { childList: true })),
+    next((done) => new MutationObserver(done).observe(resultPane, { childList: true })),
     next((done) => addEventListener("result", () => picture.addEventListener("change", done))),
   ]).then(([key, ...later]) => later.map((at) => Math.round(at - key)));
 }
 
 const [site, browser] = [await serveDist(), await launch({ isBrief: false })];
-const [words, pictures, named] = [[], [], []];
+const [resultTimes, pictures, named] = [[], [], []];
 await loadTask("store");
 for (const name of NAMES.filter(Number)) {
   const { solution, mistakes } = exerciseOf(name);
   const { page, close } = await learner(browser, `${site.url}?write=${name}`, { hasAllRuns: true });
   await result(page);
-  await page.locator(".servers.there").waitFor();
+  await page.locator(".servers.loaded").waitFor();
   for (const { change, reply } of mistakes) {
     await page.evaluate(takeTimes);
-    named.push((await write(page, solution.replace(...change))).words.includes(plain(reply)));
+    named.push((await write(page, solution.replace(...change))).output.includes(plain(reply)));
     const times = await page.evaluate(() => window.times);
-    words.push(times[0]);
+    resultTimes.push(times[0]);
     pictures.push(times[1]);
   }
   await close();
 }
 console.log(`${named.filter(Boolean).length} of ${named.length} mistakes get their reply`);
 for (const [name, times, goal] of [
-  ["words", words, 300],
+  ["words", resultTimes, 300],
   ["picture", pictures, 1_000],
 ]) {
   times.sort((one, other) => one - other);

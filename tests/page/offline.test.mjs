@@ -290,7 +290,7 @@ if (IS_WHOLE)
     const { page, host } = await visitor();
     await open(page, `${host.url}?write=all-python`);
     await result(page);
-    await page.locator(".servers.there").waitFor();
+    await page.locator(".servers.loaded").waitFor();
     await settle(page);
     host.isDown = true;
     await page.reload();

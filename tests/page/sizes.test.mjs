@@ -53,7 +53,7 @@ for (const [what, path, limit, done] of [
       await page.locator("#text").waitFor();
     },
   ],
-  ["the first exercise of Write Raft with its servers", "?write=1", 1_050, (page) => page.locator(".servers.there").waitFor()],
+  ["the first exercise of Write Raft with its servers", "?write=1", 1_050, (page) => page.locator(".servers.loaded").waitFor()],
 ]) {
   test(`${what} takes at most ${limit} KB`, async () => {
     const [kilobytes, files] = await download(path, done);

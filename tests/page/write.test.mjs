@@ -16,12 +16,12 @@ const solution = (number) => EXERCISES[number - 1].solution;
 
 test("it is one click from the start page, loads nothing before, and opens at what goes wrong", async () => {
   const { page, context, errors } = await open("", { firstVisit: true });
-  const asked = [];
-  context.on("request", (request) => asked.push(request.url()));
+  const requested = [];
+  context.on("request", (request) => requested.push(request.url()));
   await page.reload();
   await holds(page, () => true);
   assert.deepEqual(
-    asked.filter((address) => address.includes("/write/")),
+    requested.filter((address) => address.includes("/write/")),
     [],
   );
   await page.getByRole("link", { name: "Write Raft" }).click();
@@ -76,8 +76,8 @@ test("the page shows the reply to a typical mistake, and that the solution passe
     solution,
     mistakes: [{ change, reply }],
   } = EXERCISES.at(-1);
-  const { words } = await write(page, solution.replace(...change));
-  assert.ok(words.includes(plain(reply)), words);
+  const { output } = await write(page, solution.replace(...change));
+  assert.ok(output.includes(plain(reply)), output);
   assert.equal((await write(page, solution)).result, "passed");
   assert.deepEqual(errors, []);
 });
@@ -100,7 +100,7 @@ test("an error in JavaScript names the learner's line, and so does an endless lo
   const first = RAFT.split("\n").findIndex((line) => line.startsWith("function vote(")) + 2;
   assert.match((await write(page, "\nreturn votedfor;")).message, new RegExp(`^Line ${first + 1}: .*votedfor`));
   assert.match((await write(page, "return 1 +* 2;")).message, new RegExp(`^Line ${first}: SyntaxError`));
-  assert.match((await write(page, "if (term) {\nreturn true;")).words, /A \} is missing/);
+  assert.match((await write(page, "if (term) {\nreturn true;")).output, /A \} is missing/);
   await editor(page).fill("while (true) {}");
   await runEndless(page);
   assert.match(await page.locator(".result").innerText(), new RegExp(`never comes to its end[^]*loop in line ${first}`));
@@ -178,7 +178,7 @@ test("on a phone, the lines of the solution can be chosen", async () => {
   for (const line of solution(11).split("\n")) await page.locator(".choices").getByText(line.trim(), { exact: true }).tap();
   await pauseTyping(page);
   await result(page, ({ result }) => result === "passed");
-  assert.ok(await page.locator(".halves").evaluate(({ scrollWidth }) => scrollWidth <= innerWidth));
+  assert.ok(await page.locator(".columns").evaluate(({ scrollWidth }) => scrollWidth <= innerWidth));
   assert.deepEqual(await axeFindings(page), []);
   assert.deepEqual(errors, []);
 });
@@ -245,7 +245,7 @@ test("it works under our policy as a header and from a disk, and says why if a p
   for (const address of [await under(policy), pathToFileURL(`${DIST}raft-playground.html`)]) {
     const { page, errors, close } = await learner(browser, `${address}?write=3`);
     assert.equal((await result(page)).message, "No server ever asks for votes");
-    await page.locator(".servers.there").waitFor();
+    await page.locator(".servers.loaded").waitFor();
     assert.deepEqual(errors, []);
     await close();
   }

@@ -6,7 +6,7 @@ import { fileOf, loadTask, taskOf } from "../../www/write/tasks/tasks.js";
 import { FILES } from "./serve.mjs";
 import { test } from "./test.mjs";
 import { axeFindings, start } from "./visit.mjs";
-import { editor, learner, ours, pauseTyping, RAFT, result, textIn, write } from "./writing.mjs";
+import { editor, learner, withoutSyntaxErrors, pauseTyping, RAFT, result, textIn, write } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -39,20 +39,20 @@ test("the page shows the contradiction, and after the solution, snapshots and cl
 test("the chart marks the request that the result names, with its entries, also if it contradicts no other", async () => {
   const { page } = await open("?write=17");
   await result(page);
-  const { words } = await write(page, solution("17").replace("serial <=", "serial ==="));
-  assert.match(words, /executes C1's request 1 \(add x 5\) twice/);
+  const { output } = await write(page, solution("17").replace("serial <=", "serial ==="));
+  assert.match(output, /executes C1's request 1 \(add x 5\) twice/);
   await page.locator(".operations").getByText("C1's request 1 (add x 5) entries 1, 3").waitFor();
   assert.deepEqual(await page.locator(".operations mark").allTextContents(), ["C1's request 1 (add x 5)"]);
 });
 
 test("on a phone, the groups show their progress, and each exercise leads to its lesson", async () => {
   const { page, context, errors } = await open("?write=1", { viewport: { width: 390, height: 844 }, hasTouch: true });
-  const asked = [];
-  context.on("request", (request) => asked.push(request.url()));
+  const requested = [];
+  context.on("request", (request) => requested.push(request.url()));
   await page.reload();
   await result(page);
   assert.deepEqual(
-    asked.filter((address) => /later|beyond/.test(address)),
+    requested.filter((address) => /lazy-tasks|beyond/.test(address)),
     [],
   );
   const groups = page.getByRole("navigation", { name: "Exercises" }).getByRole("link", { name: / of / });
@@ -62,10 +62,10 @@ test("on a phone, the groups show their progress, and each exercise leads to its
   await pauseTyping(page);
   await result(page, ({ result }) => result === "passed");
   assert.deepEqual(await page.locator(".groups a").allTextContents(), ["Elections 0 of 5", "The log 0 of 8", "Beyond Figure 2 1 of 9"]);
-  assert.ok(await page.locator(".halves").evaluate(({ scrollWidth }) => scrollWidth <= innerWidth));
+  assert.ok(await page.locator(".columns").evaluate(({ scrollWidth }) => scrollWidth <= innerWidth));
   assert.deepEqual(await axeFindings(page), []);
   assert.match(await page.getByRole("link", { name: "See the lesson" }).getAttribute("href"), /\?scenario=log-skip-term$/);
-  assert.deepEqual(ours(errors), []);
+  assert.deepEqual(withoutSyntaxErrors(errors), []);
 });
 
 test("the store begins with the learner's own Raft or with ours, and ends with the next step", async () => {
@@ -80,9 +80,9 @@ test("the store begins with the learner's own Raft or with ours, and ends with t
   await page.getByRole("button", { name: "Start with our Raft" }).click();
   await editor(page).waitFor();
   assert.equal(await textIn(page), taskOf("store").start);
-  const { message, words } = await write(page, STORE);
+  const { message, output } = await write(page, STORE);
   assert.equal(message, "My store survived 200 runs");
-  assert.match(words, /Go, Python or Java[^]*cargo install --path lab/);
+  assert.match(output, /Go, Python or Java[^]*cargo install --path lab/);
   assert.deepEqual(errors, []);
 });
 
@@ -118,12 +118,12 @@ test("homework can set the new tasks, and check.html runs their codes", async ()
   await write(page, solution("16"));
   await page.locator("#next").click();
   const code = await page.locator("#code").inputValue();
-  const wrong = await page.evaluate(
+  const wrongCode = await page.evaluate(
     async (files) => (await (await import(files)).load()).written_code("16", "4712", "loadState(data);"),
     FILES,
   );
   await page.goto(`${site.url}check.html`);
-  await page.locator("#codes").fill(`4711,${code}\n4712,${wrong}`);
+  await page.locator("#codes").fill(`4711,${code}\n4712,${wrongCode}`);
   await page.getByRole("button", { name: "Check", exact: true }).click();
   await page.locator("#results").waitFor();
   assert.deepEqual(await page.locator("#points td:nth-child(2)").allTextContents(), ["1", "0"]);

@@ -4,7 +4,7 @@ import { after } from "node:test";
 import { EXERCISES } from "../../www/write/tasks/exercises.js";
 import { test } from "./test.mjs";
 import { axeFindings, holds, start, state } from "./visit.mjs";
-import { editor, learner, ours, RAFT, replace, result, textIn, write } from "./writing.mjs";
+import { editor, learner, withoutSyntaxErrors, RAFT, replace, result, textIn, write } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -39,7 +39,7 @@ test("it indents, closes brackets, comments, completes the fields of args, searc
   await page.locator(".result .line").click();
   await keyboard.type("//");
   assert.equal(await textIn(page), "\n\n//return 1 +* 2;");
-  assert.deepEqual(ours(errors), []);
+  assert.deepEqual(withoutSyntaxErrors(errors), []);
 });
 
 test("an exercise opens with one sentence and no empty log, and its details and its hint unfold whole", async () => {
@@ -54,10 +54,10 @@ test("an exercise opens with one sentence and no empty log, and its details and 
   for (const fold of ["Details", "Hint", "Show our solution"]) await page.getByText(fold, { exact: true }).click();
   for (const part of [".result", ".task"])
     assert.ok(await page.locator(part).evaluate(({ scrollHeight, clientHeight }) => scrollHeight <= clientHeight), part);
-  const { words } = await write(page, "votedFor = candidateId;\nreturn true;");
-  assert.match(words, /You set votedFor in line 43\.[^]*args/, "the details stay open");
+  const { output } = await write(page, "votedFor = candidateId;\nreturn true;");
+  assert.match(output, /You set votedFor in line 43\.[^]*args/, "the details stay open");
   assert.deepEqual(await page.locator(".result .line").allTextContents(), ["line 43"]);
-  assert.match((await write(page, "seeTerm = null;\nvotedFor = candidateId;\nreturn true;")).words, /which begins in line 43/);
+  assert.match((await write(page, "seeTerm = null;\nvotedFor = candidateId;\nreturn true;")).output, /which begins in line 43/);
 });
 
 test("the given code unfolds without the solutions of later exercises, the dividers move, and all of Raft has all the height below its tests", async () => {
@@ -174,7 +174,7 @@ test("a part that passed an earlier check says so, and doesn't keep a later exer
   await page.getByText("This code has passed before, but today's check is stricter").waitFor();
   await page.goto(`${site.url}?write=7`);
   await result(page);
-  const { result: verdict, words } = await write(page, EXERCISES[6].solution);
+  const { result: verdict, output } = await write(page, EXERCISES[6].solution);
   assert.equal(verdict, "passed");
-  assert.match(words, /not together with your parts of earlier exercises: S\d restarts its election timer/);
+  assert.match(output, /not together with your parts of earlier exercises: S\d restarts its election timer/);
 });

@@ -52,9 +52,9 @@ test("it has no origin, no page and no storage, and what it posts doesn't reach 
   const { page } = await learner(browser, `${site.url}?write=1`);
   await result(page);
   await page.evaluate(() => {
-    window.heard = [];
-    addEventListener("message", ({ data }) => window.heard.push(data));
-    new BroadcastChannel("a").onmessage = ({ data }) => window.heard.push(data);
+    window.received = [];
+    addEventListener("message", ({ data }) => window.received.push(data));
+    new BroadcastChannel("a").onmessage = ({ data }) => window.received.push(data);
   });
   const { message } = await write(
     page,
@@ -64,17 +64,17 @@ test("it has no origin, no page and no storage, and what it posts doesn't reach 
     throw new Error([origin, typeof document, typeof parent, typeof localStorage, database]);`,
   );
   assert.match(message, /: null,undefined,undefined,undefined,refused$/);
-  assert.deepEqual(await page.evaluate(() => window.heard), []);
+  assert.deepEqual(await page.evaluate(() => window.received), []);
   assert.equal(await page.locator("iframe").getAttribute("sandbox"), "allow-scripts");
 });
 
 test("what it answers is only text, whatever its form", async () => {
   const { page, errors } = await learner(browser, `${site.url}?write=1`);
   const markup = "<img src=x onerror=alert(1)>";
-  assert.ok((await write(page, `throw new Error("${markup}");`)).words.includes(markup));
+  assert.ok((await write(page, `throw new Error("${markup}");`)).output.includes(markup));
   const forged = {
-    wrong: { sign: [], headline: markup, call: { name: {}, before: 1 }, stack: 5, at: "x" },
-    film: { seed: 1, acts: [], end: 1 },
+    failure: { kind: [], headline: markup, call: { name: {}, before: 1 }, stack: 5, at: "x" },
+    replay: { seed: 1, actions: [], end: 1 },
     log: markup,
     isDone: true,
   };

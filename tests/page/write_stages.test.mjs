@@ -1,4 +1,4 @@
-// The list of tests of the two summits, in the page. tests/judge/stages.test.mjs has their verdicts.
+// The list of tests of the two whole-file tasks, in the page. tests/judge/stages.test.mjs has their verdicts.
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { storeAfter } from "../judge/staged_store.mjs";
@@ -20,7 +20,7 @@ test("the store goes on to the next stage, and by keyboard a test runs alone wit
   assert.equal(await page.locator(".result .before").textContent(), "In the test “Add, set and get”:");
   assert.equal(await page.locator(".stages [aria-current=step]").getAttribute("aria-label"), "Answer, failed");
   assert.match(await page.locator(".checklist [role=status]").textContent(), /^Stage 2 of 7: Answer\. onCommand gets/);
-  assert.ok(await page.locator(".halves").evaluate(({ scrollWidth }) => scrollWidth <= innerWidth));
+  assert.ok(await page.locator(".columns").evaluate(({ scrollWidth }) => scrollWidth <= innerWidth));
   assert.deepEqual(await axeFindings(page, {}, ".checklist, .editor"), []);
   await button(page, "Apply, passed").press("Enter");
   await button(page, "Any faults").focus();

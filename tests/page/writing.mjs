@@ -1,4 +1,4 @@
-// A learner in Write Raft.
+// Helpers that use Write Raft in a page as a learner would.
 import { EXERCISES } from "../../www/write/tasks/exercises.js";
 import { joined, pieces } from "../../www/write/tasks/raft-file.js";
 import { IS_WHOLE } from "../sweep.mjs";
@@ -13,7 +13,7 @@ export function keepResults() {
   addEventListener("result", ({ detail }) => window.results.push({ ...detail, at: performance.now() }));
 }
 
-/** In every page: a check makes only its first twelve runs, which have each attack. New seeds stay as they are. */
+/** In every page: limits a check to its first twelve runs, which include each attack. Try new seeds stays unlimited. */
 function sampleRuns() {
   const { postMessage } = MessagePort.prototype;
   MessagePort.prototype.postMessage = function (job, ...rest) {
@@ -25,7 +25,7 @@ function sampleRuns() {
   };
 }
 
-/** Opens an address with the browser's frames, because the sandbox works in real time, and must not be found silent meanwhile. */
+/** Opens a URL with the browser's own frames. The sandbox works in real time, so a simulated clock would trigger its watchdog. */
 export async function learner(browser, address, { hasAllRuns = IS_WHOLE, ...options } = {}) {
   const visit = await newPage(browser, { realFrames: true, ...options });
   await visit.context.addInitScript(keepResults);
@@ -34,10 +34,10 @@ export async function learner(browser, address, { hasAllRuns = IS_WHOLE, ...opti
   return visit;
 }
 
-/** Waits for the next result that `fits`. `place` is a page or a frame. */
-export async function result(place, fits = () => true) {
+/** Waits for the next result that `fits`. */
+export async function result(pageOrFrame, fits = () => true) {
   for (;;) {
-    const next = await place.evaluate(async () => {
+    const next = await pageOrFrame.evaluate(async () => {
       while (!window.results.length) await new Promise((resolve) => setTimeout(resolve, 10));
       return window.results.shift();
     });
@@ -46,14 +46,14 @@ export async function result(place, fits = () => true) {
 }
 
 /** Lets the pause after typing end, which runs the code. */
-export const pauseTyping = (place) => elapse(place, 900);
+export const pauseTyping = (pageOrFrame) => elapse(pageOrFrame, 900);
 
-export const editor = (place) => place.getByRole("textbox", { name: /^Your (Raft|part of the code)$/ });
+export const editor = (pageOrFrame) => pageOrFrame.getByRole("textbox", { name: /^Your (Raft|part of the code)$/ });
 
 /** The text in the editor, which draws only the lines in sight. */
-export const textIn = (place) =>
-  editor(place).evaluate((content) => {
-    const send = (type, more) => content.dispatchEvent(new type(more.name, { bubbles: true, cancelable: true, ...more }));
+export const textIn = (pageOrFrame) =>
+  editor(pageOrFrame).evaluate((content) => {
+    const send = (type, init) => content.dispatchEvent(new type(init.name, { bubbles: true, cancelable: true, ...init }));
     const clipboardData = new DataTransfer();
     content.focus();
     send(KeyboardEvent, { name: "keydown", key: "a", ctrlKey: true });
@@ -62,25 +62,25 @@ export const textIn = (place) =>
   });
 
 /** Types this instead of the learner's part. Playwright's `fill` would replace only the lines in sight. */
-export async function replace(place, code) {
-  await editor(place).press("Control+a");
-  await editor(place).page().keyboard.insertText(code);
+export async function replace(pageOrFrame, code) {
+  await editor(pageOrFrame).press("Control+a");
+  await editor(pageOrFrame).page().keyboard.insertText(code);
 }
 
-/** Types this instead of the learner's part, and runs it. The result has the words below the code, too. */
-export async function write(place, code) {
-  await (code ? replace(place, code) : editor(place).fill(code));
-  await place.evaluate(() => (window.results.length = 0));
-  await editor(place).press("Control+Enter");
-  return { ...(await result(place, (one) => one.code === code)), words: await place.locator(".result").innerText() };
+/** Types this instead of the learner's part, and runs it. The result also has the text of the tab Result, as `output`. */
+export async function write(pageOrFrame, code) {
+  await (code ? replace(pageOrFrame, code) : editor(pageOrFrame).fill(code));
+  await pageOrFrame.evaluate(() => (window.results.length = 0));
+  await editor(pageOrFrame).press("Control+Enter");
+  return { ...(await result(pageOrFrame, (one) => one.code === code)), output: await pageOrFrame.locator(".result").innerText() };
 }
 
-/** The browser also reports the syntax errors of the learner's code, which runs whenever the typing pauses. */
-export const ours = (errors) => errors.filter((error) => !error.startsWith("SyntaxError"));
+/** Drops the syntax errors of the learner's code, which the browser reports because the code runs whenever the typing pauses. */
+export const withoutSyntaxErrors = (errors) => errors.filter((error) => !error.startsWith("SyntaxError"));
 
 export { plain } from "../../www/write/view/dom.js";
 
-/** In the page: keeps whether the sandbox has got a check, and which of the learner's functions it says that it calls. */
+/** In the page: records whether the sandbox has got a check, and which of the learner's functions it reports calling. */
 export function keepCalls() {
   const { postMessage } = MessagePort.prototype;
   MessagePort.prototype.postMessage = function (job) {

@@ -503,7 +503,7 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
         this.#observe([...SETTINGS, "lang"]);
         const settings = new URLSearchParams(this.#query(SETTINGS));
         const writing = await view.mount(place, {
-          asked,
+          requestedTask: asked,
           ownsAddress: this.#ownsAddress,
           student: settings.get("for"),
           theme: place.dataset.theme,
@@ -512,9 +512,9 @@ export function controllerClass({ load, style, panels: panelStyle, tools: toolSt
           language: this.#language,
           programOf: (servers) => servers[controllerOf].wake(),
           codeFor: async (...what) => (await this.#loader()).written_code(...what),
-          missed: () => this.#renew(run, true).catch(() => {}),
+          onLoadError: () => this.#renew(run, true).catch(() => {}),
           transfer: async (file) => (await this.#loader()).transfer_progress(file),
-          tell: (type, detail) => run === this.#run && this.#tell(type, detail),
+          emit: (type, detail) => run === this.#run && this.#tell(type, detail),
         });
         if (run !== this.#run) {
           writing.stop();

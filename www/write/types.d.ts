@@ -1,66 +1,68 @@
-// What the view and the judge in the sandbox tell each other, and what a task is made of.
+// The types that the view and the judge exchange, and the types of a task. view/view.js explains the words of Write Raft.
 import type { Extension } from "@codemirror/state";
 import type { Checklist } from "./view/checklist.js";
-import type { Part } from "./view/dom.js";
+import type { Child } from "./view/dom.js";
 import type { Sandbox } from "./sandbox/sandbox.js";
 import type { Outline } from "./editor/syntax.js";
 
-/** A run that can be repeated: its seed, its actions as in `2300000 crash S1`, and its end. Times are in microseconds. */
-export interface Film {
+/** All that is needed to repeat a run: its seed, its actions as in `2300000 crash S1`, and its end. Times are in microseconds. */
+export interface Replay {
   seed: number;
-  acts: string[];
+  actions: string[];
   end: number;
   /** See `Check`. */
-  isRoomy?: boolean;
+  hasUnlimitedLog?: boolean;
 }
 
-/** How a task is checked. */
+/** Which runs a task's code must pass, and what the judge reports about them. */
 export interface Check {
-  /** The names of the random faults. */
+  /** The kinds of random faults, separated by spaces. */
   faults: string;
-  /** The seeds of the random runs go from `firstSeed`, or 1, to this. */
+  /** The last seed of the random runs. The first one is `firstSeed`, or 1. */
   runs: number;
   firstSeed?: number;
-  /** Only these fixed runs, by their names in stages.js. */
+  /** Limits the check to these scenes. The default is all scenes of the task. */
   scenes?: string[];
   seconds: number;
-  /** Whether a late reply's term must be looked at, too. Many correct programs drop such a reply first. */
+  /** Whether a server must adopt the higher term of a late reply. Many correct programs drop such a reply first. */
   isStrict: boolean;
-  /** Only the verdict is wanted, without a picture. */
-  isBrief?: boolean;
-  /** A check that passes ends with the picture of its first run. */
-  isWatched?: boolean;
-  /** A log is never full, as in the store's stages before snapshots. */
-  isRoomy?: boolean;
+  /** Whether to skip the replay for the picture. */
+  isVerdictOnly?: boolean;
+  /** Whether a check that passes ends with a replay of its first run. */
+  replaysFirstRun?: boolean;
+  /** Whether `onLogFull` is never called, as in the store's stages before snapshots. */
+  hasUnlimitedLog?: boolean;
   /**
-   * The task's first check, which students have completion codes from. For Figure 2, it has no adversary and no judge/rules.js.
-   * Beyond it, it has no `peek`, and no scene that `isNew`.
+   * Whether to use the first released check of the task, so that the completion codes made with it stay valid. For Figure 2, that check has
+   * no adversary and no judge/rules.js. Beyond Figure 2, it ignores `peek` and the scenes marked `isNotInLegacyCheck`.
    */
-  isEarlier?: boolean;
+  usesLegacyCheck?: boolean;
 }
 
-export type Job = ({ check: Check } | { film: Film; isStrict: boolean }) & {
-  isLoud?: boolean;
-  /** The file, for a worker with an interpreter. */
+/** A request to the worker: run a check, or replay one run. */
+export type Job = ({ check: Check } | { replay: Replay; isStrict: boolean }) & {
+  /** Whether the worker announces each call of a learner's function, to find the one that never returns. */
+  reportsCalls?: boolean;
+  /** The learner's file, if an interpreter runs it. JavaScript is part of the worker's script instead. */
   text?: string;
 };
 
 /** A server's variables of Figure 2. `log` has the terms of the entries from 1 on. */
-export interface Seen {
+export interface ServerState {
   me: number;
   state: string;
   currentTerm: number;
   votedFor: number | null;
   commitIndex: number;
   log: number[];
-  /** With snapshots. `log` still has the terms of all entries. */
+  /** Only with snapshots. `log` still has the terms of all entries, also of those that the snapshot replaces. */
   lastIncludedIndex?: number;
   lastApplied?: number;
   nextIndex?: Record<string, number>;
   matchIndex?: Record<string, number>;
 }
 
-/** The fields of Figure 2 in both requests. Each has only its own. */
+/** The arguments of RequestVote and of AppendEntries. A request has only the fields of its own RPC. */
 export interface Args {
   term: number;
   candidateId: number;
@@ -70,7 +72,7 @@ export interface Args {
   prevLogIndex: number;
   prevLogTerm: number;
   leaderCommit: number;
-  /** Their terms. */
+  /** The terms of the entries. */
   entries: number[];
 }
 
@@ -91,67 +93,67 @@ export interface Call {
   args?: Args;
   reply?: Reply;
   result?: Reply;
-  before?: Seen;
-  /** Missing if the call didn't return. */
-  after?: Seen;
+  before?: ServerState;
+  /** Missing if the call threw. */
+  after?: ServerState;
 }
 
-/** A call as the view gets it. */
+/** A call with the details that the view shows, and that a `Mistake` can examine. */
 export interface DescribedCall extends Call {
-  /** What it got and returned, with the learner's own fields. */
+  /** Its arguments and its result, including the fields that the learner has added. */
   facts: Fact[];
   printed: string[];
-  /** Only from a film: each variable with its value before the call, and after it. */
+  /** Only in a replay: the name of each variable, its value before the call, and its value after it. */
   variables: [string, string, string][];
-  /** The replies that its server has got since its last election began, other than pre-votes, and where its log ended then. */
-  heard: (Required<Pick<Call, "name" | "peer" | "args" | "reply">> & { lastIndex: number })[];
-  /** The log of a server with snapshots after the call, also if a broken rule has left that without `after`. */
-  ownLog?: { lastIncludedIndex: number; terms: number[] };
-  /** In a store. */
+  /** The replies, except pre-votes, that the server has received since its last election timeout, each with its last index then. */
+  replies: (Required<Pick<Call, "name" | "peer" | "args" | "reply">> & { lastIndex: number })[];
+  /** With snapshots: the log as the server stores it after the call. It is set even if the call broke a rule and has no `after`. */
+  storedLog?: { lastIncludedIndex: number; terms: number[] };
+  /** Only in a key–value store: the names of the durable variables. */
   onDisk?: string[];
 }
 
-/** What went wrong in a run, or kept it from beginning. */
-export interface Wrong {
-  /** A stable name, such as `KeptTerm`. */
-  sign: string;
+/** What went wrong in a run, or what kept the run from starting. */
+export interface Failure {
+  /** Identifies the kind of failure in every language, such as `KeptTerm`. */
+  kind: string;
   headline: string;
   detail?: string;
-  /** Of the paper. */
+  /** The section of the paper with the broken rule. */
   section?: string;
-  /** What is special about the run. */
-  about?: string;
+  /** A sentence that says what is special about the run. */
+  description?: string;
   at?: number;
-  /** If only a later moment shows that a state is wrong. */
+  /** The later time at which a wrong state caused harm, if it wasn't evident at once. */
   provenAt?: number;
   call?: DescribedCall;
   /** The variable whose value is wrong. */
   variable?: string;
   /** If an answer isn't linearizable: the operations that contradict each other, each as its client and its serial number. */
   operations?: string[];
-  /** The operations that its sentences name, in the same form. */
-  named?: string[];
-  /** Whether the picture stops there by itself. */
+  /** The operations that the headline and the detail mention, in the format of `operations`. */
+  namedOperations?: string[];
+  /** Whether the playground finds this failure in the run's log, and so stops there by itself. */
   isInLog?: boolean;
-  /** If a cluster gets nothing done: the functions that have a part in that, and the one that the run shows to be the cause. */
+  /** If the cluster makes no progress: the functions that may be to blame, and the one that the run proves to be. */
   suspects?: string[];
   cause?: string;
-  /** How many servers run. */
+  /** The number of servers that are running. */
   running?: number;
-  /** Of an exception. The view turns it into `lines` of the learner's file, innermost first. */
+  /** The stack trace of an exception. The sandbox turns it into `lines` of the learner's file, innermost first. */
   stack?: string;
   lines?: number[];
   /** Whether the sandbox couldn't start. */
   isUnavailable?: boolean;
 }
 
-/** A call in the run that the picture shows. */
+/** A call in a replay, for the tabs Console and Variables. */
 export interface Moment {
   at: number;
   server: number;
   name: string;
   facts: Fact[];
-  /** The variables that have another value after it. */
+  /** The variables that the call has changed, with their new values. */
   changes: Fact[];
   printed: string[];
 }
@@ -162,140 +164,143 @@ export interface Counts {
   commits: number;
 }
 
-/** What the judge says during a job. The learner's code shares its worker, so this may be anything. */
-export interface News {
+/** A message from the worker about a job. The learner's code shares that worker, so every field is untrusted. */
+export interface JobUpdate {
   id?: number;
   isDone?: boolean;
   /** The seed of the latest run that has passed. */
   runs?: number;
-  /** The function that is being called, if the job `isLoud`. */
+  /** The function that is about to be called, if the job has `reportsCalls`. */
   calling?: string;
-  wrong?: Wrong;
+  failure?: Failure;
   counts?: Counts;
-  /** About what is allowed, but wasteful or risky. */
+  /** Sentences about behavior that is allowed, but wasteful or risky. */
   remarks?: string[];
-  /** That of each remark. Only the first of a kind is shown. */
-  kinds?: string[];
-  film?: Film;
-  /** The film as a trace. */
+  /** The kind of each remark. Only the first remark of a kind is shown. */
+  remarkKinds?: string[];
+  replay?: Replay;
+  /** The log of the replay, in the format of docs/trace.md. */
   log?: string;
   moments?: Moment[];
-  /** The film's entries with a client's operation, and when each was committed. */
+  /** In a replay of a store: the entries that hold a client's operation, and when each was committed. */
   entries?: { operation: string; index: number; at: number }[];
-  /** In a film of a store: each answer that a server has sent. */
+  /** In a replay of a store: each answer that a server has sent. */
   answers?: { operation: string; server: number; at: number }[];
-  /** Whether the learner's code has ended the film. */
-  isOver?: boolean;
+  /** Whether an exception or a violation has ended the replay early. */
+  isAborted?: boolean;
 }
 
-/** A typical mistake. */
+/** A typical mistake of learners: how to recognize it in a failure, and what to reply. */
 export interface Mistake {
-  /** The signs that a run with it shows. */
-  sign: RegExp;
-  /** Tells mistakes with the same sign apart. If it throws because the run has no such call, it doesn't fit. */
-  when?: (call: Required<DescribedCall>, wrong: Wrong, code: string) => boolean;
+  /** Matches the kinds of failure that this mistake causes. */
+  kind: RegExp;
+  /** Distinguishes mistakes that cause the same kind of failure. If it throws, as it does without a call, the mistake doesn't match. */
+  when?: (call: Required<DescribedCall>, failure: Failure, code: string) => boolean;
   reply: string;
 }
 
-/** A drawing above the picture, about the same run. */
+/** A drawing above the picture, which shows the same run. */
 export interface Chart {
   element: HTMLElement;
-  open(news: News): void;
-  /** Follows the picture to this time. */
+  open(update: JobUpdate): void;
+  /** Draws the run at this time, in microseconds. */
   draw(now: number): void;
 }
 
-/** What runs a file that isn't JavaScript. */
+/** The runtime for a file that isn't JavaScript. */
 export interface Interpreter {
-  /** Its WebAssembly, and a script that defines `pyodide` and `judge`. */
+  /** Downloads its WebAssembly, and a script that defines `pyodide` and `judge`. */
   download(): Promise<{ bytes: ArrayBuffer; script: string }>;
-  /** Shows the download, unless that is over. */
-  progress(): { words: Part; bar: Part } | undefined;
+  /** Returns the elements that show the download's progress, or undefined once it is complete. */
+  progress(): { message: Child; bar: Child } | undefined;
 }
 
-/** What a result needs to know about a file. `find` takes the judge's names. */
+/** What explaining a failure needs to know about a file, in any language. `find` takes names as they are spelled in JavaScript. */
 export type FileOutline = Pick<Outline, "lineAt" | "loops" | "unsupported"> & {
-  find(name: string): Named | undefined;
-  lonelyBracket?: Outline["lonelyBracket"];
-  /** A sentence about a slip that the language doesn't notice, if it can be the cause. */
-  slip(wrong: Wrong, variable: string | undefined, own: number[]): string | undefined;
+  find(name: string): Definition | undefined;
+  unmatchedBracket?: Outline["unmatchedBracket"];
+  /** Describes a bug that the language accepts silently, such as a shadowed variable, if it can have caused the failure. */
+  findPitfall(failure: Failure, variable: string | undefined, own: number[]): string | undefined;
 };
 
-/** A variable or a function of a server. */
-export interface Named {
+/** A variable or a function in the learner's file. */
+export interface Definition {
   name: string;
   line: number;
   body: { from: number; to: number } | null;
   /** Whether it is a function without a statement. */
   isEmpty: boolean;
-  /** The lines that change it, or something in it. */
+  /** The lines that assign to it or mutate it. */
   changedIn: number[];
 }
 
-/** All that differs for a file that isn't JavaScript. */
+/** Everything that differs for a file in another programming language than JavaScript. */
 export interface Dialect {
   name: string;
   /** The function that prints to the tab Console. */
   print: string;
-  /** Its name for one of the judge's. */
-  named(name: string): string;
-  /** One of our sentences with its names. */
+  /** Converts the name of a variable or function from JavaScript to this language. */
+  localName(name: string): string;
+  /** Converts the names and terms in a finished sentence from JavaScript to this language. */
   reworded(sentence: string): string;
   outline(text: string): FileOutline;
-  /** For the editor. */
+  /** The extensions for CodeMirror. */
   extensions: Extension;
   interpreter: Interpreter;
-  /** A button that saves the file, and what to do with that. */
-  saving(text: () => string): Part;
-  nextStep(): Part;
+  /** A button that downloads the file. */
+  saveButton(text: () => string): Child;
+  /** Instructions for running the downloaded file in a terminal. */
+  nextStep(): Child;
 }
 
+/** An exercise or a whole-file task. */
 export interface Task {
   task: string;
-  /** What stands in the editor at first. */
+  /** The initial text of the editor. */
   start: string;
-  /** Another `start`, which builds on the learner's own Raft. `has` tells whether that declares a name. */
+  /** Makes an initial text from the learner's own Raft, instead of `start`. `has` says whether that Raft declares a name. */
   startWith?: (raft: string, has: (name: string) => boolean) => string;
   mistakes: Mistake[];
-  /** What differs from the check of an exercise. */
+  /** Overrides the default check, which is that of an exercise. */
   check?: Partial<Check>;
-  /** Beyond Figure 2: what judge/beyond/topics.js checks. */
+  /** Beyond Figure 2: the task's key in `TOPICS` of judge/beyond/topics.js. */
   topic?: string;
   dialect?: Dialect;
-  /** What a summit shows when it has passed. */
-  proudResult?: typeof import("./view/success.js").proudResult;
-  /** The stages and the tests of a summit. */
+  /** In a whole-file task: makes the result that is shown when the code passes. */
+  successResult?: typeof import("./view/success.js").successResult;
+  /** In a whole-file task: makes the list of stages and tests. */
   checklist?: (check: Check, sandbox: Sandbox, actions: ConstructorParameters<typeof Checklist>[3]) => Checklist;
   chart?: (seek: (at: number) => void) => Chart;
 }
 
+/** A task in which the learner writes one part of a given file. */
 export interface Exercise extends Task {
   why: string;
-  /** The rule in the paper's words, and where it stands. */
+  /** The rule as the paper words it. `source` says where. */
   figure: { original: string; translation?: string };
   source: string;
   hint: string;
-  /** The lesson that teaches it. */
+  /** The name of the lesson that teaches the rule. */
   lesson: string;
   faults: string;
-  /** The file, if it isn't that of Figure 2. */
+  /** The file that the exercise is part of. The default is `FIGURE_2` in tasks/raft-file.js. */
   given?: string;
   solution: string;
-  /** `change` makes the mistake in the solution. The tests try it, and a phone offers its line as a wrong choice. */
+  /** `change` is a replacement that puts the mistake into the solution. The tests try it, and a phone offers it as a wrong choice. */
   mistakes: (Mistake & { change: [string, string] })[];
-  /** Changes to the solutions of other exercises, where ours would hide a mistake in this one. */
-  around?: Record<number, [string, string]>;
+  /** Replacements in our solutions of other exercises, by their numbers, where those solutions would hide a mistake in this one. */
+  changesToOthers?: Record<number, [string, string]>;
 }
 
-/** A piece of the file that the servers run. */
+/** A piece of the file that the servers run: either given code, or the part of one exercise. */
 export interface Piece {
   text: string;
   exercise?: number;
-  /** Whether it is in the editor. */
+  /** Whether it is the piece in the editor. */
   isOpen?: boolean;
   /** Whether the learner has written it, in this exercise or an earlier one. */
   isOwn?: boolean;
-  /** Those of the task, in the open piece. */
+  /** The task's topic and dialect. Only the open piece has them. */
   topic?: string;
   dialect?: Dialect;
 }

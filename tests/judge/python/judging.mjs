@@ -1,4 +1,4 @@
-// The judge of a file in Python, right here in Node.js, with the interpreter that ships.
+// Runs the judge for Python in Node.js, with the interpreter that ships.
 import { webcrypto } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { explain, unsupportedIn } from "../../../www/write/view/explain.js";
@@ -13,7 +13,7 @@ import { simulation } from "../judging.mjs";
 
 export const shipped = (name) => readFileSync(`${DIST}/${versionOf(DIST)}/python/${name}`);
 
-// A script takes Node.js for a classic worker, and gets the same time and chance as there.
+// Pyodide's script must take Node.js for a classic worker. Below, it gets simulated time and random numbers, as in the worker.
 Object.assign(globalThis, { self: globalThis, location: "blob:null/1", WorkerGlobalScope: Object, importScripts() {} });
 // Its open port would keep Node.js running.
 globalThis.MessageChannel = undefined;
@@ -21,18 +21,20 @@ globalThis.crypto ??= webcrypto;
 const { startPython } = new Function(`${shipped("pyodide.js")}; return pyodide;`)();
 const call = await startPython(await WebAssembly.compile(shipped("python.wasm")), SOURCES);
 Date.now = () => Math.floor(Server.current.now / 1_000);
-Math.random = () => Server.current.roll();
+Math.random = () => Server.current.nextRandom();
 const python = new PythonJudge(simulation, call);
 await loadTask(PYTHON);
 
 /** As `judge` in ../judging.mjs. */
-export function judge(text, { film, ...check } = {}) {
+export function judge(text, { replay, ...check } = {}) {
   const [file, task] = [fileOf(PYTHON, text), taskOf(PYTHON)];
-  let last = { wrong: unsupportedIn(file) ?? python.load(text) };
-  if (film) return python.film(film, true);
-  for (const news of last.wrong ? [] : python.check({ ...checkOf(PYTHON), ...check })) last = JSON.parse(JSON.stringify(news));
-  if (!last.wrong) return { ...last, words: plain(["It passes.", ...last.remarks.map(task.dialect.reworded)].join("\n")) };
-  const { headline, reply, detail, aside, where, inCall, facts, lines } = explain(last.wrong, task, file);
-  const words = [headline, reply, detail, aside, where, inCall, ...facts.map((fact) => fact.join(" "))].filter(Boolean).join("\n");
-  return { ...last, lines, words: plain(words) };
+  let lastUpdate = { failure: unsupportedIn(file) ?? python.load(text) };
+  if (replay) return python.replay(replay, true);
+  for (const update of lastUpdate.failure ? [] : python.check({ ...checkOf(PYTHON), ...check }))
+    lastUpdate = JSON.parse(JSON.stringify(update));
+  if (!lastUpdate.failure)
+    return { ...lastUpdate, output: plain(["It passes.", ...lastUpdate.remarks.map(task.dialect.reworded)].join("\n")) };
+  const { headline, reply, detail, pitfall, where, callLabel, facts, lines } = explain(lastUpdate.failure, task, file);
+  const output = [headline, reply, detail, pitfall, where, callLabel, ...facts.map((fact) => fact.join(" "))].filter(Boolean).join("\n");
+  return { ...lastUpdate, lines, output: plain(output) };
 }

@@ -7,9 +7,9 @@ export const [SOLUTION, TYPED] = ["solution", "typed"].map((name) => readFileSyn
 /** Each pair of texts is a replacement. */
 export function changed(...changes) {
   let text = SOLUTION;
-  for (let at = 0; at < changes.length; at += 2) {
-    assert.ok(text.includes(changes[at]), changes[at]);
-    text = text.replaceAll(changes[at], () => changes[at + 1]);
+  for (let index = 0; index < changes.length; index += 2) {
+    assert.ok(text.includes(changes[index]), changes[index]);
+    text = text.replaceAll(changes[index], () => changes[index + 1]);
   }
   return text;
 }

@@ -1,4 +1,4 @@
-// On a phone, code is hard to type. So the lines of the solution stand there to choose from, mixed with wrong ones.
+// Lets a learner on a phone tap lines instead of typing them. It offers the lines of the solution, mixed with wrong ones.
 import { button, fill, make } from "../view/dom.js";
 import { tr } from "../../language/tr.js";
 /** @import { Exercise } from "../types.js" */
@@ -9,7 +9,7 @@ const linesOf = (/** @type {string} */ text) =>
     .map((line) => line.trim())
     .filter(Boolean);
 
-/** The lines with their indentation. @param {string[]} lines @param {number} depth */
+/** Indents lines by their brackets, and joins them. @param {string[]} lines @param {number} depth */
 function indented(lines, depth) {
   return lines
     .map((line) => {
@@ -27,9 +27,9 @@ function indented(lines, depth) {
  * @param {(text: string) => void} set replaces it
  */
 export function choicesOf({ solution, start, mistakes }, text, set) {
-  const wrong = mistakes.map(({ change }) => solution.replace(...change));
-  // In the order of the alphabet, which gives nothing away.
-  const all = [...new Set([solution, ...wrong].flatMap(linesOf))].sort();
+  const wrongTexts = mistakes.map(({ change }) => solution.replace(...change));
+  // The lines are sorted, so that their order doesn't reveal the solution.
+  const all = [...new Set([solution, ...wrongTexts].flatMap(linesOf))].sort();
   const chosen = () => (text() === start ? [] : linesOf(text()));
   const put = (/** @type {string[]} */ lines) => set(lines.length ? indented(lines, Number(solution.startsWith(" "))) : start);
   return fill(

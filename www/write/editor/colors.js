@@ -1,4 +1,4 @@
-// The colors of code, in the editor and outside it.
+// Syntax highlighting, for the editor and for read-only code.
 import { make } from "../view/dom.js";
 import { highlightCode, parser, tagHighlighter, tags } from "./libraries.js";
 
@@ -9,8 +9,8 @@ export const highlighter = tagHighlighter([
   { tag: tags.function(tags.definition(tags.variableName)), class: "defined" },
 ]);
 
-/** An element for each line of a text. @param {string} text */
-export function colored(text) {
+/** Returns a highlighted element for each line of JavaScript. @param {string} text */
+export function highlightLines(text) {
   const lines = [make("div")];
   /** @type {(text: string, className: string) => void} */
   const put = (text, className) => lines[lines.length - 1].append(className ? make("span", { className }, text) : text);

@@ -1,4 +1,4 @@
-// What the editor offers while the learner types: the names in scope, and the fields of messages and entries.
+// Autocompletion for JavaScript: the names in scope, and the fields of messages and entries.
 import { tr } from "../../language/tr.js";
 import { syntaxTree } from "./libraries.js";
 import { Outline } from "./syntax.js";
@@ -7,7 +7,7 @@ import { Outline } from "./syntax.js";
 /** @type {(details: Record<string, string>) => Completion[]} */
 const options = (details) => Object.entries(details).map(([label, detail]) => ({ label, detail }));
 
-const OURS = options({
+const PROVIDED_NAMES = options({
   me: tr("this server's number"),
   peers: tr("the numbers of the others"),
   send: "(peer, name, args)",
@@ -50,10 +50,10 @@ const COMMAND = options({
 const CONSOLE = options({ log: "(…values)", warn: "(…values)", error: "(…values)", assert: "(condition, …values)" });
 
 /**
- * The fields of what stands before a dot.
+ * Guesses the fields of `owner`, the expression before a dot, from its name.
  *
  * @param {string} owner
- * @param {string} functions the names of those around it
+ * @param {string} functions the names of the enclosing functions
  * @param {boolean} hasSessions whether the file is a key–value store
  */
 export function fieldsOf(owner, functions, hasSessions) {
@@ -67,14 +67,14 @@ export function fieldsOf(owner, functions, hasSessions) {
 }
 
 /**
- * Only names that go on like a word, and none after a whole one: otherwise Enter would replace a word that is finished.
+ * Returns the completions that start with the typed word. A complete word gets none, because Enter would replace it.
  *
  * @param {{ from: number, text: string }} word
  * @param {Completion[]} all
  */
-export function offered({ from, text }, all) {
+export function matchingCompletions({ from, text }, all) {
   if (all.some(({ label }) => label === text)) return null;
-  const distinct = all.filter(({ label }, at) => all.findIndex((other) => other.label === label) === at);
+  const distinct = all.filter(({ label }, index) => all.findIndex((other) => other.label === label) === index);
   return { from, options: distinct.filter(({ label }) => label.toLowerCase().startsWith(text.toLowerCase())) };
 }
 
@@ -87,8 +87,8 @@ export const completionsBetween = (before, after) => (context) => {
   const word = context.matchBefore(/[\w$]*/);
   const node = syntaxTree(context.state).resolveInner(context.pos, -1);
   if (!word || /Comment|String|VariableDefinition|Number/.test(node.name)) return null;
-  const left = context.state.sliceDoc(context.state.doc.lineAt(word.from).from, word.from);
-  const owner = left.match(/^(.*[^.?])\??\.$/)?.[1];
+  const linePrefix = context.state.sliceDoc(context.state.doc.lineAt(word.from).from, word.from);
+  const owner = linePrefix.match(/^(.*[^.?])\??\.$/)?.[1];
   if (!owner && !word.text && !context.explicit) return null;
   const outline = new Outline(before + context.state.doc + after);
   const position = before.length + context.pos;
@@ -97,10 +97,13 @@ export const completionsBetween = (before, after) => (context) => {
     const parameters = body?.parent?.getChild("ParamList");
     return { label: name, detail: parameters ? outline.textOf(parameters) : undefined, boost: 1 };
   });
-  // In an object, the name of a field may come next.
+  // In an object literal or a pattern, the word may be the name of a field.
   const fields =
     node.name === "PropertyDefinition" || node.matchContext(["PatternProperty"])
       ? [...APPEND_ENTRIES, ...REQUEST_VOTE, ...VOTE, ...APPENDED, ...ENTRY]
       : [];
-  return offered(word, owner ? fieldsOf(owner, functions.join(), Boolean(outline.find("onLogFull"))) : [...declared, ...OURS, ...fields]);
+  return matchingCompletions(
+    word,
+    owner ? fieldsOf(owner, functions.join(), Boolean(outline.find("onLogFull"))) : [...declared, ...PROVIDED_NAMES, ...fields],
+  );
 };

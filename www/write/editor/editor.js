@@ -1,5 +1,5 @@
-// A file in which one piece can be edited. Only that piece is in CodeMirror, so selecting, undo and screen readers stay within it.
-import { colored, highlighter } from "./colors.js";
+// The code editor. It shows a whole file, but only the editable piece is in CodeMirror, so selection, undo and screen readers stay in it.
+import { highlightLines, highlighter } from "./colors.js";
 import { completionsBetween } from "./completion.js";
 import { make } from "../view/dom.js";
 import { tr } from "../../language/tr.js";
@@ -27,22 +27,22 @@ import {
   tooltips,
 } from "./libraries.js";
 import { MAX_CODE } from "../storage/link.js";
-import { markedLines, markLines, underlining } from "./marks.js";
-import { functionAround } from "../sandbox/script.js";
+import { markedLines, markLines, underlineExtension } from "./marks.js";
+import { enclosingFunction } from "../sandbox/script.js";
 import { joined } from "../tasks/raft-file.js";
-import { doubtsIn } from "./syntax.js";
+import { diagnosticsIn } from "./syntax.js";
 /** @import { Piece } from "../types.js" */
 
 /**
  * @typedef {object} EditorOptions
  * @property {string} label
- * @property {Document | ShadowRoot} root where it will stand
- * @property {(text: string) => void} changed hears of the learner's changes
- * @property {(length: number) => void} refused hears of a change that would make the text too long
+ * @property {Document | ShadowRoot} root the root that will contain the editor
+ * @property {(text: string) => void} onChange is called when the learner has changed the text
+ * @property {(length: number) => void} onTooLong is called when a change is rejected for its length
  * @property {() => void} run
  */
 
-/** The words of CodeMirror, most of them in its search. It puts a number in place of `$`. */
+/** The texts of CodeMirror, mostly of its search panel. It replaces `$` with a number. */
 const PHRASES = {
   Find: tr("Find"),
   Replace: tr("Replace"),
@@ -74,39 +74,39 @@ export class Editor {
   #isSetting = false;
 
   /** @param {Piece[]} file @param {EditorOptions} options */
-  constructor(file, { label, root, changed, refused, run }) {
-    const at = file.findIndex(({ isOpen }) => isOpen);
-    const [before, after] = [file.slice(0, at), file.slice(at + 1)];
+  constructor(file, { label, root, onChange, onTooLong, run }) {
+    const index = file.findIndex(({ isOpen }) => isOpen);
+    const [before, after] = [file.slice(0, index), file.slice(index + 1)];
     const linesOf = (/** @type {Piece} */ piece) =>
-      Number(file[at].exercise) < Number(piece.exercise) ? laterLines(piece) : givenLines(piece);
+      Number(file[index].exercise) < Number(piece.exercise) ? laterLines(piece) : givenLines(piece);
     [this.#above, this.#below] = [before.flatMap(linesOf), after.flatMap(linesOf)];
     const open = make("div", { className: "open" });
     const scroller = make("div", { className: "file" }, ...folded(this.#above, true), open, ...folded(this.#below, false));
-    /** Popups stand outside of what scrolls. */
+    /** Tooltips are children of this element, so that the scrolling area doesn't clip them. */
     this.element = make("div", { className: "editor", role: "group", "aria-label": tr("The code of each server") }, scroller);
-    const indent = functionAround(file, at) ? 2 : 0;
+    const indent = enclosingFunction(file, index) ? 2 : 0;
     const runNow = () => {
       run();
       return true;
     };
     const commands = [...["Mod-Enter", "Ctrl-Enter"].map((key) => ({ key, run: runNow })), { key: "Tab", run: acceptCompletion }];
     this.#view = new EditorView({
-      doc: file[at].text,
+      doc: file[index].text,
       parent: open,
       root,
       extensions: [
-        file[at].dialect?.extensions ?? [
+        file[index].dialect?.extensions ?? [
           javascriptLanguage.configure({ props: [indentNodeProp.add({ Script: () => indent })] }),
           EditorState.tabSize.of(2),
           EditorView.lineWrapping,
-          underlining(doubtsIn),
+          underlineExtension(diagnosticsIn),
           autocompletion({ icons: false, override: [completionsBetween(`${joined(before)}\n`, `\n${joined(after)}`)] }),
         ],
         syntaxHighlighting(highlighter),
         lineNumbers({ formatNumber: (line) => String(line + this.#above.length) }),
         // Without `tabindex`, axe doesn't see that the keyboard can scroll a long file.
         EditorView.contentAttributes.of({ "aria-label": label, "aria-describedby": "keys", tabindex: "0" }),
-        EditorView.domEventHandlers({ beforeinput: typeOver }),
+        EditorView.domEventHandlers({ beforeinput: replaceSelection }),
         EditorState.phrases.of(PHRASES),
         [history(), indentOnInput(), bracketMatching(), closeBrackets(), search({ top: true }), markedLines],
         tooltips({ parent: this.element }),
@@ -114,20 +114,20 @@ export class Editor {
         EditorState.transactionFilter.of((change) => {
           const { length } = change.newDoc;
           if (this.#isSetting || length <= Math.max(MAX_CODE, change.startState.doc.length)) return change;
-          refused(length);
+          onTooLong(length);
           return [];
         }),
         EditorView.updateListener.of(({ docChanged, state }) => {
           if (!docChanged) return;
-          this.#number();
-          if (!this.#isSetting) changed(String(state.doc));
+          this.#numberLines();
+          if (!this.#isSetting) onChange(String(state.doc));
         }),
       ],
     });
-    this.#number();
+    this.#numberLines();
   }
 
-  /** Replaces the text, without `changed`. Ctrl+Z brings the old one back. @param {string} text */
+  /** Replaces the text without calling `onChange`. Ctrl+Z brings the old one back. @param {string} text */
   set(text) {
     this.#isSetting = true;
     const changes = { from: 0, to: this.#view.state.doc.length, insert: text };
@@ -135,14 +135,14 @@ export class Editor {
     this.#isSetting = false;
   }
 
-  /** @param {number[]} lines of the whole file @param {string} [note] */
+  /** @param {number[]} lines are counted in the whole file @param {string} [note] */
   mark(lines, note) {
     for (const line of [...this.#above, ...this.#below]) line.classList.toggle("wrong", lines.includes(Number(line.dataset.line)));
-    const own = lines.map((line) => line - this.#above.length).filter((line) => 1 <= line && line <= this.#view.state.doc.lines);
-    this.#view.dispatch({ effects: markLines.of({ lines: own, note }) });
+    const editableLines = lines.map((line) => line - this.#above.length).filter((line) => 1 <= line && line <= this.#view.state.doc.lines);
+    this.#view.dispatch({ effects: markLines.of({ lines: editableLines, note }) });
   }
 
-  /** @param {number} line of the whole file */
+  /** @param {number} line is counted in the whole file */
   goTo(line) {
     const given = [...this.#above, ...this.#below].find(({ dataset }) => Number(dataset.line) === line);
     if (given) {
@@ -158,34 +158,36 @@ export class Editor {
     this.#view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
   }
 
-  /** Scrolls to the open piece, unless it is in sight: only within the file, and never the page around it. */
+  /** Scrolls the editable piece into view. It only scrolls the file, and never the host page. */
   showOpen() {
     const [scroller, open] = [this.element.children[0], this.#view.dom];
-    const room = Math.max(scroller.clientHeight * 0.25, (scroller.clientHeight - open.clientHeight) / 2);
-    const [own, sight] = [open.getBoundingClientRect(), scroller.getBoundingClientRect()];
-    if (this.#above.length && (own.top < sight.top || sight.bottom < own.bottom)) scroller.scrollTop += own.top - sight.top - room;
+    const margin = Math.max(scroller.clientHeight * 0.25, (scroller.clientHeight - open.clientHeight) / 2);
+    const [editorBox, scrollerBox] = [open.getBoundingClientRect(), scroller.getBoundingClientRect()];
+    if (this.#above.length && (editorBox.top < scrollerBox.top || scrollerBox.bottom < editorBox.bottom))
+      scroller.scrollTop += editorBox.top - scrollerBox.top - margin;
   }
 
   destroy() {
     this.#view.destroy();
   }
 
-  #number() {
+  #numberLines() {
     const first = this.#above.length + this.#view.state.doc.lines + 1;
-    for (const [at, line] of this.#above.entries()) line.dataset.line = String(at + 1);
-    for (const [at, line] of this.#below.entries()) line.dataset.line = String(first + at);
+    for (const [index, line] of this.#above.entries()) line.dataset.line = String(index + 1);
+    for (const [index, line] of this.#below.entries()) line.dataset.line = String(first + index);
   }
 }
 
 /**
- * Replaces a selection with what is typed, and inserts several lines. Chromium would keep the colors in style attributes, which a strict policy reports.
+ * Handles input that replaces a selection or has several lines. Chromium would otherwise keep the colors in style attributes, which
+ * violates a strict Content Security Policy.
  *
  * @param {InputEvent} event
  * @param {import("@codemirror/view").EditorView} view
  */
-function typeOver({ inputType, data }, view) {
+function replaceSelection({ inputType, data }, view) {
   if (inputType !== "insertText" || !data) return false;
-  // The editor hears of a selection a moment after the browser has it.
+  // CodeMirror learns of a selection slightly later than the browser has it.
   const { anchorNode, anchorOffset, focusNode, focusOffset, isCollapsed } =
     /** @type {Partial<Document>} */ (view.root).getSelection?.() ?? {};
   if (view.state.selection.main.empty && anchorNode && focusNode && !isCollapsed) {
@@ -195,29 +197,29 @@ function typeOver({ inputType, data }, view) {
   if (from === to && !data.includes("\n")) return false;
   const typed = () =>
     view.state.update(view.state.replaceSelection(data), { userEvent: data.length === 1 ? "input.type" : "input", scrollIntoView: true });
-  // A bracket goes around the selection.
+  // The input handlers come first, so that a typed bracket wraps the selection.
   if (!view.state.facet(EditorView.inputHandler).some((handle) => handle(view, from, to, data, typed))) view.dispatch(typed());
   return true;
 }
 
 /** @param {Piece} piece */
 const givenLines = ({ text, isOwn, exercise }) =>
-  colored(text).map((line) =>
+  highlightLines(text).map((line) =>
     Object.assign(line, isOwn ? { className: "given own", title: tr(`Your part from exercise ${exercise}`) } : { className: "given" }),
   );
 
-/** One line stands for the solution of a later exercise. The others only keep their numbers. @param {Piece} piece */
+/** Hides the solution of a later exercise behind one line of text. Hidden elements keep the line numbers right. @param {Piece} piece */
 const laterLines = ({ text, exercise }) =>
   text
     .split("\n")
-    .map((_, at) =>
-      at
+    .map((_, index) =>
+      index
         ? make("div", { hidden: true })
         : make("div", { className: "given later" }, tr(`You write this in exercise ${exercise}. Until then, ours runs here.`)),
     );
 
 /**
- * Given lines in a fold, except for those next to the open piece, up to an empty line.
+ * Folds given lines away. Those between the editable piece and the nearest empty line stay visible.
  *
  * @param {HTMLElement[]} lines
  * @param {boolean} isAbove

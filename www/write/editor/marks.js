@@ -1,10 +1,10 @@
-// What the editor marks in place: syntax errors while the learner types, and the lines of a result.
+// The editor's decorations: underlines for errors while the learner types, and highlights for the lines that a result names.
 import { plain } from "../view/dom.js";
 import { Decoration, EditorView, StateEffect, StateField, syntaxTree } from "./libraries.js";
 /** @import { EditorState, StateEffectType } from "@codemirror/state" */
 /** @import { Tree } from "@lezer/common" */
 
-/** @type {StateEffectType<{ lines: number[], note?: string }>} Replaces the marked lines. The note stands below the first one. */
+/** @type {StateEffectType<{ lines: number[], note?: string }>} Replaces the highlighted lines. The note is shown below the first one. */
 export const markLines = StateEffect.define();
 
 export const markedLines = StateField.define({
@@ -19,13 +19,17 @@ export const markedLines = StateField.define({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-/** @typedef {{ from: number, to: number, title: string }} Doubt */
+/** @typedef {{ from: number, to: number, title: string }} Diagnostic */
 
-/** Underlines what a function finds in the text. @param {(text: string, tree: Tree) => Doubt[]} doubtsIn */
-export function underlining(doubtsIn) {
+/**
+ * Returns an extension that underlines the diagnostics from a function.
+ *
+ * @param {(text: string, tree: Tree) => Diagnostic[]} diagnosticsIn
+ */
+export function underlineExtension(diagnosticsIn) {
   const underlined = (/** @type {EditorState} */ state) =>
     Decoration.set(
-      doubtsIn(String(state.doc), syntaxTree(state)).map(({ from, to, title }) =>
+      diagnosticsIn(String(state.doc), syntaxTree(state)).map(({ from, to, title }) =>
         Decoration.mark({ class: "squiggle", attributes: { title: plain(title) } }).range(from, to),
       ),
       true,

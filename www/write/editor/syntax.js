@@ -1,8 +1,8 @@
-// What a parser can tell about a file: its names with their scopes, its brackets, and what can't work in the sandbox.
+// Static analysis of a learner's JavaScript: its names and their scopes, its brackets, and the constructs that can't work in the sandbox.
 import { tr } from "../../language/tr.js";
 import { parser } from "./libraries.js";
 /** @import { SyntaxNode, Tree } from "@lezer/common" */
-/** @import { Wrong } from "../types.js" */
+/** @import { Failure } from "../types.js" */
 
 /**
  * @typedef {object} Declaration
@@ -10,10 +10,10 @@ import { parser } from "./libraries.js";
  * @property {number} line
  * @property {SyntaxNode} scope
  * @property {string} keyword such as `let` or `function`; empty for a parameter
- * @property {SyntaxNode | null} body if it is a function
- * @property {boolean} isEmpty whether that has no statement
+ * @property {SyntaxNode | null} body null unless it is a function
+ * @property {boolean} isEmpty whether it is a function without a statement
  * @property {boolean} isRead
- * @property {number[]} changedIn the lines that change it, or something in it
+ * @property {number[]} changedIn the lines that assign to it or mutate it
  */
 
 const FUNCTIONS = ["FunctionDeclaration", "FunctionExpression", "ArrowFunction", "MethodDeclaration"];
@@ -28,7 +28,7 @@ const NO_WAITING = tr(
   "Each function must return at once, so it can't be `async` or wait for a promise. `send` returns nothing: the reply comes later, to `onVote` or `onAppended`.",
 );
 const NO_MODULES = tr("The file stands alone. Declare your functions at its top level, and the server finds them by their names.");
-/** What can't work in the sandbox, and what to use instead. */
+/** The names that can't work in the sandbox, each with advice on what to use instead. */
 const UNSUPPORTED = new Map([
   ...["setTimeout", "setInterval", "setImmediate", "clearTimeout", "clearInterval", "requestAnimationFrame"].map(
     (word) => /** @type {const} */ ([word, NO_TIMERS]),
@@ -37,7 +37,7 @@ const UNSUPPORTED = new Map([
   ...["import", "export", "require"].map((word) => /** @type {const} */ ([word, NO_MODULES])),
 ]);
 
-/** The text of a file, in any language. */
+/** The source text of a file, in any programming language. */
 export class Source {
   /** @param {string} text */
   constructor(text) {
@@ -60,7 +60,7 @@ export class Outline extends Source {
   declarations = [];
   /** @type {number[]} The lines in which loops begin. */
   loops = [];
-  /** @type {{ word: string, line: number, from: number, to: number, instead: string }[]} */
+  /** @type {{ word: string, line: number, from: number, to: number, advice: string }[]} */
   unsupported = [];
   /** @type {SyntaxNode[]} */
   #brackets = [];
@@ -72,7 +72,7 @@ export class Outline extends Source {
     const uses = [];
     tree.iterate({
       enter: ({ node }) => {
-        // As in `{ term }`, in a pattern or in an object.
+        // A shorthand property, as in `{ term }`, declares a variable in a pattern, and uses one in an object.
         const isShort = !node.nextSibling || node.nextSibling.name === "Equals";
         if (node.name === "VariableDefinition" || (node.matchContext(["PatternProperty"]) && node.name === "PropertyName" && isShort))
           this.#declare(node);
@@ -89,7 +89,7 @@ export class Outline extends Source {
     for (const node of uses) this.#use(node);
   }
 
-  /** The names at the top level. */
+  /** The declarations at the top level. */
   get top() {
     return this.declarations.filter(({ scope }) => !scope.parent);
   }
@@ -109,42 +109,42 @@ export class Outline extends Source {
     return visible.sort((one, other) => one.scope.to - one.scope.from - (other.scope.to - other.scope.from));
   }
 
-  /** The variables in functions that hide one at the top level. */
-  get hiding() {
+  /** The local variables that shadow a variable at the top level. */
+  get shadowing() {
     return this.declarations.filter(
       ({ name, scope, keyword }) => scope.parent && /^(let|const|var)$/.test(keyword) && this.find(name)?.body === null,
     );
   }
 
   /**
-   * A variable that hides one of the server's, or a sort without a function, if that can be the cause.
+   * Describes a shadowed variable, or a `sort` without a comparator, if that can have caused the failure.
    *
-   * @param {Wrong} wrong
+   * @param {Failure} failure
    * @param {string | undefined} variable
-   * @param {number[]} own the learner's lines
+   * @param {number[]} ownLines the lines that the learner has written
    */
-  slip({ sign, headline }, variable, own) {
-    const found = this.hiding.find(
+  findPitfall({ kind, headline }, variable, ownLines) {
+    const found = this.shadowing.find(
       ({ name, line, isRead }) =>
-        own.includes(line) && (!isRead || name === variable || (sign === "Thrown" && headline.includes(`'${name}'`))),
+        ownLines.includes(line) && (!isRead || name === variable || (kind === "Thrown" && headline.includes(`'${name}'`))),
     );
     if (found)
       return tr(
         `⟦Line ${found.line}⟧ declares a second \`${found.name}\`, which hides the server's. To change that one, leave out \`${found.keyword}\`.`,
       );
     const lines = this.text.split("\n");
-    const sorting = variable === "commitIndex" ? own.filter((line) => /^[^/]*\.(sort|toSorted)\(\)/.test(lines[line - 1])) : [];
+    const sorting = variable === "commitIndex" ? ownLines.filter((line) => /^[^/]*\.(sort|toSorted)\(\)/.test(lines[line - 1])) : [];
     return sorting.length
       ? tr(`⟦Line ${sorting[0]}⟧ sorts numbers as texts, so 10 comes before 9. Use \`sort((a, b) => a - b)\`.`)
       : undefined;
   }
 
   /** A bracket without its partner, if there is one. */
-  get lonelyBracket() {
+  get unmatchedBracket() {
     /** @type {SyntaxNode[]} */
     const open = [];
     /** @param {SyntaxNode} node */
-    const told = ({ name, from }) => ({
+    const describe = ({ name, from }) => ({
       bracket: name,
       line: this.lineAt(from),
       partner: ")]}([{"["([{)]}".indexOf(name)],
@@ -153,16 +153,16 @@ export class Outline extends Source {
     for (const node of this.#brackets) {
       const last = open.at(-1);
       if ("([{".includes(node.name)) open.push(node);
-      else if (last && told(last).partner === node.name) open.pop();
-      // A brace that is open is rarely what a `)` was meant to close.
-      else return told(last && last.name !== "{" ? last : node);
+      else if (last && describe(last).partner === node.name) open.pop();
+      // If a `{` is open, the closing bracket is more likely the stray one. Otherwise, the open bracket is.
+      else return describe(last && last.name !== "{" ? last : node);
     }
-    return open.length ? told(open[open.length - 1]) : undefined;
+    return open.length ? describe(open[open.length - 1]) : undefined;
   }
 
   /** @param {SyntaxNode} node */
   #declare(node) {
-    const owner = closest(node, (around) => !/Pattern/.test(around.name));
+    const owner = closest(node, (parent) => !/Pattern/.test(parent.name));
     const isNamed = /^(Function|Class)Declaration$/.test(owner.name);
     const keyword = isNamed ? "function" : (["let", "const", "var"].find((word) => owner.getChild(word)) ?? "");
     const scope = closest(isNamed ? owner : node, ({ name }) => FUNCTIONS.includes(name) || (keyword !== "var" && BLOCKS.includes(name)));
@@ -185,27 +185,28 @@ export class Outline extends Source {
   #use(node) {
     const word = this.textOf(node);
     const declaration = this.visibleAt(node.from).find(({ name }) => name === word);
-    const instead = UNSUPPORTED.get(word);
+    const advice = UNSUPPORTED.get(word);
     if (!declaration)
-      return void (instead && this.unsupported.push({ word, line: this.lineAt(node.from), from: node.from, to: node.to, instead }));
+      return void (advice && this.unsupported.push({ word, line: this.lineAt(node.from), from: node.from, to: node.to, advice }));
     let target = node;
     while (target.parent?.name === "MemberExpression" && target.parent.from === node.from) target = target.parent;
-    const around = target.parent;
-    const isAssigned = around?.name === "AssignmentExpression" && around.from === node.from;
-    const isCounted = /^(Postfix|Unary)Expression$/.test(around?.name ?? "") && around && /^(\+\+|--)|(\+\+|--)$/.test(this.textOf(around));
-    const isFilled = around?.name === "CallExpression" && CHANGING_METHODS.test(this.textOf({ from: node.to, to: target.to }));
-    if (isAssigned || isCounted || isFilled) declaration.changedIn.push(this.lineAt(node.from));
+    const parent = target.parent;
+    const isAssigned = parent?.name === "AssignmentExpression" && parent.from === node.from;
+    const isIncremented =
+      /^(Postfix|Unary)Expression$/.test(parent?.name ?? "") && parent && /^(\+\+|--)|(\+\+|--)$/.test(this.textOf(parent));
+    const isMutated = parent?.name === "CallExpression" && CHANGING_METHODS.test(this.textOf({ from: node.to, to: target.to }));
+    if (isAssigned || isIncremented || isMutated) declaration.changedIn.push(this.lineAt(node.from));
     else declaration.isRead = true;
   }
 }
 
-/** What the editor underlines. @param {string} text @param {Tree} tree */
-export function doubtsIn(text, tree) {
-  const all = new Outline(text, tree).unsupported.map(({ from, to, instead }) => ({ from, to, title: instead }));
+/** Finds the syntax errors and the unsupported constructs, which the editor underlines. @param {string} text @param {Tree} tree */
+export function diagnosticsIn(text, tree) {
+  const all = new Outline(text, tree).unsupported.map(({ from, to, advice }) => ({ from, to, title: advice }));
   tree.iterate({
     enter({ type, from, to }) {
       if (!type.isError) return;
-      // Something is missing after the character before.
+      // An empty error node means that something is missing, so the character before it is underlined.
       const end = from < to ? to : text.slice(0, from).trimEnd().length;
       const title = from < to ? tr("This can't stand here") : tr("Something is missing after this");
       if (0 < end) all.push({ from: Math.min(from, end - 1), to: end, title });
@@ -215,13 +216,13 @@ export function doubtsIn(text, tree) {
 }
 
 /**
- * The closest node around one that fits, or else the whole file.
+ * The closest ancestor of a node that `fits`, or else the root.
  *
  * @param {SyntaxNode} node
- * @param {(around: SyntaxNode) => boolean} fits
+ * @param {(parent: SyntaxNode) => boolean} fits
  */
 function closest(node, fits) {
-  let around = node.parent ?? node;
-  while (around.parent && !fits(around)) around = around.parent;
-  return around;
+  let parent = node.parent ?? node;
+  while (parent.parent && !fits(parent)) parent = parent.parent;
+  return parent;
 }

@@ -1,47 +1,47 @@
-// The five servers of one run after another. src/features/parts/sandbox.rs calls `begin`, `start`, `tell` and `stop`, with the
-// lines of docs/own-raft.md, and `deliver` and `nextStep`.
+// The learner's five servers, as the simulation sees them. One cluster is reused for all runs. Rust calls the members that
+// src/platform/learner.rs declares, and exchanges the lines of docs/own-raft.md with them.
 import { tr } from "../../language/tr.js";
-import { Fault } from "./fault.js";
+import { Violation } from "./violation.js";
 import { Server } from "./server.js";
-/** @import { Anything, Command, Create, RecordedCall } from "./types.js" */
+/** @import { Anything, Command, ServerFactory, RecordedCall } from "./types.js" */
 
 /** A run of our solution has up to 6,000 calls. */
 const MAX_CALLS = 40_000;
-/** The limit of the earlier check. */
-const MAX_CALLS_EARLIER = 200_000;
+/** The limit with `usesLegacyCheck`. */
+const MAX_CALLS_LEGACY = 200_000;
 
 export class Cluster {
   /** The number of calls of the learner's functions, in all runs. */
   work = 0;
-  /** Hears of each of them. */
+  /** Called before each of those calls. */
   beforeCall = (/** @type {string} */ _name) => {};
-  /** Whether the calls keep what they print and change. */
-  isFilming = false;
+  /** Whether calls record what they print and change, which only a replay needs. */
+  isReplaying = false;
   /** See `Check`. */
-  isEarlier = false;
-  isRoomy = false;
+  usesLegacyCheck = false;
+  hasUnlimitedLog = false;
   /** Whether the servers execute a repeated request only once. Then clients ask until they have an answer. */
   hasSessions = false;
-  /** @type {Iterator<string>} What happens in this run, unless the faults are random. */
+  /** @type {Iterator<string>} The steps of this run, unless its faults are random. */
   steps = [].values();
   /** @type {Map<string, string>} The first remark of each kind, in all runs. */
   remarks = new Map();
 
-  /** @type {(Server | undefined)[]} The running ones, by their numbers. */
+  /** @type {(Server | undefined)[]} The running servers, by their numbers. */
   servers = [];
-  /** @type {Anything[]} Messages and disks. The world sees only their positions. */
+  /** @type {Anything[]} The messages and disks of this run. The simulation only gets their indexes. */
   kept = [];
   /** @type {RecordedCall[]} */
   calls = [];
-  /** @type {Map<number, Command>} What clients have asked leaders for. */
+  /** @type {Map<number, Command>} The commands that leaders have received, by `keyOf`. */
   #commands = new Map();
-  /** @type {{ error: unknown, call?: RecordedCall } | null} What has ended the run, if the code has. */
-  failure = null;
+  /** @type {{ error: unknown, call?: RecordedCall } | null} The exception or violation that has ended the run, if any. */
+  exception = null;
 
-  /** @param {Create} create @param {typeof Server} [Kind] of the servers */
-  constructor(create, Kind = Server) {
+  /** @param {ServerFactory} create @param {typeof Server} [ServerClass] of the servers */
+  constructor(create, ServerClass = Server) {
     this.create = create;
-    this.Kind = Kind;
+    this.ServerClass = ServerClass;
   }
 
   /** @returns {string | undefined} */
@@ -50,18 +50,18 @@ export class Cluster {
   }
 
   begin() {
-    Object.assign(this, { servers: [], kept: [null], calls: [], failure: null });
+    Object.assign(this, { servers: [], kept: [null], calls: [], exception: null });
     this.#commands.clear();
   }
 
-  /** @param {number} number @param {string} first */
-  start(number, first) {
-    const { now, seed, disk } = JSON.parse(first);
-    this.#guarded(() => (this.servers[number] = new this.Kind(this, number, now, seed, this.kept[Number(disk)])));
-    if (this.failure) throw this.failure.error;
+  /** @param {number} number @param {string} firstLine */
+  start(number, firstLine) {
+    const { now, seed, disk } = JSON.parse(firstLine);
+    this.#catchException(() => (this.servers[number] = new this.ServerClass(this, number, now, seed, this.kept[Number(disk)])));
+    if (this.exception) throw this.exception.error;
   }
 
-  /** @param {number} number @param {string} line with the request of a client */
+  /** @param {number} number @param {string} line has the request of a client */
   tell(number, line) {
     const { now, message } = JSON.parse(line);
     return this.deliver(number, now, 0, { client: Number(message.src.slice(1)), ...message.body });
@@ -70,15 +70,15 @@ export class Cluster {
   /**
    * @param {number} number
    * @param {number} now
-   * @param {number} message its position in `kept`, or 0
-   * @param {Omit<Command, "id">} [request] of a client
+   * @param {number} message its index in `kept`, or 0 for none
+   * @param {Omit<Command, "id">} [request] from a client
    */
   deliver(number, now, message, request) {
-    if (this.failure) throw this.failure.error;
+    if (this.exception) throw this.exception.error;
     /** @type {string[]} */
     const lines = [];
-    // After a failure, the judge still gets the lines so far, because it may know the cause.
-    this.#guarded(() => this.servers[number]?.turn(now, this.kept[message], request, lines));
+    // After an exception, the simulation still gets the lines so far, because it may find an earlier cause in them.
+    this.#catchException(() => this.servers[number]?.handleEvent(now, this.kept[message], request, lines));
     return lines.join("\n");
   }
 
@@ -87,12 +87,12 @@ export class Cluster {
     this.servers[number] = undefined;
   }
 
-  /** @param {() => unknown} work */
-  #guarded(work) {
+  /** @param {() => unknown} action */
+  #catchException(action) {
     try {
-      work();
+      action();
     } catch (error) {
-      this.failure ??= { error, call: (error instanceof Fault && error.more.call) || this.calls.at(-1) };
+      this.exception ??= { error, call: (error instanceof Violation && error.details.call) || this.calls.at(-1) };
     }
   }
 
@@ -102,25 +102,25 @@ export class Cluster {
   }
 
   /**
-   * Returns the call's number.
+   * Records a call, and returns its number. Throws if the run has too many.
    *
    * @param {RecordedCall} call
    */
   record(call) {
     this.work += 1;
     this.beforeCall(call.name);
-    if ((this.isEarlier ? MAX_CALLS_EARLIER : MAX_CALLS) < this.calls.length) throw this.#storm();
+    if ((this.usesLegacyCheck ? MAX_CALLS_LEGACY : MAX_CALLS) < this.calls.length) throw this.#messageStorm();
     return this.calls.push(call) - 1;
   }
 
-  #storm() {
+  #messageStorm() {
     const recent = this.calls.slice(-5_000);
     /** @type {Map<string, number>} */
     const sent = new Map();
     for (const call of recent) sent.set(call.name, (sent.get(call.name) ?? 0) + call.sent.length);
     const [[name]] = [...sent].sort(([, one], [, other]) => other - one);
-    return new Fault(tr("The servers send too many messages"), {
-      sign: "Storm",
+    return new Violation(tr("The servers send too many messages"), {
+      kind: "Storm",
       detail: tr(
         `One run was stopped after ${MAX_CALLS.toLocaleString("en")} calls, where a few thousand are enough. In the end, most requests came from \`${name}\`.`,
       ),
@@ -130,14 +130,14 @@ export class Cluster {
 
   /** @param {Omit<Command, "id">} request */
   addCommand(request) {
-    // In a session, all attempts are the same command.
+    // With sessions, all attempts of a request share one command.
     const command = this.commandIn(request) ?? { id: this.#commands.size + 1, ...request };
     this.#commands.set(keyOf(command), command);
     return command;
   }
 
   /**
-   * The client's command that a value in an entry is a copy of. A leader may also add entries without one (§8).
+   * Finds the client's command that a value is a copy of. There may be none, because a leader can add entries of its own (§8).
    *
    * @param {Anything} value
    */
@@ -151,5 +151,5 @@ export class Cluster {
   }
 }
 
-/** There are fewer than 100 clients. @param {Command} command */
+/** The key is unique because there are fewer than 100 clients. @param {Command} command */
 const keyOf = ({ client, msg_id, serial = msg_id }) => serial * 100 + client;

@@ -1,15 +1,15 @@
-// The script of the sandbox's worker: it does the jobs that sandbox.js sends. xtask/write.mjs bundles it as judge.js.
+// The entry of the worker's script: it runs the jobs that sandbox/sandbox.js sends. The build bundles it as a classic script.
 import { Judge } from "./judge.js";
 import { Cluster } from "./cluster.js";
 import { Server } from "./server.js";
-/** @import { Create, Simulation } from "./types.js" */
-/** @import { Job, News } from "../types.js" */
+/** @import { ServerFactory, Simulation } from "./types.js" */
+/** @import { Job, JobUpdate } from "../types.js" */
 
-/** A long run shows after this many calls that it isn't stuck. */
-const CALLS_PER_SIGN = 250;
+/** During a long run, an empty update after this many calls tells the page that the worker isn't stuck. */
+const CALLS_PER_KEEPALIVE = 250;
 
-/** Lets other jobs in. */
-const pause = () =>
+/** Lets other jobs run. `setTimeout` would be throttled. */
+const yieldToEventLoop = () =>
   new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = () => resolve(port1.close());
@@ -18,58 +18,58 @@ const pause = () =>
 
 /**
  * @param {{ initSync: (modules: object) => void, open_simulation: () => Promise<Simulation> }} program what wasm-bindgen exports
- * @param {Create} create the learner's file, which never sees the port
- * @param {(simulation: Simulation, others: WebAssembly.Module[]) => Judge | Promise<Judge>} [judgeOf]
- * @param {number} [others] how many modules come before those of the program
+ * @param {ServerFactory} create the learner's file, which must never get the port
+ * @param {(simulation: Simulation, extraModules: WebAssembly.Module[]) => Judge | Promise<Judge>} [judgeOf]
+ * @param {number} [extraModules] the number of WebAssembly modules that precede the simulation's, such as an interpreter
  */
 export function start(
   { initSync, open_simulation },
   create,
   judgeOf = (simulation) => new Judge(simulation, new Cluster(create)),
-  others = 0,
+  extraModules = 0,
 ) {
-  // The same seed gives the same run, whatever the code uses.
-  Math.random = () => Server.current?.roll() ?? 0;
+  // Random numbers and time come from the simulation, so that the same seed always gives the same run.
+  Math.random = () => Server.current?.nextRandom() ?? 0;
   Date.now = performance.now = () => Math.floor((Server.current?.now ?? 0) / 1_000);
   const begin = (/** @type {MessageEvent} */ event) => {
     event.stopImmediatePropagation();
-    const [module, ...parts] = event.data.slice(others);
+    const [module, ...parts] = event.data.slice(extraModules);
     initSync({ module, parts });
-    const coming = open_simulation().then((simulation) => judgeOf(simulation, event.data.slice(0, others)));
-    serve(event.ports[0], coming);
+    const judgeReady = open_simulation().then((simulation) => judgeOf(simulation, event.data.slice(0, extraModules)));
+    serve(event.ports[0], judgeReady);
   };
   addEventListener("message", begin, { once: true });
 }
 
-/** @param {MessagePort} port @param {Promise<Judge & { load?: (text: string) => News["wrong"] }>} coming */
-function serve(port, coming) {
-  /** @type {number | undefined} That of the latest message, which may have no job. Jobs of earlier versions are dropped. */
+/** @param {MessagePort} port @param {Promise<Judge & { load?: (text: string) => JobUpdate["failure"] }>} judgeReady */
+function serve(port, judgeReady) {
+  /** @type {number | undefined} The version in the latest message, which need not have a job. Jobs of earlier versions are dropped. */
   let version;
   port.onmessage = async (/** @type {MessageEvent<Job & { id?: number, version: number }>} */ { data: job }) => {
-    const tell = (/** @type {News} */ news) => port.postMessage(JSON.stringify({ id: job.id, ...news }));
-    const listen = (/** @type {Judge} */ { cluster }) => {
-      // After a silence, the page wants to know which function doesn't return.
-      cluster.beforeCall = (name) => (job.isLoud ? tell({ calling: name }) : cluster.work % CALLS_PER_SIGN || tell({}));
+    const post = (/** @type {JobUpdate} */ update) => port.postMessage(JSON.stringify({ id: job.id, ...update }));
+    const reportProgress = (/** @type {Judge} */ { cluster }) => {
+      // After a timeout, the page repeats the job with `reportsCalls`, to learn which function doesn't return.
+      cluster.beforeCall = (name) => (job.reportsCalls ? post({ calling: name }) : cluster.work % CALLS_PER_KEEPALIVE || post({}));
     };
     version = job.version;
     try {
-      const judge = await coming;
+      const judge = await judgeReady;
       if (!job.id || job.version !== version) return;
       if (job.text !== undefined) {
-        const wrong = judge.load?.(job.text);
-        tell({ wrong, isDone: Boolean(wrong) });
-        if (wrong) return;
+        const failure = judge.load?.(job.text);
+        post({ failure, isDone: Boolean(failure) });
+        if (failure) return;
       }
-      listen(judge);
-      if ("film" in job) return tell({ ...judge.film(job.film, job.isStrict), isDone: true });
-      for (const news of judge.check(job.check)) {
-        tell(news);
-        await pause();
+      reportProgress(judge);
+      if ("replay" in job) return post({ ...judge.replay(job.replay, job.isStrict), isDone: true });
+      for (const update of judge.check(job.check)) {
+        post(update);
+        await yieldToEventLoop();
         if (job.version !== version) return;
-        listen(judge);
+        reportProgress(judge);
       }
     } catch (error) {
-      tell({ wrong: { sign: "Broken", headline: String(error instanceof Error ? error.message : error) }, isDone: true });
+      post({ failure: { kind: "Broken", headline: String(error instanceof Error ? error.message : error) }, isDone: true });
     }
   };
 }

@@ -1,50 +1,59 @@
-// Chooses the runs in which the learner's servers are tried, and plays single runs for the picture.
+// The judge: it chooses the runs of a check, reports the first failure, and replays single runs for the picture.
 import { tr } from "../../language/tr.js";
-import { momentsOf, wrongIn } from "./report.js";
-import { FOR_REMARKS } from "./rules.js";
+import { momentsOf, failureIn } from "./report.js";
+import { RUN_FOR_REMARKS } from "./rules.js";
 import { remarkOnWaste, symptom } from "./symptoms.js";
-/** @import { Failure, Outcome, Run, Simulation, Verdict } from "./types.js" */
-/** @import { Check, Film, News, Wrong } from "../types.js" */
+/** @import { FailedOutcome, Outcome, Run, Simulation, Verdict } from "./types.js" */
+/** @import { Check, Replay, JobUpdate, Failure } from "../types.js" */
 /** @import { Cluster } from "./cluster.js" */
 
 export const SECOND = 1_000_000;
-/** The search for a shorter run ends after this many calls, in about half a second. A time would give each computer another run. */
-const SHORTEN_CALLS = 12_000;
-/** How long a run goes on after what it shows. */
-export const AFTERWARDS = 5 * SECOND;
-/** It shares no factor with the number of attacks, so each gets its turn. */
+/**
+ * The search for a shorter run ends after this many calls, about half a second. A time limit would make the result depend on the computer.
+ */
+const MAX_SHORTENING_CALLS = 12_000;
+/** How long a replay continues after the moment that it is meant to show. */
+export const REPLAY_TAIL_US = 5 * SECOND;
+/** Every third random run has the adversary. This shares no factor with its number of attacks, so each attack is used. */
 const RUNS_PER_ATTACK = 3;
-/** Most mistakes show in the first runs, and shouldn't wait for the picture of the meantime. */
+/** Most mistakes show in the first runs, so the demo is only simulated after them. */
 const RUNS_BEFORE_DEMO = 10;
 
 /**
- * A request every 400 ms.
+ * The actions for a client's request every 400 ms.
  *
  * @param {number} from in milliseconds
  * @param {number} until
  */
 const requests = (from, until) =>
-  Array.from({ length: (until - from) / 400 + 1 }, (_, at) => `${(from + 400 * at) * 1_000} request C${1 + (at % 3)} set x ${at + 1}`);
+  Array.from(
+    { length: (until - from) / 400 + 1 },
+    (_, index) => `${(from + 400 * index) * 1_000} request C${1 + (index % 3)} set x ${index + 1}`,
+  );
 
-/** Runs in which a cluster must get something done by their `end`. */
-export const SCENES = [
-  { about: tr("There are no faults in this run."), isCalm: true, acts: requests(1_000, 2_200), end: 3 * SECOND },
-  { about: tr("In this run, there is only one request."), isCalm: true, acts: requests(1_400, 1_400), end: 2.2 * SECOND },
-  // Two candidates in one term are rare otherwise.
+/** The scenes of Figure 2, in the order in which they are played. In each, the cluster must have done its work by `end`. */
+export const FIGURE_2_SCENES = [
+  { description: tr("There are no faults in this run."), isFaultFree: true, actions: requests(1_000, 2_200), end: 3 * SECOND },
+  { description: tr("In this run, there is only one request."), isFaultFree: true, actions: requests(1_400, 1_400), end: 2.2 * SECOND },
+  // Slow messages lead to two candidates in one term, which is rare otherwise.
   {
-    about: tr("In this run, messages are slow at first."),
-    acts: ["0 latency 60ms", `${0.6 * SECOND} latency 5ms`, ...requests(1_600, 2_000)],
+    description: tr("In this run, messages are slow at first."),
+    actions: ["0 latency 60ms", `${0.6 * SECOND} latency 5ms`, ...requests(1_600, 2_000)],
     end: 2.6 * SECOND,
   },
   {
-    about: tr("In this run, no server can reach another in the first second."),
-    acts: ["0 partition S1 | S2 | S3 | S4", `${SECOND} heal`, ...requests(2_000, 2_400)],
+    description: tr("In this run, no server can reach another in the first second."),
+    actions: ["0 partition S1 | S2 | S3 | S4", `${SECOND} heal`, ...requests(2_000, 2_400)],
     end: 3 * SECOND,
   },
-  { about: tr("In this run, S4 and S5 are down."), acts: ["0 crash S4", "0 crash S5", ...requests(1_000, 2_200)], end: 3 * SECOND },
   {
-    about: tr("In this run, S5 misses some entries and an election, and then the network is healed."),
-    acts: [
+    description: tr("In this run, S4 and S5 are down."),
+    actions: ["0 crash S4", "0 crash S5", ...requests(1_000, 2_200)],
+    end: 3 * SECOND,
+  },
+  {
+    description: tr("In this run, S5 misses some entries and an election, and then the network is healed."),
+    actions: [
       "0 partition S5",
       ...requests(1_000, 1_800),
       `${2 * SECOND} partition S1 | S2 | S3 | S4`,
@@ -56,13 +65,13 @@ export const SCENES = [
 ];
 
 /**
- * Does something with a run, and frees its memory.
+ * Passes a run and its verdict to `use`, and then frees the run's memory in wasm.
  *
  * @template T
  * @param {Run} run
  * @param {(verdict: Verdict, run: Run) => T} use
  */
-export function using(run, use) {
+export function withRun(run, use) {
   try {
     return use(JSON.parse(run.verdict()), run);
   } finally {
@@ -70,11 +79,11 @@ export function using(run, use) {
   }
 }
 
-const actsOf = (/** @type {Run} */ run) => run.acts().split("\n").filter(Boolean);
+const actionsOf = (/** @type {Run} */ run) => run.acts().split("\n").filter(Boolean);
 
 export class Judge {
-  /** What the picture shows while the check goes on, and after it. */
-  demo = SCENES[0].acts;
+  /** The actions of the demo, which the picture shows during a check and after a pass. */
+  demo = FIGURE_2_SCENES[0].actions;
 
   /** @param {Simulation} simulation @param {Cluster} cluster */
   constructor(simulation, cluster) {
@@ -88,153 +97,168 @@ export class Judge {
     return this.simulation.direct(this.cluster, seed);
   }
 
-  /** @param {Film} film */
-  play({ seed, acts, end }) {
-    return this.direct(seed, [...acts.filter((act) => parseInt(act, 10) <= end), String(Math.round(end))].values());
+  /** @param {Replay} replay */
+  play({ seed, actions, end }) {
+    return this.direct(seed, [...actions.filter((action) => parseInt(action, 10) <= end), String(Math.round(end))].values());
   }
 
   /** @param {Verdict} verdict @param {Run} _run @param {boolean} isStrict */
-  wrongIn(verdict, _run, isStrict) {
-    return wrongIn(verdict, this.cluster, isStrict);
+  failureIn(verdict, _run, isStrict) {
+    return failureIn(verdict, this.cluster, isStrict);
   }
 
   /**
-   * Tries the fixed runs.
+   * Plays the scenes, and yields the outcome of each.
    *
    * @param {boolean} isStrict
-   * @param {string[]} [only] see `Check`
+   * @param {string[]} [names] see `scenes` in `Check`
    * @returns {Generator<Outcome>}
    */
-  *scenes(isStrict, only) {
-    for (const scene of SCENES.filter((_, at) => !only || only.includes(`FIXED ${at}`))) {
-      const wrong = this.#inScene(scene, isStrict);
-      yield { wrong, film: () => ({ seed: 1, acts: scene.acts, end: scene.end + AFTERWARDS }) };
+  *scenes(isStrict, names) {
+    for (const scene of FIGURE_2_SCENES.filter((_, index) => !names || names.includes(`FIXED ${index}`))) {
+      const failure = this.#playScene(scene, isStrict);
+      yield { failure, replay: () => ({ seed: 1, actions: scene.actions, end: scene.end + REPLAY_TAIL_US }) };
     }
   }
 
   /**
-   * A run for the picture.
+   * Simulates a run again, and records its log and its calls for the picture.
    *
-   * @param {Film} film
+   * @param {Replay} replay
    * @param {boolean} isStrict
-   * @returns {News}
+   * @returns {JobUpdate}
    */
-  film({ seed, acts, end, isRoomy }, isStrict) {
+  replay({ seed, actions, end, hasUnlimitedLog }, isStrict) {
     const { cluster } = this;
-    // A check may be under way.
-    const before = { isFilming: false, isRoomy: cluster.isRoomy };
-    Object.assign(cluster, { isFilming: true, isRoomy });
-    const run = this.play({ seed, acts, end });
+    // A replay can come between two runs of a check, whose settings must be restored.
+    const before = { isReplaying: false, hasUnlimitedLog: cluster.hasUnlimitedLog };
+    Object.assign(cluster, { isReplaying: true, hasUnlimitedLog });
+    const run = this.play({ seed, actions, end });
     Object.assign(cluster, before);
-    return using(run, (verdict) => {
+    return withRun(run, (verdict) => {
       const log = run.log();
       const moments = momentsOf(cluster, log);
-      const wrong = this.wrongIn(verdict, run, isStrict);
-      if (wrong?.stack !== undefined) wrong.at = moments.at(-1)?.at;
-      return { film: { seed, acts, end, isRoomy }, log, moments, wrong, isOver: Boolean(cluster.failure) };
+      const failure = this.failureIn(verdict, run, isStrict);
+      if (failure?.stack !== undefined) failure.at = moments.at(-1)?.at;
+      return { replay: { seed, actions, end, hasUnlimitedLog }, log, moments, failure, isAborted: Boolean(cluster.exception) };
     });
   }
 
   /**
-   * Yields news after each run, so that other jobs can come in between. The last one `isDone`.
+   * Runs a check. It yields an update after each run, so that other jobs can come in between. The last update has `isDone`.
    *
    * @param {Check} check
-   * @returns {Generator<News>}
+   * @returns {Generator<JobUpdate>}
    */
   *check(check) {
     const { cluster } = this;
-    const { faults, runs, seconds, isStrict, isBrief, isEarlier = false, isRoomy, isWatched, firstSeed = 1 } = check;
-    Object.assign(cluster, { isEarlier, isRoomy });
+    const {
+      faults,
+      runs,
+      seconds,
+      isStrict,
+      isVerdictOnly,
+      usesLegacyCheck = false,
+      hasUnlimitedLog,
+      replaysFirstRun,
+      firstSeed = 1,
+    } = check;
+    Object.assign(cluster, { usesLegacyCheck, hasUnlimitedLog });
     cluster.remarks.clear();
-    /** @type {Outcome["film"] | undefined} That of the first run. */
-    let first;
-    for (const { wrong, film } of this.scenes(isStrict, check.scenes)) {
-      if (wrong) return yield* this.#fail({ wrong, film }, check);
-      first ??= film;
+    /** @type {Outcome["replay"] | undefined} Makes the replay of the first run. */
+    let firstReplay;
+    for (const { failure, replay } of this.scenes(isStrict, check.scenes)) {
+      if (failure) return yield* this.#fail({ failure, replay }, check);
+      firstReplay ??= replay;
       yield { runs: 0 };
     }
-    if (!isEarlier && firstSeed === 1 && !check.scenes?.length) this.play(FOR_REMARKS).free();
+    if (!usesLegacyCheck && firstSeed === 1 && !check.scenes?.length) this.play(RUN_FOR_REMARKS).free();
     const counts = { elections: 0, starts: 0, commits: 0 };
     for (let seed = firstSeed; seed <= runs; seed += 1) {
-      const isAttack = seed % RUNS_PER_ATTACK === 0 && !isEarlier;
+      const isAttack = seed % RUNS_PER_ATTACK === 0 && !usesLegacyCheck;
       const attempt = () => this.simulation.attempt(cluster, seed, isAttack ? "adversary" : faults, seconds);
-      const wrong = using(attempt(), (verdict, run) => {
-        const wrong = this.wrongIn(verdict, run, isStrict);
-        return wrong && { about: isAttack ? tr("In this run, an adversary has chosen the faults.") : undefined, ...wrong };
+      const failure = withRun(attempt(), (verdict, run) => {
+        const failure = this.failureIn(verdict, run, isStrict);
+        return failure && { description: isAttack ? tr("In this run, an adversary has chosen the faults.") : undefined, ...failure };
       });
-      if (wrong) return yield* this.#fail({ wrong, film: () => this.#shortFilm(seed, attempt(), wrong) }, check);
-      first ??= () => using(attempt(), ({ end }, run) => ({ seed, acts: actsOf(run), end }));
+      if (failure) return yield* this.#fail({ failure, replay: () => this.#shortReplay(seed, attempt(), failure) }, check);
+      firstReplay ??= () => withRun(attempt(), ({ end }, run) => ({ seed, actions: actionsOf(run), end }));
       counts.elections += cluster.calls.filter(({ name }) => name === "onElectionTimeout").length;
       counts.starts += cluster.calls.filter(({ name }) => name === "start").length - 5;
       counts.commits += Math.max(...cluster.servers.flatMap((server) => server?.applied ?? []));
       yield { runs: seed };
-      if (!isBrief && !isWatched && seed === RUNS_BEFORE_DEMO)
-        yield { ...this.film({ seed: 1, acts: this.demo, end: 2 * AFTERWARDS }, isStrict), wrong: undefined };
+      if (!isVerdictOnly && !replaysFirstRun && seed === RUNS_BEFORE_DEMO)
+        yield { ...this.replay({ seed: 1, actions: this.demo, end: 2 * REPLAY_TAIL_US }, isStrict), failure: undefined };
     }
-    const shown = isWatched && first && this.film({ ...first(), isRoomy }, isStrict);
+    const shown = replaysFirstRun && firstReplay && this.replay({ ...firstReplay(), hasUnlimitedLog }, isStrict);
     yield {
       ...shown,
-      wrong: undefined,
+      failure: undefined,
       runs,
       counts,
-      kinds: [...cluster.remarks.keys()],
+      remarkKinds: [...cluster.remarks.keys()],
       remarks: [...cluster.remarks.values()],
       isDone: true,
     };
   }
 
   /**
-   * Tells the verdict at once, and then again with a picture.
+   * Reports a failure at once, and then again with its replay.
    *
-   * @param {Failure} failure
+   * @param {FailedOutcome} exception
    * @param {Check} check
-   * @returns {Generator<News>}
+   * @returns {Generator<JobUpdate>}
    */
-  *#fail({ wrong, film }, { isBrief, isStrict, isRoomy }) {
-    // A picture couldn't show that many messages.
-    if (isBrief || wrong.sign === "Storm") return yield { wrong, isDone: true };
-    yield { wrong };
-    const shown = { ...film(), isRoomy };
-    const played = this.film(shown, isStrict);
-    // A symptom is seen only at the end of its run.
-    const isDecision = wrong.at !== undefined && played.wrong;
-    yield { ...played, wrong: isDecision ? { ...wrong, ...played.wrong } : { at: shown.end - AFTERWARDS, ...wrong }, isDone: true };
+  *#fail({ failure, replay }, { isVerdictOnly, isStrict, hasUnlimitedLog }) {
+    // The picture couldn't show a storm of messages.
+    if (isVerdictOnly || failure.kind === "Storm") return yield { failure, isDone: true };
+    yield { failure };
+    const shown = { ...replay(), hasUnlimitedLog };
+    const played = this.replay(shown, isStrict);
+    // A replay finds a wrong decision again, with more details. It doesn't look for a lack of progress, which is shown at the scene's end.
+    const isDecision = failure.at !== undefined && played.failure;
+    yield {
+      ...played,
+      failure: isDecision ? { ...failure, ...played.failure } : { at: shown.end - REPLAY_TAIL_US, ...failure },
+      isDone: true,
+    };
   }
 
   /**
-   * Elections take a random time, so a cluster that isn't done at the end of a scene gets more.
+   * Plays a scene. Elections take a random time, so a cluster that isn't done at the end gets a second, longer run.
    *
-   * @param {(typeof SCENES)[number]} scene
+   * @param {(typeof FIGURE_2_SCENES)[number]} scene
    * @param {boolean} isStrict
    */
-  #inScene({ about, acts, end, isCalm }, isStrict) {
+  #playScene({ description, actions, end, isFaultFree }, isStrict) {
     const { cluster } = this;
-    /** @type {(acts: string[], end: number, isCalm?: boolean) => Wrong | undefined} */
-    const look = (acts, end, isCalm) =>
-      using(this.play({ seed: 1, acts, end }), (verdict, run) => {
-        const wrong = this.wrongIn(verdict, run, isStrict);
-        const left = wrong ? undefined : symptom(cluster, isCalm);
-        return left ? { ...left, about } : wrong;
+    /** @type {(actions: string[], end: number, isFaultFree?: boolean) => Failure | undefined} */
+    const failureOf = (actions, end, isFaultFree) =>
+      withRun(this.play({ seed: 1, actions, end }), (verdict, run) => {
+        const failure = this.failureIn(verdict, run, isStrict);
+        const stall = failure ? undefined : symptom(cluster, isFaultFree);
+        return stall ? { ...stall, description } : failure;
       });
-    const wrong = look(acts, end, isCalm);
-    if (isCalm && !wrong) remarkOnWaste(cluster);
-    if (!wrong || wrong.at !== undefined || (isCalm && ["Restless", "NoHeartbeat", "NoCommit"].includes(wrong.sign))) return wrong;
+    const failure = failureOf(actions, end, isFaultFree);
+    if (isFaultFree && !failure) remarkOnWaste(cluster);
+    if (!failure || failure.at !== undefined || (isFaultFree && ["Restless", "NoHeartbeat", "NoCommit"].includes(failure.kind)))
+      return failure;
     const later = end / 1_000 + 400;
-    return look([...acts, ...requests(later, later + 2_000)], end + 4 * SECOND) && wrong;
+    return failureOf([...actions, ...requests(later, later + 2_000)], end + 4 * SECOND) && failure;
   }
 
-  /** @param {number} seed @param {Run} run @param {Wrong} wrong @returns {Film} */
-  #shortFilm(seed, run, wrong) {
-    return using(run.shortened(this.cluster, SHORTEN_CALLS), ({ healed, end }, short) => {
-      const acts = actsOf(short);
-      if (wrong.at === undefined) {
-        // After the repair, clients ask as in the check.
+  /** @param {number} seed @param {Run} run @param {Failure} failure @returns {Replay} */
+  #shortReplay(seed, run, failure) {
+    return withRun(run.shortened(this.cluster, MAX_SHORTENING_CALLS), ({ healed, end }, short) => {
+      const actions = actionsOf(short);
+      if (failure.at === undefined) {
+        // After the faults are repaired, clients send requests, as they did in the check.
         const from = Math.ceil((healed ?? end) / 1_000) + 1_000;
-        return { seed, acts: [...acts, ...requests(from, from + 2_000)], end: (from + 3_000) * 1_000 + AFTERWARDS };
+        return { seed, actions: [...actions, ...requests(from, from + 2_000)], end: (from + 3_000) * 1_000 + REPLAY_TAIL_US };
       }
-      // A run goes on after a mistake that does no harm.
-      const until = wrong.isInLog || wrong.stack !== undefined ? end : (wrong.provenAt ?? wrong.at);
-      return { seed, acts: acts.filter((act) => parseInt(act, 10) <= until), end: until + AFTERWARDS };
+      // The simulation continues after a mistake that does no harm, but the replay ends soon after it.
+      const until = failure.isInLog || failure.stack !== undefined ? end : (failure.provenAt ?? failure.at);
+      return { seed, actions: actions.filter((action) => parseInt(action, 10) <= until), end: until + REPLAY_TAIL_US };
     });
   }
 }

@@ -1,13 +1,13 @@
-// The messages between the learner's servers. They may have any other fields, and other names than those of Figure 2.
+// Validates and reads the messages between the learner's servers. A message may have more fields than in Figure 2, or be another RPC.
 import { tr } from "../../language/tr.js";
-import { Fault } from "./fault.js";
+import { Violation } from "./violation.js";
 import { copy, isIndex, quoted } from "./values.js";
 /** @import { Anything, Message } from "./types.js" */
-/** @import { Args, Reply, Seen } from "../types.js" */
+/** @import { Args, Reply, ServerState } from "../types.js" */
 /** @import { Server } from "./server.js" */
 
 /**
- * The RPCs of Figure 2: the numbers in the request, the yes or no in the reply, and the function that gets the reply.
+ * The RPCs of Figure 2: the numeric fields of the request, the boolean field of the reply, and the function that gets the reply.
  *
  * @type {Map<string, { numbers: string[], answer: "voteGranted" | "success", onReply: string }>}
  */
@@ -21,95 +21,101 @@ const RPCS = new Map([
 const PRE_VOTE = /pre[_-]?(vote|elect)|^(is_?)?(pre|trial|probe|dry_?run)$/i;
 
 /**
- * The request that a server passes to `send`.
+ * Validates the arguments of `send`, and copies them into a message.
  *
  * @param {Server} server
  * @param {Anything} to
  * @param {Anything} name
- * @param {Anything} given
+ * @param {Anything} givenArgs
  * @returns {Message}
  */
-export function requestOf(server, to, name, given) {
+export function requestOf(server, to, name, givenArgs) {
   const { me, peers, code } = server;
   if (!peers.includes(to)) {
     const why = peers.includes(Number(to)) ? ` ${tr("`for … in` and `Object.keys` give texts: use `for (const peer of peers)`.")}` : "";
-    throw new Fault(tr(`\`send\` needs one of \`peers\` first, but got ${quoted(to)}.${why}`));
+    throw new Violation(tr(`\`send\` needs one of \`peers\` first, but got ${quoted(to)}.${why}`));
   }
   if (!RPCS.has(name) && typeof code[name] !== "function") {
-    throw new Fault(
+    throw new Violation(
       tr(`\`send\` needs "RequestVote", "AppendEntries" or the name of another of your functions second, but got ${quoted(name)}.`),
     );
   }
-  const args = copy(given);
+  const args = copy(givenArgs);
   const numbers = RPCS.get(name)?.numbers ?? [];
   for (const field of numbers) {
     if (!isIndex(args?.[field]))
-      throw new Fault(tr(`${name} needs \`${field}\`, a whole number from 0 on, but it is ${quoted(args?.[field])}.`));
+      throw new Violation(tr(`${name} needs \`${field}\`, a whole number from 0 on, but it is ${quoted(args?.[field])}.`));
   }
   const [, sender] = numbers;
-  if (sender && args[sender] !== me) throw new Fault(tr(`\`${sender}\` must be \`me\`, which is ${me}, but it is ${args[sender]}.`));
+  if (sender && args[sender] !== me) throw new Violation(tr(`\`${sender}\` must be \`me\`, which is ${me}, but it is ${args[sender]}.`));
   if (name === "AppendEntries") checkEntries(server, args);
-  const marks = name === "RequestVote" ? Object.entries(args).filter(([field, value]) => value && !numbers.includes(field)) : [];
-  const words = RPCS.has(name) ? marks : [[name]];
+  const extraFields = name === "RequestVote" ? Object.entries(args).filter(([field, value]) => value && !numbers.includes(field)) : [];
+  const candidates = RPCS.has(name) ? extraFields : [[name]];
   return {
     from: me,
     to,
     name,
     args,
-    isPreVote: words.some((pair) => pair.some((word) => typeof word === "string" && PRE_VOTE.test(word))),
+    isPreVote: candidates.some((pair) => pair.some((word) => typeof word === "string" && PRE_VOTE.test(word))),
   };
 }
 
 /**
- * The judge would see only what follows from wrong entries, on another server.
+ * Checks that the entries in a message are those in the sender's log. Otherwise, crates/sim would blame the receiver.
  *
  * @param {Server} server
  * @param {Anything} args
  */
 function checkEntries({ code: { log }, cluster, offset }, { entries, prevLogIndex }) {
-  if (!Array.isArray(entries)) throw new Fault(tr(`AppendEntries needs \`entries\`, a list, but it is ${quoted(entries)}.`));
+  if (!Array.isArray(entries)) throw new Violation(tr(`AppendEntries needs \`entries\`, a list, but it is ${quoted(entries)}.`));
   /** @param {number} first */
   const isAt = (first) =>
     entries.every(
-      (entry, at) =>
-        entry && entry.term === log[first + at]?.term && cluster.commandIn(entry.command) === cluster.commandIn(log[first + at].command),
+      (entry, index) =>
+        entry &&
+        entry.term === log[first + index]?.term &&
+        cluster.commandIn(entry.command) === cluster.commandIn(log[first + index].command),
     );
   if (isAt(prevLogIndex + 1 - offset)) return;
   const first = [...log.keys()].findIndex(isAt);
-  if (first < 0) throw new Fault(tr(`\`prevLogIndex\` is ${prevLogIndex}, but the entries in the message are not those in its log.`));
-  const sign = first + offset <= prevLogIndex ? "EarlyEntries" : "LateEntries";
-  throw new Fault(tr(`\`prevLogIndex\` is ${prevLogIndex}, but the entries in the message begin with entry ${first + offset}.`), { sign });
+  if (first < 0) throw new Violation(tr(`\`prevLogIndex\` is ${prevLogIndex}, but the entries in the message are not those in its log.`));
+  const kind = first + offset <= prevLogIndex ? "EarlyEntries" : "LateEntries";
+  throw new Violation(tr(`\`prevLogIndex\` is ${prevLogIndex}, but the entries in the message begin with entry ${first + offset}.`), {
+    kind,
+  });
 }
 
 /**
- * The judge takes a request for true, so it would blame the server that believes it. This is checked after the call, because the
- * code may send first and change its variables afterwards.
+ * Checks that the fields of a request match its sender's state. Otherwise, crates/sim would blame the receiver that trusts them. This runs
+ * after the call, because the code may send first and update its variables afterwards.
  *
  * @param {Message} request
- * @param {Seen} sender
+ * @param {ServerState} sender
  */
-export function checkTruth({ name, args, isPreVote }, { state, currentTerm, commitIndex, log }) {
+export function checkRequestFields({ name, args, isPreVote }, { state, currentTerm, commitIndex, log }) {
   if (!RPCS.has(name)) return;
   const termAt = (/** @type {number} */ index) => (index === 0 ? 0 : log[index - 1]);
   if (name === "AppendEntries" && log.length < args.prevLogIndex) {
-    throw new Fault(tr(`AppendEntries is sent with \`prevLogIndex: ${args.prevLogIndex}\`, but this server's log ends at ${log.length}.`));
+    throw new Violation(
+      tr(`AppendEntries is sent with \`prevLogIndex: ${args.prevLogIndex}\`, but this server's log ends at ${log.length}.`),
+    );
   }
   /** @type {Record<string, number | undefined>} */
-  const truth =
+  const expected =
     name === "RequestVote"
       ? { term: isPreVote ? args.term : currentTerm, lastLogIndex: log.length, lastLogTerm: termAt(log.length) }
       : { term: currentTerm, prevLogTerm: termAt(args.prevLogIndex), leaderCommit: Math.min(args.leaderCommit, commitIndex) };
-  for (const field in truth) {
-    const value = truth[field];
+  for (const field in expected) {
+    const value = expected[field];
     if (args[field] === value) continue;
     const isAhead = name === "RequestVote" && field === "term" && args.term === currentTerm + 1 && state !== "leader";
     const detail = isAhead ? tr("A candidate raises its term before it asks. If this is a pre-vote, add `preVote: true`.") : undefined;
-    throw new Fault(tr(`${name} is sent with \`${field}: ${args[field]}\`, but this server's is ${value}.`), { detail });
+    throw new Violation(tr(`${name} is sent with \`${field}: ${args[field]}\`, but this server's is ${value}.`), { detail });
   }
 }
 
 /**
- * The function that gets the reply to a request with this name.
+ * The name of the learner's function that gets the reply to a request with this name.
  *
  * @param {string} name
  * @param {Record<string, Anything>} code
@@ -117,7 +123,7 @@ export function checkTruth({ name, args, isPreVote }, { state, currentTerm, comm
 export const replyHandlerOf = (name, code) => RPCS.get(name)?.onReply ?? (code[`on${name}Reply`] ? `on${name}Reply` : `on${name}`);
 
 /**
- * What a request has of Figure 2. Undefined if it isn't one of its RPCs.
+ * Extracts the fields of Figure 2 from a request. Returns undefined for any other RPC.
  *
  * @param {Message} message
  * @returns {Args | undefined}
@@ -133,7 +139,7 @@ export function argsOf({ name, args, isPreVote }) {
 }
 
 /**
- * What a reply has of Figure 2. Its yes or no counts as it would in an `if`.
+ * Extracts the fields of Figure 2 from a reply. Any truthy value counts as a yes.
  *
  * @param {Message} request
  * @param {Anything} reply
@@ -146,5 +152,5 @@ export function replyOf({ name, isPreVote }, reply) {
       ? { term: reply.term, success: Boolean(reply.success) }
       : { term: reply.term, voteGranted: Boolean(reply.voteGranted) };
   if (!RPCS.has(name)) return undefined;
-  throw new Fault(tr(`\`${name}\` must return \`{ term, ${answer} }\`, but it returned ${quoted(reply)}.`), { sign: "NoResult" });
+  throw new Violation(tr(`\`${name}\` must return \`{ term, ${answer} }\`, but it returned ${quoted(reply)}.`), { kind: "NoResult" });
 }

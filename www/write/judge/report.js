@@ -1,28 +1,28 @@
-// What the view is told about the latest run: its first wrong decision, and its calls.
+// Turns the latest run into data for the view: its first failure, and its calls.
 import { tr } from "../../language/tr.js";
-import { Fault } from "./fault.js";
+import { Violation } from "./violation.js";
 import { symptom } from "./symptoms.js";
-import { brief } from "./variables.js";
+import { formatShort } from "./variables.js";
 /** @import { Anything, Finding, RecordedCall, Verdict } from "./types.js" */
-/** @import { DescribedCall, Fact, Moment, Wrong } from "../types.js" */
+/** @import { DescribedCall, Fact, Moment, Failure } from "../types.js" */
 /** @import { Cluster } from "./cluster.js" */
 
-/** A film keeps this many characters of what is printed, and as many of its variables. */
+/** A replay keeps this many characters of printed text, and as many of the values of variables. */
 const MAX_CHARACTERS = 3_000_000;
 const MAX_PRINTED = 5_000;
 
 /**
- * What went wrong first, if anything.
+ * Returns the first failure of a run, if it has one.
  *
  * @param {Verdict} verdict
  * @param {Cluster} cluster
  * @param {boolean} isStrict see `Check`
- * @returns {Wrong | undefined}
+ * @returns {Failure | undefined}
  */
-export function wrongIn({ wrong, harmless, isStuck, end }, cluster, isStrict) {
+export function failureIn({ wrong, harmless, isStuck, end }, cluster, isStrict) {
   if (wrong) return { ...fromLog(wrong, cluster), isInLog: true };
   for (const finding of harmless) {
-    if (isStrict || (finding.sign !== "IgnoredReply" && !cluster.isEarlier)) return fromLog(finding, cluster);
+    if (isStrict || (finding.sign !== "IgnoredReply" && !cluster.usesLegacyCheck)) return fromLog(finding, cluster);
     cluster.remark(
       "term",
       tr(
@@ -30,48 +30,48 @@ export function wrongIn({ wrong, harmless, isStuck, end }, cluster, isStrict) {
       ),
     );
   }
-  if (cluster.failure) {
+  if (cluster.exception) {
     /** @type {{ error: Anything, call?: RecordedCall }} */
-    const { error, call } = cluster.failure;
+    const { error, call } = cluster.exception;
     return { ...fromError(error, call, cluster), stack: String(error?.stack ?? ""), at: end };
   }
   if (!isStuck) return undefined;
   const found = symptom(cluster, false, cluster.hasSessions) ?? {
-    sign: "NoAnswer",
+    kind: "NoAnswer",
     headline: tr("No client gets an answer"),
     suspects: ["onCommand"],
   };
-  return { ...found, about: tr("In this run, all faults were repaired in the end.") };
+  return { ...found, description: tr("In this run, all faults were repaired in the end.") };
 }
 
-/** @param {Anything} error @param {RecordedCall | undefined} call @param {Cluster} cluster @returns {Wrong} */
+/** @param {Anything} error @param {RecordedCall | undefined} call @param {Cluster} cluster @returns {Failure} */
 export function fromError(error, call, cluster) {
-  const more = error instanceof Fault ? error.more : { sign: "Thrown" };
-  return { ...more, headline: String(error?.message ?? error), call: described(call, cluster) };
+  const details = error instanceof Violation ? error.details : { kind: "Thrown" };
+  return { ...details, headline: String(error?.message ?? error), call: describeCall(call, cluster) };
 }
 
-/** @param {Finding} finding @param {Cluster} cluster @returns {Wrong} */
-function fromLog({ event, server, ...finding }, cluster) {
-  // A message that the judge has inferred has the line of its receiver.
-  const own = event ? cluster.calls.slice(0, JSON.parse(event).call + 1).filter((call) => call.server === server) : [];
-  // The judge notices a vote that was never kept only in the next call.
-  const isUnkept = finding.sign === "ChangedVote" && own.at(-1)?.before?.votedFor === own.at(-1)?.after?.votedFor;
-  const call = (isUnkept && own.findLast(({ result }) => result?.voteGranted)) || own.at(-1);
-  return { ...finding, call: described(call, cluster) };
+/** @param {Finding} finding @param {Cluster} cluster @returns {Failure} */
+function fromLog({ sign: kind, event, server, ...finding }, cluster) {
+  // If crates/sim has inferred a message, `event` is the line of its receiver. So this takes the blamed server's calls up to that line.
+  const serverCalls = event ? cluster.calls.slice(0, JSON.parse(event).call + 1).filter((call) => call.server === server) : [];
+  // If a server grants a vote without storing it, crates/sim only notices in a later call. The granting call is to blame.
+  const wasVoteNotStored = kind === "ChangedVote" && serverCalls.at(-1)?.before?.votedFor === serverCalls.at(-1)?.after?.votedFor;
+  const call = (wasVoteNotStored && serverCalls.findLast(({ result }) => result?.voteGranted)) || serverCalls.at(-1);
+  return { ...finding, kind, call: describeCall(call, cluster) };
 }
 
 /** @param {RecordedCall | undefined} call @param {Cluster} cluster @returns {DescribedCall | undefined} */
-export function described(call, cluster) {
+export function describeCall(call, cluster) {
   if (!call) return undefined;
-  const { name, server, peer, args, reply, result, after, ownLog, printed } = call;
-  const own = cluster.calls.slice(0, cluster.calls.indexOf(call) + 1).filter((other) => other.server === server);
-  const heard = own
-    .slice(own.findLastIndex(({ name }) => name === "onElectionTimeout") + 1)
+  const { name, server, peer, args, reply, result, after, storedLog, printed } = call;
+  const serverCalls = cluster.calls.slice(0, cluster.calls.indexOf(call) + 1).filter((other) => other.server === server);
+  const replies = serverCalls
+    .slice(serverCalls.findLastIndex(({ name }) => name === "onElectionTimeout") + 1)
     .flatMap(({ name, peer, args, reply, message, before }) =>
       peer && args && reply && !message?.isPreVote ? [{ name, peer, args, reply, lastIndex: before?.log.length ?? 0 }] : [],
     );
-  const before = call.before ?? own.at(-2)?.after;
-  const [old, now] = [own.slice(0, -1), own].map((calls) => new Map(calls.flatMap(({ changes }) => changes)));
+  const before = call.before ?? serverCalls.at(-2)?.after;
+  const [old, now] = [serverCalls.slice(0, -1), serverCalls].map((calls) => new Map(calls.flatMap(({ changes }) => changes)));
   /** @type {DescribedCall["variables"]} */
   const variables = [...now].map(([name, value]) => [name, old.get(name) ?? value, value]);
   return {
@@ -83,9 +83,9 @@ export function described(call, cluster) {
     result,
     before,
     after,
-    heard,
+    replies,
     variables,
-    ownLog,
+    storedLog,
     onDisk: cluster.hasSessions ? cluster.servers.find(Boolean)?.onDisk : undefined,
     facts: factsOf(call, cluster),
     printed: printed.slice(0, 5),
@@ -93,7 +93,7 @@ export function described(call, cluster) {
 }
 
 /**
- * What a call got and returned.
+ * Formats the arguments and the result of a call.
  *
  * @param {RecordedCall} call
  * @param {Cluster} cluster
@@ -102,12 +102,12 @@ export function described(call, cluster) {
 function factsOf({ peer, message, command, returned, facts }, cluster) {
   const values = Object.entries({ command, peer, args: message?.args, reply: message?.reply, returned });
   /** @type {Fact[]} */
-  const given = values.flatMap(([label, value]) => (value === undefined ? [] : [[label, brief(value, cluster)]]));
-  return [...given, ...facts];
+  const passed = values.flatMap(([label, value]) => (value === undefined ? [] : [[label, formatShort(value, cluster)]]));
+  return [...passed, ...facts];
 }
 
 /**
- * The calls of a film, each at the time of its line in the log.
+ * Converts the calls of a replay to moments. Each gets the time of its line in the log.
  *
  * @param {Cluster} cluster
  * @param {string} log
@@ -119,7 +119,7 @@ export function momentsOf(cluster, log) {
   );
   let [at, lines, printedLeft, otherLeft] = [0, 0, MAX_CHARACTERS, MAX_CHARACTERS];
   return cluster.calls.map((call, number) => {
-    // A call has no line if it has failed, or if its server has crashed before it saved.
+    // A call has no line if it threw, or if its server crashed before the write was durable. It gets the time of the previous call.
     at = times.get(number) ?? at;
     const printed = call.printed.flatMap((line) => {
       if (MAX_PRINTED < lines) return [];

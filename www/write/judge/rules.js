@@ -1,11 +1,11 @@
-// The rules of Figure 2 that a log doesn't show, because they are about timers or about a single call. crates/sim judges the others.
+// Checks the rules of Figure 2 that a run's log doesn't show, because they are about timers or a single call. crates/sim checks the rest.
 import { tr } from "../../language/tr.js";
-import { Fault } from "./fault.js";
+import { Violation } from "./violation.js";
 /** @import { FinishedCall } from "./types.js" */
 /** @import { Server } from "./server.js" */
 
 export const [MIN_TIMEOUT_US, MAX_TIMEOUT_US] = [300_000, 600_000];
-/** Code that reads `Date.now()` rounds. */
+/** Allows for code that reads `Date.now()`, which rounds to milliseconds. */
 const LEEWAY_US = 2_000;
 
 /**
@@ -26,21 +26,21 @@ export function checkRules(server, call) {
       tr("A new leader waits 100 ms for its first heartbeat. If it sends one at once, fewer others start an election (§5.2)."),
     );
   }
-  const stray = after.state !== "leader" && before?.state !== "leader" && sent.some(({ name }) => name === "AppendEntries");
-  if (stray) {
+  const isStray = after.state !== "leader" && before?.state !== "leader" && sent.some(({ name }) => name === "AppendEntries");
+  if (isStray) {
     const detail = tr("The others take whoever sends it for the leader of that term.");
     const headline =
       after.state === "candidate"
         ? tr(`S${after.me} sends AppendEntries, but is a candidate`)
         : tr(`S${after.me} sends AppendEntries, but is a follower`);
-    throw new Fault(headline, { sign: "NotLeader", detail, section: "§5.2" });
+    throw new Violation(headline, { kind: "NotLeader", detail, section: "§5.2" });
   }
 }
 
-/** A run with what the remarks need, and random faults seldom bring about: refusals that are late, and replies that overtake others. */
-export const FOR_REMARKS = {
+/** A run with late refusals and reordered replies. Some remarks need those, and random faults seldom cause them. */
+export const RUN_FOR_REMARKS = {
   seed: 1,
-  acts: [
+  actions: [
     [0, "crash S5"],
     [1_200, "request C1 set x 1"],
     [1_400, "partition S1 | S2 | S3 | S4"],
@@ -50,13 +50,13 @@ export const FOR_REMARKS = {
     [3_400, "intercept off"],
     [3_900, "release all"],
     [4_000, "latency 1ms..60ms"],
-    ...Array.from({ length: 9 }, (_, at) => [4_000 + 15 * at, `request C${at + 1} set x ${at + 2}`]),
+    ...Array.from({ length: 9 }, (_, index) => [4_000 + 15 * index, `request C${index + 1} set x ${index + 2}`]),
   ].map(([ms, statement]) => `${ms}000 ${statement}`),
   end: 4_600_000,
 };
 
 /**
- * What a server makes of a reply may be safe, and still cost time.
+ * Adds a remark if a server handles a reply in a way that is safe, but slow.
  *
  * @param {Server} server
  * @param {FinishedCall} call
@@ -92,15 +92,16 @@ function remarkOnReply({ cluster, me, peers }, { peer, message, args, reply, bef
 }
 
 /**
- * `commitIndex` "increases monotonically". Figure 2 itself lets a short message with a higher `leaderCommit` lower it.
+ * Checks that `commitIndex` "increases monotonically", except where Figure 2 itself lowers it: for a short message with a higher
+ * `leaderCommit`.
  *
  * @param {FinishedCall} call
  */
 function checkCommit({ server, args, result, before, after }) {
   if (!before || before.commitIndex <= after.commitIndex || (result && args && before.commitIndex < args.leaderCommit)) return;
   const detail = tr("What is committed stays committed. A late message or a new leader may know less than this server.");
-  throw new Fault(tr(`S${server} lowers \`commitIndex\` from ${before.commitIndex} to ${after.commitIndex}`), {
-    sign: "CommittedLess",
+  throw new Violation(tr(`S${server} lowers \`commitIndex\` from ${before.commitIndex} to ${after.commitIndex}`), {
+    kind: "CommittedLess",
     detail,
     section: tr("Figure 2"),
   });
@@ -117,20 +118,20 @@ function checkStepDown({ server, peer, message, args, reply, before, after, sent
   if (before.currentTerm < after.currentTerm && after.state === "candidate" && after.votedFor !== server) {
     if (sent.some(({ name }) => name === "RequestVote")) {
       const detail = tr("It counts its own vote, so it must not be able to give that to another candidate.");
-      throw new Fault(tr(`S${server} starts an election, but doesn't vote for itself`), { sign: "NoOwnVote", detail, section: "§5.2" });
+      throw new Violation(tr(`S${server} starts an election, but doesn't vote for itself`), { kind: "NoOwnVote", detail, section: "§5.2" });
     }
-    throw new Fault(tr(`S${server} enters term ${after.currentTerm}, but stays a candidate`), {
-      sign: "KeptRole",
+    throw new Violation(tr(`S${server} enters term ${after.currentTerm}, but stays a candidate`), {
+      kind: "KeptRole",
       detail,
       section: "§5.1",
     });
   }
   if (!args) return;
-  // A reply that the server no longer waits for may be dropped unread.
+  // A server may drop a reply that it no longer waits for, without looking at its term.
   const isAwaited = args.term === before.currentTerm && before.state === (args.entries ? "leader" : "candidate") && !message?.isPreVote;
   if (reply && isAwaited && after.currentTerm < reply.term) {
     const headline = tr(`S${server} stays in term ${after.currentTerm}, but S${peer}'s reply has term ${reply.term}`);
-    throw new Fault(headline, { sign: "IgnoredReply", detail, section: "§5.1" });
+    throw new Violation(headline, { kind: "IgnoredReply", detail, section: "§5.1" });
   }
 }
 
@@ -143,13 +144,13 @@ function checkStepDown({ server, peer, message, args, reply, before, after, sent
  */
 function checkTimer(server, call) {
   const { name, message, args, result, before, after, restartsTimer } = call;
-  const { me, postponing } = server;
-  /** @type {(headline: string, sign: string, detail: string) => Fault} */
-  const fault = (headline, sign, detail) => new Fault(headline, { sign, detail, section: "§5.2" });
-  if (name === "onElectionTimeout" && call.sent.length && postponing && call.now - postponing.now < MIN_TIMEOUT_US - LEEWAY_US) {
-    const time = Math.round((call.now - postponing.now) / 1_000);
+  const { me, timerResetCall } = server;
+  /** @type {(headline: string, kind: string, detail: string) => Violation} */
+  const violation = (headline, kind, detail) => new Violation(headline, { kind, detail, section: "§5.2" });
+  if (name === "onElectionTimeout" && call.sent.length && timerResetCall && call.now - timerResetCall.now < MIN_TIMEOUT_US - LEEWAY_US) {
+    const time = Math.round((call.now - timerResetCall.now) / 1_000);
     const [headline, detail] =
-      postponing.name === "AppendEntries"
+      timerResetCall.name === "AppendEntries"
         ? [
             tr(`S${me} starts an election ${time} ms after it has heard from its leader`),
             tr("Every AppendEntries from the current leader restarts the election timer, even one whose entries don't fit."),
@@ -158,25 +159,26 @@ function checkTimer(server, call) {
             tr(`S${me} starts an election ${time} ms after it has voted`),
             tr("A server that grants its vote restarts its election timer, so that the candidate has time to win."),
           ];
-    throw new Fault(headline, { sign: "TimerNotRestarted", detail, section: "§5.2", call: postponing });
+    throw new Violation(headline, { kind: "TimerNotRestarted", detail, section: "§5.2", call: timerResetCall });
   }
   if (!before || !args || !result || message?.isPreVote) return;
   const isNewVote = result.voteGranted && (before.votedFor !== after.votedFor || before.currentTerm !== after.currentTerm);
-  // A snapshot has `entries`, too. It may postpone the election, but need not.
-  if (args.entries ? before.currentTerm <= args.term : isNewVote) server.postponing = name === "InstallSnapshot" ? postponing : call;
+  // An InstallSnapshot also has `entries` here (beyond/snapshot-server.js). It may restart the timer, but doesn't have to.
+  if (args.entries ? before.currentTerm <= args.term : isNewVote)
+    server.timerResetCall = name === "InstallSnapshot" ? timerResetCall : call;
   else if (!restartsTimer || result.voteGranted) return;
   else if (args.entries) {
     const detail = tr(
       `S${args.leaderId}'s message is from term ${args.term}, but S${me} is in term ${before.currentTerm}. Only the current leader postpones an election.`,
     );
-    throw fault(tr(`S${me} restarts its election timer for a deposed leader`), "TimerForDeposed", detail);
+    throw violation(tr(`S${me} restarts its election timer for a deposed leader`), "TimerForDeposed", detail);
   } else if (before.currentTerm === after.currentTerm) {
     const detail = tr(
       "Only a vote that is granted postpones an election. Otherwise, a candidate that can't win keeps the others from starting theirs.",
     );
-    throw fault(tr(`S${me} refuses its vote to S${args.candidateId}, but restarts its election timer`), "TimerForRefused", detail);
+    throw violation(tr(`S${me} refuses its vote to S${args.candidateId}, but restarts its election timer`), "TimerForRefused", detail);
   } else if (before.state !== "leader") {
-    // Many implementations do this, etcd among them.
+    // This is only a remark, because many implementations do it, etcd among them.
     server.cluster.remark(
       "timer",
       tr(

@@ -1,40 +1,40 @@
-// Everything around the learner's code that makes it a server: its timers, its disk, the key-value store, and the log that the
-// judge reads (docs/trace.md). The folder beyond has subclasses.
+// Wraps the learner's code in a server. It provides the timers, the disk and the key–value store, checks each call, and writes the log that
+// crates/sim reads (docs/trace.md). The folder beyond has subclasses.
 import { tr } from "../../language/tr.js";
 import { consoleOf } from "./console.js";
-import { Fault } from "./fault.js";
-import { argsOf, checkTruth, replyHandlerOf, replyOf, requestOf } from "./messages.js";
+import { Violation } from "./violation.js";
+import { argsOf, checkRequestFields, replyHandlerOf, replyOf, requestOf } from "./messages.js";
 import { checkRules, MAX_TIMEOUT_US, MIN_TIMEOUT_US } from "./rules.js";
-import { copy, isSame, quoted, refill } from "./values.js";
-import { look, Watcher } from "./variables.js";
-/** @import { Anything, Command, FinishedCall, Message, RecordedCall, Sight } from "./types.js" */
-/** @import { Args, Call, Seen } from "../types.js" */
+import { copy, isSame, quoted, replaceContents } from "./values.js";
+import { observe, ChangeTracker } from "./variables.js";
+/** @import { Anything, Command, FinishedCall, Message, RecordedCall, Observation } from "./types.js" */
+/** @import { Args, Call, ServerState } from "../types.js" */
 /** @import { Cluster } from "./cluster.js" */
 
 const HEARTBEAT_US = 100_000;
-/** No correct server comes near this. */
+/** The most messages that one call may send. No correct server comes near it. */
 const MAX_SENT = 200;
-/** Maelstrom's codes. */
+/** The error codes of Maelstrom's protocol, which the clients use (docs/own-raft.md). */
 const [NOT_LEADER, NO_SUCH_KEY, OTHER_VALUE] = [11, 20, 22];
 
 export class Server {
-  /** @type {Server | undefined} The one whose turn it is. */
+  /** @type {Server | undefined} The server whose code is running. */
   static current;
 
-  /** @type {Seen | undefined} Its variables after the last call. */
-  seen;
-  /** @type {Anything[]} A copy of its log at that time. */
+  /** @type {ServerState | undefined} Its variables after the last call. */
+  serverState;
+  /** @type {Anything[]} A copy of its log after the last call. */
   entries = [];
-  /** @type {Partial<Sight>} The same two, without the entries that a snapshot has replaced. */
-  own = {};
-  /** @type {RecordedCall | undefined} The latest call that must have restarted the election timer. */
-  postponing;
+  /** @type {Partial<Observation>} `serverState` and `entries` as the code stores them, without the entries that a snapshot has replaced. */
+  stored = {};
+  /** @type {RecordedCall | undefined} The latest call that was required to restart the election timer. */
+  timerResetCall;
   applied = 0;
   /** @type {Map<number | string, number | undefined>} */
   #values = new Map();
   /** @type {Record<string, Anything>} Copies of the variables in `onDisk`. */
   disk = {};
-  /** The terms in its log, as a text. */
+  /** The terms in its log, cached as a string. */
   #terms = "";
   #electionAt = 0;
   #heartbeatAt = 0;
@@ -53,11 +53,11 @@ export class Server {
     this.now = now;
     this.random = seed;
     this.peers = [1, 2, 3, 4, 5].filter((number) => number !== me);
-    this.call = this.#begin("start", {});
-    this.watcher = new Watcher(cluster);
+    this.call = this.#beginCall("start", {});
+    this.changeTracker = new ChangeTracker(cluster);
     const send = (/** @type {Anything[]} */ ...[to, name, args]) => {
-      if (!this.code) throw new Fault(tr("`send` works only in your functions, not while the file starts."));
-      if (MAX_SENT < this.call.sent.length) throw new Fault(tr(`One call sends more than ${MAX_SENT} messages.`));
+      if (!this.code) throw new Violation(tr("`send` works only in your functions, not while the file starts."));
+      if (MAX_SENT < this.call.sent.length) throw new Violation(tr(`One call sends more than ${MAX_SENT} messages.`));
       this.call.sent.push(this.request(to, name, args));
     };
     const restartElectionTimer = () => {
@@ -65,7 +65,7 @@ export class Server {
       this.#restartTimer();
     };
     const console = consoleOf(
-      (line) => cluster.isFilming && this.call.printed.push(line()),
+      (line) => cluster.isReplaying && this.call.printed.push(line()),
       () => this.now,
     );
     /** @type {Record<string, Anything>} */
@@ -75,7 +75,7 @@ export class Server {
       try {
         this.code[name] = copy(value);
       } catch {
-        refill(this.code[name], copy(value));
+        replaceContents(this.code[name], copy(value));
       }
     }
     this.#restartTimer();
@@ -83,18 +83,18 @@ export class Server {
 
   /** @returns {string[]} */
   #namesOnDisk() {
-    if (!this.code) throw new Fault(tr("`return` belongs in a function."));
+    if (!this.code) throw new Violation(tr("`return` belongs in a function."));
     const names = this.code.onDisk instanceof Set ? [...this.code.onDisk] : this.code.onDisk;
     const detail = tr('It lists the variables that survive a crash by their names in quotes, such as `["commitIndex"]`.');
-    if (!Array.isArray(names)) throw new Fault(tr(`\`onDisk\` must be a list, but it is ${quoted(names)}.`), { detail });
-    const at = names.findIndex((name) => typeof name !== "string" || !Object.hasOwn(this.code, name));
-    if (0 <= at)
-      throw new Fault(tr(`\`onDisk\` has ${quoted(names[at])}, which names no variable at the top level of the file.`), { detail });
+    if (!Array.isArray(names)) throw new Violation(tr(`\`onDisk\` must be a list, but it is ${quoted(names)}.`), { detail });
+    const index = names.findIndex((name) => typeof name !== "string" || !Object.hasOwn(this.code, name));
+    if (0 <= index)
+      throw new Violation(tr(`\`onDisk\` has ${quoted(names[index])}, which names no variable at the top level of the file.`), { detail });
     return [...names];
   }
 
-  /** The generator mulberry32. */
-  roll() {
+  /** Returns a number from 0 to 1, by the generator mulberry32. */
+  nextRandom() {
     this.random = (this.random + 0x6d2b79f5) | 0;
     let mixed = Math.imul(this.random ^ (this.random >>> 15), 1 | this.random);
     mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
@@ -102,11 +102,11 @@ export class Server {
   }
 
   #restartTimer() {
-    this.#electionAt = this.now + Math.floor(MIN_TIMEOUT_US + this.roll() * (MAX_TIMEOUT_US - MIN_TIMEOUT_US));
+    this.#electionAt = this.now + Math.floor(MIN_TIMEOUT_US + this.nextRandom() * (MAX_TIMEOUT_US - MIN_TIMEOUT_US));
   }
 
   get isLeader() {
-    return this.seen?.state === "leader";
+    return this.serverState?.state === "leader";
   }
 
   /** The index that `log[0]` stands for. */
@@ -119,42 +119,46 @@ export class Server {
     return requestOf(this, to, name, args);
   }
 
-  /** What a message has of Figure 2, and the function that gets the reply. @param {Message} message */
+  /** Returns a message's fields of Figure 2, a reader for its reply, and the name of the reply's handler. @param {Message} message */
   read(message) {
     const replyIn = (/** @type {Anything} */ reply) => replyOf(message, reply);
     return { args: argsOf(message), replyIn, onReply: replyHandlerOf(message.name, this.code) };
   }
 
-  /** A pre-vote binds no server, so any answer is safe. The judge would hold a yes to the rules for a vote. @param {RecordedCall} call */
+  /**
+   * Whether to hide a call from crates/sim. Any answer to a pre-vote is safe, but it would be checked as a real vote.
+   *
+   * @param {RecordedCall} call
+   */
   isUnlogged(call) {
     return Boolean(call.message?.isPreVote && call.result?.voteGranted && !couldVote(call));
   }
 
-  /** Its variables as the judge gets them. */
-  look() {
-    return look(this);
+  /** Reads and validates the server's variables. */
+  observe() {
+    return observe(this);
   }
 
   /** Throws if a call breaks a rule. @param {FinishedCall} call */
   check(call) {
-    for (const request of call.sent) checkTruth(request, call.after);
+    for (const request of call.sent) checkRequestFields(request, call.after);
     checkLog(call);
-    if (!this.cluster.isEarlier) checkRules(this, call);
+    if (!this.cluster.usesLegacyCheck) checkRules(this, call);
   }
 
-  // ── What happens to it ──
+  // ── Events ──
 
   /**
-   * One event, and everything that the server does in response.
+   * Handles a message, a request or a timer. The lines for the simulation are appended to `lines`.
    *
    * @param {number} now
    * @param {Message | null} message from a server
    * @param {Omit<Command, "id"> | undefined} request from a client
    * @param {string[]} lines
    */
-  turn(now, message, request, lines) {
+  handleEvent(now, message, request, lines) {
     this.now = now;
-    if (!this.seen) this.finish(lines);
+    if (!this.serverState) this.finish(lines);
     if (request && !this.isLeader) lines.push(answer(request, { type: "error", code: NOT_LEADER }));
     else if (request) this.serve(request, lines);
     else if (message) this.receive(message, lines);
@@ -175,43 +179,48 @@ export class Server {
     const { from, name } = message;
     const { args, replyIn, onReply } = this.read(message);
     if ("reply" in message) {
-      const about = { message, peer: from, args, reply: replyIn(message.reply) };
-      this.run(onReply, about, from, copy(message.args), copy(message.reply));
+      const fields = { message, peer: from, args, reply: replyIn(message.reply) };
+      this.run(onReply, fields, from, copy(message.args), copy(message.reply));
       return this.finish(lines);
     }
     const returned = copy(this.run(name, { message, args }, copy(message.args)));
     this.call.returned = returned;
     this.call.result = replyIn(returned);
-    // Without `...`, which took a tenth of a run.
-    const [{ to, args: sent, isPreVote, sentIn }, isUnlogged, receiver] = [message, this.isUnlogged(this.call), this.seen];
-    this.call.message = { from, to, name, args: sent, isPreVote, sentIn, isUnlogged, receiver };
-    const reply = { from: to, to: from, name, args: sent, isPreVote, sentIn, isUnlogged, receiver, reply: returned };
+    // The fields are listed, because spreading the message took a tenth of a run's time.
+    const [{ to, args: sent, isPreVote, sentInCall }, isUnlogged, receiver] = [message, this.isUnlogged(this.call), this.serverState];
+    this.call.message = { from, to, name, args: sent, isPreVote, sentInCall, isUnlogged, receiver };
+    const reply = { from: to, to: from, name, args: sent, isPreVote, sentInCall, isUnlogged, receiver, reply: returned };
     this.finish(lines, returned === undefined ? undefined : reply);
   }
 
-  /** @param {Omit<Command, "id">} request @param {string[]} lines @param {unknown[]} more arguments for the function */
-  serve(request, lines, name = "onCommand", ...more) {
+  /** @param {Omit<Command, "id">} request @param {string[]} lines @param {unknown[]} extraArguments for the learner's function */
+  serve(request, lines, name = "onCommand", ...extraArguments) {
     const [command, length] = [this.cluster.addCommand(request), this.entries.length];
-    this.run(name, { command }, { ...command }, ...more);
+    this.run(name, { command }, { ...command }, ...extraArguments);
     this.finish(lines);
     const added = this.entries.slice(length);
     if (name === "onCommand" && added.length && !added.some((entry) => this.cluster.commandIn(entry.command))) {
       const detail = tr(
         "Its field `command` must be what `onCommand` gets, or a copy: `{ term: currentTerm, command }`. Other fields may stand beside it.",
       );
-      throw new Fault(tr(`The new entry has no command to apply: it is ${quoted(added[0])}.`), { detail });
+      throw new Violation(tr(`The new entry has no command to apply: it is ${quoted(added[0])}.`), { detail });
     }
   }
 
-  /** Calls have all their fields from the start, which is faster. @param {string} name @param {Partial<RecordedCall>} about */
-  #begin(name, { message, peer, args, reply, command }) {
+  /**
+   * Every call starts with all its fields, because objects of one shape are faster.
+   *
+   * @param {string} name
+   * @param {Partial<RecordedCall>} fields
+   */
+  #beginCall(name, { message, peer, args, reply, command }) {
     Server.current = this;
     /** @type {RecordedCall} */
     const call = {
       name,
       server: this.me,
       now: this.now,
-      before: this.seen,
+      before: this.serverState,
       sent: [],
       restartsTimer: false,
       printed: [],
@@ -229,11 +238,11 @@ export class Server {
     return call;
   }
 
-  /** @param {string} name @param {Partial<RecordedCall>} about @param {unknown[]} values */
-  run(name, about, ...values) {
-    this.call = this.#begin(name, about);
+  /** @param {string} name @param {Partial<RecordedCall>} fields @param {unknown[]} values */
+  run(name, fields, ...values) {
+    this.call = this.#beginCall(name, fields);
     const handler = this.code[name];
-    if (typeof handler !== "function") throw new Fault(tr(`There is no function \`${name}\`.`));
+    if (typeof handler !== "function") throw new Violation(tr(`There is no function \`${name}\`.`));
     return handler(...values);
   }
 
@@ -246,21 +255,21 @@ export class Server {
    * @param {Message} [reply]
    */
   finish(lines, reply) {
-    const { cluster, seen: before } = this;
-    if (cluster.isFilming) this.call.changes = this.watcher.changes(this.code);
-    const { seen, entries } = this.look();
-    this.call.after = seen;
+    const { cluster, serverState: before } = this;
+    if (cluster.isReplaying) this.call.changes = this.changeTracker.changes(this.code);
+    const { serverState, entries } = this.observe();
+    this.call.after = serverState;
     const call = /** @type {FinishedCall} */ (this.call);
     const commands =
       entries === this.entries ? "" : `"commands":[${entries.slice(1).map(({ command }) => cluster.commandIn(command)?.id ?? 0)}],`;
-    this.seen = seen;
+    this.serverState = serverState;
     this.entries = entries;
     if (this.isLeader !== (before?.state === "leader")) {
       if (this.isLeader) this.#heartbeatAt = this.now + HEARTBEAT_US;
       else this.#restartTimer();
     }
     if (this.#save() && before) lines.push(`{"disk":"${cluster.keep(this.disk)}"}`);
-    const { state, currentTerm, votedFor, commitIndex, log } = seen;
+    const { state, currentTerm, votedFor, commitIndex, log } = serverState;
     if (log !== before?.log) this.#terms = log.join();
     const variables = `"state":"${state}","currentTerm":${currentTerm},"votedFor":${votedFor},"log":[${this.#terms}],"commitIndex":${commitIndex}`;
     lines.push(`{"server":${this.me},"call":${this.callNumber},${eventOf(call)}${commands}${variables}}`);
@@ -270,12 +279,12 @@ export class Server {
     for (; this.applied < commitIndex; this.applied += 1) this.apply(cluster.commandIn(entries[this.applied + 1].command), lines);
   }
 
-  /** Returns whether a variable in `onDisk` has changed. */
+  /** Copies the variables in `onDisk` to the disk, and returns whether any has changed. */
   #save() {
     const old = this.disk;
     for (const name of this.onDisk) {
-      if (name === "log" ? old.log === this.own.entries : name in old && isSame(old[name], this.code[name])) continue;
-      this.disk = { ...this.disk, [name]: name === "log" ? this.own.entries : copy(this.code[name]) };
+      if (name === "log" ? old.log === this.stored.entries : name in old && isSame(old[name], this.code[name])) continue;
+      this.disk = { ...this.disk, [name]: name === "log" ? this.stored.entries : copy(this.code[name]) };
     }
     return this.disk !== old;
   }
@@ -300,7 +309,7 @@ export class Server {
 export const answer = ({ client, msg_id }, body) => JSON.stringify({ dest: `c${client}`, body: { ...body, in_reply_to: msg_id } });
 
 /**
- * The fields of the log that say what a call has handled.
+ * Formats the fields of a log line that say which event a call has handled.
  *
  * @param {FinishedCall} call
  */
@@ -309,7 +318,7 @@ function eventOf(call) {
   if (name === "start") return '"event":"start",';
   if (!message || message.isUnlogged || !args || !reply) return "";
   const { isPreVote } = message;
-  // Most events are of this kind, and JSON.stringify is slow.
+  // Most events are AppendEntries, and JSON.stringify is slower than a template.
   const fields = args.entries
     ? `"event":"AppendEntries","args":{"term":${args.term},"leaderId":${args.leaderId},"prevLogIndex":${args.prevLogIndex},"prevLogTerm":${args.prevLogTerm},"leaderCommit":${args.leaderCommit},"entries":[${args.entries}]},"reply":{"term":${reply.term},"success":${reply.success}},`
     : `"event":"RequestVote","args":${JSON.stringify(isPreVote ? { ...args, preVote: true } : args)},"reply":${JSON.stringify(reply)},`;
@@ -321,29 +330,29 @@ function couldVote({ args, before }) {
   return args && before && before.currentTerm < args.term && isUpToDate(args, before);
 }
 
-/** Whether a candidate's log is at least as up to date as a voter's (§5.4.1). @param {Args} args @param {Seen} voter */
+/** Whether a candidate's log is at least as up to date as a voter's (§5.4.1). @param {Args} args @param {ServerState} voter */
 export function isUpToDate({ lastLogTerm, lastLogIndex }, { log }) {
   const lastTerm = log.at(-1) ?? 0;
   return lastTerm < lastLogTerm || (lastTerm === lastLogTerm && log.length <= lastLogIndex);
 }
 
 /**
- * The judge would take entries that are missing for a snapshot.
+ * Checks that the log has the entries that the server has accepted or committed. crates/sim would assume that a snapshot has them.
  *
  * @param {FinishedCall} call
  */
 function checkLog({ server, args, result, before, after: { log, commitIndex } }) {
   if (result?.success && args && log.length < args.prevLogIndex) {
-    throw new Fault(tr(`S${server} accepts entries that follow entry ${args.prevLogIndex}, but its log ends at ${log.length}`), {
-      sign: "Gap",
+    throw new Violation(tr(`S${server} accepts entries that follow entry ${args.prevLogIndex}, but its log ends at ${log.length}`), {
+      kind: "Gap",
     });
   }
   if (commitIndex <= log.length) return;
   if (before && commitIndex <= before.commitIndex)
-    throw new Fault(tr(`S${server} deletes entry ${commitIndex}, which is committed`), {
-      sign: "DeletedEntries",
+    throw new Violation(tr(`S${server} deletes entry ${commitIndex}, which is committed`), {
+      kind: "DeletedEntries",
       detail: tr("A server deletes only entries that conflict with the leader's. A message may have fewer entries than it has."),
       section: "§5.3",
     });
-  throw new Fault(tr(`\`commitIndex\` is ${commitIndex}, but the log ends at ${log.length}.`));
+  throw new Violation(tr(`\`commitIndex\` is ${commitIndex}, but the log ends at ${log.length}.`));
 }

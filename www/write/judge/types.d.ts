@@ -1,13 +1,13 @@
-// What the files of the judge share, and the exports of src/sandbox.rs.
-import type { Call, DescribedCall, Fact, Film, Seen, Wrong } from "../types.js";
+// The types that the files of the judge share, and those of the exports of src/sandbox.rs.
+import type { Call, DescribedCall, Fact, Replay, ServerState, Failure } from "../types.js";
 import type { Cluster } from "./cluster.js";
 
 /** A value from the learner's code. */
 // biome-ignore lint/suspicious/noExplicitAny: it can be anything, and the judge checks it where it matters.
 export type Anything = any;
 
-/** Runs the learner's file. The result has a getter and a setter for each name at its top level (program.js). */
-export type Create = (
+/** Runs the learner's file. The result has a getter and a setter for each name at its top level (sandbox/script.js). */
+export type ServerFactory = (
   me: number,
   peers: number[],
   send: (peer: Anything, name: Anything, args: Anything) => void,
@@ -15,7 +15,7 @@ export type Create = (
   console: object,
 ) => Record<string, Anything>;
 
-/** A request, or a reply with its request. No server has a reference into it. */
+/** A request, or a reply with its request. Its data is a copy, which no server can change. */
 export interface Message {
   from: number;
   to: number;
@@ -26,51 +26,51 @@ export interface Message {
   isPreVote: boolean;
   /** Whether the log leaves out both the request and its reply. */
   isUnlogged?: boolean;
-  /** The server that has handled the request, just before. */
-  receiver?: Seen;
+  /** The receiver's state just before it handled the request. */
+  receiver?: ServerState;
   /** The number of the call that has sent the request, if a rule needs it. */
-  sentIn?: number;
+  sentInCall?: number;
 }
 
 /** A server's variables of Figure 2, and a copy of its log. */
-export interface Sight {
-  seen: Seen;
+export interface Observation {
+  serverState: ServerState;
   entries: Anything[];
 }
 
-/** What went wrong, if anything, and a run that shows it. */
+/** The failure of a run, if any, and a function that makes its replay. */
 export interface Outcome {
-  wrong?: Wrong;
-  film: () => Film;
+  failure?: Failure;
+  replay: () => Replay;
 }
 
-export type Failure = Required<Outcome>;
+export type FailedOutcome = Required<Outcome>;
 
 /** A call with all that the judge knows about it. */
 export interface RecordedCall extends Call {
-  /** By the server's clock. */
+  /** The time by the server's own clock. */
   now: number;
   message?: Message;
   command?: Command;
   returned?: Anything;
-  /** What else it has done. */
+  /** Other things to show about the call, such as its answers to clients. */
   facts: Fact[];
   sent: Message[];
   restartsTimer: boolean;
-  /** Only in a film. */
+  /** `printed` and `changes` are only filled in a replay. */
   printed: string[];
   changes: Fact[];
-  ownLog?: DescribedCall["ownLog"];
+  storedLog?: DescribedCall["storedLog"];
 }
 
-export type FinishedCall = RecordedCall & { after: Seen };
+export type FinishedCall = RecordedCall & { after: ServerState };
 
-/** A request of a client, as in Maelstrom. */
+/** A client's request, with the fields of Maelstrom's protocol. */
 export interface Command {
   id: number;
   client: number;
   msg_id: number;
-  /** In a session, it stands in place of `msg_id`, and is the same in each attempt. */
+  /** With sessions, this identifies the request instead of `msg_id`, and is the same in each attempt. */
   serial?: number;
   type: string;
   key: number | string;
@@ -79,11 +79,12 @@ export interface Command {
   to?: number;
 }
 
-/** A wrong decision or a broken guarantee in the log of a run. */
+/** A wrong decision or a broken property that Rust has found in the log of a run (src/features/parts/sandbox.rs). */
 export interface Finding {
+  /** Becomes `kind` in `Failure`. */
   sign: string;
   server: number | null;
-  /** The line that shows it. */
+  /** The line of the log that shows it. */
   event: string | null;
   at: number;
   headline: string;
@@ -91,9 +92,10 @@ export interface Finding {
   section: string;
 }
 
+/** What Rust reports about a run. */
 export interface Verdict {
   wrong: Finding | null;
-  /** Mistakes with the same effect as a lost message. */
+  /** Mistakes that have no worse effect than a lost message. */
   harmless: Finding[];
   /** Whether no client got an answer after everything was repaired. */
   isStuck: boolean;
@@ -106,7 +108,7 @@ export interface Run {
   contradiction(): string;
   acts(): string;
   log(): string;
-  /** Frees this run. */
+  /** Searches for a run with fewer actions and the same failure, within this many calls. It frees this run. */
   shortened(cluster: Cluster, calls: number): Run;
   free(): void;
 }

@@ -1,21 +1,21 @@
-// Copies, compares and prints the learner's values.
+// Copies, compares and formats the values of the learner's code.
 import { tr } from "../../language/tr.js";
-import { Fault } from "./fault.js";
+import { Violation } from "./violation.js";
 /** @import { Anything } from "./types.js" */
 
-/** Deeper data contains itself. */
-const DEEPEST = 50;
-/** A printed value is cut here, with a mark. */
-const LONGEST = 10_000;
+/** Data that is nested deeper than this is assumed to contain itself. */
+const MAX_DEPTH = 50;
+/** A formatted value is truncated after this many characters. */
+const MAX_LENGTH = 10_000;
 
-/** The judge for Python prints values in its own way. */
-export const foreign = {
+/** The judge for Python sets `format`, so that values look as they do in Python. */
+export const printer = {
   /** @type {((value: Anything) => string) | undefined} */
-  write: undefined,
-  cut: (/** @type {string} */ text) => (LONGEST < text.length ? cut(text) : text),
+  format: undefined,
+  truncate: (/** @type {string} */ text) => (MAX_LENGTH < text.length ? truncate(text) : text),
 };
 
-const cut = (/** @type {string} */ text) => `${text.slice(0, LONGEST)} … ${tr("(the rest is cut off)")}`;
+const truncate = (/** @type {string} */ text) => `${text.slice(0, MAX_LENGTH)} … ${tr("(the rest is cut off)")}`;
 
 /** @param {Anything} value @returns {value is number} */
 export const isIndex = (value) => Number.isSafeInteger(value) && 0 <= value;
@@ -24,24 +24,25 @@ export const isIndex = (value) => Number.isSafeInteger(value) && 0 <= value;
 const isObject = (value) => typeof value === "object" && value !== null;
 
 /**
- * What a network or a disk would make of a value: servers share no objects, and an instance loses its methods.
+ * Copies a value as a network or a disk would: the copy shares no objects, and an instance of a class loses its methods.
  *
  * @param {Anything} value
  * @returns {Anything}
  */
 export function copy(value, depth = 0) {
-  if (typeof value === "function") throw new Fault(tr("Messages, entries and the disk carry only data, but here is a function."));
+  if (typeof value === "function") throw new Violation(tr("Messages, entries and the disk carry only data, but here is a function."));
   if (!isObject(value)) return value;
-  if (DEEPEST < depth) throw new Fault(tr("Messages, entries and the disk can't carry an object that contains itself."));
+  if (MAX_DEPTH < depth) throw new Violation(tr("Messages, entries and the disk can't carry an object that contains itself."));
   if (Array.isArray(value)) return value.map((item) => copy(item, depth + 1));
   if (value.constructor !== Object) {
     if (value instanceof Set) return new Set(copy([...value], depth));
     if (value instanceof Map) return new Map(copy([...value], depth));
     if (value instanceof Date || ArrayBuffer.isView(value)) return structuredClone(value);
   }
-  const own = { ...value };
-  for (const key in own) if (typeof own[key] === "object" || typeof own[key] === "function") own[key] = copy(own[key], depth + 1);
-  return own;
+  const copied = { ...value };
+  for (const key in copied)
+    if (typeof copied[key] === "object" || typeof copied[key] === "function") copied[key] = copy(copied[key], depth + 1);
+  return copied;
 }
 
 /**
@@ -53,7 +54,7 @@ export function copy(value, depth = 0) {
  */
 export function isSame(copied, value) {
   if (!isObject(copied) || !isObject(value)) return Object.is(copied, value);
-  if (Array.isArray(copied)) return copied.length === value.length && copied.every((item, at) => isSame(item, value[at]));
+  if (Array.isArray(copied)) return copied.length === value.length && copied.every((item, index) => isSame(item, value[index]));
   if (copied.constructor !== Object) {
     if (copied instanceof Set || copied instanceof Map) return Symbol.iterator in value && isSame([...copied], [...value]);
     if (copied instanceof Date) return Number(copied) === Number(value);
@@ -68,12 +69,12 @@ export function isSame(copied, value) {
 }
 
 /**
- * Gives an object the content of another one. A `const` can get its value back from the disk only like this.
+ * Replaces the contents of an object in place. This is the only way to restore a `const` from the disk.
  *
  * @param {Anything} target
  * @param {Anything} source
  */
-export function refill(target, source) {
+export function replaceContents(target, source) {
   if (!isObject(target) || Object.isFrozen(target)) return;
   if (target instanceof Set || target instanceof Map) {
     target.clear();
@@ -86,54 +87,54 @@ export function refill(target, source) {
 }
 
 /**
- * A value as it would be written in the code.
+ * Formats a value as it would be written in the code.
  *
  * @param {Anything} value
- * @param {(part: object) => string | undefined} [shorten] may have a short form for an object
+ * @param {(part: object) => string | undefined} [shorten] may return a short form for an object
  */
-export function written(value, shorten) {
-  if (foreign.write) return foreign.cut(foreign.write(value));
-  let left = LONGEST;
-  /** @type {(value: Anything, around: object[]) => string} */
-  const write = (value, around) => {
-    if (left < 0) return "";
+export function formatValue(value, shorten) {
+  if (printer.format) return printer.truncate(printer.format(value));
+  let remaining = MAX_LENGTH;
+  /** @type {(value: Anything, ancestors: object[]) => string} */
+  const format = (value, ancestors) => {
+    if (remaining < 0) return "";
     if (!isObject(value)) {
-      const text = writtenAtom(value);
-      left -= text.length + 2;
+      const text = formatPrimitive(value);
+      remaining -= text.length + 2;
       return text;
     }
-    left -= 2;
-    if (around.includes(value)) return tr("(itself)");
+    remaining -= 2;
+    if (ancestors.includes(value)) return tr("(itself)");
     /** @param {Anything} part */
-    const inner = (part) => write(part, [...around, value]);
+    const inner = (part) => format(part, [...ancestors, value]);
     /** @param {string[]} parts */
     const braced = (parts) => (parts.length ? `{ ${parts.join(", ")} }` : "{}");
     const short = shorten?.(value);
     if (short) return short;
-    if (Array.isArray(value)) return `[${Array.from(value.slice(0, LONGEST), inner).join(", ")}]`;
+    if (Array.isArray(value)) return `[${Array.from(value.slice(0, MAX_LENGTH), inner).join(", ")}]`;
     if (value instanceof Set) return `Set ${braced([...value].map(inner))}`;
     if (value instanceof Map) return `Map ${braced([...value].map(([key, item]) => `${inner(key)} => ${inner(item)}`))}`;
     if (value instanceof Error || value instanceof Date || value instanceof RegExp) return String(value);
     return braced(Object.entries(value).map(([key, item]) => `${/^[\w$]+$/.test(key) ? key : JSON.stringify(key)}: ${inner(item)}`));
   };
-  const text = write(value, []);
-  return left < 0 ? cut(text) : text;
+  const text = format(value, []);
+  return remaining < 0 ? truncate(text) : text;
 }
 
 /** @param {Anything} value */
-function writtenAtom(value) {
+function formatPrimitive(value) {
   if (typeof value === "string") return JSON.stringify(value);
   if (typeof value === "function") return tr("a function");
   return typeof value === "bigint" ? `${value}n` : String(value);
 }
 
 /**
- * A value for the middle of a sentence. One from Python has the marks that keep python/names.js from renaming it.
+ * Formats a value briefly, for use in a sentence. A value from Python gets ⟪marks⟫, so that python/names.js leaves it unchanged.
  *
  * @param {Anything} value
  */
 export function quoted(value) {
-  const text = written(value);
+  const text = formatValue(value);
   const short = 70 < text.length ? `${text.slice(0, 60)} …` : text;
-  return foreign.write ? `⟪${short}⟫` : short;
+  return printer.format ? `⟪${short}⟫` : short;
 }

@@ -1,13 +1,13 @@
-// Reads a server's variables: those of Figure 2 for the judge, and all of them for the learner.
+// Reads a server's variables: those of Figure 2 for the checks, and all of them for the tab Variables.
 import { tr } from "../../language/tr.js";
-import { Fault } from "./fault.js";
-import { copy, isIndex, isSame, quoted, written } from "./values.js";
-/** @import { Anything, Sight } from "./types.js" */
+import { Violation } from "./violation.js";
+import { copy, isIndex, isSame, quoted, formatValue } from "./values.js";
+/** @import { Anything, Observation } from "./types.js" */
 /** @import { Fact } from "../types.js" */
 /** @import { Cluster } from "./cluster.js" */
 /** @import { Server } from "./server.js" */
 
-/** No run has that many commands. */
+/** No run has this many commands, so a longer log is a bug. */
 const MAX_ENTRIES = 2_000;
 /** For Figure 2, a server that asks for pre-votes is a follower (thesis 9.6). */
 const PRE_CANDIDATE = /^pre[-_ ]?(candidate|vote)$/;
@@ -16,57 +16,59 @@ const STATES = ["follower", "candidate", "leader"];
 const NO_VOTE = [null, undefined, -1, 0];
 
 /**
- * Reads a server's variables into its `own`. The copy of its log stays the same object if the log hasn't changed.
+ * Validates a server's variables, and saves them in its `stored`. If the log is unchanged, its copy is the same object as before.
  *
  * @param {Server} server
- * @returns {Sight}
+ * @returns {Observation}
  */
-export function look(server) {
+export function observe(server) {
   const { me, peers, code, offset } = server;
-  const { seen, entries: old = [] } = server.own;
+  const { serverState, entries: old = [] } = server.stored;
   const { currentTerm, log, commitIndex, nextIndex, matchIndex } = code;
-  /** @type {(name: string, what: string, value?: unknown) => Fault} */
-  const needs = (name, what, value = code[name]) => {
+  /** @type {(name: string, what: string, value?: unknown) => Violation} */
+  const invalid = (name, what, value = code[name]) => {
     const isMissing = /^\w+$/.test(name) && !(name in code);
     const headline = isMissing
       ? tr(`The file needs a variable \`${name}\` at its top level: ${what}.`)
       : tr(`\`${name}\` must be ${what}, but it is ${quoted(value)}.`);
-    return new Fault(headline, { variable: name.match(/\w+/)?.[0] });
+    return new Violation(headline, { variable: name.match(/\w+/)?.[0] });
   };
   const state = STATES.includes(code.state) ? code.state : (stateIn(code.state) ?? constantFor(code));
   const votedFor = NO_VOTE.includes(code.votedFor) ? null : code.votedFor;
-  if (!state) throw needs("state", tr('"follower", "candidate" or "leader"'));
-  if (!isIndex(currentTerm)) throw needs("currentTerm", tr("a whole number"));
+  if (!state) throw invalid("state", tr('"follower", "candidate" or "leader"'));
+  if (!isIndex(currentTerm)) throw invalid("currentTerm", tr("a whole number"));
   if (!("votedFor" in code) || (votedFor !== null && votedFor !== me && !peers.includes(votedFor)))
-    throw needs("votedFor", tr("null or the number of a server"));
-  if (!isIndex(commitIndex)) throw needs("commitIndex", tr("a whole number"));
+    throw invalid("votedFor", tr("null or the number of a server"));
+  if (!isIndex(commitIndex)) throw invalid("commitIndex", tr("a whole number"));
   if (!Array.isArray(log) || (offset ? !log.length : log[0]?.term !== 0))
-    throw needs(
+    throw invalid(
       "log",
       offset ? tr("a list that begins with a stand-in for the snapshot's last entry") : tr("a list that begins with { term: 0 }"),
     );
-  if (MAX_ENTRIES < log.length) throw needs("log.length", tr("about the number of commands"), log.length);
-  const isNew = !seen || !isSame(old, log);
-  for (let at = 1; isNew && at < log.length; at += 1)
-    if (!isIndex(log[at]?.term)) throw needs(`log[${at}]`, tr("an entry with a `term`"), log[at]);
-  const terms = isNew ? log.slice(1).map(({ term }) => term) : seen.log;
+  if (MAX_ENTRIES < log.length) throw invalid("log.length", tr("about the number of commands"), log.length);
+  const hasChanged = !serverState || !isSame(old, log);
+  for (let index = 1; hasChanged && index < log.length; index += 1)
+    if (!isIndex(log[index]?.term)) throw invalid(`log[${index}]`, tr("an entry with a `term`"), log[index]);
+  const terms = hasChanged ? log.slice(1).map(({ term }) => term) : serverState.log;
   const progress = state === "leader" && { nextIndex: byPeer(nextIndex), matchIndex: byPeer(matchIndex) };
-  const entries = isNew ? log.map((entry, at) => (isSame(old[at], entry) ? old[at] : copyOfEntry(entry, server.cluster))) : old;
-  const sight = { seen: { me, state, currentTerm, votedFor, commitIndex, log: terms, ...progress }, entries };
-  server.own = sight;
-  return sight;
+  const entries = hasChanged
+    ? log.map((entry, index) => (isSame(old[index], entry) ? old[index] : copyOfEntry(entry, server.cluster)))
+    : old;
+  const observation = { serverState: { me, state, currentTerm, votedFor, commitIndex, log: terms, ...progress }, entries };
+  server.stored = observation;
+  return observation;
 }
 
 /**
- * It shares a client's command with the entry, so that no call has to compare all commands in the log.
+ * Copies an entry, but shares the client's command with it, so that comparing logs needn't look inside the commands.
  *
  * @param {Anything} entry
  * @param {Cluster} cluster
  */
 function copyOfEntry(entry, cluster) {
-  const own = copy(entry);
-  if (cluster.commandIn(entry?.command)) own.command = entry.command;
-  return own;
+  const copied = copy(entry);
+  if (cluster.commandIn(entry?.command)) copied.command = entry.command;
+  return copied;
 }
 
 /** @param {Anything} value */
@@ -76,7 +78,7 @@ function stateIn(value) {
 }
 
 /**
- * The state of a server that has numbers for its states, as in `const Leader = 2`, or in `const Role = { LEADER: 2 }`.
+ * Finds the name of a numeric state from the file's constants, as in `const Leader = 2` or `const Role = { LEADER: 2 }`.
  *
  * @param {Record<string, Anything>} code
  */
@@ -84,24 +86,24 @@ function constantFor(code) {
   const constants = Object.entries(code).flatMap(([name, value]) =>
     value?.constructor === Object ? Object.entries(value) : [[name, value]],
   );
-  // `leader` may be a variable with the number of a server.
-  const named = constants.flatMap(
+  // Only capitalized names count, because a variable `leader` may hold the number of a server.
+  const matches = constants.flatMap(
     ([name, value]) => (value === code.state && /^[A-Z]/.test(name) && stateIn(name.replace(/^(state|role)_?/i, ""))) || [],
   );
-  return named[0];
+  return matches[0];
 }
 
 /** @param {Anything} numbers an object, a list or a map */
 const byPeer = (numbers) => numbers && (numbers instanceof Map ? Object.fromEntries(numbers) : { ...numbers });
 
 /**
- * A value with the clients' commands in short, such as ‹write 7›.
+ * Formats a value, and abbreviates the clients' commands in it, as in ‹write 7›.
  *
  * @param {Anything} value
  * @param {Cluster} cluster
  */
-export const brief = (value, cluster) =>
-  written(value, (part) => {
+export const formatShort = (value, cluster) =>
+  formatValue(value, (part) => {
     const command = cluster.commandIn(part);
     if (!command || !isSame(command, part)) return undefined;
     const { client, serial, type, key, value } = command;
@@ -109,7 +111,7 @@ export const brief = (value, cluster) =>
   });
 
 /** Finds the variables that a call has changed. */
-export class Watcher {
+export class ChangeTracker {
   /** @type {Map<string, string>} */
   #known = new Map();
   #cluster;
@@ -125,7 +127,7 @@ export class Watcher {
     const changes = [];
     for (const [name, value] of Object.entries(code)) {
       if (typeof value === "function" || name === "onDisk") continue;
-      const text = brief(value, this.#cluster);
+      const text = formatShort(value, this.#cluster);
       if (text !== this.#known.get(name)) changes.push([name, text]);
       this.#known.set(name, text);
     }

@@ -1,6 +1,6 @@
-// All of Raft in Python. Only those who choose it download this, and the folder python.
+// The entry of All of Raft in Python. This folder is only downloaded when a learner chooses Python.
 import { save } from "../../element/screens.js";
-import { button, copying, make, paragraph } from "../view/dom.js";
+import { button, copyButton, make, paragraph } from "../view/dom.js";
 import { tr } from "../../language/tr.js";
 import { extensions } from "./editing.js";
 import { interpreterOf } from "./interpreter.js";
@@ -19,20 +19,20 @@ const FILES = {
 const FILE = "my_raft.py";
 const COMMANDS = ["raft-lab adapter python-raft > raft.py", `raft-lab try -- python3 raft.py ${FILE}`];
 
-/** @type {Dialect["saving"]} */
-const saving = (text) =>
+/** @type {Dialect["saveButton"]} */
+const saveButton = (text) =>
   button(tr("Save file"), () => save(FILE, text()), { title: tr("Save this code as a file, for an editor and for raft-lab try") });
 
 /** @type {Dialect} */
 const PYTHON = {
   name: "Python",
   print: "print",
-  named: inPython,
+  localName: inPython,
   reworded,
   outline: (text) => new PythonOutline(text),
   extensions,
   interpreter: interpreterOf([FILES.pyodide, FILES.judge], FILES.wasm),
-  saving,
+  saveButton,
   nextStep: () =>
     make(
       "details",
@@ -44,7 +44,7 @@ const PYTHON = {
           "p",
           { className: "code" },
           make("code", {}, command),
-          copying(tr("Copy"), () => command),
+          copyButton(tr("Copy"), () => command),
         ),
       ),
     ),

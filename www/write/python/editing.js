@@ -1,14 +1,14 @@
-// What the editor does for Python: it colors, indents, underlines what can't work, and completes.
-import { APPEND_ENTRIES, APPENDED, ENTRY, fieldsOf, offered, REQUEST_VOTE, VOTE } from "../editor/completion.js";
+// The editor's extensions for Python: highlighting, indentation, underlines for unsupported constructs, and autocompletion.
+import { APPEND_ENTRIES, APPENDED, ENTRY, fieldsOf, matchingCompletions, REQUEST_VOTE, VOTE } from "../editor/completion.js";
 import { tr } from "../../language/tr.js";
 import { autocompletion, EditorState, indentService, indentUnit, syntaxTree } from "../editor/libraries.js";
-import { underlining } from "../editor/marks.js";
+import { underlineExtension } from "../editor/marks.js";
 import { pythonLanguage } from "./grammar.js";
 import { inPython, reworded } from "./names.js";
-import { around, isInServer, PythonOutline } from "./outline.js";
+import { ancestorOf, isInServer, PythonOutline } from "./outline.js";
 /** @import { Completion, CompletionSource } from "@codemirror/autocomplete" */
 
-const OF_SERVER = [
+const SERVER_MEMBERS = [
   { label: "me", detail: tr("this server's number") },
   { label: "peers", detail: tr("the numbers of the others") },
   { label: "send", detail: "(peer, request)" },
@@ -28,10 +28,10 @@ const GLOBALS = [
   { label: "print", detail: tr("prints to the tab Console") },
   ..."None True False all any dict enumerate len list max min range reversed set sorted sum zip".split(" ").map((label) => ({ label })),
 ];
-/** Enter after one of these must not take a name that begins like it. */
+/** A keyword gets no completions, because Enter would replace it with a longer name. */
 const KEYWORDS = /^(and|break|continue|def|del|elif|else|for|from|if|import|in|is|not|or|pass|raise|return|while)$/;
 
-/** A whole line after which its block ends. */
+/** Matches a complete statement that ends its block, so that the next line is indented less. */
 const LAST_STATEMENT = /^\s*(pass|break|continue|(return|raise)\b([^([{]*|.*[)\]}]))$/;
 
 /** @type {CompletionSource} */
@@ -40,20 +40,21 @@ function complete(context) {
   const [word, tree] = [context.matchBefore(/\w*/), syntaxTree(state)];
   const node = tree.resolveInner(pos, -1);
   if (!word || /Comment|String|Number/.test(node.name) || KEYWORDS.test(word.text)) return null;
-  const left = state.sliceDoc(state.doc.lineAt(word.from).from, word.from);
-  const owner = left.match(/^(.*[^.])\.$/)?.[1];
-  if ((!owner && !word.text && !context.explicit) || /\b(def|class|for|as) $/.test(left)) return null;
+  const linePrefix = state.sliceDoc(state.doc.lineAt(word.from).from, word.from);
+  const owner = linePrefix.match(/^(.*[^.])\.$/)?.[1];
+  if ((!owner && !word.text && !context.explicit) || /\b(def|class|for|as) $/.test(linePrefix)) return null;
   const outline = new PythonOutline(String(state.doc), tree);
-  const method = around(node, "FunctionDefinition");
-  const isTyped = (/** @type {{ line: number, name: string }} */ { line, name }) => name === word.text && line === outline.lineAt(pos);
+  const method = ancestorOf(node, "FunctionDefinition");
+  const isBeingTyped = (/** @type {{ line: number, name: string }} */ { line, name }) => name === word.text && line === outline.lineAt(pos);
   /** @type {Completion[]} */
   const members = [...outline.members.values()]
-    .filter((member) => !isTyped(member) && !member.name.startsWith("__"))
+    .filter((member) => !isBeingTyped(member) && !member.name.startsWith("__"))
     .map(({ name, parameters }) => ({ label: name, detail: parameters }));
-  if (/\bself$/.test(owner ?? "")) return isInServer(node, String(state.doc)) ? offered(word, [...OF_SERVER, ...members]) : null;
+  if (/\bself$/.test(owner ?? ""))
+    return isInServer(node, String(state.doc)) ? matchingCompletions(word, [...SERVER_MEMBERS, ...members]) : null;
   if (owner) {
     const fields = fieldsOf(owner, outline.textOf(method?.getChild("VariableName")), false);
-    return offered(
+    return matchingCompletions(
       word,
       fields.map(({ label, detail = "" }) => ({
         label: inPython(label),
@@ -61,17 +62,17 @@ function complete(context) {
       })),
     );
   }
-  const known = outline.uses.filter((use) => !isTyped(use) && (!use.scope || use.scope.from === method?.from));
-  const called = outline.textOf(around(node, "CallExpression")?.firstChild);
-  const named = Object.hasOwn(CLASSES, called) && /(^|[(,])\s*$/.test(left) ? CLASSES[called] : [];
-  return offered(word, [
-    ...named.map((field) => ({ label: `${field}=`, boost: 1 })),
+  const known = outline.uses.filter((use) => !isBeingTyped(use) && (!use.scope || use.scope.from === method?.from));
+  const called = outline.textOf(ancestorOf(node, "CallExpression")?.firstChild);
+  const keywordArguments = Object.hasOwn(CLASSES, called) && /(^|[(,])\s*$/.test(linePrefix) ? CLASSES[called] : [];
+  return matchingCompletions(word, [
+    ...keywordArguments.map((field) => ({ label: `${field}=`, boost: 1 })),
     ...GLOBALS,
     ...known.map(({ name }) => ({ label: name })),
   ]);
 }
 
-/** Lines don't wrap, because that would look like another indentation. */
+/** Lines don't wrap, because a wrapped line would look like a change of indentation. */
 export const extensions = [
   pythonLanguage,
   indentUnit.of("    "),
@@ -80,8 +81,8 @@ export const extensions = [
     return context.simulatedBreak && LAST_STATEMENT.test(text) ? Math.max(context.lineIndent(from) - context.unit, 0) : undefined;
   }),
   EditorState.tabSize.of(4),
-  underlining((text, tree) =>
-    new PythonOutline(text, tree).unsupported.map(({ from, to, instead }) => ({ from, to, title: reworded(instead) })),
+  underlineExtension((text, tree) =>
+    new PythonOutline(text, tree).unsupported.map(({ from, to, advice }) => ({ from, to, title: reworded(advice) })),
   ),
   autocompletion({ icons: false, override: [complete] }),
 ];

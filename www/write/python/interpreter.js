@@ -1,10 +1,10 @@
-// Downloads Python for the sandbox, and shows how far that is.
+// Downloads the Python interpreter for the sandbox, and shows the progress.
 import { make } from "../view/dom.js";
-import { fetched } from "../sandbox/sandbox.js";
+import { fetchAsset } from "../sandbox/sandbox.js";
 import { tr } from "../../language/tr.js";
 /** @import { Interpreter } from "../types.js" */
 
-/** About the size of the WebAssembly. A server that compresses tells only the size after that. */
+/** The approximate size of the WebAssembly. `Content-Length` can't be used, because it is the compressed size. */
 export const BYTES = 12_500_000;
 
 /** @param {URL[]} scripts @param {URL} wasm @returns {Interpreter} */
@@ -12,37 +12,37 @@ export function interpreterOf(scripts, wasm) {
   /** @type {HTMLProgressElement | undefined} */
   let bar;
   /** @type {HTMLElement | undefined} */
-  let words;
+  let message;
   let received = 0;
   /** @type {ReturnType<Interpreter["download"]> | undefined} */
   let files;
-  let isThere = false;
+  let isDownloaded = false;
 
   async function download() {
     received = 0;
     const counting = new TransformStream({
-      transform(bytes, onward) {
+      transform(bytes, controller) {
         received += bytes.length;
         if (bar) bar.value = received;
-        onward.enqueue(bytes);
+        controller.enqueue(bytes);
       },
     });
     const [bytes, ...texts] = await Promise.all([
-      fetched(wasm).then(({ body }) => new Response(body?.pipeThrough(counting)).arrayBuffer()),
-      ...scripts.map((script) => fetched(script).then((answer) => answer.text())),
+      fetchAsset(wasm).then(({ body }) => new Response(body?.pipeThrough(counting)).arrayBuffer()),
+      ...scripts.map((script) => fetchAsset(script).then((response) => response.text())),
     ]);
-    isThere = true;
+    isDownloaded = true;
     bar?.removeAttribute("value");
-    words?.replaceChildren(tr("Starting Python …"));
+    message?.replaceChildren(tr("Starting Python …"));
     return { bytes, script: texts.join("\n") };
   }
 
   return {
     progress() {
-      if (isThere) return undefined;
-      words = make("p", {}, tr("Downloading Python, about 4 MB, only once. You can begin to write."));
+      if (isDownloaded) return undefined;
+      message = make("p", {}, tr("Downloading Python, about 4 MB, only once. You can begin to write."));
       bar = make("progress", { max: BYTES, value: received, "aria-label": tr("Download of Python") });
-      return { words, bar };
+      return { message, bar };
     },
     download() {
       files ??= download();

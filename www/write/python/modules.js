@@ -1,3 +1,3 @@
-/** What a file may import of the standard library. xtask/python.mjs leaves out all that these and bridge.py don't need. */
+/** The modules of the standard library that a learner may import. xtask/python.mjs only packs what these and runtime/bridge.py need. */
 export const MODULES = `__future__ abc bisect collections contextlib copy dataclasses enum functools heapq itertools json logging math
   operator pprint random re statistics sys time types typing uuid`.split(/\s+/);

@@ -1,9 +1,9 @@
-// The judge and its texts use the names of a file in JavaScript. These are the same things in Python.
+// Converts between the names in JavaScript, which the judge and its messages use, and the names in Python.
 
-/** @type {Record<string, string>} The methods for replies, which don't follow the rule in `inPython`. */
+/** @type {Record<string, string>} The reply handlers, whose names don't follow the rule in `inPython`. */
 const REPLIES = { onVote: "on_request_vote_reply", onAppended: "on_append_entries_reply" };
 
-/** A variable, a field or a function of the judge. A request, such as `RequestVote`, calls `on_request_vote`. @param {string} name */
+/** The Python name of a variable, a field or a function. The handler of `RequestVote` is `on_request_vote`. @param {string} name */
 export function inPython(name) {
   if (Object.hasOwn(REPLIES, name)) return REPLIES[name];
   return name === "start" ? name : name.replace(/^[A-Z]/, "on$&").replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
@@ -12,13 +12,17 @@ export function inPython(name) {
 /** @param {string} name */
 export const inCamelCase = (name) => name.replace(/_([a-z])/g, (_, letter) => letter.toUpperCase());
 
-/** The judge's names for a method: as one that a timer or a reply calls, and as the name of a request. @param {string} method */
+/** The two JavaScript names that a method may stand for: the handler of a timer or a reply, and an RPC. @param {string} method */
 export function namesForJudge(method) {
   const name = inCamelCase(method);
   return { handler: Object.keys(REPLIES).find((reply) => REPLIES[reply] === method) ?? name, request: name.slice(2) };
 }
 
-/** @type {[string | RegExp, string][]} The JavaScript in our sentences, in every language. */
+/**
+ * Pieces of JavaScript in the judge's messages, in every human language, and their Python equivalents.
+ *
+ * @type {[string | RegExp, string][]}
+ */
 const PHRASES = [
   ["{ term, voteGranted }", "RequestVoteReply(term, vote_granted)"],
   ["{ term, success }", "AppendEntriesReply(term, success)"],
@@ -28,19 +32,19 @@ const PHRASES = [
   ["log.length", "len(log)"],
   ["JavaScript", "Python"],
   ["function", "method"],
-  // Chinese for a method, and for a list.
+  // The Chinese words for function and method, and for array and list.
   ["函数", "方法"],
   ["数组", "列表"],
   [/\bnull\b/g, "None"],
   [/(?<=`\w+): /g, "="],
 ];
 
-/** One of our sentences, about a file in Python. What stands in ⟪marks⟫ is from Python already. @param {string} sentence */
+/** Rewrites a message for a file in Python. Text in ⟪marks⟫ is Python already, and stays unchanged. @param {string} sentence */
 export const reworded = (sentence) =>
   sentence
     .split(/[⟪⟫]/)
-    .map((part, at) =>
-      at % 2
+    .map((part, index) =>
+      index % 2
         ? part
         : PHRASES.reduce((text, phrase) => text.replaceAll(...phrase), part).replace(
             /(?<=`)(RequestVote|AppendEntries)(?=`)|\b[a-z]+([A-Z][a-z]+)+\b/g,

@@ -1,7 +1,7 @@
-// The file that All of Raft begins with in Python.
+// The initial file of All of Raft in Python.
 import { tr } from "../../language/tr.js";
 
-/** A docstring. Its translation has as many lines. @param {string} text */
+/** Makes a docstring. Its translation has as many lines, so line numbers are the same in all languages. @param {string} text */
 const doc = (text, indent = "        ") => `"""${text}${text.includes("\n") ? "\n" : ""}"""`.replace(/\n(?=.)/g, `\n${indent}`);
 
 export const START = `\

@@ -1,4 +1,5 @@
-// Runs a student's text again, with our solutions around it: for check.html, and to tell a learner's part from their earlier ones.
+// Checks a text with our solutions around it, and without a picture. check.html grades completion codes with this, and the view finds out
+// whether a failure comes from the learner's solutions of earlier exercises.
 import { unsupportedIn } from "../view/explain.js";
 import { checkOf, fileOf, loadTask, NAMES, PYTHON, PYTHON_MARK, taskOf } from "../tasks/tasks.js";
 /** @import { Sandbox } from "./sandbox.js" */
@@ -7,27 +8,27 @@ export { Sandbox } from "./sandbox.js";
 
 /** A check usually takes up to four seconds, and one student's code must not hold up the class. */
 const MAX_CHECK_MS = 120_000;
-/** As `RunVerdict` in src/features/parts/homework.rs. */
-const [FAILS, PASSES, PASSED_EARLIER] = [0, 1, 2];
+/** The values of `RunVerdict` in src/features/parts/homework.rs. */
+const [FAILS, PASSES, PASSES_LEGACY_CHECK] = [0, 1, 2];
 
 /**
- * Whether a text passes its check. A summit gets the first 100 runs.
+ * Whether a text passes the check of its task. A whole-file task gets only its first 100 random runs.
  *
  * @param {Sandbox} sandbox
  * @param {string} name
  * @param {string} text
- * @param {boolean} [isEarlier] see `Check`
+ * @param {boolean} [usesLegacyCheck] see `Check`
  */
-export async function passes(sandbox, name, text, isEarlier = false) {
-  const [check, file] = [checkOf(name), fileOf(name, text, { isEarlier })];
-  if ((!isEarlier || taskOf(name).topic) && unsupportedIn(file)) return false;
+export async function passes(sandbox, name, text, usesLegacyCheck = false) {
+  const [check, file] = [checkOf(name), fileOf(name, text, { usesLegacyCheck })];
+  if ((!usesLegacyCheck || taskOf(name).topic) && unsupportedIn(file)) return false;
   sandbox.load(file);
   const deadline = setTimeout(() => sandbox.stop(), MAX_CHECK_MS);
-  const last = await sandbox.do({ check: { ...check, runs: Math.min(check.runs, 100), isBrief: true, isEarlier } });
+  const lastUpdate = await sandbox.runJob({ check: { ...check, runs: Math.min(check.runs, 100), isVerdictOnly: true, usesLegacyCheck } });
   clearTimeout(deadline);
-  // Only news from the worker has an id.
-  if (last?.wrong?.isUnavailable && !last.id) throw new Error(last.wrong.headline);
-  return Boolean(last && !last.wrong);
+  // An update with an id comes from the worker, where a student's code could forge `isUnavailable`.
+  if (lastUpdate?.failure?.isUnavailable && !lastUpdate.id) throw new Error(lastUpdate.failure.headline);
+  return Boolean(lastUpdate && !lastUpdate.failure);
 }
 
 /** The verdict on the text in a completion code. @param {Sandbox} sandbox @param {string} name @param {string} text */
@@ -39,5 +40,5 @@ export async function verdictOn(sandbox, name, text) {
   }
   await loadTask(name);
   if (await passes(sandbox, name, text)) return PASSES;
-  return (await passes(sandbox, name, text, true)) ? PASSED_EARLIER : FAILS;
+  return (await passes(sandbox, name, text, true)) ? PASSES_LEGACY_CHECK : FAILS;
 }

@@ -1,81 +1,89 @@
-// Shares the random runs of a check among the computer's cores. Each further worker has a frame of its own.
+// Distributes the random runs of a check over the computer's cores. Each extra worker is a `Sandbox` with its own frame.
 /** @import { Sandbox } from "./sandbox.js" */
-/** @import { Check, News } from "../types.js" */
+/** @import { Check, JobUpdate } from "../types.js" */
 
-/** Each one has its own copy of the simulation. */
+/** Each worker needs memory for its own copy of the simulation. */
 const MAX_WORKERS = 8;
-/** A worker takes this many seeds at a time, so that none waits long for the others. */
-const BATCH = 10;
-/** Most mistakes show in the first runs. A worker takes these one by one, so that all cores look there. */
-const FIRST_RUNS = 20;
+/** A worker takes this many seeds at a time. Batches are small, so that the workers finish together. */
+const BATCH_SIZE = 10;
+/** Most mistakes show in the first runs. Workers take this many seeds one by one, so that all cores work on them. */
+const SINGLE_SEED_RUNS = 20;
 
-/** The last news of several checks that have passed, as if they were one. @param {News[]} all @returns {News} */
-export function merged(all) {
+/** Combines the last updates of several checks that have passed. @param {JobUpdate[]} updates @returns {JobUpdate} */
+export function mergeUpdates(updates) {
   const counts = { elections: 0, starts: 0, commits: 0 };
   const remarks = new Map();
-  for (const news of all) {
-    for (const name of /** @type {const} */ (["elections", "starts", "commits"])) counts[name] += Number(news.counts?.[name]);
-    for (const [at, kind] of [news.kinds ?? []].flat().entries()) if (!remarks.has(kind)) remarks.set(kind, news.remarks?.[at]);
+  for (const update of updates) {
+    for (const name of /** @type {const} */ (["elections", "starts", "commits"])) counts[name] += Number(update.counts?.[name]);
+    for (const [index, kind] of [update.remarkKinds ?? []].flat().entries())
+      if (!remarks.has(kind)) remarks.set(kind, update.remarks?.[index]);
   }
-  return { counts, kinds: [...remarks.keys()], remarks: [...remarks.values()] };
+  return { counts, remarkKinds: [...remarks.keys()], remarks: [...remarks.values()] };
 }
 
 /**
- * Does the random runs of a check. The batches begin in order, and each before a failure is finished, so the result is that of
- * a single worker.
+ * Does the random runs of a check. Batches start in the order of their seeds, and all batches before a failing one are finished, so the
+ * result is the same as with a single worker.
  *
- * @param {Sandbox} sandbox has the file. Stopping it stops the others
+ * @param {Sandbox} sandbox has loaded the file. Stopping it also stops the extra workers
  * @param {Check} check its `runs` may be infinite
- * @param {(news: News) => void} hear gets the number of runs that have passed, the picture for the meantime, and an early verdict
- * @returns {Promise<(News & { seed?: number }) | null>} with the seed that has failed; null if it was stopped
+ * @param {(update: JobUpdate) => void} onUpdate
+ *   gets the number of runs that have passed, the demo replay, and a failure before its replay is ready
+ * @returns {Promise<(JobUpdate & { seed?: number }) | null>}
+ *   the last update, with the seed that has failed, if any; null if the check was stopped
  */
-export async function inParallel(sandbox, check, hear, cores = navigator.hardwareConcurrency || 1) {
+export async function runInParallel(sandbox, check, onUpdate, cores = navigator.hardwareConcurrency || 1) {
   const { firstSeed = 1, runs } = check;
-  const workers = Math.min(cores, MAX_WORKERS, Math.ceil((runs - firstSeed + 1) / BATCH));
-  const twins = new Set(Array.from({ length: workers - 1 }, () => sandbox.twin()));
-  const dismiss = (/** @type {Iterable<Sandbox>} */ some) => {
-    for (const twin of some) if (twins.delete(twin)) sandbox.dismiss(twin);
+  const workerCount = Math.min(cores, MAX_WORKERS, Math.ceil((runs - firstSeed + 1) / BATCH_SIZE));
+  const extraWorkers = new Set(Array.from({ length: workerCount - 1 }, () => sandbox.createExtraWorker()));
+  const release = (/** @type {Iterable<Sandbox>} */ released) => {
+    for (const extraWorker of released) if (extraWorkers.delete(extraWorker)) sandbox.releaseExtraWorker(extraWorker);
   };
-  /** @type {{ seed: number, worker: Sandbox, early?: News, last?: News | null }[]} Each with the seed that it is at. */
+  /**
+   * `seed` is the one that the batch is running.
+   *
+   * @type {{ seed: number, worker: Sandbox, earlyFailure?: JobUpdate, lastUpdate?: JobUpdate | null }[]}
+   */
   const batches = [];
-  let [next, passed, isOver] = [firstSeed, 0, false];
-  const firstNotPassed = () => batches.find(({ last }) => !last || last.wrong);
-  /** A verdict comes long before its picture, and counts as soon as no earlier seed can fail. */
-  const tellEarly = () => {
+  let [nextSeed, passed, isStopping] = [firstSeed, 0, false];
+  const firstNotPassed = () => batches.find(({ lastUpdate }) => !lastUpdate || lastUpdate.failure);
+  /** A failure arrives long before its replay. It is reported as soon as all earlier seeds have passed. */
+  const reportEarlyFailure = () => {
     const first = firstNotPassed();
-    if (first?.early && first.last === undefined) hear(first.early);
-    delete first?.early;
+    if (first?.earlyFailure && first.lastUpdate === undefined) onUpdate(first.earlyFailure);
+    delete first?.earlyFailure;
   };
-  const work = async (/** @type {Sandbox} */ worker) => {
-    // No seed waits for a twin that is still starting. This check is empty: one from seed 1 would play the run for the remarks.
-    if (worker !== sandbox) await worker.do({ check: { ...check, scenes: [], firstSeed: 2, runs: 0 } });
-    while (!isOver && next <= runs) {
-      const size = next < firstSeed + FIRST_RUNS ? 1 : BATCH;
-      const part = { ...check, scenes: [], firstSeed: next, runs: Math.min(next + size - 1, runs) };
-      const at = batches.push({ seed: next, worker }) - 1;
-      const batch = batches[at];
-      next += size;
-      batch.last = await worker.do({ check: part }, (news) => {
-        if (news.film && !isOver) hear(news);
-        if (news.wrong) {
-          [batch.early, isOver] = [news, true];
-          tellEarly();
+  const runBatches = async (/** @type {Sandbox} */ worker) => {
+    // An empty check waits until the worker has started, so that no seed is held up. From seed 1, it would play `RUN_FOR_REMARKS`.
+    if (worker !== sandbox) await worker.runJob({ check: { ...check, scenes: [], firstSeed: 2, runs: 0 } });
+    while (!isStopping && nextSeed <= runs) {
+      const size = nextSeed < firstSeed + SINGLE_SEED_RUNS ? 1 : BATCH_SIZE;
+      const batchCheck = { ...check, scenes: [], firstSeed: nextSeed, runs: Math.min(nextSeed + size - 1, runs) };
+      const index = batches.push({ seed: nextSeed, worker }) - 1;
+      const batch = batches[index];
+      nextSeed += size;
+      batch.lastUpdate = await worker.runJob({ check: batchCheck }, (update) => {
+        if (update.replay && !isStopping) onUpdate(update);
+        if (update.failure) {
+          [batch.earlyFailure, isStopping] = [update, true];
+          reportEarlyFailure();
         }
-        if (news.runs !== batch.seed) return;
+        if (update.runs !== batch.seed) return;
         batch.seed += 1;
-        hear({ runs: ++passed });
+        onUpdate({ runs: ++passed });
       });
-      tellEarly();
-      if (batch.last && !batch.last.wrong) continue;
-      isOver = true;
-      const isNeeded = (/** @type {Sandbox} */ twin) => batches.slice(0, at).some(({ worker, last }) => worker === twin && !last);
-      if (batch.last) dismiss([...twins].filter((twin) => !isNeeded(twin)));
-      else if (worker === sandbox) dismiss(twins);
+      reportEarlyFailure();
+      if (batch.lastUpdate && !batch.lastUpdate.failure) continue;
+      isStopping = true;
+      const isNeeded = (/** @type {Sandbox} */ extraWorker) =>
+        batches.slice(0, index).some(({ worker, lastUpdate }) => worker === extraWorker && !lastUpdate);
+      if (batch.lastUpdate) release([...extraWorkers].filter((extraWorker) => !isNeeded(extraWorker)));
+      else if (worker === sandbox) release(extraWorkers);
     }
   };
-  await Promise.all([sandbox, ...twins].map(work));
-  dismiss(twins);
-  const ended = firstNotPassed();
-  if (!ended) return merged(batches.flatMap(({ last }) => last ?? []));
-  return ended.last ? { ...ended.last, seed: ended.seed } : null;
+  await Promise.all([sandbox, ...extraWorkers].map(runBatches));
+  release(extraWorkers);
+  const stopped = firstNotPassed();
+  if (!stopped) return mergeUpdates(batches.flatMap(({ lastUpdate }) => lastUpdate ?? []));
+  return stopped.lastUpdate ? { ...stopped.lastUpdate, seed: stopped.seed } : null;
 }

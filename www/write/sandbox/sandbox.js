@@ -1,146 +1,156 @@
-// Runs a learner's code without any rights: in a worker, in a frame without an origin whose policy allows no request. Whatever
-// comes back is text from a stranger.
+// Runs a learner's code without any rights: in a worker, inside a frame that has no origin and whose policy allows no request. Everything
+// that the worker sends back is untrusted.
 import { SANDBOX, fetchCatalog, fetchFile, isStored } from "../../element/program/load.js";
 import { tr } from "../../language/tr.js";
 import * as files from "../urls.js";
 import { programOf, topicOf } from "./script.js";
 import { joined } from "../tasks/raft-file.js";
-/** @import { Interpreter, Job, News, Piece, Wrong } from "../types.js" */
+/** @import { Interpreter, Job, JobUpdate, Piece, Failure } from "../types.js" */
 
 /**
- * @typedef {object} Worker
+ * @typedef {object} WorkerState
  * @property {Piece[]} file
- * @property {number} version changes when its jobs are dropped
- * @property {boolean} isStarting whether it has an interpreter, and hasn't said anything yet
+ * @property {number} version increases when its jobs are dropped
+ * @property {boolean} isStarting whether it is still starting an interpreter
  * @property {MessagePort} port
- * @property {Map<number | undefined, { hear: (news: News) => void, end: (news: News | null) => void }>} jobs those that wait for it
- * @property {number} offset the lines of its script before the learner's first one
+ * @property {Map<number | undefined, { onUpdate: (update: JobUpdate) => void, onEnd: (update: JobUpdate | null) => void }>} jobs
+ *   the unfinished jobs, by id
+ * @property {number} offset the number of lines in its script before the learner's first one
  * @property {Promise<void>} [started]
- * @property {Wrong | null} [wrong] why it has ended
- * @property {string} [calling] the learner's function that it has called last, if it tells
- * @property {number} [deadline]
+ * @property {Failure | null} [failure] why it has ended
+ * @property {string} [calling] the learner's function that it has called last, if the job has `reportsCalls`
+ * @property {number} [watchdog]
  */
 
-/** The worker says something after each run, and during a long one. A busy computer has needed two seconds for one. */
-const SILENCE_MS = 4_000;
-/** An interpreter starts before any code runs, in a few seconds on a slow phone. */
-const START_MS = 60_000;
-/** Silence is counted in ticks, so that a page that is itself held up doesn't blame the worker. */
+/** The worker sends an update after each run, and during a long one. On a busy computer, one run has taken two seconds. */
+const MAX_SILENCE_MS = 4_000;
+/** The time limit for starting an interpreter, which takes a few seconds on a slow phone. */
+const MAX_START_MS = 60_000;
+/** The watchdog counts ticks instead of reading the clock, so that a page that was itself blocked doesn't blame the worker. */
 const TICK_MS = 250;
-/** The frame has loaded, and only has to say so. */
-const GREETING_MS = 1_500;
-const MAX_NEWS = 20_000_000;
+/** How long to wait for the frame's first message, once the frame has loaded. */
+const HANDSHAKE_MS = 1_500;
+const MAX_UPDATE_LENGTH = 20_000_000;
 
-const NO_FRAME = tr(
+const FRAME_BLOCKED = tr(
   "The sandbox for your code can't start, because this page doesn't allow its frame. The author of the page can allow it with frame-src in its Content Security Policy.",
 );
 
-/** @param {Response} answer */
-function checked(answer) {
-  if (!answer.ok) throw new Error(`${answer.url}: ${answer.status} ${answer.statusText}`);
-  return answer;
+/** @param {Response} response */
+function ensureOk(response) {
+  if (!response.ok) throw new Error(`${response.url}: ${response.status} ${response.statusText}`);
+  return response;
 }
 
 /** @param {URL | string} address */
-export async function fetched(address) {
-  const answer = checked(await fetch(address));
-  // The playground in a single file has them compressed.
-  const isPacked = String(address).startsWith("data:application/gzip");
-  return isPacked ? new Response(answer.body?.pipeThrough(new DecompressionStream("gzip"))) : answer;
+export async function fetchAsset(address) {
+  const response = ensureOk(await fetch(address));
+  // The single-file build has its assets as compressed data URLs.
+  const isCompressed = String(address).startsWith("data:application/gzip");
+  return isCompressed ? new Response(response.body?.pipeThrough(new DecompressionStream("gzip"))) : response;
 }
 
 /**
- * The lines of the learner's file in a stack trace.
+ * Finds the lines of the learner's file in a stack trace of the worker's script.
  *
  * @param {string} stack
  * @param {number} offset
  * @param {Piece[]} file
  */
 function linesIn(stack, offset, file) {
-  const last = joined(file).split("\n").length;
-  return [...stack.matchAll(/:(\d+):\d+\)?$/gm)].map(([, line]) => Number(line) - offset).filter((line) => 0 < line && line <= last);
+  const lastLine = joined(file).split("\n").length;
+  return [...stack.matchAll(/:(\d+):\d+\)?$/gm)].map(([, line]) => Number(line) - offset).filter((line) => 0 < line && line <= lastLine);
 }
 
 export class Sandbox {
   #parent;
   #language;
-  #missed;
-  /** @type {Promise<[string, ArrayBuffer[], string]> | null} The glue code, the files of the program, and its catalog. */
-  #ours = null;
+  #onLoadError;
+  /**
+   * The glue code of wasm-bindgen, the wasm files, and the catalog of translations.
+   *
+   * @type {Promise<[string, ArrayBuffer[], string]> | null}
+   */
+  #programFiles = null;
   /** @type {Map<URL, Promise<string>>} */
-  #judges = new Map();
+  #judgeScripts = new Map();
   /** @type {Promise<HTMLIFrameElement> | null} */
   #frame = null;
-  /** @type {HTMLIFrameElement | undefined} The frame, also before it is ready. */
-  #element;
-  /** @type {Interpreter | undefined} The one that the frame has compiled. */
+  /** @type {HTMLIFrameElement | undefined} The frame, also while it is still loading. */
+  #frameElement;
+  /** @type {Interpreter | undefined} The interpreter whose WebAssembly the frame has compiled. */
   #interpreter;
-  /** @type {Worker | null} That for the latest code. */
+  /** @type {WorkerState | null} The worker for the file that was loaded last. */
   #worker = null;
-  /** @type {Sandbox[]} Twins without work, which have run only code of the same author. */
-  #resting = [];
-  /** @type {Worker | null} In a twin: the worker that it was made for. */
-  #model = null;
-  #jobs = 0;
+  /** @type {Sandbox[]} Extra workers that are kept for reuse. They have only run code of the same author. */
+  #idleExtraWorkers = [];
+  /** @type {WorkerState | null} In an extra worker: the main sandbox's worker at the time when this one was handed out. */
+  #originalWorker = null;
+  #lastJobId = 0;
 
-  /** The frame becomes a child of `parent`. `missed` hears of a failed download. @param {Element} parent */
-  constructor(parent, language = "en", missed = () => {}) {
-    this.#missed = missed;
+  /** The frame becomes a child of `parent`. `onLoadError` is called if a download fails. @param {Element} parent */
+  constructor(parent, language = "en", onLoadError = () => {}) {
+    this.#onLoadError = onLoadError;
     this.#parent = parent;
     this.#language = language;
   }
 
   /**
-   * Starts a worker with this file, instead of the one before.
+   * Starts a worker with this file, and ends the previous one.
    *
    * @param {Piece[]} file
-   * @param {boolean} [isEdit] whether the file before has the same author. Then its interpreter stays, which saves a second
+   * @param {boolean} [hasSameAuthor] whether the previous file has the same author. Then the interpreter is reused, which saves a second
    */
-  load(file, isEdit = false) {
+  load(file, hasSameAuthor = false) {
     const interpreter = file[0].dialect?.interpreter;
-    if (isEdit && interpreter && this.#dropJobs()) return void Object.assign(this.#worker ?? {}, { file });
+    if (hasSameAuthor && interpreter && this.#dropJobs()) return void Object.assign(this.#worker ?? {}, { file });
     if (interpreter === this.#interpreter) this.stop();
     else this.remove();
     this.#interpreter = interpreter;
-    const [work, control] = [new MessageChannel(), new MessageChannel()];
-    /** @type {Worker} */
-    const worker = { file, version: 0, isStarting: Boolean(interpreter), port: work.port1, jobs: new Map(), offset: 0 };
+    const [jobChannel, errorChannel] = [new MessageChannel(), new MessageChannel()];
+    /** @type {WorkerState} */
+    const worker = { file, version: 0, isStarting: Boolean(interpreter), port: jobChannel.port1, jobs: new Map(), offset: 0 };
     this.#worker = worker;
-    const fail = (/** @type {Wrong} */ wrong) => this.#fail(worker, wrong);
-    work.port1.onmessage = ({ data }) => this.#hear(worker, data);
-    control.port1.onmessage = ({ data: { message, line } }) => {
+    const fail = (/** @type {Failure} */ failure) => this.#fail(worker, failure);
+    jobChannel.port1.onmessage = ({ data }) => this.#receive(worker, data);
+    errorChannel.port1.onmessage = ({ data: { message, line } }) => {
       const headline = String(message || tr("This browser can't start a worker in the sandbox.")).replace(/^Uncaught /, "");
-      fail({ sign: worker.offset < line ? "Syntax" : "Broken", headline, lines: [line - worker.offset] });
+      fail({ kind: worker.offset < line ? "Syntax" : "Broken", headline, lines: [line - worker.offset] });
     };
     worker.started = this.#prepare(topicOf(file) ? files.judgeBeyond : files.judge, interpreter).then(
-      ([ours, frame]) => {
+      ([scripts, frame]) => {
         if (worker !== this.#worker) return;
-        const { program, offset } = programOf(ours, file);
+        const { program, offset } = programOf(scripts, file);
         worker.offset = offset;
-        frame.contentWindow?.postMessage({ program }, "*", [work.port2, control.port2]);
+        frame.contentWindow?.postMessage({ program }, "*", [jobChannel.port2, errorChannel.port2]);
       },
-      ({ message }) => fail({ sign: "Broken", headline: message, isUnavailable: true }),
+      ({ message }) => fail({ kind: "Broken", headline: message, isUnavailable: true }),
     );
   }
 
-  /** Another sandbox with the same file, for another core. It downloads nothing again. */
-  twin() {
-    const twin = this.#resting.pop() ?? new Sandbox(this.#parent, this.#language, this.#missed);
-    [twin.#ours, twin.#judges, twin.#model] = [this.#ours, this.#judges, this.#worker];
-    if (this.#worker) twin.load(this.#worker.file, true);
-    return twin;
+  /** Returns a sandbox with the same file, for another core. It shares this one's downloads. */
+  createExtraWorker() {
+    const extraWorker = this.#idleExtraWorkers.pop() ?? new Sandbox(this.#parent, this.#language, this.#onLoadError);
+    [extraWorker.#programFiles, extraWorker.#judgeScripts, extraWorker.#originalWorker] = [
+      this.#programFiles,
+      this.#judgeScripts,
+      this.#worker,
+    ];
+    if (this.#worker) extraWorker.load(this.#worker.file, true);
+    return extraWorker;
   }
 
-  /** Ends the jobs of a twin. One with an interpreter is kept for the next edit. @param {Sandbox} twin */
-  dismiss(twin) {
-    if (this.#interpreter && twin.#model === this.#worker && twin.#dropJobs()) this.#resting.push(twin);
-    else twin.remove();
+  /** Ends the jobs of an extra worker. If it has an interpreter, it is kept for the next edit. @param {Sandbox} extraWorker */
+  releaseExtraWorker(extraWorker) {
+    if (this.#interpreter && extraWorker.#originalWorker === this.#worker && extraWorker.#dropJobs())
+      this.#idleExtraWorkers.push(extraWorker);
+    else extraWorker.remove();
   }
 
-  /** Ends the worker's jobs with `null`, and returns whether it can take others. */
+  /** Ends the worker's jobs with `null`, and returns whether the worker can take new ones. */
   #dropJobs() {
     const worker = this.#worker;
-    if (!worker || worker.wrong) return false;
+    if (!worker || worker.failure) return false;
     this.#endJobs(worker, null);
     Object.assign(worker, { version: worker.version + 1, calling: undefined });
     worker.port.postMessage({ version: worker.version });
@@ -149,7 +159,7 @@ export class Sandbox {
 
   /** Ends the worker. Its jobs end with `null`. */
   stop() {
-    for (const twin of this.#resting.splice(0)) twin.remove();
+    for (const extraWorker of this.#idleExtraWorkers.splice(0)) extraWorker.remove();
     const worker = this.#worker;
     if (!worker) return;
     this.#fail(worker, null);
@@ -170,141 +180,149 @@ export class Sandbox {
   }
 
   /**
-   * Does a job of judge/worker.js.
+   * Sends a job to judge/judge-worker.js. If the job times out, it is repeated with `reportsCalls`, to name the endless function.
    *
    * @param {Job} job
-   * @param {(news: News) => void} hear gets the news on the way
-   * @returns {Promise<News | null>} the last news; null if it was stopped
+   * @param {(update: JobUpdate) => void} onUpdate gets each update but the last
+   * @returns {Promise<JobUpdate | null>} the last update; null if the job was stopped
    */
-  async do(job, hear = () => {}) {
+  async runJob(job, onUpdate = () => {}) {
     const worker = this.#worker;
     if (!worker) return null;
     const { file, version } = worker;
     await worker.started;
     if (worker !== this.#worker || version !== worker.version) return null;
-    if (worker.wrong) return { wrong: worker.wrong };
-    const [id, text] = [++this.#jobs, this.#interpreter && joined(file)];
-    /** @type {News | null} */
-    const last = await new Promise((end) => {
-      worker.jobs.set(id, { hear, end });
+    if (worker.failure) return { failure: worker.failure };
+    const [id, text] = [++this.#lastJobId, this.#interpreter && joined(file)];
+    /** @type {JobUpdate | null} */
+    const lastUpdate = await new Promise((onEnd) => {
+      worker.jobs.set(id, { onUpdate, onEnd });
       worker.port.postMessage({ id, version, text, ...job });
-      this.#expect(worker);
+      this.#restartWatchdog(worker);
     });
-    // An interpreter may not have survived that.
-    if (this.#interpreter && last?.wrong?.sign === "Broken") worker.wrong ??= last.wrong;
-    if (last?.wrong?.sign !== "Endless" || worker !== this.#worker) return last;
-    // A frame whose worker is stuck may be stuck, too.
+    // An internal error may have left the interpreter unusable.
+    if (this.#interpreter && lastUpdate?.failure?.kind === "Broken") worker.failure ??= lastUpdate.failure;
+    if (lastUpdate?.failure?.kind !== "Endless" || worker !== this.#worker) return lastUpdate;
+    // A frame whose worker is stuck may be stuck, too, so it is replaced.
     this.remove();
-    if (job.isLoud) return last;
+    if (job.reportsCalls) return lastUpdate;
     this.load(file);
-    return this.do({ ...job, isLoud: true }, hear);
+    return this.runJob({ ...job, reportsCalls: true }, onUpdate);
   }
 
-  /** @param {Worker} worker */
-  #expect(worker) {
-    clearInterval(worker.deadline);
-    let left = worker.isStarting ? START_MS : worker.calling ? SILENCE_MS / 2 : SILENCE_MS;
+  /** @param {WorkerState} worker */
+  #restartWatchdog(worker) {
+    clearInterval(worker.watchdog);
+    let remainingMs = worker.isStarting ? MAX_START_MS : worker.calling ? MAX_SILENCE_MS / 2 : MAX_SILENCE_MS;
     const tick = () => {
-      left -= TICK_MS;
-      if (!left) this.#fail(worker, { sign: "Endless", headline: "", cause: worker.calling });
+      remainingMs -= TICK_MS;
+      if (!remainingMs) this.#fail(worker, { kind: "Endless", headline: "", cause: worker.calling });
     };
-    if (worker.jobs.size) worker.deadline = setInterval(tick, TICK_MS);
+    if (worker.jobs.size) worker.watchdog = setInterval(tick, TICK_MS);
   }
 
-  /** @param {Worker} worker @param {string} text */
-  #hear(worker, text) {
-    /** @type {News} */
-    let news = {};
+  /** @param {WorkerState} worker @param {string} text */
+  #receive(worker, text) {
+    /** @type {JobUpdate} */
+    let update = {};
     try {
-      if (text.length < MAX_NEWS) news = { ...JSON.parse(text) };
+      if (text.length < MAX_UPDATE_LENGTH) update = { ...JSON.parse(text) };
     } catch {
-      // It isn't from the judge.
+      // The learner's code has sent this, and not the judge.
     }
-    const job = worker.jobs.get(news.id);
+    const job = worker.jobs.get(update.id);
     if (!job) return;
-    if (news.wrong?.stack) {
-      news.wrong.lines = linesIn(String(news.wrong.stack), worker.offset, worker.file);
+    if (update.failure?.stack) {
+      update.failure.lines = linesIn(String(update.failure.stack), worker.offset, worker.file);
     }
     worker.isStarting = false;
-    worker.calling = news.calling ?? worker.calling;
-    if (news.isDone) worker.jobs.delete(news.id);
-    this.#expect(worker);
-    if (!news.calling) (news.isDone ? job.end : job.hear)(news);
+    worker.calling = update.calling ?? worker.calling;
+    if (update.isDone) worker.jobs.delete(update.id);
+    this.#restartWatchdog(worker);
+    if (!update.calling) (update.isDone ? job.onEnd : job.onUpdate)(update);
   }
 
-  /** @param {Worker} worker @param {Wrong | null} wrong */
-  #fail(worker, wrong) {
-    worker.wrong ??= wrong;
+  /** @param {WorkerState} worker @param {Failure | null} failure */
+  #fail(worker, failure) {
+    worker.failure ??= failure;
     worker.port.close();
-    this.#endJobs(worker, wrong);
+    this.#endJobs(worker, failure);
   }
 
-  /** @param {Worker} worker @param {Wrong | null} wrong */
-  #endJobs(worker, wrong) {
-    clearInterval(worker.deadline);
-    for (const { end } of worker.jobs.values()) end(wrong && { wrong });
+  /** @param {WorkerState} worker @param {Failure | null} failure */
+  #endJobs(worker, failure) {
+    clearInterval(worker.watchdog);
+    for (const { onEnd } of worker.jobs.values()) onEnd(failure && { failure });
     worker.jobs.clear();
   }
 
-  /** @param {URL} address of the judge @param {Interpreter} [interpreter] has a judge of its own */
-  #prepare(address, interpreter) {
+  /**
+   * Downloads the scripts, and opens the frame.
+   *
+   * @param {URL} judgeUrl
+   * @param {Interpreter} [interpreter] brings its own judge
+   */
+  #prepare(judgeUrl, interpreter) {
     const fail = (/** @type {Error} */ { message }) => {
-      this.#ours = null;
-      this.#judges.clear();
-      this.#missed();
+      this.#programFiles = null;
+      this.#judgeScripts.clear();
+      this.#onLoadError();
       throw new Error(tr(`The simulation could not be loaded (${message}). Check your connection, and run the code again.`));
     };
-    const more = interpreter?.download().catch(fail);
+    const interpreterFiles = interpreter?.download().catch(fail);
     const judge =
-      more?.then(({ script }) => script) ??
-      this.#judges.get(address) ??
-      fetched(address)
-        .then((answer) => answer.text())
+      interpreterFiles?.then(({ script }) => script) ??
+      this.#judgeScripts.get(judgeUrl) ??
+      fetchAsset(judgeUrl)
+        .then((response) => response.text())
         .catch(fail);
-    if (!more) this.#judges.set(address, judge);
+    if (!interpreterFiles) this.#judgeScripts.set(judgeUrl, judge);
     // The sandbox runs the playground's own program, so the browser downloads most of it only once.
-    this.#ours ??= Promise.all([
-      fetchFile("sandbox.js").then((answer) => checked(answer).text()),
-      Promise.all(SANDBOX.map(async (name) => checked(await fetchFile(name)).arrayBuffer())),
+    this.#programFiles ??= Promise.all([
+      fetchFile("sandbox.js").then((response) => ensureOk(response).text()),
+      Promise.all(SANDBOX.map(async (name) => ensureOk(await fetchFile(name)).arrayBuffer())),
       fetchCatalog(this.#language),
     ]).catch(fail);
-    this.#frame ??= Promise.all([this.#open(), this.#ours, more]).then(
-      ([frame, [, bytes], more]) => {
-        frame.contentWindow?.postMessage({ bytes: more ? [more.bytes, ...bytes] : bytes }, "*");
+    this.#frame ??= Promise.all([this.#openFrame(), this.#programFiles, interpreterFiles]).then(
+      ([frame, [, bytes], interpreterFiles]) => {
+        frame.contentWindow?.postMessage({ bytes: interpreterFiles ? [interpreterFiles.bytes, ...bytes] : bytes }, "*");
         return frame;
       },
       (error) => {
-        this.#element?.remove();
+        this.#frameElement?.remove();
         this.#frame = null;
         throw error;
       },
     );
-    return Promise.all([Promise.all([this.#ours, judge]).then(([[glue, , catalog], judge]) => [glue, judge, catalog]), this.#frame]);
+    return Promise.all([
+      Promise.all([this.#programFiles, judge]).then(([[glue, , catalog], judge]) => [glue, judge, catalog]),
+      this.#frame,
+    ]);
   }
 
   /** @returns {Promise<HTMLIFrameElement>} */
-  async #open() {
+  async #openFrame() {
     const frame = Object.assign(document.createElement("iframe"), { hidden: true, title: "Sandbox" });
-    this.#element = frame;
-    // Never allow-same-origin.
+    this.#frameElement = frame;
+    // Never add allow-same-origin: the learner's code could then read this site's storage.
     frame.setAttribute("sandbox", "allow-scripts");
     const address = String(files.frame);
-    // The playground in a single file has no other page, and the request of a sandboxed frame bypasses the service worker.
-    if (address.startsWith("data:") || isStored()) frame.srcdoc = await (await fetched(address)).text();
+    // The single-file build has no URL for the frame. Offline, the request of a sandboxed frame would bypass the service worker.
+    if (address.startsWith("data:") || isStored()) frame.srcdoc = await (await fetchAsset(address)).text();
     else frame.src = address;
     const listening = new AbortController();
     try {
       return await new Promise((resolve, reject) => {
-        const hear = (/** @type {MessageEvent} */ { source, data }) =>
+        const onMessage = (/** @type {MessageEvent} */ { source, data }) =>
           source === frame.contentWindow && data === "raft-sandbox" && resolve(frame);
-        addEventListener("message", hear, { signal: listening.signal });
-        const refuse = () => reject(new Error(NO_FRAME));
-        frame.addEventListener("load", () => setTimeout(refuse, GREETING_MS));
-        // Firefox doesn't load a frame that the policy forbids.
+        addEventListener("message", onMessage, { signal: listening.signal });
+        const refuse = () => reject(new Error(FRAME_BLOCKED));
+        frame.addEventListener("load", () => setTimeout(refuse, HANDSHAKE_MS));
+        // Firefox fires no `load` for a frame that the policy forbids.
         addEventListener(
           "securitypolicyviolation",
           ({ effectiveDirective, disposition }) =>
-            effectiveDirective === "frame-src" && disposition === "enforce" && setTimeout(refuse, GREETING_MS),
+            effectiveDirective === "frame-src" && disposition === "enforce" && setTimeout(refuse, HANDSHAKE_MS),
           { signal: listening.signal },
         );
         this.#parent.append(frame);

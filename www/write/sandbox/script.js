@@ -1,9 +1,11 @@
-// The script that the sandbox runs: our part, and after it the learner's file. So the browser itself names the line of an error.
+// Builds the worker's script: the judge, and then the learner's file. Because that file is plain source, and isn't passed to `eval`, the
+// browser reports the line of each error.
 import { Outline } from "../editor/syntax.js";
 /** @import { Piece } from "../types.js" */
 
 /**
- * A worker in a frame without an origin can only be a script, but `cargo xtask serve` has the module that wasm-bindgen writes.
+ * Turns wasm-bindgen's glue code into an expression. `cargo xtask serve` has it as a module, but a worker in a frame without an origin can
+ * only be a classic script.
  *
  * @param {string} glue
  * @param {string} [catalog]
@@ -13,29 +15,29 @@ ${glue.replace(/^export (\{.*\};)?/gm, "").replace(/import\.meta\.url/g, '""')}
 return { initSync, open_simulation: () => open_simulation(${JSON.stringify(catalog)}) }; })()`;
 
 /**
- * The name of the function that a piece of a file is in, if any.
+ * The name of the given function whose body has the piece at this index, if there is one.
  *
  * @param {Piece[]} file
- * @param {number} at
+ * @param {number} index
  */
-export const functionAround = (file, at) => file[at - 1]?.text.match(/^function (\w+)\(.*(\n .*)*$(?![^])/m)?.[1];
+export const enclosingFunction = (file, index) => file[index - 1]?.text.match(/^function (\w+)\(.*(\n .*)*$(?![^])/m)?.[1];
 
 /**
- * A file as an expression of the type `Create` (judge/types.d.ts), with its lines in their places. Each start of a server runs
- * it again, so its variables are new.
+ * Wraps a file in an expression of the type `ServerFactory` (judge/types.d.ts), and keeps the order of its lines. Each start of a server
+ * calls it, and so gets new variables.
  *
  * @param {Piece[]} file
  */
 export function asFunction(file) {
-  const texts = file.map(({ text }, at) => {
-    // If a learner has pasted the whole function into its body, that one is called.
-    const name = file[at - 1]?.isOwn && functionAround(file, at - 1);
-    return name && new Outline(file[at - 1].text).find(name)?.body ? `;return ${name}(...arguments);${text}` : text;
+  const texts = file.map(({ text }, index) => {
+    // If the learner has pasted a whole function where only its body belongs, the outer function calls the inner one.
+    const name = file[index - 1]?.isOwn && enclosingFunction(file, index - 1);
+    return name && new Outline(file[index - 1].text).find(name)?.body ? `;return ${name}(...arguments);${text}` : text;
   });
   const code = texts.join("\n");
   const names = new Set(new Outline(code).top.map(({ name }) => name));
   const accessors = [...names].map((name) => `get ${name}() { return ${name}; }, set ${name}(${name}$) { ${name} = ${name}$; }`);
-  // In a function of its own, the file may also use the names of these parameters.
+  // The inner arrow function lets the file declare names such as `send` without clashing with these parameters.
   return `function (me, peers, send, restartElectionTimer, console) { "use strict"; return (() => {\n${code}\n;return { ${accessors} }; })(); }`;
 }
 
@@ -43,13 +45,13 @@ export function asFunction(file) {
 export const topicOf = (file) => file.find(({ isOpen }) => isOpen)?.topic;
 
 /**
- * @param {string[]} ours the glue code of the program, the judge, and the catalog of the language
+ * @param {string[]} ours wasm-bindgen's glue code, the judge, and the catalog of translations
  * @param {Piece[]} file
- * @returns the script, and the number of lines before the learner's first one. A file for an interpreter isn't in it
+ * @returns the script, and the number of lines before the learner's first one. A file for an interpreter isn't part of the script
  */
 export function programOf([glue, judge, catalog], file) {
   if (file[0].dialect) return { program: `(() => { ${judge}\njudge.start(${asScript(glue, catalog)}, pyodide); })();`, offset: Infinity };
   const start = `judge.start(program, file, ${JSON.stringify(topicOf(file))})`;
-  const before = `(() => { "use strict";\n${judge}\nconst program = ${asScript(glue, catalog)};\nreturn (file) => ${start}; })()(`;
-  return { program: `${before}${asFunction(file)});`, offset: before.split("\n").length };
+  const prefix = `(() => { "use strict";\n${judge}\nconst program = ${asScript(glue, catalog)};\nreturn (file) => ${start}; })()(`;
+  return { program: `${prefix}${asFunction(file)});`, offset: prefix.split("\n").length };
 }

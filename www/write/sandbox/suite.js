@@ -1,23 +1,23 @@
-// Runs the tests of a summit, and knows how each one has ended. checklist.js shows that.
+// Runs the tests of a whole-file task, stage by stage, and keeps the status of each. view/checklist.js shows them.
 import { tr } from "../../language/tr.js";
-import { inParallel, merged } from "./pool.js";
+import { runInParallel, mergeUpdates } from "./pool.js";
 import { NEW_SEEDS, RANDOM } from "../tasks/stages.js";
 /** @import { Sandbox } from "./sandbox.js" */
 /** @import { Stage, Test } from "../tasks/stages.js" */
-/** @import { Check, News } from "../types.js" */
+/** @import { Check, JobUpdate } from "../types.js" */
 
-/** @typedef {{ state?: "running" | "passed" | "failed", runs?: number }} Mark `runs` counts the random ones that have passed. */
+/** @typedef {{ state?: "running" | "passed" | "failed", runs?: number }} TestStatus `runs` counts the random runs that have passed. */
 
-/** The count of runs is drawn this seldom. Drawing each one takes a tenth of two cores from the check. */
-const COUNT_MS = 500;
+/** The time between updates of the count of runs. Drawing it after each run would slow the check down by a tenth on two cores. */
+const COUNT_INTERVAL_MS = 500;
 
 export class Suite {
-  /** @type {Map<Test, Mark>} */
-  marks = new Map();
-  /** The stage that is left to do. */
-  at = 0;
-  /** Names the test that has failed first. */
-  where = "";
+  /** @type {Map<Test, TestStatus>} */
+  statuses = new Map();
+  /** The index of the stage that the learner is working on. */
+  currentStage = 0;
+  /** The words above a result that name the first failed test. */
+  failedTestLabel = "";
   onChange = () => {};
   #sandbox;
   #text = "";
@@ -29,93 +29,101 @@ export class Suite {
     this.#sandbox = sandbox;
   }
 
-  /** The marks are about one text. @param {string} text */
-  take(text) {
-    if (text !== this.#text) this.marks.clear();
+  /** Sets the code under test. The statuses of other code are forgotten. @param {string} text */
+  setText(text) {
+    if (text !== this.#text) this.statuses.clear();
     this.#text = text;
-    this.where = "";
+    this.failedTestLabel = "";
     this.onChange();
   }
 
   /**
-   * Runs one test, or all up to the end of the first stage that fails. The sandbox has the file.
+   * Runs one test, or all tests up to the end of the first stage that fails. The sandbox must have loaded the file.
    *
-   * @param {(news: News) => void} hear
-   * @param {Test} [only]
-   * @returns {Promise<News | null>} the first failure, if any; null if it was stopped
+   * @param {(update: JobUpdate) => void} onUpdate
+   * @param {Test} [onlyTest]
+   * @returns {Promise<JobUpdate | null>} the first failure, if any; null if it was stopped
    */
-  async run(hear, only) {
-    /** @type {News[]} */
+  async run(onUpdate, onlyTest) {
+    /** @type {JobUpdate[]} */
     const passed = [];
-    /** @type {News | undefined} */
+    /** @type {JobUpdate | undefined} */
     let failed;
-    for (const [at, { tests, isRoomy }] of this.stages.entries()) {
-      for (const test of tests.filter((test) => (only ? test === only : !test.isExtra))) {
+    for (const [index, { tests, hasUnlimitedLog }] of this.stages.entries()) {
+      for (const test of tests.filter((test) => (onlyTest ? test === onlyTest : !test.isExtra))) {
         if (test === RANDOM && failed) break;
-        if (test === RANDOM) this.at = at;
-        if (!failed) this.where = whereIs(test);
-        const last = await this.#try(test, { ...this.check, isRoomy, isBrief: Boolean(failed) }, hear, Boolean(only));
-        if (!last || only) return last;
-        if (!last.wrong) passed.push(last);
-        else failed ??= last;
-        // Only news from a worker that is still there has an id. A storm would take long in each test.
-        if (last.wrong && (!last.id || last.wrong.sign === "Storm")) break;
+        if (test === RANDOM) this.currentStage = index;
+        if (!failed) this.failedTestLabel = labelOf(test);
+        const lastUpdate = await this.#runTest(
+          test,
+          { ...this.check, hasUnlimitedLog, isVerdictOnly: Boolean(failed) },
+          onUpdate,
+          Boolean(onlyTest),
+        );
+        if (!lastUpdate || onlyTest) return lastUpdate;
+        if (!lastUpdate.failure) passed.push(lastUpdate);
+        else failed ??= lastUpdate;
+        // An update without an id means that the worker has ended. A storm of messages would take long in every other test, too.
+        if (lastUpdate.failure && (!lastUpdate.id || lastUpdate.failure.kind === "Storm")) break;
       }
       if (!failed) continue;
-      // A slip in typing isn't a step back.
-      if (this.at < at || !(isUntried(failed) || failed.wrong?.sign === "Thrown")) this.at = at;
+      // A syntax error or an exception doesn't send the learner back to an earlier stage.
+      if (this.currentStage < index || !(couldNotStart(failed) || failed.failure?.kind === "Thrown")) this.currentStage = index;
       this.onChange();
       return failed;
     }
-    return merged(passed);
+    return mergeUpdates(passed);
   }
 
-  /** @param {Test} test @param {Check} check @param {(news: News) => void} hear @param {boolean} isWatched */
-  async #try(test, check, hear, isWatched) {
+  /** @param {Test} test @param {Check} check @param {(update: JobUpdate) => void} onUpdate @param {boolean} replaysFirstRun */
+  async #runTest(test, check, onUpdate, replaysFirstRun) {
     const { scenes = [], seed } = test;
-    /** @type {Mark} */
-    const mark = { state: "running" };
-    this.marks.set(test, mark);
+    /** @type {TestStatus} */
+    const status = { state: "running" };
+    this.statuses.set(test, status);
     this.onChange();
-    const last = await (test.scenes || seed
-      ? this.#sandbox.do({ check: { ...check, scenes, firstSeed: seed, runs: seed ?? 0, isWatched } }, (news) => news.wrong && hear(news))
-      : this.#random(test, mark, hear));
-    if (isUntried(last)) this.where = "";
-    mark.state = !last || isUntried(last) || test === NEW_SEEDS ? undefined : last.wrong ? "failed" : "passed";
+    const lastUpdate = await (test.scenes || seed
+      ? this.#sandbox.runJob(
+          { check: { ...check, scenes, firstSeed: seed, runs: seed ?? 0, replaysFirstRun } },
+          (update) => update.failure && onUpdate(update),
+        )
+      : this.#runRandom(test, status, onUpdate));
+    if (couldNotStart(lastUpdate)) this.failedTestLabel = "";
+    status.state = !lastUpdate || couldNotStart(lastUpdate) || test === NEW_SEEDS ? undefined : lastUpdate.failure ? "failed" : "passed";
     this.onChange();
-    return last;
+    return lastUpdate;
   }
 
-  /** @param {Test} test @param {Mark} mark @param {(news: News) => void} hear */
-  async #random(test, mark, hear) {
+  /** @param {Test} test @param {TestStatus} status @param {(update: JobUpdate) => void} onUpdate */
+  async #runRandom(test, status, onUpdate) {
     const seeds = test === NEW_SEEDS && { firstSeed: 100_000 + Math.floor(Math.random() * 900_000), runs: Infinity };
     let shownAt = -Infinity;
-    const last = await inParallel(this.#sandbox, { ...this.check, ...seeds }, (news) => {
-      mark.runs = news.runs ?? mark.runs;
-      if (news.runs && performance.now() < shownAt + COUNT_MS) return;
+    const lastUpdate = await runInParallel(this.#sandbox, { ...this.check, ...seeds }, (update) => {
+      status.runs = update.runs ?? status.runs;
+      if (update.runs && performance.now() < shownAt + COUNT_INTERVAL_MS) return;
       shownAt = performance.now();
       this.onChange();
-      if (!seeds) hear(news);
+      if (!seeds) onUpdate(update);
     });
-    if (!last?.seed || isUntried(last)) return last;
-    // Other workers may have got further.
-    if (!seeds) mark.runs = last.seed - 1;
-    // The text may be another one by now.
-    if (this.marks.get(test) === mark) this.#keep(last.seed);
-    return last;
+    if (!lastUpdate?.seed || couldNotStart(lastUpdate)) return lastUpdate;
+    // Other workers may have passed later seeds.
+    if (!seeds) status.runs = lastUpdate.seed - 1;
+    // If the code has changed meanwhile, `setText` has cleared this status.
+    if (this.statuses.get(test) === status) this.#addSeedTest(lastUpdate.seed);
+    return lastUpdate;
   }
 
-  /** A seed that has failed becomes a test. @param {number} seed */
-  #keep(seed) {
+  /** Adds a seed that has failed to the last stage, as a test of its own. @param {number} seed */
+  #addSeedTest(seed) {
     const { tests } = this.stages[this.stages.length - 1];
     const test = tests.find((test) => test.seed === seed) ?? { name: tr(`Seed ${seed}`), seed, isExtra: true };
     if (!tests.includes(test)) tests.push(test);
-    this.marks.set(test, { state: "failed" });
-    this.where = whereIs(test);
+    this.statuses.set(test, { state: "failed" });
+    this.failedTestLabel = labelOf(test);
   }
 }
 
-/** Whether the code couldn't even start, which is no test's fault. @param {News | null} news */
-const isUntried = (news) => ["Syntax", "Broken"].includes(news?.wrong?.sign ?? "");
+/** Whether the code couldn't even start, in which case no test counts as failed. @param {JobUpdate | null} update */
+const couldNotStart = (update) => ["Syntax", "Broken"].includes(update?.failure?.kind ?? "");
 
-const whereIs = (/** @type {Test} */ { name }) => tr(`In the test “${name}”:`);
+const labelOf = (/** @type {Test} */ { name }) => tr(`In the test “${name}”:`);

@@ -1,5 +1,5 @@
-// The text of one task in this tab. Other tabs may change it, and no version of it is lost.
-import { button, copying, make } from "../view/dom.js";
+// The code of one task in this tab, and the buttons for its versions. It follows changes from other tabs, and keeps replaced text.
+import { button, copyButton, make } from "../view/dom.js";
 import { tr } from "../../language/tr.js";
 import { MAX_CODE, linkTo } from "./link.js";
 import { isSameCode } from "../tasks/raft-file.js";
@@ -8,67 +8,75 @@ import { isSameCode } from "../tasks/raft-file.js";
 /**
  * @typedef {object} DraftOptions
  * @property {Store} store
- * @property {string} start the text of a task that isn't begun
- * @property {string} [ours] another one, if `start` builds on the learner's own Raft
- * @property {string} [linked] code that came with a link. It is saved only if the visitor asks for that
- * @property {string | null} page where links lead
- * @property {(text: string, isOwnWish: boolean) => void} replaced hears of a text that the editor doesn't have yet
- * @property {(words: string) => void} warn
+ * @property {string} start the task's initial text
+ * @property {string} [defaultStart] the initial text with our Raft, if `start` builds on the learner's own
+ * @property {string} [linkedCode] code that came with a link. It is saved only if the visitor asks for that
+ * @property {string | null} pageUrl the base of copied links; null to offer none
+ * @property {(text: string, isByLearner: boolean) => void} onReplace is called with a text that the editor must show
+ * @property {(message: string) => void} warn
  */
 
 export class Draft {
   #name;
   #options;
   /** The stored text as this tab has last read or written it. */
-  #known;
-  #startAgain = button(tr("Start again"), () => this.#replace(this.#options.start), {
+  #lastStoredText;
+  #startAgainButton = button(tr("Start again"), () => this.#replace(this.#options.start), {
     title: tr("Put back the code from the beginning. You can undo this"),
   });
-  #switch = button("", () => this.#takeOther());
-  #takeOurs = button(tr("Start with our Raft"), () => this.#replace(this.#options.ours ?? this.text));
-  #adopt = button(tr("Keep as my code"), () => this.#replace(this.text), { title: tr("Your own code is kept as another version") });
+  #restoreButton = button("", () => this.#restoreNextVersion());
+  #useOurRaftButton = button(tr("Start with our Raft"), () => this.#replace(this.#options.defaultStart ?? this.text));
+  #adoptButton = button(tr("Keep as my code"), () => this.#replace(this.text), { title: tr("Your own code is kept as another version") });
 
   /** @param {string} name the task @param {DraftOptions} options */
   constructor(name, options) {
-    const { store, start, linked, page } = options;
+    const { store, start, linkedCode, pageUrl } = options;
     this.#name = name;
     this.#options = options;
-    this.#known = store.text(name);
-    this.text = linked ?? this.#known ?? start;
-    /** Whether the text belongs to a link. */
-    this.isLinked = linked !== undefined;
+    this.#lastStoredText = store.text(name);
+    this.text = linkedCode ?? this.#lastStoredText ?? start;
+    /** Whether the text came with a link, and so isn't saved. */
+    this.isLinked = linkedCode !== undefined;
     const link =
-      page &&
-      copying(tr("Copy link"), () => linkTo(page, name, this.text), {
+      pageUrl &&
+      copyButton(tr("Copy link"), () => linkTo(pageUrl, name, this.text), {
         title: tr("A link with this code, for another computer or another person"),
       });
-    this.element = make("span", { className: "versions" }, this.#adopt, link, this.#switch, this.#takeOurs, this.#startAgain);
+    this.element = make(
+      "span",
+      { className: "versions" },
+      this.#adoptButton,
+      link,
+      this.#restoreButton,
+      this.#useOurRaftButton,
+      this.#startAgainButton,
+    );
     this.#draw();
   }
 
-  /** The learner has typed. @param {string} text */
+  /** Saves what the learner has typed, unless another tab has saved something newer. @param {string} text */
   change(text) {
     const { store, warn } = this.#options;
     this.text = text;
     if (this.#isStale) {
-      store.keep(this.#name, text);
-      this.follow();
+      store.keepVersion(this.#name, text);
+      this.syncWithStorage();
       return warn(tr("Another tab has a newer version, which is now here. What you had in this tab is kept: choose Earlier version."));
     }
     this.#save();
   }
 
-  /** Takes over what another tab has written, if any has. */
-  follow() {
+  /** Takes over the text that another tab has saved, if there is one. */
+  syncWithStorage() {
     if (!this.#isStale) return;
-    this.#known = this.#options.store.text(this.#name);
-    this.text = this.#known ?? this.text;
-    this.#options.replaced(this.text, false);
+    this.#lastStoredText = this.#options.store.text(this.#name);
+    this.text = this.#lastStoredText ?? this.text;
+    this.#options.onReplace(this.text, false);
     this.#draw();
   }
 
   /** @param {number} length */
-  refuse(length) {
+  warnTooLong(length) {
     const [wanted, most] = [length, MAX_CODE].map((count) => count.toLocaleString("en"));
     this.#options.warn(
       tr(
@@ -79,52 +87,52 @@ export class Draft {
 
   get #isStale() {
     const stored = this.#options.store.text(this.#name);
-    return !this.isLinked && stored !== undefined && stored !== this.#known;
+    return !this.isLinked && stored !== undefined && stored !== this.#lastStoredText;
   }
 
   /** @param {string} text */
   #replace(text) {
-    const { store, start, replaced } = this.#options;
+    const { store, start, onReplace } = this.#options;
     const old = store.text(this.#name);
-    if (old !== text && old !== start) store.keep(this.#name, old);
-    // A reload would bring the link's code back.
+    if (old !== text && old !== start) store.keepVersion(this.#name, old);
+    // Otherwise, a reload would bring the link's code back.
     if (this.isLinked) history.replaceState(null, "", location.href.split("#")[0]);
     Object.assign(this, { text, isLinked: false });
     this.#save();
-    replaced(text, true);
-    // The button that was used may be gone.
-    (this.#switch.hidden ? this.#startAgain : this.#switch).focus();
+    onReplace(text, true);
+    // The button that had the focus may be hidden now.
+    (this.#restoreButton.hidden ? this.#startAgainButton : this.#restoreButton).focus();
   }
 
-  /** The text of now goes to the end of the others, so that each comes up in turn. */
-  #takeOther() {
+  /** The current text goes to the end of the list, so that repeated clicks cycle through all versions. */
+  #restoreNextVersion() {
     const { store, start } = this.#options;
-    const [next, ...rest] = this.#others;
+    const [next, ...rest] = this.#otherVersions;
     store.save(this.#name, { text: next, others: this.text === start ? rest : [...rest, this.text] });
     this.#replace(next);
   }
 
-  get #others() {
+  get #otherVersions() {
     return this.#options.store.others(this.#name).filter((text) => text !== this.text);
   }
 
   #save() {
     const { store, warn } = this.#options;
     if (!this.isLinked) {
-      this.#known = this.text;
+      this.#lastStoredText = this.text;
       if (!store.save(this.#name, { text: this.text })) warn(tr("This browser doesn't keep your code. Copy it before you leave."));
     }
     this.#draw();
   }
 
   #draw() {
-    // With the comments of another language, Start again has something to do.
+    // The comparison is exact: if only the language of the comments differs, Start again still changes the text.
     const isStart = this.text === this.#options.start;
-    this.#takeOurs.hidden = this.isLinked || !isSameCode(this.text, this.#options.start) || !this.#options.ours;
-    this.#adopt.hidden = !this.isLinked;
-    this.#switch.hidden = this.isLinked || !this.#others.length;
-    this.#switch.textContent = isStart ? tr("Undo Start again") : tr("Earlier version");
-    this.#switch.title = tr("Bring back the code that was replaced. This code is kept, too");
-    this.#startAgain.hidden = this.isLinked || (isStart && !this.#switch.hidden);
+    this.#useOurRaftButton.hidden = this.isLinked || !isSameCode(this.text, this.#options.start) || !this.#options.defaultStart;
+    this.#adoptButton.hidden = !this.isLinked;
+    this.#restoreButton.hidden = this.isLinked || !this.#otherVersions.length;
+    this.#restoreButton.textContent = isStart ? tr("Undo Start again") : tr("Earlier version");
+    this.#restoreButton.title = tr("Bring back the code that was replaced. This code is kept, too");
+    this.#startAgainButton.hidden = this.isLinked || (isStart && !this.#restoreButton.hidden);
   }
 }

@@ -1,14 +1,14 @@
-// Code in a link, after `#code=`.
+// Makes and reads the links that carry a learner's code after `#code=`.
 import { pack, unpack } from "./packed.js";
 
 /** A longer text wouldn't fit into a link. */
 export const MAX_CODE = 20_000;
 
-/** @type {(page: string, name: string, text: string) => Promise<string>} */
-export const linkTo = async (page, name, text) => `${page}?write=${name}#code=${await pack(text)}`;
+/** @type {(pageUrl: string, name: string, text: string) => Promise<string>} */
+export const linkTo = async (pageUrl, name, text) => `${pageUrl}?write=${name}#code=${await pack(text)}`;
 
 /**
- * The code in the fragment of an address; undefined if it has none. Throws if it is damaged.
+ * Returns the code in the fragment of a URL, or undefined if it has none. Throws if the code is damaged.
  *
  * @param {string} fragment
  */

@@ -1,9 +1,9 @@
-// What a learner has written. It stays in this browser (docs/write.md).
+// Keeps a learner's code in `localStorage`. The format is released, and docs/write.md describes it.
 
 /**
  * @typedef {object} Stored
- * @property {string} [text] as it is now
- * @property {number} [savedAt] when that was written, in milliseconds since 1970
+ * @property {string} [text] the current code
+ * @property {number} [savedAt] when `text` was saved, in milliseconds since 1970
  * @property {boolean} [isFromLink] whether it came with a link, and hasn't been run here
  * @property {string} [solved] the latest text that has passed
  * @property {string[]} [others] texts that were replaced as a whole, the latest first
@@ -14,10 +14,10 @@ const MAX_OTHERS = 5;
 
 /** @typedef {ReturnType<typeof storeOf>} Store */
 
-/** A student's homework has a key of its own. @param {string | null} [student] */
+/** Opens the saved code. A student's homework is kept under a separate key. @param {string | null} [student] */
 export function storeOf(student) {
   const key = `raft-playground write${student ? ` ${student}` : ""}`;
-  /** @type {Record<string, Stored>} The tasks whose last write has failed. They last until the page is closed. */
+  /** @type {Record<string, Stored>} The tasks whose last write has failed. They stay in memory until the page is closed. */
   const unsaved = {};
   /** @returns {Record<string, Stored>} */
   const readAll = () => {
@@ -32,12 +32,12 @@ export function storeOf(student) {
   const asText = (/** @type {unknown} */ value) => (typeof value === "string" ? value : undefined);
   const asTexts = (/** @type {unknown} */ list) => [list].flat().flatMap((text) => asText(text) ?? []);
   const others = (/** @type {string} */ name) => asTexts(read(name).others);
-  /** The tasks in which one of these texts waits for Run. @param {unknown[]} texts */
-  const waiting = (texts) =>
+  /** The tasks that have one of these texts in `notRun`. @param {unknown[]} texts */
+  const tasksAwaitingRun = (texts) =>
     Object.entries({ ...readAll(), ...unsaved }).filter(([, task]) => asTexts(task?.notRun).some((text) => texts.includes(text)));
 
   /**
-   * Returns whether it will still be there tomorrow. It reads first, because other tabs write, too.
+   * Updates fields of a task, and returns whether the write has succeeded. It reads first, because other tabs write, too.
    *
    * @param {string} name
    * @param {Stored} fields
@@ -52,10 +52,10 @@ export function storeOf(student) {
     }
   }
 
-  /** A file may have brought more versions. @param {string} name */
-  const room = (name) => Math.max(MAX_OTHERS, others(name).length);
+  /** A progress file may have brought more than `MAX_OTHERS` versions, and none of them is dropped. @param {string} name */
+  const versionLimit = (name) => Math.max(MAX_OTHERS, others(name).length);
   /** Keeps a text that is about to be replaced. @param {string} name @param {string | undefined} text */
-  const keep = (name, text) => text && save(name, { others: [...new Set([text, ...others(name)])].slice(0, room(name)) });
+  const keepVersion = (name, text) => text && save(name, { others: [...new Set([text, ...others(name)])].slice(0, versionLimit(name)) });
 
   return {
     text: (/** @type {string} */ name) => asText(read(name).text),
@@ -64,35 +64,40 @@ export function storeOf(student) {
     isFromLink: (/** @type {string} */ name) => Boolean(read(name).isFromLink),
     others,
     save,
-    keep,
-    isFromFile: (/** @type {unknown[]} */ texts) => 0 < waiting(texts).length,
+    keepVersion,
+    isFromFile: (/** @type {unknown[]} */ texts) => 0 < tasksAwaitingRun(texts).length,
 
-    /** The learner runs a task with these texts. @param {string} name @param {unknown[]} texts */
-    agree(name, texts) {
+    /** Records that the learner has chosen Run for a task with these texts. @param {string} name @param {unknown[]} texts */
+    allowToRun(name, texts) {
       save(name, { isFromLink: undefined });
-      for (const [name, task] of waiting(texts)) save(name, { notRun: asTexts(task.notRun).filter((text) => !texts.includes(text)) });
+      for (const [name, task] of tasksAwaitingRun(texts))
+        save(name, { notRun: asTexts(task.notRun).filter((text) => !texts.includes(text)) });
     },
 
-    /** Repeats the writes that have failed. Returns the rest as lines of a file, because the program only sees the storage. */
+    /** Retries the failed writes. Returns those that fail again as lines of a progress file, because Rust only reads the storage. */
     flush: () =>
       Object.entries(unsaved)
         .filter(([task]) => !save(task, {}))
         .map(([task, fields]) => `write ${JSON.stringify({ ...fields, task, for: student })}\n`)
         .join(""),
 
-    /** The texts of these tasks, for another computer. Empty if there are none. @param {string[]} names */
+    /** Returns the texts of these tasks as JSON, for a homework link, or "" if there are none. @param {string[]} names */
     export(names) {
-      const begun = names.flatMap((name) => (asText(read(name).text) ? [[name, read(name).text, read(name).savedAt ?? 0]] : []));
-      return begun.length ? JSON.stringify(begun) : "";
+      const started = names.flatMap((name) => (asText(read(name).text) ? [[name, read(name).text, read(name).savedAt ?? 0]] : []));
+      return started.length ? JSON.stringify(started) : "";
     },
 
-    /** Of two texts, the newer one counts, and the other one is kept. Throws if they are damaged. @param {string} exported */
+    /**
+     * Merges the result of `export`: the newer text wins, and the other becomes a version. Throws if it is damaged.
+     *
+     * @param {string} exported
+     */
     import(exported) {
       for (const [name, text, savedAt] of JSON.parse(exported)) {
-        const own = read(String(name));
-        if (typeof text !== "string" || text === own.text) continue;
-        const isNewer = own.text === undefined || (own.savedAt ?? 0) < savedAt;
-        keep(String(name), isNewer ? asText(own.text) : text);
+        const stored = read(String(name));
+        if (typeof text !== "string" || text === stored.text) continue;
+        const isNewer = stored.text === undefined || (stored.savedAt ?? 0) < savedAt;
+        keepVersion(String(name), isNewer ? asText(stored.text) : text);
         if (isNewer) save(String(name), { text, savedAt: Math.min(savedAt, Date.now()), isFromLink: true });
       }
     },

@@ -1,4 +1,4 @@
-// The exercises beyond Figure 2. raft.js has the rest of their files, and ../tasks.js the titles.
+// The exercises beyond Figure 2. advanced-files.js has the given code around them, and tasks.js has their titles.
 import { ALL_FAULTS } from "./exercises.js";
 import { quotation, tr } from "../../language/tr.js";
 import { chartOf } from "../view/client-chart.js";
@@ -6,13 +6,13 @@ import { WITH_HINTS, WITH_PRE_VOTE, WITH_READS, WITH_STORE } from "./advanced-fi
 /** @import { Exercise, Mistake } from "../types.js" */
 
 const NETWORK = "partitions messages crashes";
-/** Their scenes do most of the work. */
+/** These exercises need few random runs, because their scenes find most mistakes. */
 const check = { runs: 30 };
 /** @type {Pick<Exercise, "faults" | "given" | "check" | "chart">} */
 const STORE = { faults: ALL_FAULTS, given: WITH_STORE, check, chart: (seek) => chartOf(seek, true) };
 
 /** @type {(pattern: RegExp) => Mistake["when"]} */
-const ifCode = (pattern) => (_call, _wrong, code) => pattern.test(code);
+const ifCode = (pattern) => (_call, _failure, code) => pattern.test(code);
 
 /** @type {Record<number, Exercise>} */
 export const EXERCISES = {
@@ -54,27 +54,27 @@ function goBack(peer, args, reply) {
     mistakes: [
       {
         change: ["Math.max(matchIndex[peer] + 1, reply.conflictIndex)", "reply.conflictIndex"],
-        sign: /BelowMatch/,
+        kind: /BelowMatch/,
         reply: tr("This refusal is late: the follower has caught up since. Never go below `matchIndex[peer] + 1`."),
       },
       {
         change: ["log.findIndex((entry) => entry.term === term)", "1"],
-        sign: /PastMatch/,
+        kind: /PastMatch/,
         reply: tr("The jump is too long. One refusal says only that one term is in conflict, so go back to the first entry of that term."),
       },
       {
         change: ["log.findIndex((entry) => entry.term === term)", "prevLogIndex"],
-        sign: /Slow Conflict/,
+        kind: /Slow Conflict/,
         reply: tr("This log is long enough, but its entries are from another term. Skip all entries of that term at once."),
       },
       {
         change: ["conflictIndex: lastIndex() + 1", "conflictIndex: prevLogIndex"],
-        sign: /Slow Short/,
+        kind: /Slow Short/,
         reply: tr("This log is too short. Its hint can lead the leader straight to its end."),
       },
       {
         change: ["  if (prevLogIndex > lastIndex()) return { conflictIndex: lastIndex() + 1 };\n", ""],
-        sign: /Thrown/,
+        kind: /Thrown/,
         when: ({ name, args, before }) => name === "AppendEntries" && before.log.length < args.prevLogIndex,
         reply: tr("This log ends before `prevLogIndex`, so there is no conflicting entry. That case needs a hint of its own."),
       },
@@ -117,40 +117,40 @@ function onLogFull() {
     mistakes: [
       {
         change: ["log[index - lastIncludedIndex]", "log[index]"],
-        sign: /Access/,
+        kind: /Access/,
         when: ({ after }) => 0 < Number(after.lastIncludedIndex),
         reply: tr("After a snapshot, an index is no longer a position in `log`. Entry `lastIncludedIndex` is at position 0."),
       },
       {
         change: ["log.slice(index - lastIncludedIndex)", "log.slice(index - lastIncludedIndex - 1)"],
-        sign: /OffByOne/,
+        kind: /OffByOne/,
         reply: tr("This is off by one. `log[0]` is still there, so entry `index` is at `log[index - lastIncludedIndex]`."),
       },
       {
         change: ["entriesFrom(lastApplied + 1)", "entriesFrom(lastApplied)"],
-        sign: /EntriesMoved/,
+        kind: /EntriesMoved/,
         reply: tr(
           "The entries have moved to higher indexes. The new log has one stand-in for entry `lastApplied`, and then only the entries after it.",
         ),
       },
       {
         change: ["[{ term: entryAt(lastApplied).term }, ...entriesFrom(lastApplied + 1)]", "[{ term: entryAt(lastApplied).term }]"],
-        sign: /EntriesLost/,
+        kind: /EntriesLost/,
         reply: tr("The entries after `lastApplied` aren't in the snapshot, so all of them must stay in the log."),
       },
       {
         change: ["lastIncludedIndex = lastApplied;", "lastIncludedIndex = lastApplied + log.length - 1;"],
-        sign: /SnapshotUncommitted/,
+        kind: /SnapshotUncommitted/,
         reply: tr("The snapshot has only what the state machine has applied. It ends at `lastApplied`, and not at the end of the log."),
       },
       {
         change: ["term: entryAt(lastApplied).term", "term: 0"],
-        sign: /LostTerm/,
+        kind: /LostTerm/,
         reply: tr("`log[0]` stands for the last entry in the snapshot. Give it that entry's term."),
       },
       {
         change: ["  snapshot = saveState();\n", ""],
-        sign: /Wrong snapshot/,
+        kind: /Wrong snapshot/,
         reply: tr("The entries are gone, so a restart has only the snapshot. `saveState()` returns a copy of the state machine."),
       },
     ],
@@ -193,7 +193,7 @@ function onInstalled(peer, args, reply) {
     mistakes: [
       {
         change: ["> lastIncludedIndex", ">= lastIncludedIndex"],
-        sign: /EntriesGone/,
+        kind: /EntriesGone/,
         when: ({ before }) =>
           Object.values(before.nextIndex ?? {}).includes(Number(before.lastIncludedIndex)) ||
           before.log.length === before.lastIncludedIndex,
@@ -201,30 +201,30 @@ function onInstalled(peer, args, reply) {
       },
       {
         change: ["  if (args.term !== currentTerm) return;\n", ""],
-        sign: /MatchFromRefusal/,
+        kind: /MatchFromRefusal/,
         reply: tr(
           "This reply belongs to a request of an earlier term, which the follower has refused. Compare `args.term` with `currentTerm`.",
         ),
       },
       {
         change: ["args.lastIncludedIndex", "lastIncludedIndex"],
-        sign: /MatchTooHigh/,
+        kind: /MatchTooHigh/,
         when: ({ args, before }) => args.leaderCommit < Number(before.lastIncludedIndex),
         reply: tr("The leader may have taken a newer snapshot since. The reply confirms only the one in `args`."),
       },
       {
         change: ["  seeTerm(reply.term);\n", ""],
-        sign: /IgnoredReply/,
+        kind: /IgnoredReply/,
         reply: tr("Every reply can bring a newer term. Call `seeTerm` first."),
       },
       {
         change: ["  nextIndex[peer] = matchIndex[peer] + 1;\n", ""],
-        sign: /SentAgain/,
+        kind: /SentAgain/,
         reply: tr("After the reply, `nextIndex[peer]` must be the entry after the snapshot."),
       },
       {
         change: ["data: snapshot", "data: saveState()"],
-        sign: /Wrong data Ahead/,
+        kind: /Wrong data Ahead/,
         reply: tr(
           "`data` and `lastIncludedIndex` must belong together. The state machine has gone on since the snapshot, so send `snapshot`.",
         ),
@@ -261,40 +261,40 @@ function onInstalled(peer, args, reply) {
     mistakes: [
       {
         change: ["index <= commitIndex", "index <= lastIncludedIndex"],
-        sign: /RolledBack/,
+        kind: /RolledBack/,
         when: ({ args, before }) => args.leaderCommit < Number(before.lastApplied),
         reply: tr("This snapshot is late: the server has applied later entries already. Ignore one that ends at or before `commitIndex`."),
       },
       {
         change: ["[{ term }, ...rest]", "[{ term }]"],
-        sign: /SuffixLost/,
+        kind: /SuffixLost/,
         reply: tr("This snapshot covers only the beginning of the log. If the log has its last entry, keep what follows."),
       },
       {
         change: ["entryAt(index)?.term === term ? entriesFrom(index + 1) : []", "entriesFrom(index + 1)"],
-        sign: /SuffixKept/,
+        kind: /SuffixKept/,
         when: ({ args, before }) => args.leaderCommit < before.log.length,
         reply: tr("These entries are from a deposed leader. Keep what follows only if entry `index` has the snapshot's term."),
       },
       {
         change: ["  lastApplied = index;", ""],
-        sign: /AppliedAgain/,
+        kind: /AppliedAgain/,
         reply: tr("The snapshot has the effect of its entries, so they count as applied. Set `lastApplied`."),
       },
       {
         change: ["  loadState(data);\n", ""],
-        sign: /WrongState/,
+        kind: /WrongState/,
         when: ({ name }) => name === "InstallSnapshot",
         reply: tr("The entries in the snapshot are skipped, but their effect is missing. `loadState(data)` gives it to the state machine."),
       },
       {
         change: ["  snapshot = data;\n", ""],
-        sign: /Wrong snapshot/,
+        kind: /Wrong snapshot/,
         reply: tr("The server needs this snapshot again after a restart, and as a leader. Keep it in `snapshot`."),
       },
       {
         change: ["index <= commitIndex", "index <= lastIndex()"],
-        sign: /NotInstalled/,
+        kind: /NotInstalled/,
         when: ({ args, before }) => args.leaderCommit <= before.log.length,
         reply: tr("A long log isn't enough: its entries may be from a deposed leader. Only those up to `commitIndex` are certain."),
       },
@@ -346,7 +346,7 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
           "  propose(command, answer);\n}\nfunction execute(command) {\n  const session = sessions[command.client];\n  if (session && command.serial <= session.serial) return session.result;",
           "  const session = sessions[command.client];\n  if (session && command.serial <= session.serial) return answer(session.result);\n  propose(command, answer);\n}\nfunction execute(command) {",
         ],
-        sign: /AppliedTwice Pending/,
+        kind: /AppliedTwice Pending/,
         when: ifCode(/function onCommand(?:(?!\n\})[^])*(sessions|serial)/),
         reply: tr(
           "A check in `onCommand` comes too early: the first attempt was in the log, but not applied yet. Check in `execute`, on every server.",
@@ -354,45 +354,45 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
       },
       {
         change: ["({ values, sessions } =", "({ values } ="],
-        sign: /AfterSnapshot/,
+        kind: /AfterSnapshot/,
         reply: tr(
           "This server has got its state from a snapshot, which didn't bring the table. Both `saveState` and `loadState` need `sessions`.",
         ),
       },
       {
         change: ["structuredClone({ values, sessions })", "({ values: { ...values }, sessions })"],
-        sign: /Skipped Loaded/,
+        kind: /Skipped Loaded/,
         reply: tr("This server has got its state from a snapshot. Is that a copy? If it shares `sessions`, later commands change it."),
       },
       {
         change: ["command.serial <= session.serial", "command.serial === session.serial"],
-        sign: /Older/,
+        kind: /Older/,
         reply: tr(
           "This attempt was so late that its client's next command was executed before it. Every serial number up to the latest is a repeat.",
         ),
       },
       {
         change: ["if (session && ", 'if (command.type === "add" && session && '],
-        sign: /AppliedTwice Set/,
+        kind: /AppliedTwice Set/,
         reply: tr(
           'A repeated "set" does harm, too: it undoes what another client has written in between. Look for a repeat whenever a write is executed.',
         ),
       },
       {
         change: ["if (session && ", "if (session?.result !== undefined && "],
-        sign: /AppliedTwice NoResult/,
+        kind: /AppliedTwice NoResult/,
         reply: tr(
           "The first attempt had the result `undefined`, because its key had no value. Tell a repeat by its serial number, and not by its result.",
         ),
       },
       {
         change: ["return session.result;", "return;"],
-        sign: /WrongAnswer Repeat/,
+        kind: /WrongAnswer Repeat/,
         reply: tr("The client has never got the first answer. Keep the result in the table, and return that one again."),
       },
       {
         change: ["  sessions[command.client] = { serial: command.serial, result };\n", ""],
-        sign: /^AppliedTwice(?! AfterSnapshot)/,
+        kind: /^AppliedTwice(?! AfterSnapshot)/,
         reply: tr(
           "This command was executed before, in an earlier entry. Remember each client's latest serial number, and look at it first.",
         ),
@@ -436,31 +436,31 @@ function onApplied(index, entry, result) {
     mistakes: [
       {
         change: ["client?.term === entry.term", 'client && state === "leader"'],
-        sign: /Replaced/,
+        kind: /Replaced/,
         when: ({ name }) => name === "onAppended",
         reply: tr("This server leads again, but another leader's entry has taken this index in between. Compare the entry's term."),
       },
       {
         change: ["client?.term === entry.term", "client"],
-        sign: /Replaced/,
+        kind: /Replaced/,
         reply: tr(
           "Another leader has put its own entry at this index, so the result belongs to another request. Compare the entry's term, too.",
         ),
       },
       {
         change: ["waiting.set(lastIndex(), { term: currentTerm, answer });", "answer(values[command.key]);"],
-        sign: /Uncommitted/,
+        kind: /Uncommitted/,
         reply: tr("This is too early: the entry isn't committed, and has no result yet. Answer in `onApplied`."),
       },
       {
         change: ["waiting.set(lastIndex()", "waiting.set(log.length - 1"],
-        sign: /NoAnswer Compacted/,
+        kind: /NoAnswer Compacted/,
         when: ifCode(/log\.length|=\s*log\.push/),
         reply: tr("After a snapshot, an entry's place in `log` is no longer its index. `lastIndex()` is the index of the new entry."),
       },
       {
         change: ["client?.term", "client.term"],
-        sign: /Thrown/,
+        kind: /Thrown/,
         when: (_, { headline }) => /undefined/.test(headline),
         reply: tr(
           "Every server applies every entry, but a client waits only at the one that it has asked. `waiting` may have nothing for this index.",
@@ -508,14 +508,14 @@ function isReady(read) {
     mistakes: [
       {
         change: ["isMajority(others + 1)", "others > 0"],
-        sign: /Minority/,
+        kind: /Minority/,
         reply: tr(
           "The leader and one follower are only two of five. Two followers must answer a round that begins after the read has arrived.",
         ),
       },
       {
         change: ["round: round + 1", "round"],
-        sign: /Unconfirmed/,
+        kind: /Unconfirmed/,
         when: ifCode(/confirmed/),
         reply: tr(
           "A heartbeat from before the read proves nothing about now. A majority must answer a round that begins after the read has arrived.",
@@ -526,26 +526,26 @@ function isReady(read) {
           "  const others = peers.filter((peer) => confirmed[peer] >= read.round).length;\n  return isMajority(others + 1) && ",
           "  return ",
         ],
-        sign: /Unconfirmed/,
+        kind: /Unconfirmed/,
         reply: tr("A deposed leader doesn't know that it is one. Start a round of heartbeats, and wait until a majority has answered it."),
       },
       {
         change: ["  if (entryAt(commitIndex).term !== currentTerm) return false;\n", ""],
-        sign: /ReadBeforeCommit/,
+        kind: /ReadBeforeCommit/,
         reply: tr(
           "A new leader has all committed entries, but doesn't know which they are. Wait until the entry at `commitIndex` is from `currentTerm`.",
         ),
       },
       {
         change: [" && lastApplied >= read.index", ""],
-        sign: /ReadBeforeApply/,
+        kind: /ReadBeforeApply/,
         reply: tr(
           "Committed isn't yet applied. Once the leader has committed an entry of its term, note `commitIndex`, and wait until `lastApplied` has reached it.",
         ),
       },
       {
         change: ["others + 1", "others"],
-        sign: /NoAnswer/,
+        kind: /NoAnswer/,
         when: (_, { running }) => running === 3,
         reply: tr("Can `isReady` say yes in this run? The leader is part of its own majority."),
       },
@@ -595,13 +595,13 @@ function onPreVote(peer, args, reply) {
     mistakes: [
       {
         change: ['ask("PreVote", currentTerm + 1)', 'ask("PreVote", ++currentTerm + 1)'],
-        sign: /NoPreVote/,
+        kind: /NoPreVote/,
         when: ({ name }) => name === "onElectionTimeout",
         reply: tr("The term must stay as it is until a majority has said yes. Only the request has the next one."),
       },
       {
         change: ["  const voteGranted =", "  seeTerm(term);\n  const voteGranted ="],
-        sign: /Bound|ChangedVote/,
+        kind: /Bound|ChangedVote/,
         when: ({ name }) => name === "PreVote",
         reply: tr(
           "This treats the pre-vote as a vote. Its term hasn't begun, so don't call `seeTerm`, `vote` or `restartElectionTimer` here.",
@@ -609,18 +609,18 @@ function onPreVote(peer, args, reply) {
       },
       {
         change: ["startElection();\n}", "{ currentTerm += 1; votedFor = me; becomeLeader(); }\n}"],
-        sign: /LedWithoutMajority|NoPreVote/,
+        kind: /LedWithoutMajority|NoPreVote/,
         when: ({ name, after }) => name === "onPreVote" && after.state === "leader",
         reply: tr("Pre-votes aren't votes: a server can give one to every candidate. After a majority of them, the real election begins."),
       },
       {
         change: ["!hearsLeader() && ", ""],
-        sign: /GrantedWithLeader/,
+        kind: /GrantedWithLeader/,
         reply: tr("A server that has a leader needs no election. Say no if `hearsLeader()`."),
       },
       {
         change: ['state !== "precandidate" || ', ""],
-        sign: /NoPreVote/,
+        kind: /NoPreVote/,
         when: ({ name, reply }) => name === "onPreVote" && Boolean(reply.voteGranted),
         reply: tr(
           "It has counted replies from another round. Begin each round with new `votes`, and count only while it is a precandidate, and for this term.",
@@ -628,12 +628,12 @@ function onPreVote(peer, args, reply) {
       },
       {
         change: ["new Set([me])", "new Set()"],
-        sign: /NoElection/,
+        kind: /NoElection/,
         reply: tr("Can `votes` become a majority in this run? A server counts its own pre-vote, too."),
       },
       {
         change: ["  seeTerm(reply.term);\n", ""],
-        sign: /IgnoredReply/,
+        kind: /IgnoredReply/,
         reply: tr("The term in a reply is real, unlike that in the request. Call `seeTerm` with it."),
       },
     ],

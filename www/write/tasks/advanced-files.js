@@ -1,4 +1,4 @@
-// The files that the exercises beyond Figure 2 are parts of. A line with `«14»` is the place of exercise 14.
+// The given code of the exercises beyond Figure 2. A line with `«14»` is the placeholder for exercise 14.
 import { EXERCISES } from "./exercises.js";
 import { comment, joined, pieces } from "./raft-file.js";
 import { tr } from "../../language/tr.js";
@@ -6,7 +6,7 @@ import { tr } from "../../language/tr.js";
 /** All of Raft, with our solutions. */
 export const OUR_RAFT = joined(pieces((exercise) => ({ text: EXERCISES[exercise - 1].solution })));
 
-/** A file with changes. @param {string} file @param {[string, string][]} changes */
+/** Applies replacements to a file. Throws if one doesn't match. @param {string} file @param {[string, string][]} changes */
 function changed(file, ...changes) {
   for (const [old, replacement] of changes) {
     if (!file.includes(old)) throw new Error(`The given file has no “${old}”.`);
@@ -15,7 +15,7 @@ function changed(file, ...changes) {
   return file;
 }
 
-/** The functions of our Raft from one to another, with their comments. @param {string} first */
+/** The source of our Raft's functions from `first` to `last`, with their comments. @param {string} first */
 function functions(first, last = first) {
   const blocks = OUR_RAFT.split("\n\n");
   const [from, to] = [first, last].map((name) => blocks.findIndex((block) => block.includes(`function ${name}(`)));

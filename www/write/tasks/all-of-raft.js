@@ -1,4 +1,4 @@
-// All of Raft: the empty file, and the mistakes that a run shows.
+// The whole-file task All of Raft: its initial file, and its typical mistakes.
 import { ALL_FAULTS } from "./exercises.js";
 import { tr } from "../../language/tr.js";
 import { comment } from "./raft-file.js";
@@ -46,80 +46,81 @@ function onAppended(peer, args, reply) {
 
 const peersIn = (/** @type {{ peer: number }[]} */ replies) => new Set(replies.map(({ peer }) => peer)).size;
 
-/** @type {Mistake[]} Only what a run shows whatever the code looks like. */
+/** @type {Mistake[]} They are recognized from the run alone, because the code may have any structure. */
 const MISTAKES = [
   {
-    sign: /CommittedWithoutMajority/,
-    when: ({ heard, after }) => heard.some(({ args, reply }) => reply.success && args.term < after.currentTerm),
+    kind: /CommittedWithoutMajority/,
+    when: ({ replies, after }) => replies.some(({ args, reply }) => reply.success && args.term < after.currentTerm),
     reply: tr(
       "In this term, the leader has got a yes to a request of an earlier one. Its log has changed since, so that yes confirms nothing. Compare `args.term` with `currentTerm`.",
     ),
   },
   {
-    sign: /CommittedWithoutMajority/,
-    when: ({ heard, after }) => 2 <= peersIn(heard.filter(({ reply, lastIndex }) => reply.success && after.commitIndex <= lastIndex)),
+    kind: /CommittedWithoutMajority/,
+    when: ({ replies, after }) => 2 <= peersIn(replies.filter(({ reply, lastIndex }) => reply.success && after.commitIndex <= lastIndex)),
     reply: tr("The leader's log may have grown since it sent this request. The reply confirms only what was in `args`."),
   },
   {
-    sign: /Thrown|Misuse/,
-    when: ({ heard, before }) =>
-      heard.some(({ args }) => args.term < before.currentTerm && before.log.length < args.prevLogIndex + args.entries?.length) &&
+    kind: /Thrown|Misuse/,
+    when: ({ replies, before }) =>
+      replies.some(({ args }) => args.term < before.currentTerm && before.log.length < args.prevLogIndex + args.entries?.length) &&
       Object.values(before.nextIndex ?? {}).some((next) => before.log.length + 1 < next),
     reply: tr(
       "`nextIndex` is beyond the log, after a reply to a request of an earlier term. The log was longer then. Compare `args.term` with `currentTerm`.",
     ),
   },
   {
-    sign: /LedWithoutMajority/,
-    when: ({ heard, after }) => heard.some(({ args, reply }) => reply.voteGranted && args.term < after.currentTerm),
+    kind: /LedWithoutMajority/,
+    when: ({ replies, after }) => replies.some(({ args, reply }) => reply.voteGranted && args.term < after.currentTerm),
     reply: tr(
       "In this election, the candidate has got a yes that answers its request in an earlier term. Compare `args.term` with `currentTerm`.",
     ),
   },
   {
-    sign: /LedWithoutMajority/,
-    when: ({ heard }) =>
-      heard.some(
-        ({ peer, reply }, at) => reply.voteGranted && heard.slice(0, at).some((other) => other.peer === peer && other.reply.voteGranted),
+    kind: /LedWithoutMajority/,
+    when: ({ replies }) =>
+      replies.some(
+        ({ peer, reply }, index) =>
+          reply.voteGranted && replies.slice(0, index).some((other) => other.peer === peer && other.reply.voteGranted),
       ),
     reply: tr("The network has delivered one server's yes twice in this election. Count the voters, not the replies."),
   },
   {
-    sign: /LedWithoutMajority/,
-    when: ({ heard }) => 2 <= peersIn(heard) && heard.some(({ reply }) => reply.voteGranted === false),
+    kind: /LedWithoutMajority/,
+    when: ({ replies }) => 2 <= peersIn(replies) && replies.some(({ reply }) => reply.voteGranted === false),
     reply: tr("In this election, the candidate has got a no. Does it count that, too? Look at `reply.voteGranted`."),
   },
   {
-    sign: /LedWithoutMajority/,
+    kind: /LedWithoutMajority/,
     when: ({ after }) => 1 < after.currentTerm,
     reply: tr("Does the candidate still count the voters of an earlier election? Each election begins with only its own vote."),
   },
   {
-    sign: /RefusedVote$/,
+    kind: /RefusedVote$/,
     when: ({ before, after }) => before.currentTerm < after.currentTerm && after.votedFor !== null && after.votedFor === before.votedFor,
     reply: tr("`votedFor` is the vote in the current term. In a new term, the server hasn't voted yet."),
   },
   {
-    sign: /./,
+    kind: /./,
     when: ({ name, before, after }) => name !== "start" && after.currentTerm < before.currentTerm,
     reply: tr("A late message can carry an older term. Take on only a term that is higher."),
   },
   {
-    sign: /NoCommit/,
+    kind: /NoCommit/,
     when: (_, { running }) => running === 3,
     reply: tr("The leader has the entry, too. With it, two followers are a majority."),
   },
   {
-    sign: /CommittedOldTerm/,
+    kind: /CommittedOldTerm/,
     reply: tr("You have found the most famous trap in Raft, Figure 8 of the paper. Count only for entries of `currentTerm`."),
   },
   {
-    sign: /Thrown/,
+    kind: /Thrown/,
     when: (_, { headline }) => /\.\w+ is not a function/.test(headline),
     reply: tr("Messages and the disk carry only data. An instance of a class comes back from them as a plain object, without its methods."),
   },
   {
-    sign: /Storm/,
+    kind: /Storm/,
     reply: tr(
       "If each reply leads to a new request, every heartbeat and every duplicate starts one more chain of them. Send again only if the reply has moved `nextIndex`.",
     ),

@@ -1,17 +1,17 @@
-// The Raft that the exercises are parts of.
+// The given code of the exercises of Figure 2, and helpers for the text of a learner's file.
 import { tr } from "../../language/tr.js";
 /** @import { Piece } from "../types.js" */
 
-/** A text as a comment in the learner's file. Its translation has as many lines, so a line has one number in all languages. */
+/** Makes a comment for the learner's file. Its translation has as many lines, so line numbers are the same in all languages. */
 export const comment = (/** @type {string} */ text) => text.replace(/^/gm, "// ");
 
-/** A text in JavaScript or in Python, with `//` for each comment and docstring. @param {string} text */
-export const withoutWords = (text) => text.replace(/(\/\/|#).*|"""[^]*?"""/g, "//");
+/** Replaces each comment and docstring in JavaScript or Python with `//`. @param {string} text */
+export const withoutCommentText = (text) => text.replace(/(\/\/|#).*|"""[^]*?"""/g, "//");
 
-/** Whether two texts differ at most in the words of their comments, as two languages do. @param {string} one @param {string} other */
-export const isSameCode = (one, other) => withoutWords(one) === withoutWords(other);
+/** Whether two texts differ at most in the wording of their comments, as two translations do. @param {string} one @param {string} other */
+export const isSameCode = (one, other) => withoutCommentText(one) === withoutCommentText(other);
 
-/** A line with `«3»` is the place of exercise 3. */
+/** A line with `«3»` is the placeholder for exercise 3. */
 export const FIGURE_2 = `\
 ${comment(tr("Each of the five servers runs this file. `me` is its number, and `peers`\nhas the numbers of the other four."))}
 let currentTerm = 0, votedFor = null;
@@ -132,14 +132,14 @@ function commit() {
 }`;
 
 /**
- * The whole file.
+ * Splits given code at its placeholders, and fills them.
  *
- * @param {(exercise: number) => Piece} part the piece for each exercise
+ * @param {(exercise: number) => Piece} part returns the piece for an exercise
  * @param {string} [given]
  * @returns {Piece[]}
  */
 export const pieces = (part, given = FIGURE_2) =>
-  given.split(/\n«(\d+)»\n/).map((text, at) => (at % 2 ? { ...part(Number(text)), exercise: Number(text) } : { text }));
+  given.split(/\n«(\d+)»\n/).map((text, index) => (index % 2 ? { ...part(Number(text)), exercise: Number(text) } : { text }));
 
 /** @param {Piece[]} file */
 export const joined = (file) => file.map(({ text }) => text).join("\n");

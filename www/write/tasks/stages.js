@@ -1,19 +1,19 @@
-// The stages of the two summits, with their instructions and their tests. A scene is named by its array and its index: `FIXED` is
-// in judge/check.js, and judge/beyond/named.js has the others. It belongs to the first stage whose instruction is enough to pass it.
+// The stages of the two whole-file tasks, with their instructions and their tests. A test plays scenes, which judge/judge.js and
+// judge/scenes define. A scene belongs to the first stage whose instruction is enough to pass it.
 import { tr } from "../../language/tr.js";
 
 /**
  * @typedef {object} Test
  * @property {string} name
  * @property {string[]} [scenes]
- * @property {number} [seed] of a single random run
- * @property {boolean} [isExtra] whether it runs only when it is chosen
+ * @property {number} [seed] makes the test a single random run with this seed
+ * @property {boolean} [isExtra] whether it runs only when the learner clicks it
  *
  * @typedef {object} Stage
  * @property {string} name
  * @property {string} instruction
  * @property {Test[]} tests
- * @property {boolean} [isRoomy] see `Check`
+ * @property {boolean} [hasUnlimitedLog] see `Check`
  */
 
 /** @type {(name: string, ...scenes: string[]) => Test} */
@@ -91,7 +91,7 @@ const BEFORE_SNAPSHOTS = [
 
 /** @type {Stage[]} */
 export const STORE_STAGES = [
-  ...BEFORE_SNAPSHOTS.map((stage) => ({ ...stage, isRoomy: true })),
+  ...BEFORE_SNAPSHOTS.map((stage) => ({ ...stage, hasUnlimitedLog: true })),
   {
     name: tr("Snapshot"),
     instruction: tr(

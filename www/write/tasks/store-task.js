@@ -1,4 +1,4 @@
-// The second summit: a key–value store on top of a whole Raft.
+// The whole-file task of the store: a key–value store on top of a complete Raft.
 import { ALL_OF_RAFT } from "./all-of-raft.js";
 import { ALL_FAULTS } from "./exercises.js";
 import { comment } from "./raft-file.js";
@@ -6,12 +6,12 @@ import { tr } from "../../language/tr.js";
 import { chartOf } from "../view/client-chart.js";
 import { EXERCISES } from "./advanced-exercises.js";
 import { OPERATE, OUR_RAFT, PEEK } from "./advanced-files.js";
-/** @import { Mistake, Task, Wrong } from "../types.js" */
+/** @import { Mistake, Task, Failure } from "../types.js" */
 
 const HEAD = `// ── ${tr("The store")} ──\n`;
 const OWN_HEAD = `\n// ── ${tr("Your Raft")} ──\n`;
 
-/** What the store adds, by the names that it declares. */
+/** The code that the store adds to a Raft, by the name that each piece declares. */
 const ADDITIONS = {
   lastApplied: "let lastApplied = 0;",
   lastIncludedIndex: "let lastIncludedIndex = 0;",
@@ -22,7 +22,7 @@ const ADDITIONS = {
   onLogFull: `\n${comment(tr("The log has 6 entries that are applied."))}\nfunction onLogFull() {\n}`,
   InstallSnapshot: `\n${comment(tr('A leader sends "InstallSnapshot" with these fields. Return { term }.'))}\nfunction InstallSnapshot({ term, leaderId, lastIncludedIndex, lastIncludedTerm, data }) {\n}`,
   onInstalled: `\n${comment(tr("`peer` has replied to the InstallSnapshot `args`."))}\nfunction onInstalled(peer, args, reply) {\n}`,
-  // An empty function would leave every read without an answer.
+  // `onRead` is commented out, because an empty function would leave every read without an answer.
   onRead: `\n${comment(tr('Optional: if you write this, it gets each "get" in place of onCommand.'))}\n// function onRead(command, answer) {\n// }`,
 };
 
@@ -30,52 +30,57 @@ const ADDITIONS = {
 const startWith = (raft, has) =>
   [HEAD, ...Object.entries(ADDITIONS).flatMap(([name, text]) => (has(name) ? [] : text)), OWN_HEAD, raft].join("\n");
 
-/** The mistakes of an exercise whose replies name nothing of its file. @param {number} exercise @param {RegExp} signs */
-const mistakesOf = (exercise, signs) => EXERCISES[exercise].mistakes.filter(({ sign }) => signs.test(sign.source));
+/**
+ * Reuses the mistakes of an exercise that have these kinds. Their replies must not mention its given code.
+ *
+ * @param {number} exercise
+ * @param {RegExp} kinds
+ */
+const mistakesOf = (exercise, kinds) => EXERCISES[exercise].mistakes.filter(({ kind }) => kinds.test(kind.source));
 
-/** The line that has used a missing entry or an impossible length, or "". @param {Wrong} wrong @param {string} code */
-const lineThatMisses = ({ headline, lines = [] }, code) =>
+/** The source line that has accessed a missing entry or set an invalid length, or "". @param {Failure} failure @param {string} code */
+const lineOfBadAccess = ({ headline, lines = [] }, code) =>
   (/undefined|array length/.test(headline) && code.split("\n")[lines[0] - 1]?.replace(/\/\/.*/, "")) || "";
 
-const OFFSET = tr(
+const OFFSET_HINT = tr(
   "This server has a snapshot, so entry `index` is at `log[index - lastIncludedIndex]`, and earlier ones are gone. Does every use of `log` allow for that?",
 );
 
 /** @type {Mistake[]} */
 const MISTAKES = [
   {
-    sign: /NotApplied/,
+    kind: /NotApplied/,
     reply: tr("Whenever `commitIndex` rises, on the leader and on the followers, execute the entries up to it, and raise `lastApplied`."),
   },
   {
-    sign: /NoAnswer Ever/,
+    kind: /NoAnswer Ever/,
     reply: tr("Keep the `answer` that `onCommand` gets, and call it with the result when that command's entry is applied."),
   },
-  { sign: /AfterSnapshot/, reply: tr("This server has got its state from a snapshot. That needs the table of clients, too.") },
+  { kind: /AfterSnapshot/, reply: tr("This server has got its state from a snapshot. That needs the table of clients, too.") },
   {
-    sign: /Ahead|Skipped Loaded/,
+    kind: /Ahead|Skipped Loaded/,
     reply: tr(
       "The values, the table of clients and `lastApplied` must be from the same moment. Is the snapshot a copy of both? If it shares one with the state machine, later commands change it.",
     ),
   },
   {
-    sign: /WrongState/,
+    kind: /WrongState/,
     when: ({ name, after }, _, code) =>
       name === "start" && Number(after.lastIncludedIndex) < Number(after.lastApplied) && /onDisk[^;\]]*lastApplied/.test(code),
     reply: tr("`lastApplied` has survived the crash, so the values and the table of clients must survive it, too."),
   },
   {
-    sign: /WrongState/,
+    kind: /WrongState/,
     when: ({ name, after }) => name === "start" && 0 < Number(after.lastIncludedIndex),
     reply: tr("Is the snapshot in `onDisk`? Both `onLogFull` and `InstallSnapshot` must save it there, and `onStart` must load it."),
   },
   {
-    sign: /WrongState/,
+    kind: /WrongState/,
     when: ({ name }) => name === "InstallSnapshot",
     reply: tr("Does `InstallSnapshot` load `data`, and does the leader send the state after entry `lastIncludedIndex`?"),
   },
   {
-    sign: /RolledBack/,
+    kind: /RolledBack/,
     when: ({ name, args, before }) => name === "InstallSnapshot" && args.leaderCommit < Number(before.lastApplied),
     reply: tr(
       "This snapshot is late: the server has applied later entries already. Ignore one that ends at or before `lastApplied`. If you compare it with `commitIndex`, `onStart` must restore that.",
@@ -84,58 +89,58 @@ const MISTAKES = [
   ...mistakesOf(17, /Older|Set|NoResult|Repeat/),
   ...mistakesOf(19, /Minority|ReadBefore/),
   {
-    sign: /Unconfirmed/,
+    kind: /Unconfirmed/,
     when: ({ name }, _, code) => /onRead|onCommand/.test(name) && /\.now\(/.test(code),
     reply: tr(
       "Does it rely on a lease? That must count from when a heartbeat was sent, and no follower may vote until it ends (thesis 6.4.1). Figure 2 lets them vote at any time, so ask a majority after the read has arrived.",
     ),
   },
   {
-    sign: /Unconfirmed/,
+    kind: /Unconfirmed/,
     reply: tr(
       "A heartbeat from before the read proves nothing about now. A majority must answer a round that begins after the read has arrived.",
     ),
   },
   {
-    sign: /AppliedTwice/,
+    kind: /AppliedTwice/,
     reply: tr("Keep each client's latest serial number and its result, and look at them when you apply an entry (exercise 17)."),
   },
   {
-    sign: /Replaced/,
+    kind: /Replaced/,
     reply: tr("Another leader may have put its own entry at the index that this client waits for (exercise 18)."),
   },
   {
-    sign: /Thrown/,
-    when: ({ name, before }, wrong, code) =>
+    kind: /Thrown/,
+    when: ({ name, before }, failure, code) =>
       name !== "AppendEntries" &&
       Object.values(before.nextIndex ?? {}).some((next) => next <= Number(before.lastIncludedIndex)) &&
-      /[[(](prev|next)[^;,]*[\])]\.term/.test(lineThatMisses(wrong, code)),
+      /[[(](prev|next)[^;,]*[\])]\.term/.test(lineOfBadAccess(failure, code)),
     reply: tr("A follower needs entries that the leader's snapshot has replaced. Send it the snapshot instead (exercise 15)."),
   },
   {
-    sign: /Behind InSnapshot/,
+    kind: /Behind InSnapshot/,
     reply: tr(
       "Has this follower's snapshot replaced that entry? It is committed then, so it is the same as the leader's: accept the message, and skip the entries that the snapshot has.",
     ),
   },
   {
-    sign: /Overlap/,
+    kind: /Overlap/,
     reply: tr(
       "This message begins inside the follower's snapshot. Skip the entries that the snapshot has, so that the others keep their indexes.",
     ),
   },
   {
-    sign: /Thrown/,
-    when: ({ before }, wrong, code) =>
+    kind: /Thrown/,
+    when: ({ before }, failure, code) =>
       0 < Number(before.lastIncludedIndex) &&
-      /\blog\[(?!0\]|log\.length|[^\]]*lastIncludedIndex)|\blog\.length = /.test(lineThatMisses(wrong, code)),
-    reply: OFFSET,
+      /\blog\[(?!0\]|log\.length|[^\]]*lastIncludedIndex)|\blog\.length = /.test(lineOfBadAccess(failure, code)),
+    reply: OFFSET_HINT,
   },
   {
-    sign: /Misuse|Misplaced|(Early|Late)Entries/,
-    when: ({ before }, { sign, headline }) =>
-      0 < Number(before.lastIncludedIndex) && (sign !== "Misuse" || /(prev|last)Log/.test(headline)),
-    reply: OFFSET,
+    kind: /Misuse|Misplaced|(Early|Late)Entries/,
+    when: ({ before }, { kind, headline }) =>
+      0 < Number(before.lastIncludedIndex) && (kind !== "Misuse" || /(prev|last)Log/.test(headline)),
+    reply: OFFSET_HINT,
   },
 ];
 

@@ -1,4 +1,4 @@
-// What a learner can work on: an exercise by its number, or a summit, which is a whole file. Each knows its file, and how it is checked.
+// The list of all tasks, and the file and the check of each. An exercise is named by its number, and a whole-file task by a word.
 import { EXERCISES } from "./exercises.js";
 import { tr } from "../../language/tr.js";
 import { pieces } from "./raft-file.js";
@@ -47,52 +47,52 @@ export const GROUPS = [
 const TITLES = new Map(GROUPS.flatMap(({ titles }) => Object.entries(titles)));
 export const NAMES = [...TITLES.keys()];
 
-/** All of Raft in Python. It has its own text, but lists and completion codes call it `all`. */
+/** The name of All of Raft in Python. Its code is saved separately, but lists and completion codes call it `all`. */
 export const PYTHON = "all-python";
-/** Stands before the text in a completion code. No JavaScript that has passed begins like this. */
+/** The prefix of Python code in a completion code. No JavaScript that passes can begin with it. */
 export const PYTHON_MARK = "#!python\n";
 
-export const listedAs = (/** @type {string} */ name) => (name === PYTHON ? "all" : name);
+export const listedNameOf = (/** @type {string} */ name) => (name === PYTHON ? "all" : name);
 
-export const titleOf = (/** @type {string} */ name) => TITLES.get(listedAs(name)) ?? "";
+export const titleOf = (/** @type {string} */ name) => TITLES.get(listedNameOf(name)) ?? "";
 
 /** @type {Record<string, Task>} */
-const TASKS = Object.fromEntries(EXERCISES.map((exercise, at) => [at + 1, exercise]));
+const TASKS = Object.fromEntries(EXERCISES.map((exercise, index) => [index + 1, exercise]));
 
-/** Downloads a task, unless it is there. All that follows needs that. @param {string} name */
+/** Downloads a task, unless it is already loaded. The functions below need a loaded task. @param {string} name */
 export async function loadTask(name) {
   if (TASKS[name]) return;
-  const [{ LATER_TASKS }, python] = await Promise.all([import("./lazy-tasks.js"), name === PYTHON && import("../python/dialect.js")]);
-  Object.assign(TASKS, LATER_TASKS, python && { [PYTHON]: python.withPython(LATER_TASKS.all) });
+  const [{ LAZY_TASKS }, python] = await Promise.all([import("./lazy-tasks.js"), name === PYTHON && import("../python/dialect.js")]);
+  Object.assign(TASKS, LAZY_TASKS, python && { [PYTHON]: python.withPython(LAZY_TASKS.all) });
 }
 
 export const taskOf = (/** @type {string} */ name) => TASKS[name];
 
-/** Undefined for a summit. @param {string} name */
+/** Returns undefined for a whole-file task. @param {string} name */
 export const exerciseOf = (name) => (Number(name) ? /** @type {Exercise} */ (TASKS[name]) : undefined);
 
 /**
- * The file for a task.
+ * Assembles the file for a task from the given code, the learner's text, and the solutions of other exercises.
  *
  * @param {string} name
  * @param {string} text the learner's part
- * @param {object} [how]
- * @param {(name: string) => string | undefined} [how.solved] the learner's parts of earlier exercises
- * @param {boolean} [how.isEarlier] see `Check`
+ * @param {object} [options]
+ * @param {(name: string) => string | undefined} [options.solved] returns the learner's solution of an earlier exercise
+ * @param {boolean} [options.usesLegacyCheck] see `Check`
  * @returns {Piece[]}
  */
-export function fileOf(name, text, { solved, isEarlier } = {}) {
+export function fileOf(name, text, { solved, usesLegacyCheck } = {}) {
   const { topic, dialect } = taskOf(name);
   const [open, exercise] = [{ text, isOpen: true, isOwn: true, topic, dialect }, exerciseOf(name)];
   if (!exercise) return [open];
-  // An earlier text may declare a `peek` of its own.
-  const given = isEarlier ? exercise.given?.replace("function peek(", "function peek$(") : exercise.given;
+  // Code that passed the legacy check may declare its own `peek`, which would clash with the given one.
+  const given = usesLegacyCheck ? exercise.given?.replace("function peek(", "function peek$(") : exercise.given;
   return pieces((number) => {
     if (String(number) === name) return open;
     const own = number < Number(name) ? solved?.(String(number)) : undefined;
     if (own !== undefined) return { text: own, isOwn: true };
     const { solution } = /** @type {Exercise} */ (TASKS[number]);
-    const change = isEarlier ? undefined : exercise.around?.[number];
+    const change = usesLegacyCheck ? undefined : exercise.changesToOthers?.[number];
     return { text: change ? solution.replace(...change) : solution };
   }, given);
 }

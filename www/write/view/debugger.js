@@ -1,4 +1,4 @@
-// The run in the picture from within: what the code has printed, and each server's variables at the picture's moment.
+// The tabs Console and Variables: what the code has printed in the picture's run, and each server's variables at the current time.
 import { button, factList, fill, make, paragraph, sentences } from "./dom.js";
 import { tr } from "../../language/tr.js";
 /** @import { Fact, Moment } from "../types.js" */
@@ -9,16 +9,16 @@ const SERVERS = [1, 2, 3, 4, 5];
 const seconds = (/** @type {number} */ at) => `${(Math.floor(at / 1_000) / 1_000).toFixed(3)} s`;
 
 /**
- * The moments of a film, whatever the sandbox has sent.
+ * Converts untrusted data from the sandbox to well-formed moments.
  *
- * @param {unknown} sent
+ * @param {unknown} untrusted
  * @returns {Moment[]}
  */
-function momentsIn(sent) {
+function momentsIn(untrusted) {
   const list = (/** @type {unknown} */ value) => (Array.isArray(value) ? value : []);
   /** @type {(value: unknown) => Fact[]} */
   const facts = (value) => list(value).map((fact) => [String(fact?.[0]), String(fact?.[1])]);
-  return list(sent).map((moment) => ({
+  return list(untrusted).map((moment) => ({
     at: Number(moment?.at) || 0,
     server: Number(moment?.server),
     name: String(moment?.name),
@@ -33,16 +33,16 @@ export class Debugger {
   /** @type {Moment[]} */
   #moments = [];
   #server = 1;
-  /** @type {Moment | undefined} The call that was gone to. Several can have the same time. */
-  #chosen;
+  /** @type {Moment | undefined} The call that the learner has selected. The time alone doesn't identify it. */
+  #selectedCall;
   /** @type {{ moment: Moment, element: HTMLElement }[]} */
   #lines = [];
-  /** @type {HTMLElement | undefined} The last line up to the picture's moment. */
-  #current;
-  /** What `#values` shows, so that a selection in it lasts. */
-  #drawn = "";
+  /** @type {HTMLElement | undefined} The last printed line up to the picture's current time. */
+  #selectedLine;
+  /** Identifies what `#values` shows. A needless redraw would clear the learner's text selection. */
+  #drawnKey = "";
 
-  /** The learner's function that prints. */
+  /** The name of the function that prints, in the language of the task. */
   print = "console.log";
 
   #list = make("div", {
@@ -52,17 +52,17 @@ export class Debugger {
     "aria-label": tr("What your code has printed. Choose a line to go to its moment"),
   });
   #values = make("div", { className: "values" });
-  #servers = SERVERS.map((server) => button(`S${server}`, () => this.choose(server)));
-  #steps = [button(tr("‹ Previous call"), () => this.#step(-1)), button(tr("Next call ›"), () => this.#step(1))];
+  #serverButtons = SERVERS.map((server) => button(`S${server}`, () => this.choose(server)));
+  #stepButtons = [button(tr("‹ Previous call"), () => this.#step(-1)), button(tr("Next call ›"), () => this.#step(1))];
   console = make("div");
-  variables = make("div", {}, make("div", { className: "acts" }, this.#servers, this.#steps), this.#values);
+  variables = make("div", {}, make("div", { className: "acts" }, this.#serverButtons, this.#stepButtons), this.#values);
 
   /** @param {Picture} picture */
   constructor(picture) {
     this.#picture = picture;
     this.#list.onkeydown = (event) => {
-      const at = this.#lines.findIndex(({ element }) => element === this.#current);
-      const next = { ArrowUp: at - 1, ArrowDown: at + 1, Home: 0, End: this.#lines.length - 1 }[event.key];
+      const index = this.#lines.findIndex(({ element }) => element === this.#selectedLine);
+      const next = { ArrowUp: index - 1, ArrowDown: index + 1, Home: 0, End: this.#lines.length - 1 }[event.key];
       if (next === undefined) return;
       event.preventDefault();
       this.#lines[next]?.element.click();
@@ -70,12 +70,12 @@ export class Debugger {
     this.open([]);
   }
 
-  /** Returns how many lines were printed. @param {unknown} moments */
+  /** Shows the calls of another run, and returns how many lines they have printed. @param {unknown} moments */
   open(moments) {
     this.#moments = momentsIn(moments);
-    this.#drawn = "";
+    this.#drawnKey = "";
     this.#lines = this.#moments.flatMap((moment) => moment.printed.map((text) => ({ moment, element: this.#line(moment, text) })));
-    for (const [at, { element }] of this.#lines.entries()) element.id = `printed-${at}`;
+    for (const [index, { element }] of this.#lines.entries()) element.id = `printed-${index}`;
     fill(
       this.#list,
       this.#lines.map(({ element }) => element),
@@ -98,13 +98,14 @@ export class Debugger {
     this.draw();
   }
 
-  /** Follows the picture. */
+  /** Updates the visible tab to the picture's current time. */
   draw() {
     if (this.variables.offsetParent) this.#drawVariables();
     if (!this.console.offsetParent) return;
     const { now } = this.#picture;
     const isChosen =
-      this.#chosen?.at === now && this.#lines.some(({ moment, element }) => element === this.#current && moment === this.#chosen);
+      this.#selectedCall?.at === now &&
+      this.#lines.some(({ moment, element }) => element === this.#selectedLine && moment === this.#selectedCall);
     if (!isChosen) this.#select(this.#lines.findLast(({ moment }) => moment.at <= now)?.element);
   }
 
@@ -126,61 +127,62 @@ export class Debugger {
 
   /** @param {HTMLElement} [line] */
   #select(line) {
-    if (line === this.#current) return;
-    if (this.#current) this.#current.ariaSelected = "false";
-    this.#current = line;
+    if (line === this.#selectedLine) return;
+    if (this.#selectedLine) this.#selectedLine.ariaSelected = "false";
+    this.#selectedLine = line;
     if (!line) return this.#list.removeAttribute("aria-activedescendant");
     line.ariaSelected = "true";
     this.#list.setAttribute("aria-activedescendant", line.id);
-    // Only the list scrolls, and never the page.
-    const [own, room] = [line.getBoundingClientRect(), this.#list.getBoundingClientRect()];
-    this.#list.scrollTop += Math.min(own.top - room.top, Math.max(own.bottom - room.bottom, 0));
+    // `scrollIntoView` would also scroll the page.
+    const [lineBox, listBox] = [line.getBoundingClientRect(), this.#list.getBoundingClientRect()];
+    this.#list.scrollTop += Math.min(lineBox.top - listBox.top, Math.max(lineBox.bottom - listBox.bottom, 0));
   }
 
   /** @param {Moment} moment */
   #goTo(moment) {
-    this.#chosen = moment;
+    this.#selectedCall = moment;
     this.#server = moment.server;
     this.#picture.seek(moment.at).then(() => this.draw());
   }
 
-  /** The chosen server's calls, and the position of the one that has just run. */
+  /** Returns the selected server's calls, and the index of the one that has run last. */
   #calls() {
     const { now } = this.#picture;
     const calls = this.#moments.filter(({ server }) => server === this.#server);
-    const chosen = this.#chosen?.at === now ? calls.indexOf(this.#chosen) : -1;
-    return { calls, at: chosen < 0 ? calls.findLastIndex(({ at }) => at <= now) : chosen };
+    const chosen = this.#selectedCall?.at === now ? calls.indexOf(this.#selectedCall) : -1;
+    return { calls, current: chosen < 0 ? calls.findLastIndex(({ at }) => at <= now) : chosen };
   }
 
-  /** @param {number} by */
-  #step(by) {
-    const { calls, at } = this.#calls();
-    if (calls[at + by]) this.#goTo(calls[at + by]);
+  /** @param {number} offset */
+  #step(offset) {
+    const { calls, current } = this.#calls();
+    if (calls[current + offset]) this.#goTo(calls[current + offset]);
   }
 
   #drawVariables() {
-    const { calls, at } = this.#calls();
-    const [call, server] = [calls[at], this.#server];
+    const { calls, current } = this.#calls();
+    const [call, server] = [calls[current], this.#server];
     const isDown = !this.#picture.isRunning(server);
-    if (this.#drawn === `${server} ${at} ${isDown}`) return;
-    this.#drawn = `${server} ${at} ${isDown}`;
-    for (const [index, element] of this.#servers.entries()) element.ariaPressed = String(index + 1 === server);
-    for (const [index, element] of this.#steps.entries()) element.ariaDisabled = calls[at + 2 * index - 1] ? null : "true";
+    if (this.#drawnKey === `${server} ${current} ${isDown}`) return;
+    this.#drawnKey = `${server} ${current} ${isDown}`;
+    for (const [index, element] of this.#serverButtons.entries()) element.ariaPressed = String(index + 1 === server);
+    for (const [index, element] of this.#stepButtons.entries()) element.ariaDisabled = calls[current + 2 * index - 1] ? null : "true";
     if (!call) return void fill(this.#values, paragraph(tr("When your code runs, each server shows its variables here."), "where"));
-    const variables = [...new Map(calls.slice(0, at + 1).flatMap(({ changes }) => changes))];
-    // The log and the constants would push the others out of sight.
-    const isFirst = (/** @type {Fact} */ [name]) => name !== "log" && /^[a-z]/.test(name);
+    const variables = [...new Map(calls.slice(0, current + 1).flatMap(({ changes }) => changes))];
+    // The log and the constants come last, because they would push the other variables out of sight.
+    const isListedFirst = (/** @type {Fact} */ [name]) => name !== "log" && /^[a-z]/.test(name);
     const time = seconds(call.at);
-    const what = call.name === "start" ? tr(`At ${time}, S${server} has started.`) : tr(`At ${time}, S${server} has run \`${call.name}\`.`);
-    const isNew = (/** @type {string} */ name) => call.name !== "start" && call.changes.some(([changed]) => changed === name);
+    const heading =
+      call.name === "start" ? tr(`At ${time}, S${server} has started.`) : tr(`At ${time}, S${server} has run \`${call.name}\`.`);
+    const hasChanged = (/** @type {string} */ name) => call.name !== "start" && call.changes.some(([changed]) => changed === name);
     fill(
       this.#values,
-      paragraph(sentences([what, isDown ? tr("Since then, it has crashed.") : ""]), "where"),
-      factList(variables.filter(isFirst), isNew),
+      paragraph(sentences([heading, isDown ? tr("Since then, it has crashed.") : ""]), "where"),
+      factList(variables.filter(isListedFirst), hasChanged),
       factList([...call.facts, ...call.printed.map((line) => [this.print, line])]),
       factList(
-        variables.filter((variable) => !isFirst(variable)),
-        isNew,
+        variables.filter((variable) => !isListedFirst(variable)),
+        hasChanged,
       ),
     );
   }

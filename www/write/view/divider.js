@@ -1,16 +1,16 @@
-// A line between two areas, which the pointer and the arrow keys move.
+// A draggable separator between two areas. The arrow keys move it, too.
 import { make } from "./dom.js";
 
-/** In percent of the room for both areas. */
-const [LEAST, MOST, STEP] = [15, 85, 5];
+/** Percentages of the space that both areas share. */
+const [MIN_PERCENT, MAX_PERCENT, STEP_PERCENT] = [15, 85, 5];
 
 /**
  * @param {string} label
- * @param {string} property the custom property of its parent that gets the size of the area before it
- * @param {{ isVertical: boolean, percent: number }} how
+ * @param {string} property the CSS custom property, on the parent, that gets the size of the first area
+ * @param {{ isVertical: boolean, percent: number }} options
  */
 export function dividerOf(label, property, { isVertical, percent }) {
-  const limits = { "aria-valuemin": LEAST, "aria-valuemax": MOST, "aria-valuenow": percent };
+  const limits = { "aria-valuemin": MIN_PERCENT, "aria-valuemax": MAX_PERCENT, "aria-valuenow": percent };
   const orientation = isVertical ? "vertical" : "horizontal";
   const element = make("div", {
     className: "divider",
@@ -20,8 +20,8 @@ export function dividerOf(label, property, { isVertical, percent }) {
     "aria-orientation": orientation,
     ...limits,
   });
-  const resize = (/** @type {number} */ wanted) => {
-    const size = Math.max(LEAST, Math.min(wanted, MOST));
+  const resize = (/** @type {number} */ requested) => {
+    const size = Math.max(MIN_PERCENT, Math.min(requested, MAX_PERCENT));
     element.ariaValueNow = String(Math.round(size));
     element.parentElement?.style.setProperty(property, `${size}%`);
   };
@@ -31,19 +31,19 @@ export function dividerOf(label, property, { isVertical, percent }) {
     element.setPointerCapture(event.pointerId);
   };
   element.onpointermove = ({ pointerId, clientX, clientY }) => {
-    const room = element.hasPointerCapture(pointerId) && element.parentElement?.getBoundingClientRect();
-    if (!room) return;
-    resize(100 * (isVertical ? (clientX - room.left) / room.width : (clientY - room.top) / room.height));
+    const parentBox = element.hasPointerCapture(pointerId) && element.parentElement?.getBoundingClientRect();
+    if (!parentBox) return;
+    resize(100 * (isVertical ? (clientX - parentBox.left) / parentBox.width : (clientY - parentBox.top) / parentBox.height));
   };
   element.onkeydown = (event) => {
-    const at = (isVertical ? ["ArrowLeft", "ArrowRight"] : ["ArrowUp", "ArrowDown"]).indexOf(event.key);
-    if (at < 0) return;
+    const direction = (isVertical ? ["ArrowLeft", "ArrowRight"] : ["ArrowUp", "ArrowDown"]).indexOf(event.key);
+    if (direction < 0) return;
     event.preventDefault();
-    // Until it is moved, the style sheet chooses the size.
-    const [area, room] = [element.previousElementSibling, element.parentElement].map(
+    // The size is measured, because the style sheet chooses it until the divider is first moved.
+    const [area, total] = [element.previousElementSibling, element.parentElement].map(
       (box) => box?.[isVertical ? "clientWidth" : "clientHeight"],
     );
-    resize((100 * Number(area)) / Number(room) + (at ? STEP : -STEP));
+    resize((100 * Number(area)) / Number(total) + (direction ? STEP_PERCENT : -STEP_PERCENT));
   };
   return element;
 }

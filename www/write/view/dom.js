@@ -1,11 +1,11 @@
-// Makes elements. Text never becomes HTML.
+// Helpers that make DOM elements. None of them parses text as HTML.
 import { tr } from "../../language/tr.js";
 
-/** @typedef {Node | string | false | null | undefined} Part What is false is left out. */
-/** @typedef {Part | Part[]} Content */
+/** @typedef {Node | string | false | null | undefined} Child Falsy values are left out. */
+/** @typedef {Child | Child[]} Content */
 
 /**
- * An element. A name with a hyphen, and `role`, is an attribute; other names are properties.
+ * Creates an element. `role` and names with a hyphen are set as attributes, and all other names as properties.
  *
  * @template {keyof HTMLElementTagNameMap} Tag
  * @param {Tag} tag
@@ -31,46 +31,46 @@ export function fill(element, ...content) {
   return element;
 }
 
-/** @type {(words: Content, onclick: (event: MouseEvent) => unknown, properties?: Record<string, unknown>) => HTMLButtonElement} */
-export const button = (words, onclick, properties = {}) => make("button", { type: "button", onclick, ...properties }, words);
+/** @type {(label: Content, onclick: (event: MouseEvent) => unknown, properties?: Record<string, unknown>) => HTMLButtonElement} */
+export const button = (label, onclick, properties = {}) => make("button", { type: "button", onclick, ...properties }, label);
 
 /** @typedef {(line: number) => void} GoTo */
 
-/** A text marks what names a line of the code: `⟦line 72⟧`. */
-const LINE = /⟦(.*?)⟧/;
+/** Matches the markup for a reference to a line of the code, such as `⟦line 72⟧`. */
+const LINE_LINK = /⟦(.*?)⟧/;
 
-/** A text without its marks. @param {string} text */
+/** Removes the markup for code and for lines. @param {string} text */
 export const plain = (text) => text.replace(/[`⟦⟧]/g, "");
 
-/** One after the other, without the empty ones. @param {string[]} all */
-export const sentences = (all) => all.reduce((first, second) => (first && second ? tr(`${first} ${second}`) : first || second), "");
+/** Joins the sentences that aren't empty, in the way of the page's language. @param {string[]} texts */
+export const sentences = (texts) => texts.reduce((first, second) => (first && second ? tr(`${first} ${second}`) : first || second), "");
 
 /**
- * A text with `code` in backticks. With `goTo`, a marked line leads there.
+ * Renders a text with `code` in backticks and ⟦line⟧ references. With `goTo`, each reference becomes a button.
  *
  * @param {string} text
  * @param {GoTo} [goTo]
- * @returns {Part[]}
+ * @returns {Child[]}
  */
-export function worded(text, goTo) {
-  /** @type {(words: string) => Part[]} */
-  const linked = (words) =>
-    words.split(LINE).map((part, at) => {
+export function richText(text, goTo) {
+  /** @type {(text: string) => Child[]} */
+  const withLineLinks = (text) =>
+    text.split(LINE_LINK).map((part, index) => {
       const line = Number(part.match(/\d+/));
-      return at % 2 && goTo ? button(part, () => goTo(line), { className: "line", title: tr(`Go to line ${line}`) }) : part;
+      return index % 2 && goTo ? button(part, () => goTo(line), { className: "line", title: tr(`Go to line ${line}`) }) : part;
     });
-  return text.split("`").flatMap((part, at) => (at % 2 ? make("code", {}, part) : linked(part)));
+  return text.split("`").flatMap((part, index) => (index % 2 ? make("code", {}, part) : withLineLinks(part)));
 }
 
-/** A paragraph of such a text; nothing if it is empty. @type {(text?: string, className?: string, goTo?: GoTo) => Part} */
-export const paragraph = (text, className = "", goTo = undefined) => text && make("p", { className }, worded(text, goTo));
+/** A paragraph of `richText`, or nothing if the text is empty. @type {(text?: string, className?: string, goTo?: GoTo) => Child} */
+export const paragraph = (text, className = "", goTo = undefined) => text && make("p", { className }, richText(text, goTo));
 
-/** The first line of a result. @type {(sign: string, text: string, className: string, goTo?: GoTo) => Part} */
-export const title = (sign, text, className, goTo) =>
-  make("h3", { className }, make("span", { "aria-hidden": "true" }, `${sign} `), worded(text, goTo));
+/** The headline of a result, after its icon. @type {(icon: string, text: string, className: string, goTo?: GoTo) => Child} */
+export const title = (icon, text, className, goTo) =>
+  make("h3", { className }, make("span", { "aria-hidden": "true" }, `${icon} `), richText(text, goTo));
 
-/** Labels with their values. @type {(facts: string[][], isNew?: (label: string) => boolean) => Part} */
-export const factList = (facts, isNew = () => false) =>
+/** A description list of labels and values. @type {(facts: string[][], hasChanged?: (label: string) => boolean) => Child} */
+export const factList = (facts, hasChanged = () => false) =>
   0 < facts.length &&
   make(
     "dl",
@@ -78,7 +78,7 @@ export const factList = (facts, isNew = () => false) =>
     facts.map(([label, value]) =>
       make(
         "div",
-        { className: isNew(label) ? "changed" : "" },
+        { className: hasChanged(label) ? "changed" : "" },
         make("dt", {}, label === "returned" ? tr("returned") : label),
         make("dd", {}, value),
       ),
@@ -86,23 +86,23 @@ export const factList = (facts, isNew = () => false) =>
   );
 
 /**
- * A button that copies a text, and says so.
+ * A button that copies a text to the clipboard, and then reads Copied.
  *
- * @param {string} words
+ * @param {string} label
  * @param {() => string | Promise<string>} text
  * @param {Record<string, unknown>} [properties]
  */
-export function copying(words, text, properties) {
+export function copyButton(label, text, properties) {
   const copy = async () => {
     const copied = await text();
     try {
       await navigator.clipboard.writeText(copied);
       element.textContent = tr("Copied");
-      setTimeout(() => (element.textContent = words), 2_000);
+      setTimeout(() => (element.textContent = label), 2_000);
     } catch {
       prompt(tr("Copy this:"), copied);
     }
   };
-  const element = button(words, copy, properties);
+  const element = button(label, copy, properties);
   return element;
 }

@@ -1,31 +1,31 @@
-// What went wrong, in the words of the learner's code: its function, its variable and its line.
+// Explains a failure in terms of the learner's code: the function, the variable and the lines that are involved.
 import { sentences } from "./dom.js";
 import { tr } from "../../language/tr.js";
 import { isSameCode, joined } from "../tasks/raft-file.js";
 import { Outline } from "../editor/syntax.js";
-/** @import { DescribedCall, Fact, FileOutline, Piece, Seen, Task, Wrong } from "../types.js" */
+/** @import { DescribedCall, Fact, FileOutline, Piece, ServerState, Task, Failure } from "../types.js" */
 
 /**
- * Texts with `code` in backticks, and with ⟦lines⟧ that the learner can go to.
+ * The parts of a result. Its texts have the markup of `richText` in dom.js.
  *
  * @typedef {object} Explanation
  * @property {string} headline
- * @property {string} [note] the headline without its line, if it names one
+ * @property {string} [note] the headline without its line number, for the editor
  * @property {string} [detail]
- * @property {string} [reply] to a typical mistake
- * @property {string} [aside] about a slip that the language doesn't notice
- * @property {string} [where] the learner's lines that have a part in it
- * @property {string} [inCall] names the call that the facts are about
+ * @property {string} [reply] the advice for a typical mistake
+ * @property {string} [pitfall] describes a bug that the language accepts silently
+ * @property {string} [where] points to the learner's lines that are involved
+ * @property {string} [callLabel] names the call that `facts` describes
  * @property {Fact[]} facts
- * @property {number[]} lines to mark
- * @property {"call" | "all"} [folds] what is shown only on request: the call, or before any change to an exercise all but the headline
+ * @property {number[]} lines the lines that the editor highlights
+ * @property {"call" | "all"} [collapsed] what is behind Details: the call, or in an unchanged exercise all but the headline
  */
 
-/** With these signs, the code didn't get as far as a decision. */
-export const ERRORS = ["Syntax", "Unsupported", "Thrown", "Endless", "Storm", "Misuse", "NoResult", "Broken"];
+/** The kinds of failure that are programming errors, and not wrong decisions about Raft. */
+export const ERROR_KINDS = ["Syntax", "Unsupported", "Thrown", "Endless", "Storm", "Misuse", "NoResult", "Broken"];
 
-/** @type {[RegExp, string][]} The variable that a wrong decision is about, by the first sign that matches. */
-const VARIABLES = [
+/** @type {[RegExp, string][]} The variable that a kind of failure is about. The first match counts. */
+const VARIABLE_BY_KIND = [
   [/^Forgot/, "onDisk"],
   [/Vote/, "votedFor"],
   [/^Committed/, "commitIndex"],
@@ -33,7 +33,7 @@ const VARIABLES = [
   [/LedWithout|StayedCandidate|KeptRole/, "state"],
   [/Entries|Conflict|OtherCommand|OwnLog|SkippedCheck|ChangedLog/, "log"],
 ];
-/** The functions that the server calls. */
+/** The learner's functions that the judge calls. */
 const HANDLERS = [
   "onElectionTimeout",
   "RequestVote",
@@ -51,14 +51,14 @@ const HANDLERS = [
   "onPreVote",
 ];
 
-/** A text from the sandbox. @param {unknown} value */
-function text(value, longest = 600) {
+/** Converts an untrusted value from the sandbox to a string of limited length. @param {unknown} value */
+function text(value, maxLength = 600) {
   const whole = ["string", "number"].includes(typeof value) ? String(value) : "";
-  return longest < whole.length ? `${whole.slice(0, longest)} …` : whole;
+  return maxLength < whole.length ? `${whole.slice(0, maxLength)} …` : whole;
 }
 
 /** @param {number[]} lines */
-function numbers(lines) {
+function lineLinks(lines) {
   const [others, last] = [
     lines
       .slice(0, -1)
@@ -69,80 +69,80 @@ function numbers(lines) {
   return others ? tr(`lines ${others} and ⟦${last}⟧`) : tr(`⟦line ${last}⟧`);
 }
 
-/** What is wrong in one line. @param {number} line @param {string} headline */
+/** The fields of an explanation that points to one line. @param {number} line @param {string} headline */
 const atLine = (line, headline) => ({ headline: tr(`⟦Line ${line}⟧: ${headline}`), note: headline, lines: [line] });
 
-/** A file with the numbers of its lines. */
-class File {
+/** A file with its outline, and the numbers of the lines that the learner has written or can edit. */
+class AnalyzedFile {
   /** @param {Piece[]} pieces */
   constructor(pieces) {
-    const whose = pieces.flatMap((piece) => piece.text.split("\n").map(() => piece));
-    const lines = whose.map((_, at) => at + 1);
-    this.open = lines.filter((line) => whose[line - 1].isOpen);
-    this.own = lines.filter((line) => whose[line - 1].isOwn);
-    this.isWhole = pieces.length === 1;
-    this.part = whose[this.open[0] - 1].text;
+    const pieceOfLine = pieces.flatMap((piece) => piece.text.split("\n").map(() => piece));
+    const lines = pieceOfLine.map((_, index) => index + 1);
+    this.editableLines = lines.filter((line) => pieceOfLine[line - 1].isOpen);
+    this.ownLines = lines.filter((line) => pieceOfLine[line - 1].isOwn);
+    this.isWholeFile = pieces.length === 1;
+    this.part = pieceOfLine[this.editableLines[0] - 1].text;
     const [{ dialect }, text] = [pieces[0], joined(pieces)];
     /** @type {FileOutline} */
     this.outline = dialect?.outline(text) ?? new Outline(text);
-    /** The learner's name for one of the judge's. */
-    this.named = dialect?.named ?? String;
+    /** Converts a name from JavaScript to the language of the file. */
+    this.localName = dialect?.localName ?? String;
     this.print = dialect?.print ?? "console.log";
   }
 }
 
 /**
- * What keeps a file from running here, although its language allows it.
+ * Finds the first construct that the language allows, but that can't work in the sandbox, such as `setTimeout`.
  *
  * @param {Piece[]} file
- * @returns {Wrong | undefined}
+ * @returns {Failure | undefined}
  */
 export function unsupportedIn(file) {
-  const [first] = new File(file).outline.unsupported;
+  const [first] = new AnalyzedFile(file).outline.unsupported;
   return (
     first && {
-      sign: "Unsupported",
+      kind: "Unsupported",
       headline: tr(`\`${first.word}\` can't work here`),
-      detail: first.instead,
+      detail: first.advice,
       lines: [first.line],
     }
   );
 }
 
 /**
- * @param {Wrong} wrong from the sandbox, so it may be anything
+ * @param {Failure} failure comes from the sandbox, and is untrusted
  * @param {Task} task
  * @param {Piece[]} pieces
  * @returns {Explanation}
  */
-export function explain(wrong, task, pieces) {
-  const told = Object.entries(inOurNames(wrong, task, pieces));
+export function explain(failure, task, pieces) {
+  const entries = Object.entries(explainInJavaScript(failure, task, pieces));
   const { reworded = String } = pieces[0].dialect ?? {};
   return /** @type {Explanation} */ (
-    Object.fromEntries(told.map(([part, words]) => [part, typeof words === "string" ? reworded(words) : words]))
+    Object.fromEntries(entries.map(([part, value]) => [part, typeof value === "string" ? reworded(value) : value]))
   );
 }
 
 /** @type {typeof explain} */
-function inOurNames(wrong, task, pieces) {
+function explainInJavaScript(failure, task, pieces) {
   try {
-    const file = new File(pieces);
-    const told = { headline: text(wrong.headline), detail: text(wrong.detail), facts: [], lines: [] };
-    if (wrong.sign === "Broken") return { ...told, headline: tr("Your code can't run here"), detail: told.headline };
-    if (wrong.sign === "Unsupported") return { ...told, ...atLine(Number(wrong.lines?.[0]), told.headline) };
-    if (wrong.sign === "Syntax") return { ...told, ...syntaxError(wrong, file) };
-    if (wrong.sign === "Endless") return { ...told, ...endless(wrong, file) };
+    const file = new AnalyzedFile(pieces);
+    const explanation = { headline: text(failure.headline), detail: text(failure.detail), facts: [], lines: [] };
+    if (failure.kind === "Broken") return { ...explanation, headline: tr("Your code can't run here"), detail: explanation.headline };
+    if (failure.kind === "Unsupported") return { ...explanation, ...atLine(Number(failure.lines?.[0]), explanation.headline) };
+    if (failure.kind === "Syntax") return { ...explanation, ...syntaxError(failure, file) };
+    if (failure.kind === "Endless") return { ...explanation, ...endlessLoop(failure, file) };
     const isUnchanged = isSameCode(file.part, task.start);
-    const reply = isUnchanged ? "" : task.mistakes.find((mistake) => fits(mistake, wrong, file.part))?.reply;
-    const variable = text(wrong.variable) || VARIABLES.find(([sign]) => sign.test(wrong.sign))?.[1];
-    const section = text(wrong.section);
-    const detail = sentences([told.detail, section && tr(`(${section})`), text(wrong.about)]);
+    const reply = isUnchanged ? "" : task.mistakes.find((mistake) => matches(mistake, failure, file.part))?.reply;
+    const variable = text(failure.variable) || VARIABLE_BY_KIND.find(([kind]) => kind.test(failure.kind))?.[1];
+    const section = text(failure.section);
+    const detail = sentences([explanation.detail, section && tr(`(${section})`), text(failure.description)]);
     /** @type {Explanation} */
-    const found = { ...told, detail, reply, aside: file.outline.slip(wrong, variable, file.own) };
-    if (!file.isWhole || isUnchanged) found.folds = isUnchanged && !file.isWhole ? "all" : "call";
-    return wrong.call
-      ? located(found, wrong, wrong.call, file, isUnchanged ? undefined : variable)
-      : { ...found, ...beginning(wrong, file) };
+    const found = { ...explanation, detail, reply, pitfall: file.outline.findPitfall(failure, variable, file.ownLines) };
+    if (!file.isWholeFile || isUnchanged) found.collapsed = isUnchanged && !file.isWholeFile ? "all" : "call";
+    return failure.call
+      ? withCallAndLines(found, failure, failure.call, file, isUnchanged ? undefined : variable)
+      : { ...found, ...whereToBegin(failure, file) };
   } catch {
     return {
       headline: tr("The sandbox's answer makes no sense"),
@@ -153,83 +153,91 @@ function inOurNames(wrong, task, pieces) {
   }
 }
 
-/** @param {Task["mistakes"][number]} mistake @param {Wrong} wrong @param {string} code */
-function fits({ sign, when }, wrong, code) {
+/** @param {Task["mistakes"][number]} mistake @param {Failure} failure @param {string} code */
+function matches({ kind, when }, failure, code) {
   try {
-    return sign.test(wrong.sign) && (!when || when(/** @type {Required<DescribedCall>} */ (wrong.call), wrong, code));
+    return kind.test(failure.kind) && (!when || when(/** @type {Required<DescribedCall>} */ (failure.call), failure, code));
   } catch {
     return false;
   }
 }
 
-/** A browser notices a missing bracket only lines later, where the learner has written nothing. @param {Wrong} wrong @param {File} file */
-function syntaxError(wrong, { open, part, isWhole, outline }) {
-  const lonely = (isWhole ? outline : new Outline(part)).lonelyBracket;
-  if (lonely) {
-    const { bracket, partner, isOpening } = lonely;
-    const line = open[lonely.line - 1];
+/**
+ * An unmatched bracket takes precedence, because a browser reports it only lines later, perhaps in given code.
+ *
+ * @param {Failure} failure
+ * @param {AnalyzedFile} file
+ */
+function syntaxError(failure, { editableLines, part, isWholeFile, outline }) {
+  const unmatched = (isWholeFile ? outline : new Outline(part)).unmatchedBracket;
+  if (unmatched) {
+    const { bracket, partner, isOpening } = unmatched;
+    const line = editableLines[unmatched.line - 1];
     if (!isOpening) return atLine(line, tr(`this \`${bracket}\` has no \`${partner}\` to close`));
     return { headline: tr(`A \`${partner}\` is missing: the \`${bracket}\` in ⟦line ${line}⟧ is never closed`), lines: [line] };
   }
-  const line = open.find((number) => number === wrong.lines?.[0]);
-  const last = open[open.length - 1];
-  if (line) return atLine(line, text(wrong.headline));
-  // The browser would name a token of ours.
-  const headline = /Unexpected|Invalid|unterminated|missing|expected/i.test(wrong.headline)
+  const line = editableLines.find((number) => number === failure.lines?.[0]);
+  const last = editableLines[editableLines.length - 1];
+  if (line) return atLine(line, text(failure.headline));
+  // The error is in the given code that follows, so the browser's message would name a token that the learner didn't write.
+  const headline = /Unexpected|Invalid|unterminated|missing|expected/i.test(failure.headline)
     ? tr(`Something before the end of ⟦line ${last}⟧ is not finished`)
-    : text(wrong.headline);
+    : text(failure.headline);
   return { headline, lines: [last] };
 }
 
-/** @param {Wrong} wrong @param {File} file */
-function endless({ cause }, { outline, own, isWhole }) {
-  // In an exercise, the function that we have called is often a given one.
-  const called = isWhole ? outline.find(text(cause)) : undefined;
-  const loops = outline.loops.filter((line) => own.includes(line));
+/** @param {Failure} failure @param {AnalyzedFile} file */
+function endlessLoop({ cause }, { outline, ownLines, isWholeFile }) {
+  // In an exercise, the function that the judge has called is often given code, so it isn't named.
+  const called = isWholeFile ? outline.find(text(cause)) : undefined;
+  const loops = outline.loops.filter((line) => ownLines.includes(line));
   const headline = called ? tr(`\`${called.name}\` never returns`) : tr("Your code never comes to its end");
-  const lines = numbers(loops);
+  const lines = lineLinks(loops);
   const where = 1 < loops.length ? tr(`Your loops are in ${lines}.`) : loops.length ? tr(`Look at the loop in ${lines}.`) : "";
   return { headline, detail: tr(`It was stopped. ${where}`), lines: loops };
 }
 
 /**
- * Where to begin in a cluster that gets nothing done: with the cause, or with a function that is still empty.
+ * If the cluster makes no progress, points to the function that is the cause, or else to a suspect that is still empty.
  *
- * @param {Wrong} wrong
- * @param {File} file
+ * @param {Failure} failure
+ * @param {AnalyzedFile} file
  */
-function beginning({ cause, suspects = [] }, { outline, isWhole }) {
-  const found = isWhole && outline.find(cause ?? suspects.find((name) => outline.find(name)?.isEmpty) ?? "");
+function whereToBegin({ cause, suspects = [] }, { outline, isWholeFile }) {
+  const found = isWholeFile && outline.find(cause ?? suspects.find((name) => outline.find(name)?.isEmpty) ?? "");
   return found ? { where: tr(`Begin with \`${found.name}\`, in ⟦line ${found.line}⟧.`), lines: [found.line] } : {};
 }
 
 /**
- * Adds the call that went wrong, and the learner's lines that have a part in it. A given line is never named: it can't be changed.
+ * Adds the failing call, and the learner's lines that are involved. Lines of given code are never named, because they can't be edited.
  *
- * @param {Explanation} told
- * @param {Wrong} wrong
+ * @param {Explanation} explanation
+ * @param {Failure} failure
  * @param {DescribedCall} call
- * @param {File} file
+ * @param {AnalyzedFile} file
  * @param {string} [variable]
  * @returns {Explanation}
  */
-function located(told, { lines: stack = [] }, call, file, variable) {
-  const { outline, open, own, isWhole } = file;
-  const [name, server] = [file.named(text(call.name)), `S${Number(call.server)}`];
+function withCallAndLines(explanation, { lines: stack = [] }, call, file, variable) {
+  const { outline, editableLines, ownLines, isWholeFile } = file;
+  const [name, server] = [file.localName(text(call.name)), `S${Number(call.server)}`];
   const begins = outline.find(name)?.line ?? 0;
-  const inFunction = own.includes(begins) ? tr(`On ${server}, in \`${name}\` (⟦line ${begins}⟧):`) : tr(`On ${server}, in \`${name}\`:`);
+  const inFunction = ownLines.includes(begins)
+    ? tr(`On ${server}, in \`${name}\` (⟦line ${begins}⟧):`)
+    : tr(`On ${server}, in \`${name}\`:`);
   const facts = factsOf(call, variable, file);
-  const inCall = facts.length ? (name === "start" ? tr(`When ${server} starts:`) : inFunction) : "";
-  // The innermost line of the learner's own code says the most.
-  const [line, ...callers] = new Set(stack.filter((line) => own.includes(line)));
-  const through = isWhole && callers.length ? tr(`The call comes from ${numbers(callers.slice(0, 5))}.`) : "";
-  if (line) return { ...told, ...atLine(line, told.headline), where: through, inCall, facts };
-  if (stack.length && !isWhole) {
-    const where = tr(`The given code fails because of a value that comes from your part, which begins in ⟦line ${open[0]}⟧.`);
-    return { ...told, where, inCall, facts };
+  const callLabel = facts.length ? (name === "start" ? tr(`When ${server} starts:`) : inFunction) : "";
+  // The innermost frame in the learner's own code is the most useful one.
+  const [line, ...callers] = new Set(stack.filter((line) => ownLines.includes(line)));
+  const callChain = isWholeFile && callers.length ? tr(`The call comes from ${lineLinks(callers.slice(0, 5))}.`) : "";
+  if (line) return { ...explanation, ...atLine(line, explanation.headline), where: callChain, callLabel, facts };
+  if (stack.length && !isWholeFile) {
+    const where = tr(`The given code fails because of a value that comes from your part, which begins in ⟦line ${editableLines[0]}⟧.`);
+    return { ...explanation, where, callLabel, facts };
   }
-  const isBlank = !isWhole && call.facts.some(([label, value]) => label === "returned" && /(voteGranted|success): undefined/.test(value));
-  const aside = told.aside ?? (isBlank ? tr("Your function has returned nothing here, which counts as no.") : undefined);
+  const returnedNothing =
+    !isWholeFile && call.facts.some(([label, value]) => label === "returned" && /(voteGranted|success): undefined/.test(value));
+  const pitfall = explanation.pitfall ?? (returnedNothing ? tr("Your function has returned nothing here, which counts as no.") : undefined);
   const declared = outline.find(variable ?? "");
   const isIn = (/** @type {string} */ name, /** @type {number} */ line) => {
     const body = outline.find(name)?.body;
@@ -237,34 +245,34 @@ function located(told, { lines: stack = [] }, call, file, variable) {
   };
   const called = name === "start" ? "onStart" : call.name;
   const isElsewhere = (/** @type {number} */ line) => HANDLERS.some((other) => other !== called && isIn(other, line));
-  // A store sets its variables in `onStart`, so their declarations aren't to blame.
+  // A store sets its variables in `onStart`, so there the declarations aren't to blame for a wrong start.
   const isDeclared = (name === "start" && !outline.find("onStart")) || variable === "onDisk";
-  const isGiven = (/** @type {number} */ line) => isWhole && isIn("operate", line);
-  const setting = isDeclared
+  const isGiven = (/** @type {number} */ line) => isWholeFile && isIn("operate", line);
+  const assignments = isDeclared
     ? [declared?.line ?? 0]
     : [...new Set(declared?.changedIn)].filter((line) => !isElsewhere(line) && !isGiven(line));
-  const lines = setting.filter((line) => open.includes(line));
-  const where = lines.length ? tr(`You set \`${variable}\` in ${numbers(lines)}.`) : "";
-  return { ...told, aside, where, inCall, facts, lines: lines.length || !isWhole ? lines : [begins || []].flat() };
+  const lines = assignments.filter((line) => editableLines.includes(line));
+  const where = lines.length ? tr(`You set \`${variable}\` in ${lineLinks(lines)}.`) : "";
+  return { ...explanation, pitfall, where, callLabel, facts, lines: lines.length || !isWholeFile ? lines : [begins || []].flat() };
 }
 
 /**
- * What a call got, what it returned, and how the variables changed.
+ * Lists a call's arguments and result, and the variables that it has changed or that matter for the failure.
  *
  * @param {DescribedCall} call
  * @param {string | undefined} variable
- * @param {File} file
+ * @param {AnalyzedFile} file
  * @returns {Fact[]}
  */
-function factsOf({ name, facts, variables, before, after, ownLog, onDisk, printed }, variable, { named, print }) {
+function factsOf({ name, facts, variables, before, after, storedLog, onDisk, printed }, variable, { localName, print }) {
   /** @type {Fact[]} */
   const all = facts.map(([label, value]) => [text(label), text(value, 400)]);
-  for (const [own, ...values] of variables) {
-    const [old, now] = own === "log" ? termsOf(before, after, ownLog) : values.map((value) => text(value, 200));
-    const isIn = (/** @type {(string | undefined)[]} */ ...names) => names.some((name) => name && named(name) === own);
+  for (const [variableName, ...values] of variables) {
+    const [old, now] = variableName === "log" ? termsOf(before, after, storedLog) : values.map((value) => text(value, 200));
+    const isIn = (/** @type {(string | undefined)[]} */ ...names) => names.some((name) => name && localName(name) === variableName);
     const isSuspect = isIn("matchIndex") ? variable === "commitIndex" : !after && isIn("votedFor", "log", "commitIndex", "nextIndex");
-    const label = own === "log" ? tr("log (terms)") : text(own);
-    // A store builds its state from its disk, so it matters what a restart has left as it was.
+    const label = variableName === "log" ? tr("log (terms)") : text(variableName);
+    // A store rebuilds its state from its disk, so after a restart even the unchanged variables matter.
     const matters = name === "start" ? onDisk && isIn(variable, "values", ...onDisk) : isSuspect || isIn(variable, "state", "currentTerm");
     if (old !== now) all.push([label, `${old} → ${now}`]);
     else if (matters) all.push([label, now]);
@@ -273,19 +281,19 @@ function factsOf({ name, facts, variables, before, after, ownLog, onDisk, printe
 }
 
 /**
- * A log before and after a call. Of long logs only the ends, from the same index on.
+ * Formats the terms in a log before and after a call. Long logs are cut at the same index, so that they can be compared.
  *
- * @param {Seen | undefined} old
- * @param {Seen | undefined} now
- * @param {DescribedCall["ownLog"]} own
+ * @param {ServerState | undefined} old
+ * @param {ServerState | undefined} now
+ * @param {DescribedCall["storedLog"]} storedLog
  */
-function termsOf(old, now, own) {
+function termsOf(old, now, storedLog) {
   const states = [old ?? now, now ?? old];
-  const common = Math.max(Math.min(...states.map((seen) => seen?.log.length ?? 0)) - 6, 0);
-  return states.map((seen, at) => {
-    const left = at && !now ? own : undefined;
-    const replaced = Number((left ?? seen)?.lastIncludedIndex);
-    const terms = left ? left.terms.slice(replaced ? 0 : common) : seen?.log.slice(replaced || common);
+  const common = Math.max(Math.min(...states.map((serverState) => serverState?.log.length ?? 0)) - 6, 0);
+  return states.map((serverState, index) => {
+    const stored = index && !now ? storedLog : undefined;
+    const replaced = Number((stored ?? serverState)?.lastIncludedIndex);
+    const terms = stored ? stored.terms.slice(replaced ? 0 : common) : serverState?.log.slice(replaced || common);
     const before = replaced ? tr(`(snapshot up to ${replaced})`) : common && tr(`(${common} earlier)`);
     return text(`[${[before || [], terms ?? []].flat().join(", ")}]`, 200);
   });

@@ -1,4 +1,4 @@
-// The tabs beside the code: the result, the console, and the variables.
+// The tabs beside the code: Result, Console and Variables.
 import { Debugger } from "./debugger.js";
 import { button, fill, make } from "./dom.js";
 import { tr } from "../../language/tr.js";
@@ -9,30 +9,33 @@ const [RESULT, CONSOLE, VARIABLES] = [0, 1, 2];
 
 export class Pane {
   result = make("div", { className: "result", tabIndex: 0, role: "group", "aria-label": tr("Result") });
-  /** Repeats the headline of the result while that is out of sight, and leads to it. */
-  shortcut = button("", () => this.#visit(), { hidden: true });
-  #sight = new IntersectionObserver((all) => this.#repeat(all.at(-1)?.isIntersecting ? undefined : all[0].target), { threshold: 0.9 });
+  /** A button that repeats the result's headline while that is out of sight, and scrolls to it. */
+  shortcut = button("", () => this.#goToResult(), { hidden: true });
+  #headlineObserver = new IntersectionObserver(
+    (entries) => this.#updateShortcut(entries.at(-1)?.isIntersecting ? undefined : entries[0].target),
+    { threshold: 0.9 },
+  );
   #debugger;
-  #notes = [make("small"), make("small"), undefined];
-  #tabs = [tr("Result"), tr("Console"), tr("Variables")].map((name, at) =>
-    button([name, this.#notes[at]], () => this.#open(at), { role: "tab", id: `tab-${at}`, "aria-controls": `panel-${at}` }),
+  #badges = [make("small"), make("small"), undefined];
+  #tabs = [tr("Result"), tr("Console"), tr("Variables")].map((name, index) =>
+    button([name, this.#badges[index]], () => this.#open(index), { role: "tab", id: `tab-${index}`, "aria-controls": `panel-${index}` }),
   );
   #panels;
-  #at = RESULT;
-  /** Whether the details of a result are open. They stay so from run to run. */
-  #isUnfolded = false;
+  #openTab = RESULT;
+  /** Whether the details of a result are expanded. This carries over to the next result. */
+  #areDetailsOpen = false;
 
   /** @param {Picture} picture */
   constructor(picture) {
     this.#debugger = new Debugger(picture);
-    this.#panels = [this.result, this.#debugger.console, this.#debugger.variables].map((content, at) =>
-      make("div", { role: "tabpanel", id: `panel-${at}`, "aria-labelledby": `tab-${at}` }, content),
+    this.#panels = [this.result, this.#debugger.console, this.#debugger.variables].map((content, index) =>
+      make("div", { role: "tabpanel", id: `panel-${index}`, "aria-labelledby": `tab-${index}` }, content),
     );
     const onkeydown = (/** @type {KeyboardEvent} */ { key }) => {
-      const by = { ArrowLeft: this.#tabs.length - 1, ArrowRight: 1 }[key];
-      if (!by) return;
-      this.#open((this.#at + by) % this.#tabs.length);
-      this.#tabs[this.#at].focus();
+      const offset = { ArrowLeft: this.#tabs.length - 1, ArrowRight: 1 }[key];
+      if (!offset) return;
+      this.#open((this.#openTab + offset) % this.#tabs.length);
+      this.#tabs[this.#openTab].focus();
     };
     this.element = make(
       "div",
@@ -44,7 +47,7 @@ export class Pane {
     picture.onMove = () => this.#debugger.draw();
     picture.onOpen = (moments) => {
       const lines = this.#debugger.open(moments);
-      this.#note(CONSOLE, lines ? lines.toLocaleString("en") : "");
+      this.#setBadge(CONSOLE, lines ? lines.toLocaleString("en") : "");
     };
     picture.onServer = (server, isClicked) => {
       if (isClicked) this.#open(VARIABLES);
@@ -53,37 +56,37 @@ export class Pane {
   }
 
   /**
-   * Shows a result. The console stays open, because whoever prints is waiting for that.
+   * Shows a result. If the tab Console is open, it stays open, because the learner is waiting for printed lines.
    *
-   * @param {string} sign
+   * @param {string} icon
    * @param {Content} content
-   * @param {number} [server] the one that it is about
+   * @param {number} [server] the server to select in the tab Variables
    */
-  show(sign, content, server) {
-    const fold = () => /** @type {HTMLDetailsElement | null} */ (this.result.querySelector(".unfold"));
-    this.#isUnfolded = fold()?.open ?? this.#isUnfolded;
-    fill(this.result, content).classList.remove("old");
-    fold()?.toggleAttribute("open", this.#isUnfolded);
+  show(icon, content, server) {
+    const details = () => /** @type {HTMLDetailsElement | null} */ (this.result.querySelector(".unfold"));
+    this.#areDetailsOpen = details()?.open ?? this.#areDetailsOpen;
+    fill(this.result, content).classList.remove("stale");
+    details()?.toggleAttribute("open", this.#areDetailsOpen);
     this.result.scrollTop = 0;
-    this.#note(RESULT, sign);
+    this.#setBadge(RESULT, icon);
     const headline = this.result.querySelector("h3");
-    this.#repeat();
-    this.#sight.disconnect();
-    if (headline) this.#sight.observe(headline);
-    if (this.#at !== CONSOLE) this.#open(RESULT);
+    this.#updateShortcut();
+    this.#headlineObserver.disconnect();
+    if (headline) this.#headlineObserver.observe(headline);
+    if (this.#openTab !== CONSOLE) this.#open(RESULT);
     if (server) this.#debugger.choose(server);
   }
 
-  /** Another task begins, whose code prints with this function. */
+  /** Clears the pane for another task. `print` names the function that prints in its language. */
   reset(print = "console.log") {
     this.#debugger.print = print;
     this.#open(RESULT);
     this.show("", []);
-    this.#isUnfolded = false;
+    this.#areDetailsOpen = false;
   }
 
-  /** @param {Element} [headline] that is out of sight */
-  #repeat(headline) {
+  /** @param {Element} [headline] the headline, if it is out of sight */
+  #updateShortcut(headline) {
     Object.assign(this.shortcut, {
       hidden: !headline,
       className: `to-result ${headline?.className}`,
@@ -91,23 +94,23 @@ export class Pane {
     });
   }
 
-  #visit() {
+  #goToResult() {
     this.#open(RESULT);
     this.element.scrollIntoView({ block: "nearest" });
     this.result.focus({ preventScroll: true });
   }
 
-  /** @param {number} at @param {string} note */
-  #note(at, note) {
-    Object.assign(this.#notes[at] ?? {}, { textContent: note && ` ${note}` });
+  /** @param {number} index @param {string} badge */
+  #setBadge(index, badge) {
+    Object.assign(this.#badges[index] ?? {}, { textContent: badge && ` ${badge}` });
   }
 
-  /** @param {number} open */
-  #open(open) {
-    this.#at = open;
-    for (const [at, tab] of this.#tabs.entries()) {
-      Object.assign(tab, { ariaSelected: String(at === open), tabIndex: at === open ? 0 : -1 });
-      this.#panels[at].hidden = at !== open;
+  /** @param {number} selected */
+  #open(selected) {
+    this.#openTab = selected;
+    for (const [index, tab] of this.#tabs.entries()) {
+      Object.assign(tab, { ariaSelected: String(index === selected), tabIndex: index === selected ? 0 : -1 });
+      this.#panels[index].hidden = index !== selected;
     }
     this.#debugger.draw();
   }

@@ -1,56 +1,56 @@
-// The learner's servers in a playground. It replays a run from the sandbox. A click there adds an action to that run, which is
-// simulated again: everything before the action stays the same, so the picture goes on from the same moment.
+// The picture: an inner playground that shows a replay of the learner's servers. When the learner acts in it, the action is added to the
+// replay, and the sandbox simulates the whole run again. Runs are deterministic, so the picture continues from the same moment.
 import { tr } from "../../language/tr.js";
 /** @import { RaftPlaygroundElement } from "../../element/raft-playground.js" */
-/** @import { Chart, Film, News } from "../types.js" */
+/** @import { Chart, Replay, JobUpdate } from "../types.js" */
 
-/** What the sandbox can do to a cluster, and all that only moves through time. */
+/** The controls that the picture offers: the actions that the sandbox can simulate, and those that only move through time. */
 const CONTROLS = `play pause next-event previous-event beginning end speed faster slower scrub choose-server enter-card open-logs
   crash restart pause-server resume-server request cut-off reconnect send choose part cut heal-all turn-forth turn-back`;
 const SECOND = 1_000_000;
-/** How far a run is simulated ahead, when that is done again, and where it ends. */
-const [AHEAD, NEAR, LONGEST] = [8 * SECOND, 2 * SECOND, 60 * SECOND];
-const WATCH_MS = 300;
-/** By then, the run that is shown during a check has had its requests. */
-const DEMO_END = 3 * SECOND;
+/** How far ahead a run is simulated, how near to its end the simulation is extended, and the longest run. */
+const [LOOKAHEAD_US, EXTEND_WITHIN_US, MAX_RUN_US] = [8 * SECOND, 2 * SECOND, 60 * SECOND];
+const POLL_MS = 300;
+/** By this time, the demo has had its requests. */
+const DEMO_END_US = 3 * SECOND;
 
-/** @param {Film | undefined} film from the sandbox @returns {film is Film} */
-const isFilm = (film) =>
-  Number.isInteger(film?.seed) &&
-  Number.isFinite(film?.end) &&
-  Array.isArray(film?.acts) &&
-  film.acts.every((act) => typeof act === "string");
+/** Validates untrusted data from the sandbox. @param {Replay | undefined} replay @returns {replay is Replay} */
+const isReplay = (replay) =>
+  Number.isInteger(replay?.seed) &&
+  Number.isFinite(replay?.end) &&
+  Array.isArray(replay?.actions) &&
+  replay.actions.every((action) => typeof action === "string");
 
 /**
  * @typedef {object} PictureOptions
- * @property {string} tag of the playground's element
+ * @property {string} tag the tag name of the playground's element
  * @property {string} theme
  * @property {string} language
  * @property {(element: HTMLElement) => Promise<{ show_guests: Function }>} programOf
- * @property {(film: Film) => Promise<News | null>} play simulates a run
- * @property {(news: News | null) => void} changed hears of the run after a click
+ * @property {(replay: Replay) => Promise<JobUpdate | null>} play simulates a run in the sandbox
+ * @property {(update: JobUpdate | null) => void} onAction is called with the new run after the learner has acted
  */
 
 export class Picture {
-  /** Hears of each run that is shown. */
+  /** Called with the calls of each run that is shown. */
   onOpen = (/** @type {unknown} */ _moments) => {};
-  /** Hears that another moment may be shown. */
+  /** Called when the current time may have changed. */
   onMove = () => {};
-  /** Hears of a server that gets a click or the focus. */
+  /** Called when a server is clicked or gets the focus. */
   onServer = (/** @type {number} */ _server, /** @type {boolean} */ _isClicked) => {};
 
-  /** Stands above it, and has the task's chart. */
-  above = document.createElement("div");
+  /** Holds the task's chart, above the picture. */
+  chartContainer = document.createElement("div");
 
   #options;
   /** @type {Chart | undefined} */
   #chart;
-  /** @type {(Film & { isOver?: boolean }) | null} The run that is shown. */
-  #film = null;
-  /** @type {Film | null} The run that plays during a check, until it has been paused once. */
+  /** @type {(Replay & { isAborted?: boolean }) | null} The run that is shown. */
+  #replay = null;
+  /** @type {Replay | null} The demo, which is the run that plays during a check. It is null once `pauseDemo` has paused it. */
   #demo = null;
-  #isComing = false;
-  #watching = setInterval(() => this.#goOn(), WATCH_MS);
+  #isExtending = false;
+  #pollTimer = setInterval(() => this.#extendRun(), POLL_MS);
 
   /** @param {PictureOptions} options */
   constructor(options) {
@@ -68,18 +68,18 @@ export class Picture {
       lang: options.language,
     };
     for (const [name, value] of Object.entries(settings)) this.element.setAttribute(name, value);
-    this.element.addEventListener("change", () => this.#move());
-    const touch = (/** @type {Event} */ event) => {
+    this.element.addEventListener("change", () => this.#notifyMove());
+    const selectServer = (/** @type {Event} */ event) => {
       const [target] = event.composedPath();
       const server = target instanceof Element && target.closest("[data-server]")?.getAttribute("data-server");
       if (server) this.onServer(Number(server), event.type === "click");
     };
-    for (const type of ["click", "keyup"]) this.element.addEventListener(type, touch, true);
+    for (const type of ["click", "keyup"]) this.element.addEventListener(type, selectServer, true);
   }
 
-  /** In microseconds. */
+  /** The current time in microseconds, or -1 without a run. */
   get now() {
-    return (this.#film && this.element.state?.now_us) ?? -1;
+    return (this.#replay && this.element.state?.now_us) ?? -1;
   }
 
   /** @param {number} server */
@@ -92,109 +92,110 @@ export class Picture {
     return this.element.seek(`${at / 1_000}ms`).catch(() => {});
   }
 
-  async watch() {
+  async playFromStart() {
     await this.element.seek("start");
     await this.element.play();
   }
 
   /**
-   * @param {News | null} news
-   * @param {number} [at] without it, the picture stops at the first wrong decision
-   * @param {string} [sentence] the logs show the entries that it names
+   * @param {JobUpdate | null} update
+   * @param {number} [at] the time to show. The default is the first wrong decision
+   * @param {string} [sentence] the logs highlight the entries that this sentence names
    */
-  async show(news, at, plays = false, sentence = "") {
-    if (!isFilm(news?.film) || typeof news?.log !== "string") return;
-    const shown = { ...news.film, isOver: news.isOver };
-    this.#film = shown;
+  async show(update, at, shouldPlay = false, sentence = "") {
+    if (!isReplay(update?.replay) || typeof update?.log !== "string") return;
+    const shown = { ...update.replay, isAborted: update.isAborted };
+    this.#replay = shown;
     const playground = await this.#options.programOf(this.element).catch(() => null);
-    if (shown !== this.#film) return;
+    if (shown !== this.#replay) return;
     if (!playground) {
-      // The element says that its download has failed, and offers to try again.
-      this.element.addEventListener("ready", () => shown === this.#film && this.show(news, at, plays, sentence), { once: true });
-      return this.element.classList.add("there");
+      // The element reports its failed download itself, and offers to try again.
+      this.element.addEventListener("ready", () => shown === this.#replay && this.show(update, at, shouldPlay, sentence), { once: true });
+      return this.element.classList.add("loaded");
     }
     const showing = playground.show_guests(
-      news.log,
+      update.log,
       // The playground looks for the English word.
       sentence.replaceAll(tr("entry"), " entry "),
       Number.isFinite(at) ? Math.max(Number(at), 0) : undefined,
-      plays,
-      this.#act.bind(this),
+      shouldPlay,
+      this.#addActions.bind(this),
     );
-    const isThere = await showing.then(
+    const isShown = await showing.then(
       () => true,
       () => false,
     );
-    this.element.classList.toggle("there", isThere);
-    this.onOpen(news.moments);
-    this.#chart?.open(news);
-    this.#move();
+    this.element.classList.toggle("loaded", isShown);
+    this.onOpen(update.moments);
+    this.#chart?.open(update);
+    this.#notifyMove();
   }
 
-  /** Plays the beginning of a run while the check goes on. @param {News} news */
-  showDemo(news) {
-    this.show(news, 0, true);
-    this.#demo = this.#film;
+  /** Plays a run without faults while the check continues. @param {JobUpdate} update */
+  showDemo(update) {
+    this.show(update, 0, true);
+    this.#demo = this.#replay;
   }
 
-  /** Playing on would slow the check down. */
+  /** Pauses the demo once it has had its requests, because playing slows the check down. */
   pauseDemo() {
-    if (this.#demo !== this.#film || this.now < DEMO_END) return;
+    if (this.#demo !== this.#replay || this.now < DEMO_END_US) return;
     this.#demo = null;
     this.element.pause();
   }
 
-  /** Hides the run of other code. */
+  /** Hides the run, because it belongs to other code. */
   clear() {
-    this.#film = null;
-    this.element.classList.remove("there");
+    this.#replay = null;
+    this.element.classList.remove("loaded");
     this.onOpen([]);
   }
 
   /** @param {Chart | undefined} chart */
   setChart(chart) {
     this.#chart = chart;
-    this.above.replaceChildren(chart?.element ?? "");
+    this.chartContainer.replaceChildren(chart?.element ?? "");
   }
 
-  #move() {
+  #notifyMove() {
     this.#chart?.draw(this.now);
     this.onMove();
   }
 
   stop() {
-    clearInterval(this.#watching);
+    clearInterval(this.#pollTimer);
   }
 
   /**
-   * What came later belonged to another future.
+   * Adds the learner's actions at the current time, drops all later ones, and simulates the run again.
    *
    * @param {number} now
    * @param {string} statements
-   * @param {boolean} plays
+   * @param {boolean} shouldPlay
    */
-  async #act(now, statements, plays) {
-    if (!this.#film) return;
+  async #addActions(now, statements, shouldPlay) {
+    if (!this.#replay) return;
     const at = now + 1;
-    const acts = [
-      ...this.#film.acts.filter((act) => parseInt(act, 10) < at),
+    const actions = [
+      ...this.#replay.actions.filter((action) => parseInt(action, 10) < at),
       ...statements.split("\n").map((statement) => `${at} ${statement}`),
     ];
-    this.#film = { ...this.#film, acts, end: at + AHEAD };
-    const news = await this.#options.play(this.#film);
-    await this.show(news, at, plays);
-    this.#options.changed(news);
+    this.#replay = { ...this.#replay, actions, end: at + LOOKAHEAD_US };
+    const update = await this.#options.play(this.#replay);
+    await this.show(update, at, shouldPlay);
+    this.#options.onAction(update);
   }
 
-  async #goOn() {
-    const film = this.#film;
-    const state = film && !this.#isComing ? this.element.state : null;
-    if (!film || !state?.playing) return;
-    this.#move();
-    if (state.now_us + NEAR < film.end) return;
-    if (film.isOver || LONGEST < film.end) return film.end <= state.now_us && this.element.pause();
-    this.#isComing = true;
-    const news = await this.#options.play({ ...film, end: state.now_us + AHEAD }).finally(() => (this.#isComing = false));
-    if (film === this.#film) await (news ? this.show(news, this.now, this.element.state?.playing) : this.element.pause());
+  /** While the picture plays, simulates more of the run before playback reaches its end. */
+  async #extendRun() {
+    const replay = this.#replay;
+    const state = replay && !this.#isExtending ? this.element.state : null;
+    if (!replay || !state?.playing) return;
+    this.#notifyMove();
+    if (state.now_us + EXTEND_WITHIN_US < replay.end) return;
+    if (replay.isAborted || MAX_RUN_US < replay.end) return replay.end <= state.now_us && this.element.pause();
+    this.#isExtending = true;
+    const update = await this.#options.play({ ...replay, end: state.now_us + LOOKAHEAD_US }).finally(() => (this.#isExtending = false));
+    if (replay === this.#replay) await (update ? this.show(update, this.now, this.element.state?.playing) : this.element.pause());
   }
 }

@@ -1,47 +1,47 @@
-// The result for a summit that has survived. Its picture has a dot for each run, in the colors of the terms.
-import { button, copying, fill, make, paragraph, title } from "./dom.js";
+// The result for a whole-file task that has passed. It has an image to share, with a dot for each run in the colors of the terms.
+import { button, copyButton, fill, make, paragraph, title } from "./dom.js";
 import { tr } from "../../language/tr.js";
-import { withoutWords } from "../tasks/raft-file.js";
-/** @import { Part } from "./dom.js" */
+import { withoutCommentText } from "../tasks/raft-file.js";
+/** @import { Child } from "./dom.js" */
 /** @import { Counts, Dialect } from "../types.js" */
 
 const [WIDTH, HEIGHT] = [1_200, 630];
-const TERMS = ["#56b4e9", "#e69f00", "#009e73", "#cc79a7", "#0072b2"];
+const TERM_COLORS = ["#56b4e9", "#e69f00", "#009e73", "#cc79a7", "#0072b2"];
 const count = (/** @type {unknown} */ number) => (Number(number) || 0).toLocaleString("en");
 
 const summary = (/** @type {Partial<Counts>} */ { elections, starts, commits } = {}) =>
   tr(`${count(elections)} elections, ${count(starts)} crashes, and ${count(commits)} committed entries`);
 
 /** @param {string} survived @param {number} runs @param {Counts | undefined} counts @param {number} lines @param {string} language */
-function proudPicture(survived, runs, counts, lines, language) {
+function successPicture(survived, runs, counts, lines, language) {
   const canvas = make("canvas", { width: WIDTH, height: HEIGHT, role: "img", "aria-label": tr(`${survived}: ${summary(counts)}`) });
-  const pen = canvas.getContext("2d");
-  if (!pen) return canvas;
+  const context = canvas.getContext("2d");
+  if (!context) return canvas;
   /** @type {(text: string, y: number, font: string, color: string) => void} */
-  const write = (text, y, font, color) => {
-    Object.assign(pen, { font: `${font} system-ui, sans-serif`, fillStyle: color });
-    pen.fillText(text, 72, y, WIDTH - 144);
+  const drawText = (text, y, font, color) => {
+    Object.assign(context, { font: `${font} system-ui, sans-serif`, fillStyle: color });
+    context.fillText(text, 72, y, WIDTH - 144);
   };
-  pen.fillStyle = "#f6f4ef";
-  pen.fillRect(0, 0, WIDTH, HEIGHT);
-  write(survived, 130, "600 68px", "#171b24");
-  write(tr(`${summary(counts)}. No wrong decision.`), 186, "27px", "#5b616d");
+  context.fillStyle = "#f6f4ef";
+  context.fillRect(0, 0, WIDTH, HEIGHT);
+  drawText(survived, 130, "600 68px", "#171b24");
+  drawText(tr(`${summary(counts)}. No wrong decision.`), 186, "27px", "#5b616d");
   const COLUMNS = 63;
   for (let run = 0; run < runs; run += 1) {
-    pen.fillStyle = TERMS[Math.floor((TERMS.length * run) / runs)];
-    pen.beginPath();
-    pen.arc(79 + 16.8 * Math.floor(run / 16), 246 + 17.4 * (run % 16), WIDTH / COLUMNS / 3, 0, 2 * Math.PI);
-    pen.fill();
+    context.fillStyle = TERM_COLORS[Math.floor((TERM_COLORS.length * run) / runs)];
+    context.beginPath();
+    context.arc(79 + 16.8 * Math.floor(run / 16), 246 + 17.4 * (run % 16), WIDTH / COLUMNS / 3, 0, 2 * Math.PI);
+    context.fill();
   }
-  write(tr(`${count(lines)} lines of ${language}, written in Raft Playground`), 574, "600 25px", "#171b24");
+  drawText(tr(`${count(lines)} lines of ${language}, written in Raft Playground`), 574, "600 25px", "#171b24");
   return canvas;
 }
 
-/** A translation adds that the link leads to an English page. */
+/** Lets a translation add that the link leads to an English page. */
 const toEnglish = (/** @type {string} */ linkToEnglish) => tr(`${linkToEnglish}`);
 
-/** @param {string | null} page */
-function nextStep(page) {
+/** @param {string | null} pageUrl */
+function nextStep(pageUrl) {
   const install = "cargo install --path lab";
   return make(
     "div",
@@ -55,37 +55,37 @@ function nextStep(page) {
       "p",
       { className: "code" },
       make("code", {}, install),
-      copying(tr("Copy"), () => install),
-      page && make("a", { href: `${page}?at=test/` }, toEnglish(tr("More"))),
+      copyButton(tr("Copy"), () => install),
+      pageUrl && make("a", { href: `${pageUrl}?at=test/` }, toEnglish(tr("More"))),
     ),
   );
 }
 
 /**
- * @param {object} proud
- * @param {string} proud.survived the headline
- * @param {Part} proud.next leads to the next task
- * @param {string | null} proud.page where links lead
- * @param {number} proud.runs
- * @param {Counts | undefined} proud.counts
- * @param {string[]} proud.remarks
- * @param {string} proud.text
- * @param {Dialect} [proud.dialect]
- * @param {false | ((student: string) => Promise<string | undefined>)} proud.codeFor makes a completion code
+ * @param {object} result
+ * @param {string} result.survived the headline
+ * @param {Child} result.next the button for the next task
+ * @param {string | null} result.pageUrl the base of links
+ * @param {number} result.runs
+ * @param {Counts | undefined} result.counts
+ * @param {string[]} result.remarks
+ * @param {string} result.text
+ * @param {Dialect} [result.dialect]
+ * @param {false | ((student: string) => Promise<string | undefined>)} result.codeFor makes a completion code
  */
-export function proudResult({ survived, next, page, runs, counts, remarks, text, dialect, codeFor }) {
-  const lines = withoutWords(text).match(/^[ \t]*[^\s/].*/gm)?.length ?? 0;
-  const picture = proudPicture(survived, runs, counts, lines, dialect?.name ?? "JavaScript");
+export function successResult({ survived, next, pageUrl, runs, counts, remarks, text, dialect, codeFor }) {
+  const lines = withoutCommentText(text).match(/^[ \t]*[^\s/].*/gm)?.length ?? 0;
+  const picture = successPicture(survived, runs, counts, lines, dialect?.name ?? "JavaScript");
   const save = () => make("a", { href: picture.toDataURL(), download: "my-raft.png" }).click();
   const number = make("input", { autocomplete: "off", size: 10 });
   const code = make("output", { className: "code" });
   const onsubmit = async (/** @type {Event} */ event) => {
     event.preventDefault();
-    const made = codeFor && (await codeFor(number.value.trim()));
+    const completionCode = codeFor && (await codeFor(number.value.trim()));
     fill(
       code,
-      made
-        ? [make("code", {}, made), copying(tr("Copy code"), () => made)]
+      completionCode
+        ? [make("code", {}, completionCode), copyButton(tr("Copy code"), () => completionCode)]
         : tr("A number has letters from A to Z, digits and - . _ @, but no spaces."),
     );
   };
@@ -99,8 +99,8 @@ export function proudResult({ survived, next, page, runs, counts, remarks, text,
     title("★", survived, "safe"),
     paragraph(tr(`${summary(counts)}, without one wrong decision.`)),
     ...remarks.map((remark) => paragraph(remark, "remark")),
-    make("div", { className: "proud" }, picture, button(tr("Save picture"), save, { className: next ? "" : "main" }), next),
-    dialect ? dialect.nextStep() : !next && nextStep(page),
+    make("div", { className: "success" }, picture, button(tr("Save picture"), save, { className: next ? "" : "main" }), next),
+    dialect ? dialect.nextStep() : !next && nextStep(pageUrl),
     codeFor && make("details", {}, make("summary", {}, tr("Hand it in as homework")), form, code),
   ];
 }

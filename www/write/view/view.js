@@ -1,85 +1,92 @@
-// Write Raft: the view that the element shows instead of a playground if it has the setting `write` (docs/write.md). It is
-// JavaScript because it is about JavaScript, and because none of it may add to the page's program. python.js has what differs for
-// a file in Python, which judge/python runs.
+// The entry of Write Raft: the view that the element shows instead of a playground if it has the setting `write` (docs/write.md).
+// It is JavaScript, and not Rust, because it handles JavaScript, and because none of it may add to the first file.
 //
-// 1. sandbox.js starts a worker in frame.html, with one script (program.js): the glue code of the program, the folder judge, and
-//    then the learner's file. The worker runs the page's own first file with the part `sandbox`, so the simulation and the
-//    reader for logs are downloaded once for both.
-// 2. judge/server.js makes five guests of that file, and crates/guests runs and judges them. judge/check.js chooses the runs.
-//    The folders beyond and judge/beyond have what goes beyond Figure 2, and only those tasks download them. In the two summits,
-//    suite.js runs the tests of stages.js, and pool.js shares the random runs among the cores.
-// 3. explain.js words the result. It recognizes a typical mistake (exercises.js) by the call that went wrong.
-// 4. picture.js gives the run's log to an inner playground, which replays it (player/src/opening/guests.rs). A click there adds
-//    an action, and the whole run is simulated again. Runs are deterministic, so the past stays the same.
+// These words are used throughout www/write:
+//
+// * A *task* is an *exercise*, where the learner writes one part of a given file, or a *whole-file task*: All of Raft, or the *store*.
+// * A *run* is one simulation of five servers with the learner's code. It has random faults, or follows a script, which is a *scene*.
+// * A *check* is the series of runs that a task must pass. The *judge* is all the code that performs it, in the folder judge.
+// * A *call* is one call of a learner's function. A *failure* ends a check, and a *remark* is advice about code that passes.
+// * A *replay* repeats one run, and records its calls. The *picture* is an inner playground that shows it.
+// * A *topic* has the rules and the scenes of a task beyond Figure 2. A *dialect* has what differs for Python.
+//
+// When the learner's code runs:
+//
+// 1. sandbox/sandbox.js starts a worker in a sandboxed frame. Its script (sandbox/script.js) has the judge and the learner's file.
+//    The worker runs the page's own first file with the part `sandbox`, so the simulation is downloaded only once.
+// 2. judge/judge.js chooses the runs. judge/server.js makes five servers of the file, and crates/guests simulates and checks them.
+//    In a whole-file task, sandbox/suite.js runs the tests of tasks/stages.js, and sandbox/pool.js uses all cores for the random runs.
+// 3. view/explain.js words the failure. It recognizes a typical mistake (tasks/exercises.js) by the call that went wrong.
+// 4. view/picture.js passes the log of a replay to the inner playground (player/src/opening/guests.rs).
 import { markSection, shareAddress } from "../../site/navigation.js";
 import { dividerOf } from "./divider.js";
 import { button, fill, make, paragraph } from "./dom.js";
 import { frame, style } from "../urls.js";
 import { tr } from "../../language/tr.js";
 import { codeIn } from "../storage/link.js";
-import { listOf } from "./task-list.js";
+import { taskListOf } from "./task-list.js";
 import { Pane } from "./pane.js";
 import { Picture } from "./picture.js";
-import { fetched, Sandbox } from "../sandbox/sandbox.js";
+import { fetchAsset, Sandbox } from "../sandbox/sandbox.js";
 import { storeOf } from "../storage/saved-code.js";
-import { listedAs, loadTask, NAMES, PYTHON, titleOf } from "../tasks/tasks.js";
+import { listedNameOf, loadTask, NAMES, PYTHON, titleOf } from "../tasks/tasks.js";
 import { transferButtons } from "../storage/transfer.js";
-import { Work } from "./work.js";
+import { Workspace } from "./workspace.js";
 /** @import { PictureOptions } from "./picture.js" */
-/** @import { Surroundings } from "./work.js" */
+/** @import { TaskContext } from "./workspace.js" */
 
-/** When the site is packed, python.js takes them from here (xtask/pack.mjs). */
+/** The code for Python shares these libraries with the view, because CodeMirror works only with one copy of itself. */
 export * from "../editor/libraries.js";
 
-/** The view's style sheet. */
-export const sheet = async () => new CSSStyleSheet().replace(await (await fetched(style)).text());
+/** Loads the view's style sheet. */
+export const sheet = async () => new CSSStyleSheet().replace(await (await fetchAsset(style)).text());
 
 /**
- * @typedef {object} Place
- * @property {string | null} asked the value of the setting: a task, or nothing for the first one that isn't solved
- * @property {boolean} ownsAddress whether it is the whole page, with all tasks
- * @property {() => void} missed hears of a failed download, whose file may be gone with its version
+ * @typedef {object} MountOptions
+ * @property {string | null} requestedTask the value of the setting `write`: a task, or empty for the first unsolved one
+ * @property {boolean} ownsAddress whether the element is the whole page. Then the view lists all tasks, and updates the URL
+ * @property {() => void} onLoadError is called if a download fails, perhaps because a new version of the site has replaced the file
  * @property {import("../storage/transfer.js").Transfer} transfer
  */
 
 /**
- * Shows the view in `place`.
+ * Shows the view in `container`.
  *
- * @param {HTMLElement} place
- * @param {Place & Pick<Surroundings, "student" | "page" | "codeFor" | "tell"> & Pick<PictureOptions, "tag" | "theme" | "language" | "programOf">} how
- * @returns the playground with the learner's servers, and a function that cleans up
+ * @param {HTMLElement} container
+ * @param {MountOptions & Pick<TaskContext, "student" | "page" | "codeFor" | "emit"> & Pick<PictureOptions, "tag" | "theme" | "language" | "programOf">} options
+ * @returns the inner playground with the learner's servers, and a function that cleans up
  */
 export async function mount(
-  place,
-  { asked, ownsAddress, missed, student, theme, page, tag, language, programOf, codeFor, transfer, tell },
+  container,
+  { requestedTask, ownsAddress, onLoadError, student, theme, page, tag, language, programOf, codeFor, transfer, emit },
 ) {
   const store = storeOf(student);
-  const sandbox = new Sandbox(place, language, missed);
+  const sandbox = new Sandbox(container, language, onLoadError);
   const isSolved = (/** @type {string} */ name) =>
     (store.solved(name) ?? (name === "all" ? store.solved(PYTHON) : undefined)) !== undefined;
   const hasPython = !String(frame).startsWith("data:");
-  /** A task in the language in which the learner has written it last. @param {string} name */
-  const latest = (name) => (name === "all" && hasPython && store.savedAt(name) < store.savedAt(PYTHON) ? PYTHON : name);
-  /** @type {Work | undefined} */
-  let work;
-  /** The task that was asked for last. */
-  let wanted = "";
+  /** All of Raft opens in the programming language that the learner has used last. @param {string} name */
+  const inLastUsedLanguage = (name) => (name === "all" && hasPython && store.savedAt(name) < store.savedAt(PYTHON) ? PYTHON : name);
+  /** @type {Workspace | undefined} */
+  let workspace;
+  /** The task that was requested last. A download that finishes after another request is ignored. */
+  let latestRequest = "";
   const picture = new Picture({
     tag,
     theme,
     language,
     programOf,
-    play: async (film) => (await work?.play(film)) ?? null,
-    changed: (news) => work?.changed(news),
+    play: async (replay) => (await workspace?.play(replay)) ?? null,
+    onAction: (update) => workspace?.onAction(update),
   });
   const pane = new Pane(picture);
-  const root = /** @type {Document | ShadowRoot} */ (place.getRootNode());
+  const root = /** @type {Document | ShadowRoot} */ (container.getRootNode());
 
   const nav = make("nav", { "aria-label": tr("Exercises") });
   const notice = make("div", { className: "notice", role: "alert" });
-  const elsewhere = make("a", { href: `${page}?at=test/`, className: "elsewhere" }, tr("Test your own Raft"));
-  const files = window === parent && transferButtons(store, transfer, notice, () => arrive(wanted));
-  const links = ownsAddress && make("div", { className: "links" }, files || [], elsewhere);
+  const ownRaftLink = make("a", { href: `${page}?at=test/`, className: "own-raft" }, tr("Test your own Raft"));
+  const fileButtons = window === parent && transferButtons(store, transfer, notice, () => openRequested(latestRequest));
+  const links = ownsAddress && make("div", { className: "links" }, fileButtons || [], ownRaftLink);
   const parts = make("div", { className: "work" });
   const left = make("div", { className: "left" }, ownsAddress && make("header", {}, make("b", {}, tr("Write Raft")), nav), parts);
   const stage = make(
@@ -89,20 +96,20 @@ export async function mount(
     picture.element,
   );
   const divider = dividerOf(tr("Height of the result"), "--pane", { isVertical: false, percent: 33 });
-  const right = make("div", { className: "right" }, links, pane.element, divider, picture.above, stage);
+  const right = make("div", { className: "right" }, links, pane.element, divider, picture.chartContainer, stage);
   const main = make(
     "div",
-    { className: "halves" },
+    { className: "columns" },
     left,
     dividerOf(tr("Width of the code"), "--left", { isVertical: true, percent: 52 }),
     right,
   );
 
-  /** @param {string} here */
-  function list(here) {
+  /** @param {string} openTask */
+  function drawTaskList(openTask) {
     fill(
       nav,
-      listOf(listedAs(here), isSolved, (name) => go(latest(name))),
+      taskListOf(listedNameOf(openTask), isSolved, (name) => navigateTo(inLastUsedLanguage(name))),
     );
     // On a phone, the list scrolls.
     const [tasks, current] = /** @type {HTMLElement[]} */ (
@@ -112,93 +119,98 @@ export async function mount(
   }
 
   /** @param {string} message */
-  function complain(message) {
+  function showError(message) {
     fill(notice, paragraph(message));
-    tell("error", { message });
+    emit("error", { message });
     return undefined;
   }
 
-  /** @param {string} name @param {string} [linked] */
-  async function open(name, linked) {
+  /** @param {string} name @param {string} [linkedCode] */
+  async function open(name, linkedCode) {
     if (name === PYTHON && !hasPython) {
-      complain(tr("This copy of Raft Playground is a single file, and leaves out Python, which has 4 MB. The website has it."));
-      return void (work ?? (await open("all")));
+      showError(tr("This copy of Raft Playground is a single file, and leaves out Python, which has 4 MB. The website has it."));
+      return void (workspace ?? (await open("all")));
     }
-    wanted = name;
-    const isThere = await loadTask(name).then(
+    latestRequest = name;
+    const isLoaded = await loadTask(name).then(
       () => true,
-      () => complain(tr(`“${titleOf(name)}” could not be loaded. Check your connection, and reload the page.`)),
+      () => showError(tr(`“${titleOf(name)}” could not be loaded. Check your connection, and reload the page.`)),
     );
-    if (!isThere) missed();
-    if (!isThere || name !== wanted || signal.aborted) return;
-    work?.end();
-    const following = NAMES[NAMES.indexOf(listedAs(name)) + 1];
-    const next = ownsAddress && following && button(tr(`Next: ${titleOf(following)}`), () => go(latest(following)), { className: "main" });
-    work = new Work(
+    if (!isLoaded) onLoadError();
+    if (!isLoaded || name !== latestRequest || signal.aborted) return;
+    workspace?.destroy();
+    const following = NAMES[NAMES.indexOf(listedNameOf(name)) + 1];
+    const next =
+      ownsAddress &&
+      following &&
+      button(tr(`Next: ${titleOf(following)}`), () => navigateTo(inLastUsedLanguage(following)), { className: "main" });
+    workspace = new Workspace(
       name,
-      { store, sandbox, picture, pane, root, student, page, language, tell, codeFor, solved: () => list(name) },
-      { linked, next, languages: listedAs(name) === "all" && languagesOf(name) },
+      { store, sandbox, picture, pane, root, student, page, language, emit, codeFor, onSolved: () => drawTaskList(name) },
+      { linkedCode, next, languages: listedNameOf(name) === "all" && languageSwitch(name) },
     );
-    list(name);
+    drawTaskList(name);
     if (ownsAddress) document.title = `${titleOf(name)} · ${tr("Write Raft")} · Raft Playground`;
-    fill(parts, work.parts);
-    work.begin();
+    fill(parts, workspace.parts);
+    workspace.start();
   }
 
-  /** @param {string} here */
-  function languagesOf(here) {
+  /** @param {string} openTask */
+  function languageSwitch(openTask) {
     const choose = async (/** @type {string} */ name) => {
-      if (name !== here) await go(name);
+      if (name !== openTask) await navigateTo(name);
       /** @type {HTMLElement | null} */ (parts.querySelector(".languages [aria-pressed=true]"))?.focus();
     };
-    const choices = Object.entries({ all: "JavaScript", [PYTHON]: "Python" }).map(([name, words]) =>
-      button(words, () => choose(name), { "aria-pressed": name === here }),
+    const choices = Object.entries({ all: "JavaScript", [PYTHON]: "Python" }).map(([name, label]) =>
+      button(label, () => choose(name), { "aria-pressed": name === openTask }),
     );
     return make("div", { className: "languages", role: "group", "aria-label": tr("Programming language") }, choices);
   }
 
   /** @param {string} name */
-  async function go(name) {
-    // A page without a folder for the language names it in its address.
+  async function navigateTo(name) {
+    // Keeps `lang`, which selects the language on a page that isn't in that language's folder.
     const address = `?write=${name}${location.search.match(/[?&]lang=[\w-]+/)?.[0].replace("?", "&") ?? ""}`;
     if (ownsAddress && (name !== PYTHON || hasPython)) history.pushState(null, "", address);
     fill(notice);
     await open(name);
-    work?.heading.focus({ preventScroll: true });
+    workspace?.heading.focus({ preventScroll: true });
     main.scrollTop = 0;
   }
 
-  /** Opens what the setting or the address names. @param {string | null} asked */
-  async function arrive(asked) {
+  /** Opens the task that the setting or the URL names, with the code from the link, if any. @param {string | null} requestedTask */
+  async function openRequested(requestedTask) {
     fill(notice);
-    const isKnown = asked && NAMES.includes(listedAs(asked));
-    if (asked && !isKnown)
-      complain(tr(`write=${asked.slice(0, 20)}: choose a number from 1 to ${NAMES.filter(Number).length}, all, all-python, or store.`));
-    const linked = ownsAddress
-      ? await codeIn(location.hash).catch(() => complain(tr("The code in this link is damaged or too long. Ask for the link again.")))
+    const isKnown = requestedTask && NAMES.includes(listedNameOf(requestedTask));
+    if (requestedTask && !isKnown)
+      showError(
+        tr(`write=${requestedTask.slice(0, 20)}: choose a number from 1 to ${NAMES.filter(Number).length}, all, all-python, or store.`),
+      );
+    const linkedCode = ownsAddress
+      ? await codeIn(location.hash).catch(() => showError(tr("The code in this link is damaged or too long. Ask for the link again.")))
       : undefined;
-    const name = isKnown ? asked : (NAMES.find((name) => !isSolved(name)) ?? "store");
-    // Homework names only the task.
-    await open(student || (!isKnown && linked === undefined) ? latest(name) : name, linked);
+    const name = isKnown ? requestedTask : (NAMES.find((name) => !isSolved(name)) ?? "store");
+    // Homework names the task, but leaves the programming language to the student.
+    await open(student || (!isKnown && linkedCode === undefined) ? inLastUsedLanguage(name) : name, linkedCode);
   }
 
-  place.append(make("div", { className: "writing", role: "group", "aria-label": tr("Write Raft"), lang: language }, notice, main));
+  container.append(make("div", { className: "writing", role: "group", "aria-label": tr("Write Raft"), lang: language }, notice, main));
   const listening = new AbortController();
   const { signal } = listening;
-  // A phone freezes hidden tabs, so they miss what happens in the storage.
-  for (const type of ["storage", "visibilitychange"]) addEventListener(type, () => work?.follow(), { signal });
+  // A phone freezes hidden tabs, so they miss `storage` events.
+  for (const type of ["storage", "visibilitychange"]) addEventListener(type, () => workspace?.syncWithStorage(), { signal });
   if (ownsAddress) {
-    addEventListener("popstate", () => arrive(new URLSearchParams(location.search).get("write")), { signal });
+    addEventListener("popstate", () => openRequested(new URLSearchParams(location.search).get("write")), { signal });
     markSection("write");
     shareAddress(signal);
   }
-  await arrive(asked);
+  await openRequested(requestedTask);
 
   return {
     servers: picture.element,
     stop() {
       listening.abort();
-      work?.end();
+      workspace?.destroy();
       picture.stop();
       sandbox.remove();
     },

@@ -1,7 +1,7 @@
-// Plays a scene: an adversary like that of crates/swarm, which also sees logs and answers. It steers only by faults that Raft
-// tolerates, in the scenario language, and waits for states. So it works whatever the timing of the learner's servers.
+// Plays a scene. The director is an adversary like that of crates/swarm, but it also sees logs and answers. It only causes faults that Raft
+// must tolerate, as statements of the scenario language. It waits for states, so a scene works with any timing of the servers.
 import { symptom } from "../symptoms.js";
-/** @import { Seen } from "../../types.js" */
+/** @import { ServerState } from "../../types.js" */
 /** @import { TopicCluster } from "./ledger-cluster.js" */
 /** @import { Scene, Steps } from "./types.js" */
 
@@ -10,21 +10,21 @@ const POLL_MS = 2;
 /** Longer than a message and a write take together. */
 const HOP_MS = 30;
 /** How long a scene waits for one thing, and how long the cluster gets to recover in the end. */
-const [PATIENCE_MS, RECOVERY_MS] = [3_000, 8_000];
-/** Scenes leave this client to the director. */
-const LAST_CLIENT = 9;
+const [MAX_WAIT_MS, RECOVERY_MS] = [3_000, 8_000];
+/** The client that the director uses for its own requests. Scenes don't use it. */
+const DIRECTOR_CLIENT = 9;
 
-/** Ends a scene whose servers don't play along. That alone accuses nobody. */
-class Stuck extends Error {}
+/** Ends a scene whose servers never reach the state that it waits for. That alone isn't a failure. */
+class SceneStuck extends Error {}
 
 export class Director {
   /** In microseconds. */
   now = 0;
-  /** @type {string[]} All that it has done, so that a film can repeat it. */
-  acts = [];
+  /** @type {string[]} Every action so far, so that a replay can repeat the run. */
+  actions = [];
   /** @type {Map<number, string>} The latest operation of each client that hasn't given it up. */
   waiting = new Map();
-  /** Whether the cluster has done its work after everything was repaired. */
+  /** Whether the cluster has finished its work after all faults were repaired. */
   hasRecovered = false;
   /** @type {Map<number, number>} */
   #serials = new Map();
@@ -37,22 +37,22 @@ export class Director {
 
   /** @param {Scene} scene @returns {Steps} */
   *run({ play, mustFinish }) {
-    yield* this.#attempt(this.#open(play));
+    yield* this.#untilStuck(this.#playFromFirstLeader(play));
     const isStuck = mustFinish && [...this.waiting.values()].some((operation) => !this.cluster.answers.has(operation));
-    if (!this.cluster.failure && !isStuck) yield* this.#attempt(this.#recover());
+    if (!this.cluster.exception && !isStuck) yield* this.#untilStuck(this.#recover());
   }
 
   /** @param {Steps} steps @returns {Steps} */
-  *#attempt(steps) {
+  *#untilStuck(steps) {
     try {
       yield* steps;
     } catch (error) {
-      if (!(error instanceof Stuck)) throw error;
+      if (!(error instanceof SceneStuck)) throw error;
     }
   }
 
   /** @param {Scene["play"]} play @returns {Steps} */
-  *#open(play) {
+  *#playFromFirstLeader(play) {
     yield* this.until(() => this.leader);
     const first = String(this.leader);
     yield* this.pass(2 * HOP_MS);
@@ -62,45 +62,53 @@ export class Director {
   /** @returns {Steps} */
   *#recover() {
     const { cluster } = this;
-    yield* this.do("intercept off", "heal", "release all", ...SERVERS.flatMap((server) => (this.seen(server) ? [] : `restart ${server}`)));
+    yield* this.do(
+      "intercept off",
+      "heal",
+      "release all",
+      ...SERVERS.flatMap((server) => (this.stateOf(server) ? [] : `restart ${server}`)),
+    );
     const end = this.now + 1_000 * RECOVERY_MS;
     const isDone = () => !symptom(cluster) && !this.unfinished;
-    for (let term = -1; !this.hasRecovered && !cluster.failure && this.now < end; ) {
+    for (let term = -1; !this.hasRecovered && !cluster.exception && this.now < end; ) {
       const leader = this.leader ?? "S1";
       // Without an entry of its own term, a leader commits nothing (§5.4.2).
-      const isIdle = !this.waiting.has(LAST_CLIENT) || cluster.answers.has(String(this.waiting.get(LAST_CLIENT)));
-      if (isIdle && (term !== this.seen(leader)?.currentTerm || this.seen(leader)?.log.at(-1) !== term))
-        yield* cluster.hasSessions ? this.ask(LAST_CLIENT, leader) : this.append(leader, 1);
-      term = this.seen(leader)?.currentTerm ?? -1;
-      for (let left = 10; left && !isDone(); left -= 1) yield* this.pass(100);
+      const isIdle = !this.waiting.has(DIRECTOR_CLIENT) || cluster.answers.has(String(this.waiting.get(DIRECTOR_CLIENT)));
+      if (isIdle && (term !== this.stateOf(leader)?.currentTerm || this.stateOf(leader)?.log.at(-1) !== term))
+        yield* cluster.hasSessions ? this.ask(DIRECTOR_CLIENT, leader) : this.append(leader, 1);
+      term = this.stateOf(leader)?.currentTerm ?? -1;
+      for (let remaining = 10; remaining && !isDone(); remaining -= 1) yield* this.pass(100);
       this.hasRecovered = isDone();
     }
     yield* this.pass(HOP_MS);
   }
 
-  // ── What it sees ──
+  // ── Observations ──
 
-  /** Undefined while it is down. @param {string} server */
-  seen(server) {
-    return this.cluster.servers[Number(server[1])]?.seen;
+  /** A server's variables, or undefined while it is down. @param {string} server */
+  stateOf(server) {
+    return this.cluster.servers[Number(server[1])]?.serverState;
   }
 
   /** @param {string} server */
   lastIndex(server) {
-    return this.seen(server)?.log.length ?? 0;
+    return this.stateOf(server)?.log.length ?? 0;
   }
 
-  /** That of the highest term. */
+  /** The leader of the highest term, if it has one. */
   get leader() {
-    const terms = SERVERS.map((server) => this.seen(server)?.currentTerm ?? 0);
-    return SERVERS.find((server, at) => this.seen(server)?.state === "leader" && terms[at] === Math.max(...terms));
+    const terms = SERVERS.map((server) => this.stateOf(server)?.currentTerm ?? 0);
+    return SERVERS.find((server, index) => this.stateOf(server)?.state === "leader" && terms[index] === Math.max(...terms));
   }
 
-  /** In a store: a server that hasn't applied what it has committed, or else an operation without an answer. */
+  /** In a store: the state of a server that hasn't applied all that it has committed, or else an operation without an answer. */
   get unfinished() {
     const { servers, answers } = this.cluster;
-    const isBehind = (/** @type {Seen | undefined} */ seen) => Number(seen?.lastApplied) < Number(seen?.commitIndex);
-    return servers.map((server) => server?.seen).find(isBehind) ?? [...this.waiting.values()].find((operation) => !answers.has(operation));
+    const isBehind = (/** @type {ServerState | undefined} */ serverState) =>
+      Number(serverState?.lastApplied) < Number(serverState?.commitIndex);
+    return (
+      servers.map((server) => server?.serverState).find(isBehind) ?? [...this.waiting.values()].find((operation) => !answers.has(operation))
+    );
   }
 
   // ── Time ──
@@ -108,22 +116,22 @@ export class Director {
   /** @param {string[]} statements @returns {Steps} */
   *do(...statements) {
     for (const statement of statements) {
-      this.acts.push(`${this.now} ${statement}`);
+      this.actions.push(`${this.now} ${statement}`);
       yield `${this.now} ${statement}`;
     }
   }
 
   /** @param {number} ms @returns {Steps} */
   *pass(ms) {
-    if (this.cluster.failure) return;
+    if (this.cluster.exception) return;
     this.now += 1_000 * ms;
     yield String(this.now);
   }
 
   /** @param {() => unknown} isTrue @returns {Steps} */
-  *until(isTrue, ms = PATIENCE_MS) {
+  *until(isTrue, ms = MAX_WAIT_MS) {
     for (const end = this.now + 1_000 * ms; !isTrue(); yield* this.pass(POLL_MS))
-      if (this.cluster.failure || end <= this.now) throw new Stuck();
+      if (this.cluster.exception || end <= this.now) throw new SceneStuck();
   }
 
   // ── Servers ──
@@ -134,25 +142,30 @@ export class Director {
   }
 
   /**
-   * Makes a server the leader, with links only to these voters, and returns at that moment.
+   * Makes a server the leader, with links only to these voters, and returns as soon as it has won.
    *
    * @param {string} candidate
    * @param {string[]} voters
    * @returns {Steps}
    */
   *elect(candidate, voters) {
-    const leads = (/** @type {string} */ server) => this.seen(server)?.state === "leader";
-    const term = Math.max(...[candidate, ...voters].map((server) => this.seen(server)?.currentTerm ?? 0));
+    const leads = (/** @type {string} */ server) => this.stateOf(server)?.state === "leader";
+    const term = Math.max(...[candidate, ...voters].map((server) => this.stateOf(server)?.currentTerm ?? 0));
     if (voters.some(leads)) {
-      // It would keep hearing that leader.
+      // A voter that leads would keep the candidate from timing out, so all servers are isolated first.
       yield* this.do("cut all -> all");
       yield* this.pass(700);
     }
     yield* this.connect(candidate, voters);
-    yield* this.until(() => leads(candidate) && term <= Number(this.seen(candidate)?.currentTerm), 2 * PATIENCE_MS);
+    yield* this.until(() => leads(candidate) && term <= Number(this.stateOf(candidate)?.currentTerm), 2 * MAX_WAIT_MS);
   }
 
-  /** Lets a leader win another term, in which it knows nothing about the others' logs. @param {string} leader @param {string[]} voters */
+  /**
+   * Restarts a leader and lets it win another term, in which it knows nothing about the others' logs.
+   *
+   * @param {string} leader
+   * @param {string[]} voters
+   */
   *reelect(leader, voters) {
     yield* this.do(`crash ${leader}`, `restart ${leader}`);
     yield* this.elect(leader, voters);
@@ -161,17 +174,17 @@ export class Director {
   // ── Clients ──
 
   /**
-   * Sends a request, and returns its operation. No two of them add the same.
+   * Sends a request, and returns the id of its operation. By default, each request adds a different number.
    *
    * @param {number} client
    * @param {string} server
    * @returns {Steps<string>}
    */
-  *ask(client, server, words = `add x ${++this.#value}`) {
+  *ask(client, server, request = `add x ${++this.#value}`) {
     const serial = (this.#serials.get(client) ?? 0) + 1;
     this.#serials.set(client, serial);
     if (this.cluster.hasSessions) this.waiting.set(client, `${client} ${serial}`);
-    yield* this.do(`request C${client} ${server} ${words}`);
+    yield* this.do(`request C${client} ${server} ${request}`);
     return `${client} ${serial}`;
   }
 
@@ -181,23 +194,36 @@ export class Director {
     yield* this.pass(HOP_MS);
   }
 
-  /** Asks, and waits for the answer. @param {number} client @param {string} server @param {string} [words] @returns {Steps} */
-  *call(client, server, words) {
-    yield* this.answered(yield* this.ask(client, server, words));
+  /**
+   * Sends a request, and waits for the answer.
+   *
+   * @param {number} client
+   * @param {string} server
+   * @param {string} [request]
+   * @returns {Steps}
+   */
+  *call(client, server, request) {
+    yield* this.answered(yield* this.ask(client, server, request));
   }
 
   /** Commits entries up to this index. @param {string} leader @param {number} index @returns {Steps} */
   *fill(leader, index) {
-    for (let left = index; left && this.lastIndex(leader) < index; left -= 1) yield* this.call(LAST_CLIENT, leader);
+    for (let remaining = index; remaining && this.lastIndex(leader) < index; remaining -= 1) yield* this.call(DIRECTOR_CLIENT, leader);
   }
 
-  /** Gives a leader entries whose clients don't wait. @param {string} leader @param {number} count @returns {Steps} */
+  /**
+   * Appends entries to a leader's log, from a client that doesn't wait for the answers.
+   *
+   * @param {string} leader
+   * @param {number} count
+   * @returns {Steps}
+   */
   *append(leader, count) {
-    for (let left = count; left; left -= 1) {
-      yield* this.ask(LAST_CLIENT - 1, leader, `set y ${++this.#value}`);
+    for (let remaining = count; remaining; remaining -= 1) {
+      yield* this.ask(DIRECTOR_CLIENT - 1, leader, `set y ${++this.#value}`);
       yield* this.pass(HOP_MS);
-      yield* this.do(`give-up C${LAST_CLIENT - 1}`);
-      this.waiting.delete(LAST_CLIENT - 1);
+      yield* this.do(`give-up C${DIRECTOR_CLIENT - 1}`);
+      this.waiting.delete(DIRECTOR_CLIENT - 1);
     }
   }
 }

@@ -1,45 +1,52 @@
-// A cluster that also knows what is committed, and what its clients were told.
+// The cluster for the tasks beyond Figure 2. It also records the committed entries, and the answers that clients get.
 import { Cluster } from "../cluster.js";
-import { Fault } from "../fault.js";
+import { Violation } from "../violation.js";
 import { Ledger } from "./ledger.js";
 import { StoreServer } from "./store-server.js";
-/** @import { Create, RecordedCall } from "../types.js" */
-/** @import { Place } from "./state.js" */
+/** @import { ServerFactory, RecordedCall } from "../types.js" */
+/** @import { Path } from "./state.js" */
 /** @import { Note, Topic } from "./types.js" */
 
 export class TopicCluster extends Cluster {
   ledger = new Ledger();
   /** @type {Note[]} */
   notes = [];
-  /** @type {Map<string, RecordedCall>} The latest call that has answered each operation. */
+  /** @type {Map<string, RecordedCall>} For each operation, the latest call that has answered it. */
   answers = new Map();
   /** @type {{ operation: string, call: RecordedCall }[]} */
   allAnswers = [];
-  /** @type {Place[]} Where the servers have had the right values so far. */
-  places = [];
-  /** @type {Note | undefined} The first one. */
-  wrongState;
-  /** See `isEarlier` in `Check`. */
-  isBeforePeek = false;
+  /** @type {Path[]} The paths at which the servers have had the right values so far (state.js). */
+  valuePaths = [];
+  /** @type {Note | undefined} The first call after which a state machine had wrong values. */
+  firstWrongState;
+  /** Whether `peek` and the newer scenes are ignored: see `usesLegacyCheck` in `Check`. */
+  usesLegacyTopicCheck = false;
 
-  /** @param {Create} create @param {Topic} topic */
+  /** @param {ServerFactory} create @param {Topic} topic */
   constructor(create, topic) {
-    super(create, topic.Kind);
+    super(create, topic.ServerClass);
     this.topic = topic;
-    this.hasSessions = topic.Kind === StoreServer;
+    this.hasSessions = topic.ServerClass === StoreServer;
   }
 
   begin() {
     super.begin();
-    Object.assign(this, { ledger: new Ledger(), notes: [], answers: new Map(), allAnswers: [], places: [], wrongState: undefined });
+    Object.assign(this, {
+      ledger: new Ledger(),
+      notes: [],
+      answers: new Map(),
+      allAnswers: [],
+      valuePaths: [],
+      firstWrongState: undefined,
+    });
   }
 
   /**
    * @param {RecordedCall} call
    * @param {string} headline
-   * @param {ConstructorParameters<typeof Fault>[1]} more
+   * @param {ConstructorParameters<typeof Violation>[1]} details
    */
-  note(call, headline, more) {
-    this.notes.push({ fault: new Fault(headline, more), call });
+  note(call, headline, details) {
+    this.notes.push({ violation: new Violation(headline, details), call });
   }
 }

@@ -1,43 +1,44 @@
-// The committed entries of a run, and what a correct state machine makes of them. The servers delete them, but the judge needs them.
+// The ledger: all committed entries of a run, and the states that a correct state machine goes through. The servers delete entries when
+// they take a snapshot, but the judge still needs them.
 import { tr } from "../../../language/tr.js";
 /** @import { Anything, Command } from "../types.js" */
 
 /** @typedef {Record<string, number>} Values */
 
-/** As in crates/guests/src/line.rs. */
+/** The keys of the store, in the order of crates/guests/src/line.rs. */
 export const KEYS = ["x", "y", "z", "healed"];
-/** Each entry doubles the ways to get it wrong. */
-const MAX_WAYS = 256;
+/** Limits the search in `firstMisappliedIndex`, where each entry doubles the number of candidates. */
+const MAX_CANDIDATES = 256;
 
 /** @param {Command} command */
 export const nameOf = ({ client, serial, type, key, value }) =>
   tr(`C${client}'s request ${serial} (${[type, key, value].join(" ").trim()})`);
 
-/** How the judge and the chart tell requests apart. @param {Command} command */
+/** The id of an operation, in the judge and in the chart. @param {Command} command */
 export const operationOf = ({ client, serial }) => `${client} ${serial}`;
 
 /** @type {(values: Values, command: Command) => Values} */
-const operated = (values, { type, key, value = 0 }) =>
+const applyCommand = (values, { type, key, value = 0 }) =>
   type === "get" ? values : { ...values, [key]: type === "set" ? value : (values[key] ?? 0) + value };
 
-/** Whether an entry has other requests than its `command`, as a batch does. @type {(part: Anything, command?: Command) => boolean} */
-const hasOthers = (part, command) =>
-  part?.serial && part.client
-    ? part.serial !== command?.serial || part.client !== command?.client
-    : typeof part === "object" && Object.values(part ?? {}).some((inner) => hasOthers(inner, command));
+/** Whether an entry holds other requests besides its `command`, as a batch does. @type {(value: Anything, command?: Command) => boolean} */
+const hasOtherRequests = (value, command) =>
+  value?.serial && value.client
+    ? value.serial !== command?.serial || value.client !== command?.client
+    : typeof value === "object" && Object.values(value ?? {}).some((inner) => hasOtherRequests(inner, command));
 
 export class Ledger {
   /** @type {Anything[]} */
   entries = [{ term: 0 }];
-  /** @type {(Command | undefined)[]} That of each entry. */
+  /** @type {(Command | undefined)[]} The command of each entry. */
   commands = [undefined];
   /** @type {Values[]} The values after each entry. */
   states = [{}];
-  /** @type {Map<Command, { index: number, result: number | undefined }>} The first entry of each command. */
+  /** @type {Map<Command, { index: number, result: number | undefined }>} For each command, the index of its first entry, and its result. */
   executed = new Map();
   /** @type {Map<number, { command: Command, isOlder: boolean }>} The entries that repeat a write, by their indexes. */
   repeats = new Map();
-  /** Whether the values are unknown: after a batch, or a request that its client had given up and that comes after a later one. */
+  /** Whether the right values are unknown. That happens after a batch, or if an abandoned request follows its client's next one. */
   isAmbiguous = false;
   /** @type {Map<number, number>} The highest serial number of each client. */
   #serials = new Map();
@@ -51,37 +52,38 @@ export class Ledger {
     const [index, values] = [this.entries.push(entry) - 1, this.states[this.states.length - 1]];
     this.states.push(values);
     this.commands.push(command);
-    this.isAmbiguous ||= hasOthers(entry, command);
+    this.isAmbiguous ||= hasOtherRequests(entry, command);
     if (!command) return;
     const { client, serial = 0, type, key } = command;
     const isOlder = serial < (this.#serials.get(client) ?? 0);
     if (this.executed.has(command)) return void (type === "get" || this.repeats.set(index, { command, isOlder }));
     if (isOlder) this.isAmbiguous = true;
     else this.#serials.set(client, serial);
-    this.states[index] = operated(values, command);
+    this.states[index] = applyCommand(values, command);
     this.executed.set(command, { index, result: (type === "add" ? this.states[index] : values)[key] });
   }
 
   /**
-   * The first entry that was skipped, or executed although it is a repeat, if that explains a server's values. Otherwise 0.
+   * Tries to explain a server's wrong values by entries that it has skipped, or by repeats that it has executed. Returns the index of the
+   * first such entry, or 0 if there is no such explanation.
    *
-   * @param {number} from the values were right after this entry
+   * @param {number} from the last index at which the values were right
    * @param {number} to
    * @param {(values: Values) => boolean} fits
    */
-  firstSlip(from, to, fits) {
-    let ways = [{ values: this.states[from], slip: 0 }];
+  firstMisappliedIndex(from, to, fits) {
+    let candidates = [{ values: this.states[from], firstWrong: 0 }];
     for (let index = from + 1; index <= to; index += 1) {
       const command = this.commands[index];
       if (!command || command.type === "get") continue;
-      ways = ways.slice(0, MAX_WAYS).flatMap(({ values, slip }) => {
-        const [right, wrong] = this.repeats.has(index) ? [values, operated(values, command)] : [operated(values, command), values];
+      candidates = candidates.slice(0, MAX_CANDIDATES).flatMap(({ values, firstWrong }) => {
+        const [right, wrong] = this.repeats.has(index) ? [values, applyCommand(values, command)] : [applyCommand(values, command), values];
         return [
-          { values: right, slip },
-          { values: wrong, slip: slip || index },
+          { values: right, firstWrong },
+          { values: wrong, firstWrong: firstWrong || index },
         ];
       });
     }
-    return ways.find(({ values }) => fits(values))?.slip ?? 0;
+    return candidates.find(({ values }) => fits(values))?.firstWrong ?? 0;
   }
 }

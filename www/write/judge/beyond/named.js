@@ -18,14 +18,14 @@ function* applied(director, servers) {
   // A repeat would be applied twice.
   yield* director.do("give-up C1");
   const last = director.lastIndex(servers[0]);
-  yield* director.until(() => servers.every((server) => last <= Number(director.seen(server)?.lastApplied)));
+  yield* director.until(() => servers.every((server) => last <= Number(director.stateOf(server)?.lastApplied)));
   director.hasRecovered = true;
 }
 
 /** @type {Scene[]} */
 const APPLY = [
   {
-    about: tr("There are no faults in this run."),
+    description: tr("There are no faults in this run."),
     mustFinish: true,
     *play(director, servers) {
       yield* director.append(servers[0], 2);
@@ -33,7 +33,7 @@ const APPLY = [
     },
   },
   {
-    about: tr("In this run, a follower restarts, and then learns of several committed entries at once."),
+    description: tr("In this run, a follower restarts, and then learns of several committed entries at once."),
     *play(director, servers) {
       yield* director.append(servers[0], 2);
       yield* director.pass(200);

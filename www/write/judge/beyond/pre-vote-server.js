@@ -1,15 +1,15 @@
-// A server that asks for pre-votes before it raises its term (thesis 9.6).
+// The rules for a server that asks for pre-votes before it raises its term (thesis 9.6).
 import { tr } from "../../../language/tr.js";
 import { MIN_TIMEOUT_US } from "../rules.js";
 import { isUpToDate, Server } from "../server.js";
 /** @import { FinishedCall } from "../types.js" */
 /** @import { TopicCluster } from "./ledger-cluster.js" */
 
-/** `Date.now()` rounds. */
+/** Allows for code that reads `Date.now()`, which rounds to milliseconds. */
 const LEEWAY_US = 2_000;
 
 export class PreVoteServer extends Server {
-  /** @type {Set<number>} The others that would vote for it, since its timer elapsed or it heard from a leader. */
+  /** @type {Set<number>} The peers that have granted a pre-vote since the last election timeout or message from a leader. */
   #voters = new Set();
   /** The term in its latest request for pre-votes. */
   #askedFor = -1;
@@ -32,7 +32,7 @@ export class PreVoteServer extends Server {
       this.#note("IgnoredReply", headline, tr("It would ask for a term that is over, again and again, even if only its log can win."));
     }
     const raises = before.currentTerm < after.currentTerm && (name === "onElectionTimeout" || after.state !== "follower");
-    // The first election deposes no leader, so a later one shows the harm better.
+    // This isn't reported before there has been a leader, because only a deposed leader shows the harm.
     if (!raises || 2 <= this.#voters.size || !this.cluster.calls.some((call) => call.after?.state === "leader")) return;
     const headline = this.#voters.size
       ? tr(`S${this.me} raises its term to ${after.currentTerm}, although only one other server has said yes in this round`)
@@ -71,10 +71,10 @@ export class PreVoteServer extends Server {
     }
   }
 
-  /** @param {string} sign @param {string} headline @param {string} detail */
-  #note(sign, headline, detail) {
+  /** @param {string} kind @param {string} headline @param {string} detail */
+  #note(kind, headline, detail) {
     /** @type {TopicCluster} */ (this.cluster).note(this.call, headline, {
-      sign,
+      kind,
       detail,
       variable: "currentTerm",
       section: tr("thesis 9.6"),

@@ -1,13 +1,14 @@
-// Looks into the variables and functions of the given file, so that a mistake is named in the call that makes it.
+// Extra checks for the exercises about snapshots. They use variables and functions of the given file, so that a mistake is reported in the
+// call that makes it, and not when it causes harm.
 import { tr } from "../../../language/tr.js";
-import { Fault } from "../fault.js";
+import { Violation } from "../violation.js";
 import { isSame, quoted } from "../values.js";
-import { broken } from "./snapshot-rules.js";
+import { snapshotViolation } from "./snapshot-rules.js";
 /** @import { Anything, FinishedCall } from "../types.js" */
 /** @import { StoreServer } from "./store-server.js" */
 
 /**
- * A snapshot has the state after its last entry, and that entry's term.
+ * Checks that a snapshot has the state after its last entry, and that entry's term.
  *
  * @param {StoreServer} server
  * @param {FinishedCall} call
@@ -16,11 +17,11 @@ export function probeSnapshot({ me, code, offset, cluster: { ledger } }, { sent 
   const { term } = ledger.entries[offset];
   if (code.log[0]?.term !== term) {
     const headline = tr(`S${me} has lost the term of entry ${offset}: \`log[0].term\` is ${quoted(code.log[0]?.term)}, and not ${term}`);
-    throw broken("LostTerm", headline, tr("The consistency check of the next entry needs it, and so does an election."), "log");
+    throw snapshotViolation("LostTerm", headline, tr("The consistency check of the next entry needs it, and so does an election."), "log");
   }
   if (code.commitIndex < offset) {
     const headline = tr(`S${me}'s snapshot goes up to entry ${offset}, but its \`commitIndex\` is ${code.commitIndex}`);
-    throw broken(
+    throw snapshotViolation(
       "CommitBehind",
       headline,
       tr("All entries in a snapshot are committed. As a leader, it would look for them in its log."),
@@ -35,7 +36,7 @@ export function probeSnapshot({ me, code, offset, cluster: { ledger } }, { sent 
       : tr(`S${me}'s \`${name}\` is ${quoted(data)}, and not what \`saveState()\` returns`);
     const detail = tr(`The snapshot ends with entry ${index}, after which the values are ${quoted(ledger.states[index])}.`);
     const isAhead = ledger.states.slice(index + 1).some((values) => isSame(values, data?.values));
-    throw broken(`Wrong ${name}${isAhead ? " Ahead" : ""}`, headline, detail, "snapshot");
+    throw snapshotViolation(`Wrong ${name}${isAhead ? " Ahead" : ""}`, headline, detail, "snapshot");
   };
   if (offset) compare("snapshot", code.snapshot, offset);
   for (const { name, args } of sent)
@@ -43,7 +44,7 @@ export function probeSnapshot({ me, code, offset, cluster: { ledger } }, { sent 
 }
 
 /**
- * Tries the functions of *Take a snapshot* with each index, whenever the log has changed.
+ * Tests the four functions of the exercise *Take a snapshot* with each index, whenever the log has changed.
  *
  * @param {StoreServer} server
  * @param {FinishedCall} call
@@ -52,35 +53,40 @@ export function probeAccess({ me, code, offset }, { before, after }) {
   if (before?.log === after.log) return;
   const { log } = code;
   const last = offset + log.length - 1;
-  /** @type {(name: string, finding: string, offBy: number) => Fault} */
-  const wrong = (name, finding, offBy) => {
+  /** @type {(name: string, finding: string, offBy: number) => Violation} */
+  const accessViolation = (name, finding, offBy) => {
     const range = offset < last ? tr(`The log ends with entry ${last}`) : tr("The log has no entry");
     const detail = tr(
       `The check itself calls this function whenever the log has changed. ${range}, and \`log[0]\` stands for entry ${offset}.`,
     );
-    return broken(`Access ${name}${Math.abs(offBy) === 1 ? " OffByOne" : ""}`, tr(`On S${me}, ${finding}`), detail);
+    return snapshotViolation(`Access ${name}${Math.abs(offBy) === 1 ? " OffByOne" : ""}`, tr(`On S${me}, ${finding}`), detail);
   };
   const missing = ["lastIndex", "entryAt", "entriesFrom", "deleteFrom"].find((name) => typeof code[name] !== "function");
-  if (missing) throw new Fault(tr(`There is no function \`${missing}\`.`));
+  if (missing) throw new Violation(tr(`There is no function \`${missing}\`.`));
   const nameOf = (/** @type {Anything} */ entry) => (log.includes(entry) ? tr(`entry ${offset + log.indexOf(entry)}`) : quoted(entry));
   if (code.lastIndex() !== last)
-    throw wrong("lastIndex", tr(`\`lastIndex()\` returns ${quoted(code.lastIndex())}, and not ${last}`), code.lastIndex() - last);
+    throw accessViolation("lastIndex", tr(`\`lastIndex()\` returns ${quoted(code.lastIndex())}, and not ${last}`), code.lastIndex() - last);
   for (let index = offset; index <= last + 1; index += 1) {
-    const [entry, own] = [code.entryAt(index), log[index - offset]];
-    const isRight = own ? entry?.term === own.term && isSame(own.command, entry.command) : !entry;
-    if (!isRight) throw wrong("entryAt", tr(`\`entryAt(${index})\` returns ${nameOf(entry)}`), log.indexOf(entry) + offset - index);
+    const [entry, expected] = [code.entryAt(index), log[index - offset]];
+    const isRight = expected ? entry?.term === expected.term && isSame(expected.command, entry.command) : !entry;
+    if (!isRight)
+      throw accessViolation("entryAt", tr(`\`entryAt(${index})\` returns ${nameOf(entry)}`), log.indexOf(entry) + offset - index);
     if (index === offset) continue;
     const entries = code.entriesFrom(index);
     if (!isSame(log.slice(index - offset), entries ?? 0)) {
       const count = entries?.length === 1 ? tr("1 entry") : tr(`${entries?.length} entries`);
       const result = entries?.length ? tr(`${count}, from ${nameOf(entries[0])} on`) : quoted(entries);
-      throw wrong("entriesFrom", tr(`\`entriesFrom(${index})\` returns ${result}`), entries?.length - (last + 1 - index));
+      throw accessViolation("entriesFrom", tr(`\`entriesFrom(${index})\` returns ${result}`), entries?.length - (last + 1 - index));
     }
     code.log = [...log];
     code.deleteFrom(index);
     const end = offset + code.log.length - 1;
     code.log = log;
     if (end !== index - 1)
-      throw wrong("deleteFrom", tr(`\`deleteFrom(${index})\` leaves a log that ends at ${end}, and not at ${index - 1}`), end + 1 - index);
+      throw accessViolation(
+        "deleteFrom",
+        tr(`\`deleteFrom(${index})\` leaves a log that ends at ${end}, and not at ${index - 1}`),
+        end + 1 - index,
+      );
   }
 }

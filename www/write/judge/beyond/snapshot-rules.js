@@ -1,60 +1,69 @@
 // The rules of §7 and Figure 13. Each function throws if a call breaks one.
 import { tr } from "../../../language/tr.js";
-import { Fault } from "../fault.js";
+import { Violation } from "../violation.js";
 /** @import { Anything, FinishedCall, Message, RecordedCall } from "../types.js" */
-/** @import { Seen } from "../../types.js" */
+/** @import { ServerState } from "../../types.js" */
 /** @import { SnapshotServer } from "./snapshot-server.js" */
-/** @import { SeenWithSnapshot } from "./types.js" */
+/** @import { SnapshotServerState } from "./types.js" */
 
-/** A log is full with this many applied entries. So few let the picture show whole logs. */
+/** A log is full with this many applied entries. The limit is low, so that the picture can show whole logs. */
 export const MAX_APPLIED = 6;
 
-/** @type {(sign: string, headline: string, detail: string, variable?: string) => Fault} */
-export const broken = (sign, headline, detail, variable) => new Fault(headline, { sign, detail, variable, section: "§7" });
+/** @type {(kind: string, headline: string, detail: string, variable?: string) => Violation} */
+export const snapshotViolation = (kind, headline, detail, variable) => new Violation(headline, { kind, detail, variable, section: "§7" });
 
-/** Whether a call is that of a snapshot from the current leader. @param {RecordedCall} call */
+/** Whether a call handles an InstallSnapshot from the current leader. @param {RecordedCall} call */
 const installs = ({ name, args, before }) => name === "InstallSnapshot" && Number(before?.currentTerm) <= Number(args?.term);
 
-/** A restart keeps the snapshot. Otherwise, the log seems to be wrong, too. @param {SnapshotServer} server */
-export function checkRestart({ me, loaded, offset }) {
-  if (loaded <= offset) return;
-  const headline = tr(`S${me} restarts with \`lastIncludedIndex\` ${offset}, but its snapshot went up to entry ${loaded}`);
-  throw broken("ForgotSnapshot", headline, tr("The snapshot replaces entries, so it must survive a crash as they do."), "onDisk");
+/**
+ * Checks that a restart keeps the snapshot. This comes first, because a lost snapshot also makes the log look wrong.
+ *
+ * @param {SnapshotServer} server
+ */
+export function checkRestart({ me, loadedIndex, offset }) {
+  if (loadedIndex <= offset) return;
+  const headline = tr(`S${me} restarts with \`lastIncludedIndex\` ${offset}, but its snapshot went up to entry ${loadedIndex}`);
+  throw snapshotViolation(
+    "ForgotSnapshot",
+    headline,
+    tr("The snapshot replaces entries, so it must survive a crash as they do."),
+    "onDisk",
+  );
 }
 
 /**
- * `lastIncludedIndex` ≤ `lastApplied` ≤ `commitIndex`, and none goes back.
+ * Checks that `lastIncludedIndex` ≤ `lastApplied` ≤ `commitIndex`, and that none of them decreases.
  *
  * @param {SnapshotServer} server
  * @param {RecordedCall} call
- * @param {SeenWithSnapshot} after
+ * @param {SnapshotServerState} after
  */
-export function checkIndexes({ me, loaded, cluster }, call, after) {
+export function checkIndexes({ me, loadedIndex, cluster }, call, after) {
   const { lastIncludedIndex, lastApplied, commitIndex } = after;
-  const before = /** @type {SeenWithSnapshot | undefined} */ (call.before);
-  const [old, offered] = [before?.lastIncludedIndex ?? loaded, installs(call) && call.message?.args.lastIncludedIndex];
+  const before = /** @type {SnapshotServerState | undefined} */ (call.before);
+  const [old, offered] = [before?.lastIncludedIndex ?? loadedIndex, installs(call) && call.message?.args.lastIncludedIndex];
   for (const name of /** @type {const} */ (["lastApplied", "lastIncludedIndex", "commitIndex"])) {
     const isChecked = name !== "commitIndex" || call.name === "InstallSnapshot";
     if (!before || !isChecked || before[name] <= Math.max(after[name], name === "commitIndex" ? lastIncludedIndex : 0)) continue;
     const detail = tr("What is committed and applied stays so. Clients have got their answers from it.");
-    throw broken("RolledBack", tr(`S${me} takes \`${name}\` back from ${before[name]} to ${after[name]}`), detail, name);
+    throw snapshotViolation("RolledBack", tr(`S${me} takes \`${name}\` back from ${before[name]} to ${after[name]}`), detail, name);
   }
   if (old < lastIncludedIndex && lastIncludedIndex !== offered) {
     if (offered !== false) {
       const headline = tr(`S${me} gets a snapshot up to entry ${offered}, but sets \`lastIncludedIndex\` to ${lastIncludedIndex}`);
-      throw broken("OtherIndex", headline, tr("It is the index of the last entry in the snapshot."), "lastIncludedIndex");
+      throw snapshotViolation("OtherIndex", headline, tr("It is the index of the last entry in the snapshot."), "lastIncludedIndex");
     }
     const committed = before ? Math.min(commitIndex, cluster.ledger.lastIndex) : cluster.ledger.lastIndex;
     if (committed < lastIncludedIndex) {
       const headline = tr(`S${me} takes a snapshot up to entry ${lastIncludedIndex}, but has committed only ${committed}`);
       const detail = tr("An entry that isn't committed isn't in the state machine, and may still be replaced.");
-      throw broken("SnapshotUncommitted", headline, detail, "lastIncludedIndex");
+      throw snapshotViolation("SnapshotUncommitted", headline, detail, "lastIncludedIndex");
     }
   }
   if (lastApplied < lastIncludedIndex) {
     const headline = tr(`S${me}'s snapshot goes up to entry ${lastIncludedIndex}, but its \`lastApplied\` is ${lastApplied}`);
     const detail = tr(`It would apply entry ${lastApplied + 1} next, which is in the snapshot already, and no longer in the log.`);
-    throw broken(
+    throw snapshotViolation(
       "AppliedAgain",
       headline,
       before
@@ -69,7 +78,7 @@ export function checkIndexes({ me, loaded, cluster }, call, after) {
     const headline = tr(
       `S${me}'s \`lastApplied\` is ${lastApplied}, but it has committed only ${Math.max(commitIndex, lastIncludedIndex)}`,
     );
-    throw broken("AppliedUncommitted", headline, tr("It would skip that entry, or has applied it too early."), "lastApplied");
+    throw snapshotViolation("AppliedUncommitted", headline, tr("It would skip that entry, or has applied it too early."), "lastApplied");
   }
 }
 
@@ -87,10 +96,10 @@ function firstChange({ cluster }, old, entries) {
 }
 
 /**
- * A snapshot makes room, and the entries after it keep their indexes.
+ * Checks that taking a snapshot makes room in the log, and that the remaining entries keep their indexes.
  *
  * @param {SnapshotServer} server
- * @param {SeenWithSnapshot} after
+ * @param {SnapshotServerState} after
  * @param {Anything[]} entries
  */
 export function checkCompaction(server, { me, lastIncludedIndex, lastApplied }, entries) {
@@ -104,52 +113,52 @@ export function checkCompaction(server, { me, lastIncludedIndex, lastApplied }, 
     const detail = tr(
       `\`log[0]\` stands for entry ${lastIncludedIndex}, the snapshot's last one, so \`log[1]\` must be entry ${lastIncludedIndex + 1}.`,
     );
-    throw broken(has < had ? "EntriesLost" : had < has ? "EntriesMoved" : "OtherEntries", headline, detail, "log");
+    throw snapshotViolation(has < had ? "EntriesLost" : had < has ? "EntriesMoved" : "OtherEntries", headline, detail, "log");
   }
   if (MAX_APPLIED <= lastApplied - lastIncludedIndex) {
     const detail = tr(
       `It has room for ${MAX_APPLIED} applied entries, and \`onLogFull\` has deleted none. A real log has room for more, but it fills its disk, too.`,
     );
-    throw broken("LogFull", tr(`S${me}'s log is full`), detail, "lastIncludedIndex");
+    throw snapshotViolation("LogFull", tr(`S${me}'s log is full`), detail, "lastIncludedIndex");
   }
 }
 
 /**
- * Each entry of an AppendEntries goes to its own index. crates/sim would see only a log that conflicts with the leader's.
+ * Checks that each entry of an AppendEntries is stored at its own index. crates/sim would only report a conflict with the leader's log.
  *
  * @param {SnapshotServer} server
  * @param {RecordedCall} call
  * @param {Anything[]} entries
  */
-export function checkPlaces(server, { message, before }, entries) {
+export function checkEntryIndexes(server, { message, before }, entries) {
   const { me, cluster, offset } = server;
   const { prevLogIndex, entries: sent } = /** @type {Message} */ (message).args;
   const index = firstChange(server, server.entries, entries);
   const command = cluster.commandIn(entries[index]?.command);
-  const isIt = (/** @type {Anything} */ entry) => command && cluster.commandIn(entry?.command) === command;
-  if (!sent.some(isIt) || isIt(sent[index - prevLogIndex - 1])) return;
-  const headline = tr(`S${me} puts the leader's entry ${prevLogIndex + 1 + sent.findIndex(isIt)} at index ${index}`);
+  const hasCommand = (/** @type {Anything} */ entry) => command && cluster.commandIn(entry?.command) === command;
+  if (!sent.some(hasCommand) || hasCommand(sent[index - prevLogIndex - 1])) return;
+  const headline = tr(`S${me} puts the leader's entry ${prevLogIndex + 1 + sent.findIndex(hasCommand)} at index ${index}`);
   const detail = tr(`The entries in this message follow entry ${prevLogIndex}, and \`log[0]\` stands for entry ${offset}.`);
-  throw broken(prevLogIndex < Number(before?.lastIncludedIndex) ? "Misplaced Overlap" : "Misplaced", headline, detail, "log");
+  throw snapshotViolation(prevLogIndex < Number(before?.lastIncludedIndex) ? "Misplaced Overlap" : "Misplaced", headline, detail, "log");
 }
 
 /**
- * Steps 6 and 7 of Figure 13.
+ * Checks steps 6 and 7 of Figure 13.
  *
  * @param {SnapshotServer} server
  * @param {RecordedCall} call
- * @param {SeenWithSnapshot} after
+ * @param {SnapshotServerState} after
  * @param {Anything[]} entries
  */
 export function checkInstall(server, call, after, entries) {
   const { me, entries: old } = server;
   const { lastIncludedIndex: index, lastIncludedTerm: term, leaderId } = /** @type {Message} */ (call.message).args;
   const changed = firstChange(server, old, entries);
-  /** @type {(sign: string, headline: string, detail: string) => Fault} */
-  const fault = (sign, headline, detail) => new Fault(headline, { sign, detail, variable: "log", section: tr("Figure 13") });
+  /** @type {(kind: string, headline: string, detail: string) => Violation} */
+  const violation = (kind, headline, detail) => new Violation(headline, { kind, detail, variable: "log", section: tr("Figure 13") });
   if (!installs(call)) {
     if (!changed && after.lastIncludedIndex === call.before?.lastIncludedIndex) return;
-    throw fault("StaleSnapshot", tr(`S${me} installs the snapshot of a deposed leader`), "Reply immediately if term < currentTerm.");
+    throw violation("StaleSnapshot", tr(`S${me} installs the snapshot of a deposed leader`), "Reply immediately if term < currentTerm.");
   }
   if (old[index]?.term === term) {
     if (!changed) return;
@@ -160,64 +169,69 @@ export function checkInstall(server, call, after, entries) {
     const headline = isLost
       ? tr(`S${me} throws away entry ${old.length - 1} when it installs a snapshot`)
       : tr(`S${me} moves its entries to other indexes when it installs a snapshot`);
-    throw fault(isLost ? "SuffixLost" : "EntriesMoved", headline, detail);
+    throw violation(isLost ? "SuffixLost" : "EntriesMoved", headline, detail);
   }
   const has = old[index]
     ? tr(`its entry ${index} is from term ${old[index].term}, and not ${term}`)
     : tr(`its log ends at ${old.length - 1}`);
   if (after.lastIncludedIndex < index) {
     const detail = tr(`It needs the snapshot, because ${has}. Its reply lets S${leaderId} believe that it has the entries now.`);
-    throw fault("NotInstalled", tr(`S${me} doesn't install a snapshot up to entry ${index}`), detail);
+    throw violation("NotInstalled", tr(`S${me} doesn't install a snapshot up to entry ${index}`), detail);
   }
   if (index + 1 < entries.length) {
     const detail = tr(`Its log doesn't fit the snapshot, because ${has}. So no entry of it can stay.`);
-    throw fault("SuffixKept", tr(`S${me} keeps entries after a snapshot that replaces its whole log`), detail);
+    throw violation("SuffixKept", tr(`S${me} keeps entries after a snapshot that replaces its whole log`), detail);
   }
 }
 
 /**
- * The receiver takes an InstallSnapshot for true.
+ * Checks that an InstallSnapshot matches its sender's state, because the receiver must trust it.
  *
  * @param {SnapshotServer} server
  * @param {Message} message
- * @param {Seen} sender
+ * @param {ServerState} sender
  */
 export function checkSent({ cluster: { ledger } }, { args }, { me, state, currentTerm, commitIndex }) {
   if (state !== "leader")
-    throw broken("NotLeader", tr(`S${me} sends InstallSnapshot, but is a ${state}`), tr("Only a leader sends snapshots."));
+    throw snapshotViolation("NotLeader", tr(`S${me} sends InstallSnapshot, but is a ${state}`), tr("Only a leader sends snapshots."));
   const index = args.lastIncludedIndex;
   if (Math.min(commitIndex, ledger.lastIndex) < index) {
     const headline = tr(`InstallSnapshot is sent with \`lastIncludedIndex: ${index}\`, but S${me} has committed only ${commitIndex}`);
-    throw broken("OtherSnapshot", headline, tr("It is the index of the last entry in the snapshot."));
+    throw snapshotViolation("OtherSnapshot", headline, tr("It is the index of the last entry in the snapshot."));
   }
   for (const [field, value] of Object.entries({ term: currentTerm, leaderId: me, lastIncludedTerm: ledger.entries[index].term })) {
     if (args[field] === value) continue;
     const truth = field === "lastIncludedTerm" ? tr(`entry ${index} has term ${value}`) : tr(`this server's is ${value}`);
-    throw new Fault(tr(`InstallSnapshot is sent with \`${field}: ${args[field]}\`, but ${truth}.`), { sign: `Untrue ${field}` });
+    throw new Violation(tr(`InstallSnapshot is sent with \`${field}: ${args[field]}\`, but ${truth}.`), { kind: `Untrue ${field}` });
   }
 }
 
 /**
- * A reply confirms the snapshot of its request, and no more.
+ * Checks how a leader handles the reply to an InstallSnapshot, which confirms exactly the snapshot in its request.
  *
  * @param {FinishedCall} call
  */
 export function checkInstalled({ server, peer = 0, args, reply, before, after }) {
-  const [old, matched] = [before, after].map((seen) => Number(seen?.matchIndex?.[peer]));
+  const [old, matched] = [before, after].map((serverState) => Number(serverState?.matchIndex?.[peer]));
   const confirmed = reply?.success ? Number(args?.leaderCommit) : 0;
   const next = Number(after.nextIndex?.[peer]);
   if (args?.term === after.currentTerm && next <= confirmed) {
     const headline = tr(
       `S${server}'s \`nextIndex[${peer}]\` is ${next}, although S${peer} has installed the snapshot up to entry ${confirmed}`,
     );
-    throw broken("SentAgain", headline, tr(`So S${peer} gets that snapshot again and again, and never the entries after it.`), "nextIndex");
+    throw snapshotViolation(
+      "SentAgain",
+      headline,
+      tr(`So S${peer} gets that snapshot again and again, and never the entries after it.`),
+      "nextIndex",
+    );
   }
   if (!(Math.max(old, confirmed) < matched)) return;
   const detail = reply?.success
     ? tr(`The snapshot in this request goes up to entry ${confirmed}.`)
     : tr(`S${peer} has refused this snapshot, which was sent in term ${args?.term}.`);
-  throw new Fault(tr(`S${server} sets \`matchIndex[${peer}]\` to ${matched}, which S${peer} hasn't confirmed`), {
-    sign: reply?.success ? "MatchTooHigh" : "MatchFromRefusal",
+  throw new Violation(tr(`S${server} sets \`matchIndex[${peer}]\` to ${matched}, which S${peer} hasn't confirmed`), {
+    kind: reply?.success ? "MatchTooHigh" : "MatchFromRefusal",
     detail,
     variable: "matchIndex",
     section: tr("Figure 13"),

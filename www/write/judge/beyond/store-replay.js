@@ -1,32 +1,32 @@
-// What the picture and the chart show of a store, beyond the log that the judge reads.
+// Adds to the replay of a store what the picture and the chart need: snapshots, the entries of operations, and answers.
 import { operationOf } from "./ledger.js";
 /** @import { Message } from "../types.js" */
-/** @import { News, Seen } from "../../types.js" */
+/** @import { JobUpdate, ServerState } from "../../types.js" */
 /** @import { TopicCluster } from "./ledger-cluster.js" */
 
 /** @param {Message} message */
 const eventOf = ({ args }) =>
   `"event":"InstallSnapshot","args":${JSON.stringify(args, ["term", "leaderId", "lastIncludedIndex", "lastIncludedTerm"])}`;
 
-/** @param {Partial<Seen>} [seen] */
+/** @param {Partial<ServerState>} [serverState] */
 const logOf = ({ lastIncludedIndex = 0, log = [] } = {}) => `"logStart":${lastIncludedIndex},"log":[${log.slice(lastIncludedIndex)}]`;
 
 /**
- * The log with snapshots, where the judge gets the entries that they replace.
+ * Rewrites a run's log for the picture. crates/sim has got whole logs (snapshot-server.js), but the picture shows the snapshots.
  *
- * @param {News} news
+ * @param {JobUpdate} update
  * @param {TopicCluster} cluster
  */
-export function withSnapshots({ log = "", wrong }, { calls, failure }) {
+export function withSnapshots({ log = "", failure }, { calls, exception }) {
   const lines = log.replace(/^.*?"call":(\d+).*$/gm, (line, number) => {
     const { after, message } = calls[number];
     const short = line.replace(/"commands":\[.*?\],/, "").replace(/"log":\[.*?\]/, logOf(after));
     return message?.name === "InstallSnapshot" ? short.replace(/"event":"AppendEntries","args":\{.*?\}/, eventOf(message)) : short;
   });
-  // A call that fails has no line. With one, its snapshot is about to arrive where the picture stops.
-  const { name, server, message, before, after } = failure?.call ?? {};
-  if (name !== "InstallSnapshot" || !message || after || !wrong?.at) return lines;
-  return `${lines}{"time":"${((wrong.at + 1_000) / 1_000).toFixed(3)}","server":${server},${eventOf(message)},${logOf(before)}}\n`;
+  // A failed call has no line in the log. This adds one, so that its snapshot is about to arrive where the picture stops.
+  const { name, server, message, before, after } = exception?.call ?? {};
+  if (name !== "InstallSnapshot" || !message || after || !failure?.at) return lines;
+  return `${lines}{"time":"${((failure.at + 1_000) / 1_000).toFixed(3)}","server":${server},${eventOf(message)},${logOf(before)}}\n`;
 }
 
 /** The operations whose answers reach their clients at this moment. @param {string} log @param {number} at */
@@ -36,11 +36,11 @@ export const answeredAt = (log, at) =>
   );
 
 /**
- * The entries of the clients' operations, and the servers that have answered them.
+ * Finds the entry of each client operation, and the servers that have answered it.
  *
- * @param {News} news
+ * @param {JobUpdate} update
  * @param {TopicCluster} cluster
- * @returns {News}
+ * @returns {JobUpdate}
  */
 export function withOperations({ moments = [] }, cluster) {
   const { ledger, calls, allAnswers } = cluster;

@@ -1,7 +1,7 @@
-// A server whose own code applies entries and answers clients (§8). Whether the answers are linearizable is decided in crates/check.
-// The notes here say which call is to blame.
+// A server whose own code applies entries and answers clients (§8). crates/check decides whether the answers are linearizable. The notes
+// that this file takes say which call is to blame if they aren't.
 import { tr } from "../../../language/tr.js";
-import { Fault } from "../fault.js";
+import { Violation } from "../violation.js";
 import { answer } from "../server.js";
 import { quoted } from "../values.js";
 import { KEYS, nameOf, operationOf } from "./ledger.js";
@@ -13,42 +13,42 @@ import { StateCheck } from "./state.js";
 const TYPES = { read: "get", write: "set", add: "add" };
 
 /**
- * An answer that the code has given.
+ * An answer that the learner's code has given in the current call. It is checked and sent after the call.
  *
- * @typedef {object} Given
+ * @typedef {object} PendingAnswer
  * @property {Omit<Command, "id">} request
  * @property {Command} command
- * @property {boolean} mayRead whether it needs no entry
- * @property {number} arrivedIn the number of the call that got the request
- * @property {number} committed the last entry that was committed then
- * @property {number} index of the entry that the request has got, or 0
- * @property {number} lastApplied when the code answered
+ * @property {boolean} mayRead whether it may be answered without a log entry
+ * @property {number} arrivedInCall the number of the call that received the request
+ * @property {number} committed the last committed index at that time
+ * @property {number} index the index of the request's entry, or 0
+ * @property {number} lastApplied the server's value when it answered
  * @property {Anything} result
  */
 
 export class StoreServer extends SnapshotServer {
-  /** @type {Given[]} Those of the current call. */
-  #given = [];
-  /** @type {Map<number, number>} For each peer, the latest call whose message it has answered in that message's term. */
+  /** @type {PendingAnswer[]} */
+  #pendingAnswers = [];
+  /** @type {Map<number, number>} For each peer, the number of the latest call whose AppendEntries it has answered in the same term. */
   #confirmed = new Map();
-  #state = new StateCheck(this);
+  #stateCheck = new StateCheck(this);
 
   /** @param {Omit<Command, "id">} request @param {string[]} lines */
   serve(request, lines) {
     const { cluster, code } = this;
     const { client, serial, type, key, value } = request;
     const fields = { client, serial, type: TYPES[type], key: KEYS[Number(key)], ...(type !== "read" && { value }) };
-    // The code must find a repeat by the client and the serial number.
+    // `id` is hidden, because the learner's code must recognize a repeat by its client and its serial number.
     const command = Object.defineProperty(cluster.addCommand(/** @type {Command} */ (fields)), "id", { enumerable: false });
     const isRead = type === "read" && typeof code.onRead === "function";
-    const mayRead = isRead || (type === "read" && Boolean(cluster.topic.isSummit));
-    const asked = { request, command, mayRead, arrivedIn: cluster.calls.length, committed: cluster.ledger.lastIndex, index: 0 };
+    const mayRead = isRead || (type === "read" && Boolean(cluster.topic.isWholeFile));
+    const asked = { request, command, mayRead, arrivedInCall: cluster.calls.length, committed: cluster.ledger.lastIndex, index: 0 };
     const answer = (/** @type {Anything} */ result) => {
       if (result !== undefined && result !== null && !Number.isSafeInteger(result))
-        throw new Fault(tr("`answer` needs the result: a whole number, or `undefined` for no value"), {
+        throw new Violation(tr("`answer` needs the result: a whole number, or `undefined` for no value"), {
           detail: tr(`It got ${quoted(result)}.`),
         });
-      this.#given.push({ ...asked, result: result ?? undefined, lastApplied: code.lastApplied });
+      this.#pendingAnswers.push({ ...asked, result: result ?? undefined, lastApplied: code.lastApplied });
       this.call.facts.push(["answer", `C${client}.${serial}: ${result}`]);
     };
     const index = this.entries.length;
@@ -56,7 +56,7 @@ export class StoreServer extends SnapshotServer {
     if (cluster.commandIn(this.entries[index]?.command) === command) asked.index = index;
   }
 
-  /** Its own code applies entries. */
+  /** Does nothing, because the learner's code applies the entries. */
   apply() {}
 
   /** @param {FinishedCall} call */
@@ -71,35 +71,35 @@ export class StoreServer extends SnapshotServer {
         tr("A call applies only some of the committed entries, so clients wait. `commitIndex` can rise by several: apply them in a loop."),
       );
     if (peer && args?.entries && args.term === after.currentTerm && reply?.term === args.term)
-      this.#confirmed.set(peer, Math.max(this.#confirmed.get(peer) ?? 0, message?.sentIn ?? 0));
-    this.#state.check(call);
+      this.#confirmed.set(peer, Math.max(this.#confirmed.get(peer) ?? 0, message?.sentInCall ?? 0));
+    this.#stateCheck.check(call);
   }
 
   /** @param {string[]} lines */
   afterCall(lines) {
-    for (const given of this.#given.splice(0)) {
-      const operation = operationOf(given.command);
-      const [sign, headline, detail] = this.#faultIn(given) ?? [];
-      if (headline) this.cluster.note(this.call, headline, { sign, detail, section: "§8", named: [operation] });
+    for (const pending of this.#pendingAnswers.splice(0)) {
+      const operation = operationOf(pending.command);
+      const [kind, headline, detail] = this.#violationIn(pending) ?? [];
+      if (headline) this.cluster.note(this.call, headline, { kind, detail, section: "§8", namedOperations: [operation] });
       this.cluster.answers.set(operation, this.call);
       this.cluster.allAnswers.push({ operation, call: this.call });
-      lines.push(answer(given.request, { type: "read_ok", value: given.result }));
+      lines.push(answer(pending.request, { type: "read_ok", value: pending.result }));
     }
   }
 
   /**
-   * The sign, the headline and the detail, if an answer breaks a rule.
+   * Returns the kind, the headline and the detail if an answer breaks a rule.
    *
-   * @param {Given} given
+   * @param {PendingAnswer} pending
    * @returns {[string, string, string] | undefined}
    */
-  #faultIn(given) {
-    const { command, result, mayRead, index, lastApplied } = given;
+  #violationIn(pending) {
+    const { command, result, mayRead, index, lastApplied } = pending;
     const { ledger } = this.cluster;
-    // Its client has gone on, and takes no answer to it any more.
+    // The client has sent its next request, so it ignores this answer.
     if (this.cluster.commandIn({ client: command.client, serial: Number(command.serial) + 1 })) return undefined;
     const [answers, executed] = [tr(`S${this.me} answers ${nameOf(command)}`), ledger.executed.get(command)];
-    if (!executed && mayRead) return this.#faultInRead(given, answers);
+    if (!executed && mayRead) return this.#violationInRead(pending, answers);
     const isReplaced = Number(this.call.before?.lastApplied) < index && index <= lastApplied && ledger.commands[index] !== command;
     if (!executed) {
       const detail = tr("So it hasn't taken effect, and perhaps it never will.");
@@ -108,20 +108,20 @@ export class StoreServer extends SnapshotServer {
     if (command.type === "get" || ledger.isAmbiguous || result === executed.result) return undefined;
     const isRepeat = [...ledger.repeats.values()].some((repeat) => repeat.command === command);
     const detail = tr(`It was executed in entry ${executed.index}, with the result ${executed.result}.`);
-    const sign = isReplaced ? "WrongAnswer Replaced" : isRepeat ? "WrongAnswer Repeat" : "WrongAnswer";
-    return [sign, tr(`S${this.me} answers ${nameOf(command)} with ${result}`), detail];
+    const kind = isReplaced ? "WrongAnswer Replaced" : isRepeat ? "WrongAnswer Repeat" : "WrongAnswer";
+    return [kind, tr(`S${this.me} answers ${nameOf(command)} with ${result}`), detail];
   }
 
   /**
-   * The steps of thesis 6.4.
+   * Checks a read without a log entry against the steps of thesis 6.4.
    *
-   * @param {Given} given
+   * @param {PendingAnswer} pending
    * @param {string} answers
    * @returns {[string, string, string] | undefined}
    */
-  #faultInRead({ arrivedIn, committed, lastApplied }, answers) {
-    const { log = [], commitIndex = 0, currentTerm } = this.seen ?? {};
-    const others = [...this.#confirmed.values()].filter((sentIn) => arrivedIn <= sentIn).length;
+  #violationInRead({ arrivedInCall, committed, lastApplied }, answers) {
+    const { log = [], commitIndex = 0, currentTerm } = this.serverState ?? {};
+    const others = [...this.#confirmed.values()].filter((sentInCall) => arrivedInCall <= sentInCall).length;
     if (others < 2) {
       const detail = others
         ? tr("Only one other server has answered a message that was sent after the read arrived.")

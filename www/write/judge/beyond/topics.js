@@ -1,5 +1,5 @@
-// What is checked in each task beyond Figure 2: the rules for its servers, and its scenes. The first scene shows what goes wrong
-// without the learner's part.
+// The topics: for each task beyond Figure 2, the rules for its servers, and its scenes. The scenes are played in the order listed here, and
+// the first one shows what goes wrong without the learner's part.
 import { BackupServer } from "./backup-server.js";
 import { PreVoteServer } from "./pre-vote-server.js";
 import { probeAccess, probeSnapshot } from "./probes.js";
@@ -13,17 +13,17 @@ const SNAPSHOTS = [...snapshots.TAKE, ...snapshots.SEND, ...snapshots.INSTALL];
 
 /** @type {Record<string, Topic>} */
 export const TOPICS = {
-  backup: { Kind: BackupServer, scenes: elections.BACKUP },
-  take: { Kind: StoreServer, scenes: SNAPSHOTS, probes: [probeSnapshot, probeAccess] },
-  send: { Kind: StoreServer, scenes: [...snapshots.SEND, ...snapshots.INSTALL], probes: [probeSnapshot] },
-  install: { Kind: StoreServer, scenes: [...snapshots.SEND, ...snapshots.INSTALL], probes: [probeSnapshot] },
-  once: { Kind: StoreServer, scenes: [clients.CALM, ...clients.RETRIES, ...clients.REPEATED_SETS] },
-  answer: { Kind: StoreServer, scenes: [clients.CALM, ...clients.ANSWERS, ...clients.RETRIES] },
-  read: { Kind: StoreServer, scenes: [...clients.READS, clients.CALM] },
-  preVote: { Kind: PreVoteServer, scenes: elections.PRE_VOTE },
+  backup: { ServerClass: BackupServer, scenes: elections.BACKUP },
+  take: { ServerClass: StoreServer, scenes: SNAPSHOTS, probes: [probeSnapshot, probeAccess] },
+  send: { ServerClass: StoreServer, scenes: [...snapshots.SEND, ...snapshots.INSTALL], probes: [probeSnapshot] },
+  install: { ServerClass: StoreServer, scenes: [...snapshots.SEND, ...snapshots.INSTALL], probes: [probeSnapshot] },
+  once: { ServerClass: StoreServer, scenes: [clients.CALM, ...clients.RETRIES, ...clients.REPEATED_SETS] },
+  answer: { ServerClass: StoreServer, scenes: [clients.CALM, ...clients.ANSWERS, ...clients.RETRIES] },
+  read: { ServerClass: StoreServer, scenes: [...clients.READS, clients.CALM] },
+  preVote: { ServerClass: PreVoteServer, scenes: elections.PRE_VOTE },
   store: {
-    Kind: StoreServer,
-    // In the order in which a store can be built.
+    ServerClass: StoreServer,
+    // The scenes are in the order in which a learner builds a store.
     scenes: [
       clients.CALM,
       ...clients.RETRIES.slice(0, -1),
@@ -34,6 +34,6 @@ export const TOPICS = {
       ...clients.RETRIES.slice(-1),
       ...clients.READS,
     ],
-    isSummit: true,
+    isWholeFile: true,
   },
 };

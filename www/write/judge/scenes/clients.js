@@ -1,4 +1,4 @@
-// Scenes about what clients are told (§8).
+// The scenes about clients: repeated requests, answers and reads (§8).
 import { tr } from "../../../language/tr.js";
 import { MAX_APPLIED } from "../beyond/snapshot-rules.js";
 /** @import { Director } from "../beyond/director.js" */
@@ -6,15 +6,15 @@ import { MAX_APPLIED } from "../beyond/snapshot-rules.js";
 
 /** @type {Scene} */
 export const CALM = {
-  about: tr("There are no faults in this run."),
+  description: tr("There are no faults in this run."),
   mustFinish: true,
   *play(director, [leader]) {
-    for (const words of ["add x 5", "set x 7", "get x"]) yield* director.call(1, leader, words);
+    for (const request of ["add x 5", "set x 7", "get x"]) yield* director.call(1, leader, request);
   },
 };
 
 /**
- * C1's request is executed, but its answer is lost.
+ * Lets C1's request be executed, but drops its answer.
  *
  * @param {Director} director
  * @param {string} leader
@@ -29,10 +29,10 @@ function* loseAnswer(director, leader) {
   return operation;
 }
 
-/** @type {Scene[]} Only the last one needs snapshots. */
+/** @type {Scene[]} */
 export const RETRIES = [
   {
-    about: tr("In this run, an answer is lost, and its client asks again."),
+    description: tr("In this run, an answer is lost, and its client asks again."),
     *play(director, [leader]) {
       const operation = yield* loseAnswer(director, leader);
       yield* director.call(2, leader);
@@ -40,7 +40,7 @@ export const RETRIES = [
     },
   },
   {
-    about: tr("In this run, a client asks a new leader again, before that one has committed the first attempt."),
+    description: tr("In this run, a client asks a new leader again, before that one has committed the first attempt."),
     *play(director, [leader, next, ...others]) {
       yield* director.do(`cut all -> ${leader}`);
       const operation = yield* director.ask(1, leader, "add x 5");
@@ -56,7 +56,7 @@ export const RETRIES = [
     },
   },
   {
-    about: tr("In this run, a request is so late that its client has finished the next one."),
+    description: tr("In this run, a request is so late that its client has finished the next one."),
     *play(director, [leader]) {
       yield* director.do("intercept hold from C1");
       const operation = yield* director.ask(1, leader, "add x 5");
@@ -69,7 +69,7 @@ export const RETRIES = [
     },
   },
   {
-    about: tr("In this run, an answer is lost, and its client asks again after a snapshot and a restart."),
+    description: tr("In this run, an answer is lost, and its client asks again after a snapshot and a restart."),
     *play(director, servers) {
       const operation = yield* loseAnswer(director, servers[0]);
       yield* director.do("intercept drop from C1");
@@ -82,7 +82,7 @@ export const RETRIES = [
 ];
 
 /**
- * The log gets C1's write, C2's write to the same key, and C1's again. Then C1's answer is lost.
+ * Puts C1's write, C2's write to the same key, and a repeat of C1's write into the log. Then it drops C1's answer.
  *
  * @param {Director} director
  * @param {string[]} servers
@@ -107,24 +107,24 @@ function* repeatSet(director, [leader, ...others]) {
 /** @type {Scene[]} */
 export const REPEATED_SETS = [
   {
-    about: tr("In this run, a client repeats a write after another client has written to the same key."),
-    isNew: true,
+    description: tr("In this run, a client repeats a write after another client has written to the same key."),
+    isNotInLegacyCheck: true,
     *play(director, servers) {
       yield* director.call(3, servers[0], "set x 3");
       yield* repeatSet(director, servers);
     },
   },
-  { about: tr("In this run, a client repeats the first write to a key."), isNew: true, play: repeatSet },
+  { description: tr("In this run, a client repeats the first write to a key."), isNotInLegacyCheck: true, play: repeatSet },
 ];
 
 /**
- * C1 asks a leader that is cut off, and nobody else.
+ * Cuts a leader off, lets C1 send it a request, and drops C1's retries.
  *
  * @param {Director} director
  * @param {string} leader
  * @returns {Steps}
  */
-function* waitInVain(director, leader) {
+function* askIsolatedLeader(director, leader) {
   yield* director.do(`partition ${leader}`);
   yield* director.ask(1, leader);
   yield* director.pass(30);
@@ -134,7 +134,9 @@ function* waitInVain(director, leader) {
 /** @type {Scene[]} */
 export const ANSWERS = [
   {
-    about: tr("In this run, a leader is cut off while clients wait for it, and the next leader puts other entries at the same indexes."),
+    description: tr(
+      "In this run, a leader is cut off while clients wait for it, and the next leader puts other entries at the same indexes.",
+    ),
     *play(director, [leader, next, ...others]) {
       yield* director.do(`partition ${leader}`);
       for (const client of [1, 2, 3]) {
@@ -143,54 +145,54 @@ export const ANSWERS = [
       }
       yield* director.do(...[1, 2, 3].map((client) => `intercept drop from C${client}`));
       yield* director.elect(next, others);
-      // One index gets another client's request with the same serial number, and one the same client's next request.
+      // One index gets another client's request with the same serial number. Another one gets the same client's next request.
       yield* director.do("intercept off from C3");
       yield* director.answered("3 1");
       if (director.lastIndex(next) + 2 === director.lastIndex(leader)) yield* director.call(4, next);
       yield* director.call(3, next);
       yield* director.do("heal");
-      yield* director.until(() => director.seen(leader)?.lastApplied === director.lastIndex(next));
+      yield* director.until(() => director.stateOf(leader)?.lastApplied === director.lastIndex(next));
       yield* director.pass(60);
     },
   },
   {
-    about: tr("In this run, a deposed leader gets another leader's entry where a client waits, and then leads again."),
+    description: tr("In this run, a deposed leader gets another leader's entry where a client waits, and then leads again."),
     *play(director, [leader, next, ...others]) {
-      yield* waitInVain(director, leader);
+      yield* askIsolatedLeader(director, leader);
       yield* director.elect(next, others);
       yield* director.connect(next, [leader]);
       yield* director.ask(2, next);
-      yield* director.until(() => director.seen(leader)?.log.at(-1) === director.seen(next)?.currentTerm);
+      yield* director.until(() => director.stateOf(leader)?.log.at(-1) === director.stateOf(next)?.currentTerm);
       yield* director.elect(leader, others);
       yield* director.call(3, leader);
     },
   },
   {
-    about: tr("In this run, a client waits at a deposed leader, and a late copy of its previous request takes that index."),
+    description: tr("In this run, a client waits at a deposed leader, and a late copy of its previous request takes that index."),
     *play(director, [leader, next, ...others]) {
       yield* director.call(2, leader);
       yield* director.do("intercept hold from C1");
       const operation = yield* director.ask(1, next);
       yield* director.do("intercept off");
       yield* director.answered(operation);
-      yield* waitInVain(director, leader);
+      yield* askIsolatedLeader(director, leader);
       yield* director.elect(next, others);
       yield* director.do("release all");
       yield* director.pass(60);
       yield* director.do("heal");
-      yield* director.until(() => director.seen(leader)?.lastApplied === director.lastIndex(next));
+      yield* director.until(() => director.stateOf(leader)?.lastApplied === director.lastIndex(next));
     },
   },
 ];
 
 /**
- * A leader commits a write and answers it, and only it knows. Of the others, `next` and `second` have the entry.
+ * Lets a leader commit and answer a write, and crash before any follower learns of the commit. `next` and `second` have the entry.
  *
  * @param {Director} director
  * @param {string[]} servers
  * @returns {Steps}
  */
-function* commitInSecret(director, [leader, next, second]) {
+function* commitUnknownToFollowers(director, [leader, next, second]) {
   yield* director.connect(leader, [next, second]);
   yield* director.call(1, leader);
   yield* director.do(`intercept hold ${next}->${leader}`, `intercept hold ${second}->${leader}`);
@@ -202,7 +204,7 @@ function* commitInSecret(director, [leader, next, second]) {
 }
 
 /**
- * A leader is frozen, with replies on their way to it. The others elect another one, which overwrites x.
+ * Pauses a leader while replies are on their way to it. The others elect a new leader, which overwrites x.
  *
  * @param {Director} director
  * @param {string[]} servers
@@ -221,7 +223,13 @@ function* freeze(director, [leader, next, ...others], hasRead) {
   yield* director.call(1, next, "set x 2");
 }
 
-/** A frozen leader gets a read, and then its replies. @param {Director} director @param {string} leader @returns {Steps} */
+/**
+ * Resumes a paused leader, which gets a read first, and then the held replies.
+ *
+ * @param {Director} director
+ * @param {string} leader
+ * @returns {Steps}
+ */
 function* wakeToRead(director, leader) {
   yield* director.ask(2, leader, "get x");
   yield* director.pass(30);
@@ -232,12 +240,12 @@ function* wakeToRead(director, leader) {
 }
 
 /** @type {Scene["play"]} */
-function* readWithOneFollower(director, [leader, friend, next, ...others]) {
+function* readWithOneFollower(director, [leader, follower, next, ...others]) {
   yield* director.call(1, leader, "set x 1");
   yield* director.pass(60);
   yield* director.connect(next, others);
-  yield* director.do(`heal ${leader} <-> ${friend}`);
-  yield* director.until(() => director.seen(next)?.state === "leader");
+  yield* director.do(`heal ${leader} <-> ${follower}`);
+  yield* director.until(() => director.stateOf(next)?.state === "leader");
   yield* director.call(1, next, "set x 2");
   yield* director.ask(2, leader, "get x");
   yield* director.pass(300);
@@ -246,7 +254,7 @@ function* readWithOneFollower(director, [leader, friend, next, ...others]) {
 /** @type {Scene[]} */
 export const READS = [
   {
-    about: tr("In this run, a leader is cut off, and a client asks it after the others have elected another one."),
+    description: tr("In this run, a leader is cut off, and a client asks it after the others have elected another one."),
     *play(director, [leader, next, ...others]) {
       yield* director.call(1, leader, "set x 1");
       yield* director.elect(next, others);
@@ -256,21 +264,23 @@ export const READS = [
     },
   },
   {
-    about: tr("In this run, a leader is frozen while the others elect another one. It wakes up to a read, and to replies from before."),
+    description: tr(
+      "In this run, a leader is frozen while the others elect another one. It wakes up to a read, and to replies from before.",
+    ),
     *play(director, servers) {
       yield* freeze(director, servers);
       yield* wakeToRead(director, servers[0]);
     },
   },
   {
-    about: tr("In this run, a leader is cut off with one follower, and a client asks it after the others have elected another one."),
+    description: tr("In this run, a leader is cut off with one follower, and a client asks it after the others have elected another one."),
     play: readWithOneFollower,
   },
   {
-    about: tr("In this run, a client reads from a new leader, whose followers have fallen behind."),
+    description: tr("In this run, a client reads from a new leader, whose followers have fallen behind."),
     *play(director, servers) {
       const [, next, , ...behind] = servers;
-      yield* commitInSecret(director, servers);
+      yield* commitUnknownToFollowers(director, servers);
       yield* director.elect(next, behind);
       yield* director.do(...behind.map((server) => `intercept hold ${server}->${next}`));
       yield* director.ask(2, next, "get x");
@@ -280,12 +290,12 @@ export const READS = [
     },
   },
   {
-    about: tr("In this run, a read waits at a deposed leader until that one leads again."),
+    description: tr("In this run, a read waits at a deposed leader until that one leads again."),
     *play(director, [leader, next, third, voter, last]) {
       yield* director.call(1, leader, "set x 1");
       yield* director.pass(110);
       yield* director.elect(next, [third, voter]);
-      yield* commitInSecret(director, [next, third, voter]);
+      yield* commitUnknownToFollowers(director, [next, third, voter]);
       yield* director.ask(2, leader, "get x");
       yield* director.pass(30);
       // The first leader gets the write, and doesn't learn that it is committed.
@@ -299,7 +309,7 @@ export const READS = [
     },
   },
   {
-    about: tr("In this run, a new leader gets only a read."),
+    description: tr("In this run, a new leader gets only a read."),
     mustFinish: true,
     *play(director, [leader, next, ...others]) {
       yield* director.call(1, leader);
@@ -310,24 +320,24 @@ export const READS = [
     },
   },
   {
-    about: tr("In this run, two of the five servers are down."),
+    description: tr("In this run, two of the five servers are down."),
     mustFinish: true,
     *play(director, [leader, first, second]) {
       yield* director.do(`crash ${first}`, `crash ${second}`);
-      for (const words of ["set x 1", "get x"]) yield* director.call(1, leader, words);
+      for (const request of ["set x 1", "get x"]) yield* director.call(1, leader, request);
     },
   },
   {
-    about: tr("In this run, a deposed leader gets a read while it waits for the replies that confirm an earlier one."),
-    isNew: true,
+    description: tr("In this run, a deposed leader gets a read while it waits for the replies that confirm an earlier one."),
+    isNotInLegacyCheck: true,
     *play(director, servers) {
       yield* freeze(director, servers, true);
       yield* wakeToRead(director, servers[0]);
     },
   },
   {
-    about: tr("In this run, a deposed leader gets replies to old heartbeats, and then a read."),
-    isNew: true,
+    description: tr("In this run, a deposed leader gets replies to old heartbeats, and then a read."),
+    isNotInLegacyCheck: true,
     *play(director, servers) {
       const [leader] = servers;
       yield* freeze(director, servers);
@@ -339,20 +349,20 @@ export const READS = [
     },
   },
   {
-    about: tr(
+    description: tr(
       "In this run, followers answer a heartbeat, restart, and vote for another server right away. Then their old leader gets a read.",
     ),
-    isNew: true,
+    isNotInLegacyCheck: true,
     *play(director, [leader, next, ...others]) {
       const { calls } = director.cluster;
-      const isCandidate = () => director.seen(next)?.state === "candidate";
+      const isCandidate = () => director.stateOf(next)?.state === "candidate";
       yield* director.do("latency 3ms");
       yield* director.call(1, leader, "set x 1");
-      // The candidate's requests wait for the next heartbeat.
+      // The candidate's requests are held until after the next heartbeat.
       yield* director.do(`cut ${leader} <-> ${next}`, `intercept hold from ${next}`);
       yield* director.pass(600);
       if (!isCandidate()) {
-        // It gets pre-votes only from servers that don't hear the leader (thesis 9.6).
+        // With Pre-Vote, `next` only becomes a candidate if the others don't hear the leader either (thesis 9.6).
         yield* director.do("intercept off");
         yield* director.connect(next, others);
         yield* director.until(isCandidate);
@@ -365,7 +375,7 @@ export const READS = [
       yield* director.do("intercept off", "release all");
       yield* director.until(() => director.leader === next);
       const operation = yield* director.ask(1, next, "set x 2");
-      // Sooner than `answered`, so that even a short lease still holds.
+      // This waits less than `answered` would, so that even a short lease is still valid.
       yield* director.until(() => director.cluster.answers.has(operation));
       yield* director.pass(10);
       yield* director.ask(2, leader, "get x");
@@ -373,8 +383,8 @@ export const READS = [
     },
   },
   {
-    about: tr("In this run, a deposed leader reaches one follower, whose replies arrive twice."),
-    isNew: true,
+    description: tr("In this run, a deposed leader reaches one follower, whose replies arrive twice."),
+    isNotInLegacyCheck: true,
     *play(director, servers) {
       yield* director.do(`duplication ${servers[1]} -> ${servers[0]} 100%`);
       yield* readWithOneFollower(director, servers);

@@ -1,20 +1,20 @@
-// Scenes about what happens around an election: finding the place in a follower's log (§5.3), and Pre-Vote (thesis 9.6).
+// The scenes about elections: how a new leader finds a follower's last matching entry (§5.3), and Pre-Vote (thesis 9.6).
 import { tr } from "../../../language/tr.js";
 /** @import { Director } from "../beyond/director.js" */
 /** @import { Scene, Steps } from "../beyond/types.js" */
 
-/** Two terms with entries that all servers have. @param {Director} director @param {string[]} servers @returns {Steps} */
-function* commonPast(director, [leader, ...others]) {
+/** Gives all servers the same entries from two terms. @param {Director} director @param {string[]} servers @returns {Steps} */
+function* buildCommonLog(director, [leader, ...others]) {
   yield* director.append(leader, 3);
   yield* director.reelect(leader, others);
   yield* director.append(leader, 2);
   yield* director.pass(60);
 }
 
-/** A follower misses seven entries and an election. @param {Director} director @param {string[]} servers @returns {Steps} */
+/** Lets a follower miss seven entries and an election. @param {Director} director @param {string[]} servers @returns {Steps} */
 function* fallBehind(director, servers) {
   const [leader, follower, ...others] = servers;
-  yield* commonPast(director, servers);
+  yield* buildCommonLog(director, servers);
   yield* director.do(`crash ${follower}`);
   yield* director.append(leader, 7);
   yield* director.reelect(leader, others);
@@ -23,16 +23,16 @@ function* fallBehind(director, servers) {
 
 /** @type {Scene[]} */
 export const BACKUP = [
-  { about: tr("In this run, a follower misses some entries and an election."), play: fallBehind },
+  { description: tr("In this run, a follower misses some entries and an election."), play: fallBehind },
   ...[7, 1].map((count) => ({
-    about:
+    description:
       count === 1
         ? tr("In this run, a deposed leader returns with an entry that was never committed.")
         : tr("In this run, a deposed leader returns with entries that were never committed."),
     /** @type {Scene["play"]} */
     *play(director, servers) {
       const [leader, next, ...others] = servers;
-      yield* commonPast(director, servers);
+      yield* buildCommonLog(director, servers);
       yield* director.reelect(leader, [next, ...others]);
       yield* director.do("cut all -> all");
       yield* director.append(leader, count);
@@ -43,21 +43,21 @@ export const BACKUP = [
     },
   })),
   {
-    about: tr("In this run, a refusal arrives after its follower has caught up."),
+    description: tr("In this run, a refusal arrives after its follower has caught up."),
     *play(director, servers) {
       const [leader, follower] = servers;
       yield* fallBehind(director, servers);
       yield* director.do(`intercept hold ${follower}->${leader}`);
       yield* director.pass(150);
       yield* director.do("intercept off");
-      yield* director.until(() => director.seen(leader)?.matchIndex?.[follower[1]] === director.lastIndex(leader));
+      yield* director.until(() => director.stateOf(leader)?.matchIndex?.[follower[1]] === director.lastIndex(leader));
       yield* director.do("deliver all");
     },
   },
 ];
 
 /**
- * Only one server can ask for pre-votes, and the replies are held.
+ * Lets only one server ask for pre-votes, and holds the replies to it.
  *
  * @param {Director} director
  * @param {string[]} servers
@@ -73,7 +73,7 @@ function* holdPreVotes(director, [, asker, ...others]) {
 /** @type {Scene[]} */
 export const PRE_VOTE = [
   {
-    about: tr("In this run, a follower is cut off for two seconds."),
+    description: tr("In this run, a follower is cut off for two seconds."),
     *play(director, [leader, follower]) {
       yield* director.append(leader, 2);
       yield* director.do(`partition ${follower}`);
@@ -81,14 +81,14 @@ export const PRE_VOTE = [
     },
   },
   {
-    about: tr("In this run, a follower doesn't hear the leader, but reaches all others."),
+    description: tr("In this run, a follower doesn't hear the leader, but reaches all others."),
     *play(director, [leader, follower]) {
       yield* director.do(`cut ${leader} -> ${follower}`);
       yield* director.pass(1_500);
     },
   },
   {
-    about: tr("In this run, a follower misses entries and an election, and then reaches two others that have no leader."),
+    description: tr("In this run, a follower misses entries and an election, and then reaches two others that have no leader."),
     *play(director, [leader, follower, next, ...others]) {
       yield* director.do(`crash ${follower}`);
       yield* director.append(leader, 2);
@@ -101,7 +101,7 @@ export const PRE_VOTE = [
     },
   },
   {
-    about: tr("In this run, pre-votes arrive when their server hears its leader again."),
+    description: tr("In this run, pre-votes arrive when their server hears its leader again."),
     *play(director, servers) {
       yield* holdPreVotes(director, servers);
       yield* director.connect(servers[0], servers.slice(1));
@@ -110,7 +110,7 @@ export const PRE_VOTE = [
     },
   },
   {
-    about: tr("In this run, pre-votes arrive after the term that they were for."),
+    description: tr("In this run, pre-votes arrive after the term that they were for."),
     *play(director, servers) {
       const [, asker, next, ...others] = servers;
       yield* holdPreVotes(director, servers);

@@ -1,21 +1,21 @@
-// Scenes about snapshots (§7, Figure 13).
+// The scenes about snapshots (§7, Figure 13).
 import { tr } from "../../../language/tr.js";
 import { MAX_APPLIED } from "../beyond/snapshot-rules.js";
 /** @import { Director } from "../beyond/director.js" */
 /** @import { Scene, Steps } from "../beyond/types.js" */
 
 /** @type {(director: Director, server: string) => number} */
-const snapshotOf = (director, server) => director.seen(server)?.lastIncludedIndex ?? 0;
+const snapshotOf = (director, server) => director.stateOf(server)?.lastIncludedIndex ?? 0;
 
 /** Commits entries until the leader takes its next snapshot. @param {Director} director @param {string} leader @returns {Steps} */
 function* nextSnapshot(director, leader) {
   const old = snapshotOf(director, leader);
-  for (let left = MAX_APPLIED; left && snapshotOf(director, leader) === old; left -= 1)
+  for (let remaining = MAX_APPLIED; remaining && snapshotOf(director, leader) === old; remaining -= 1)
     yield* director.fill(leader, director.lastIndex(leader) + 1);
 }
 
 /**
- * Lets a server lead and answer a read, which shows what its state machine has.
+ * Elects a server and reads from it, which reveals the values in its state machine.
  *
  * @param {Director} director
  * @param {string} server
@@ -39,7 +39,7 @@ function* readFrom(director, server, voters) {
 function* holdSnapshots(director, leader, follower) {
   yield* director.do(`cut ${follower} <-> all`);
   yield* nextSnapshot(director, leader);
-  // It would start an election that deposes the leader.
+  // The follower is down meanwhile, because it would otherwise start an election that deposes the leader.
   yield* director.do(`crash ${follower}`, `intercept hold ${leader}->${follower}`, "heal");
   yield* director.pass(220);
   yield* director.do("intercept off", `restart ${follower}`);
@@ -66,16 +66,17 @@ function* shiftSnapshots(director, leader, follower) {
 }
 
 /** @type {(director: Director, leader: string, follower: string) => Steps} */
-const caughtUp = (director, leader, follower) => director.until(() => director.seen(follower)?.lastApplied === director.lastIndex(leader));
+const caughtUp = (director, leader, follower) =>
+  director.until(() => director.stateOf(follower)?.lastApplied === director.lastIndex(leader));
 
 /** @type {Scene[]} */
 export const TAKE = [
   {
-    about: tr("There are no faults in this run."),
+    description: tr("There are no faults in this run."),
     play: (director, [leader]) => director.fill(leader, 2 * MAX_APPLIED + 2),
   },
   {
-    about: tr("In this run, the log is full while some of its entries aren't committed yet."),
+    description: tr("In this run, the log is full while some of its entries aren't committed yet."),
     *play(director, [leader, ...others]) {
       yield* director.fill(leader, MAX_APPLIED - 1);
       yield* director.do(...others.map((server) => `intercept hold ${server}->${leader}`));
@@ -85,21 +86,21 @@ export const TAKE = [
     },
   },
   {
-    about: tr("In this run, all servers restart after a snapshot, and one has missed its last entries."),
+    description: tr("In this run, all servers restart after a snapshot, and one has missed its last entries."),
     *play(director, [leader, next, behind, ...others]) {
       yield* director.fill(leader, 2);
       yield* director.do(`crash ${behind}`);
       yield* nextSnapshot(director, leader);
       yield* director.pass(250);
       yield* director.do(...[leader, next, behind, ...others].flatMap((server) => [`crash ${server}`, `restart ${server}`]));
-      // It must lose.
+      // The server that is behind gets the first chance to be elected, and must lose.
       yield* director.connect(behind, others);
       yield* director.pass(700);
       yield* readFrom(director, next, others);
     },
   },
   {
-    about: tr("In this run, an AppendEntries arrives after its follower has taken a snapshot of its entries."),
+    description: tr("In this run, an AppendEntries arrives after its follower has taken a snapshot of its entries."),
     *play(director, [leader, follower, ...others]) {
       // The message spans an election, and arrives once before the snapshot and once after it.
       yield* director.fill(leader, 1);
@@ -124,7 +125,7 @@ export const TAKE = [
 /** @type {Scene[]} */
 export const SEND = [
   {
-    about: tr("In this run, a follower is down while the leader takes a snapshot, and leads later."),
+    description: tr("In this run, a follower is down while the leader takes a snapshot, and leads later."),
     *play(director, [leader, follower, ...others]) {
       yield* director.do(`crash ${follower}`);
       yield* nextSnapshot(director, leader);
@@ -135,7 +136,7 @@ export const SEND = [
     },
   },
   {
-    about: tr("In this run, a follower lacks only the last entry of the snapshot. Later, it restarts and leads."),
+    description: tr("In this run, a follower lacks only the last entry of the snapshot. Later, it restarts and leads."),
     *play(director, [leader, follower, ...others]) {
       yield* director.fill(leader, MAX_APPLIED - 1);
       yield* director.pass(140);
@@ -150,7 +151,7 @@ export const SEND = [
     },
   },
   {
-    about: tr("In this run, a snapshot arrives when its sender leads again, in a later term."),
+    description: tr("In this run, a snapshot arrives when its sender leads again, in a later term."),
     *play(director, [leader, follower, ...others]) {
       yield* holdSnapshots(director, leader, follower);
       yield* director.reelect(leader, [follower, others[0]]);
@@ -159,7 +160,7 @@ export const SEND = [
     },
   },
   {
-    about: tr("In this run, the reply to a snapshot arrives after the leader has taken the next one."),
+    description: tr("In this run, the reply to a snapshot arrives after the leader has taken the next one."),
     *play(director, [leader, follower]) {
       yield* holdSnapshots(director, leader, follower);
       yield* director.do(`intercept hold ${follower}->${leader}`, `deliver all ${leader}->${follower}`);
@@ -170,7 +171,7 @@ export const SEND = [
     },
   },
   {
-    about: tr("In this run, a snapshot arrives from a leader that has been deposed."),
+    description: tr("In this run, a snapshot arrives from a leader that has been deposed."),
     *play(director, [leader, follower, next, ...others]) {
       yield* holdSnapshots(director, leader, follower);
       yield* director.elect(next, [follower, others[0]]);
@@ -188,7 +189,7 @@ export const SEND = [
 /** @type {Scene[]} */
 export const INSTALL = [
   {
-    about: tr("In this run, old snapshots arrive after their follower has caught up."),
+    description: tr("In this run, old snapshots arrive after their follower has caught up."),
     *play(director, [leader, follower, ...others]) {
       yield* holdSnapshots(director, leader, follower);
       for (const index of [MAX_APPLIED + 2, 2 * MAX_APPLIED + 1]) {
@@ -201,7 +202,7 @@ export const INSTALL = [
     },
   },
   {
-    about: tr("In this run, a follower gets a snapshot of entries that it has, because its replies are late."),
+    description: tr("In this run, a follower gets a snapshot of entries that it has, because its replies are late."),
     *play(director, servers) {
       const [leader, follower, ...others] = servers;
       yield* director.fill(leader, MAX_APPLIED - 1);
@@ -222,7 +223,7 @@ export const INSTALL = [
     },
   },
   {
-    about: tr("In this run, a deposed leader has a longer log than the snapshot that it gets."),
+    description: tr("In this run, a deposed leader has a longer log than the snapshot that it gets."),
     *play(director, [leader, next, ...others]) {
       yield* director.do(`partition ${leader}`);
       yield* director.append(leader, MAX_APPLIED + 3);
@@ -233,7 +234,7 @@ export const INSTALL = [
     },
   },
   {
-    about: tr("In this run, a follower's replies are lost, and its own snapshot replaces the entries that the leader sends again."),
+    description: tr("In this run, a follower's replies are lost, and its own snapshot replaces the entries that the leader sends again."),
     *play(director, [leader, follower]) {
       yield* shiftSnapshots(director, leader, follower);
       yield* director.fill(leader, 2 * MAX_APPLIED);
@@ -243,7 +244,7 @@ export const INSTALL = [
     },
   },
   {
-    about: tr("In this run, a snapshot is newer than the follower's own, but older than its state machine."),
+    description: tr("In this run, a snapshot is newer than the follower's own, but older than its state machine."),
     *play(director, [leader, follower, ...others]) {
       yield* shiftSnapshots(director, leader, follower);
       yield* director.fill(leader, 2 * MAX_APPLIED - 1);
@@ -259,8 +260,8 @@ export const INSTALL = [
     },
   },
   {
-    about: tr("In this run, an old snapshot is the first message that a follower gets after a restart."),
-    isNew: true,
+    description: tr("In this run, an old snapshot is the first message that a follower gets after a restart."),
+    isNotInLegacyCheck: true,
     *play(director, [leader, follower, ...others]) {
       yield* holdSnapshots(director, leader, follower);
       yield* director.fill(leader, 2 * MAX_APPLIED + 1);
@@ -272,15 +273,15 @@ export const INSTALL = [
     },
   },
   {
-    about: tr("In this run, answers are lost, and their clients ask a new leader that has got their requests only in a snapshot."),
-    isNew: true,
+    description: tr("In this run, answers are lost, and their clients ask a new leader that has got their requests only in a snapshot."),
+    isNotInLegacyCheck: true,
     *play(director, [leader, follower, ...others]) {
-      // The follower restarts with a table of clients of its own, in which C2 has an older request.
+      // The follower will restart with a snapshot of its own, whose table of clients has an older request of C2.
       yield* director.call(2, leader);
       yield* nextSnapshot(director, leader);
       yield* caughtUp(director, leader, follower);
       yield* director.pass(30);
-      const own = snapshotOf(director, follower);
+      const oldSnapshot = snapshotOf(director, follower);
       yield* director.do(`crash ${follower}`, "intercept drop to C1", "intercept drop to C2");
       const operations = [yield* director.ask(1, leader, "set y 1"), yield* director.ask(2, leader)];
       for (const operation of operations) yield* director.answered(operation);
@@ -289,7 +290,7 @@ export const INSTALL = [
       yield* director.call(3, leader, "set y 2");
       yield* nextSnapshot(director, leader);
       yield* director.do(`restart ${follower}`);
-      yield* director.until(() => own < snapshotOf(director, follower));
+      yield* director.until(() => oldSnapshot < snapshotOf(director, follower));
       yield* director.do(`crash ${leader}`);
       yield* director.elect(follower, others);
       yield* director.do("intercept off");
@@ -299,11 +300,11 @@ export const INSTALL = [
   },
 ];
 
-/** @type {Scene[]} Only for the store: the exercises have this rule in their given code. */
+/** @type {Scene[]} Only the store needs this, because the exercises have the rule in their given code. */
 export const STEP_DOWN = [
   {
-    about: tr("In this run, a snapshot is the first message that a candidate gets from the leader of its term."),
-    isNew: true,
+    description: tr("In this run, a snapshot is the first message that a candidate gets from the leader of its term."),
+    isNotInLegacyCheck: true,
     *play(director, [leader, candidate, ...others]) {
       yield* director.do(`crash ${candidate}`);
       yield* director.reelect(leader, others);
@@ -311,7 +312,7 @@ export const STEP_DOWN = [
       yield* director.do(`intercept hold ${leader}->${candidate}`, `heal ${leader} -> ${candidate}`);
       yield* director.pass(220);
       yield* director.do("intercept off", `intercept drop ${leader}->${candidate}`, `restart ${candidate}`);
-      yield* director.until(() => director.seen(candidate)?.currentTerm === director.seen(leader)?.currentTerm);
+      yield* director.until(() => director.stateOf(candidate)?.currentTerm === director.stateOf(leader)?.currentTerm);
       yield* director.do(`deliver ${leader}->${candidate}`);
       yield* director.pass(30);
     },

@@ -1,4 +1,4 @@
-"""Runs the learner's five servers for mirror.js. The only way in is `call`: a text in, a text out, and no proxy."""
+"""Runs the learner's five servers for mirror.js. The only entry is `call`, which takes and returns JSON."""
 
 from __future__ import annotations
 
@@ -22,30 +22,30 @@ from collections.abc import Callable, Mapping
 from typing import Any, NoReturn, cast
 
 import raft
-from copies import ATOMS, by_peer, copy_of, entry_for_judge, is_constant, keep, kept, message_for_judge, plain, revived
+from copies import ATOMS, by_peer, copy_of, decoded, entry_for_judge, is_constant, keep, kept, message_for_judge, plain
 
 FILE = "my_raft.py"
-# A result shows these parameters anyway.
-GIVEN = ("self", "peer", "args", "reply", "command")
-# In one call. The judge refuses far fewer messages. Prints get half, so they can't keep a message from being sent.
+# A result already shows these parameters, so they are left out of the local variables.
+SHOWN_PARAMETERS = ("self", "peer", "args", "reply", "command")
+# The limit for one call. The judge allows far fewer messages. Prints may use half, so they never crowd out a message.
 MAX_EVENTS = 20_000
 # Deeper calls could overflow the browser's stack, which Python doesn't survive.
 MAX_DEPTH = 150
 
-# What has happened in the current call, in order. mirror.js does it again.
+# What has happened in the current call, in order. mirror.js applies these events to its mirror.
 events: list[list[Any]] = []
-is_filming = False
+is_replaying = False
 
 
 class Misuse(BaseException):
-    """Its arguments are a key of `MISUSES` in mirror.js, and the values for that text. `except Exception` misses it."""
+    """Has a key of `MISUSES` in mirror.js, and the values for that message. `except Exception` doesn't catch it."""
 
 
 class Output(io.TextIOBase):
-    """Only a film keeps what is printed."""
+    """Replaces stdout and stderr. Printed text is only kept in a replay."""
 
     def write(self, text: str) -> int:
-        if is_filming and len(events) < MAX_EVENTS // 2:
+        if is_replaying and len(events) < MAX_EVENTS // 2:
             events.append(["print", text])
         return len(text)
 
@@ -56,7 +56,7 @@ def with_fields(value: object) -> str:
 
 
 def hide_addresses(names: Mapping[str, Any], numbers: dict[int, tuple[int, object]], outer: str = "") -> None:
-    """A plain object is hashed and printed by its address, which differs from run to run, and tells nothing."""
+    """Gives the learner's classes a hash and a repr without an address, which would differ from run to run."""
     for kind in [cast(Any, value) for value in names.values() if isinstance(value, type)]:
         if kind.__module__ != "my_raft" or not kind.__qualname__.startswith(outer):
             continue
@@ -67,8 +67,8 @@ def hide_addresses(names: Mapping[str, Any], numbers: dict[int, tuple[int, objec
         hide_addresses(vars(kind), numbers, f"{kind.__qualname__}.")
 
 
-class Running:
-    """One server from its start to its crash. It runs the file again, so nothing in that is shared or survives."""
+class RunningServer:
+    """One server from its start to its crash. Each runs the file again, so no global is shared or survives."""
 
     def __init__(self, me: int, peers: list[int], seed: int) -> None:
         given = {"me": me, "peers": peers, "_send": self.send, "_restart_timer": self.restart_timer}
@@ -77,7 +77,7 @@ class Running:
         sys.modules.update(self.modules)
         random.seed(seed)
         if logging := sys.modules.get("logging"):
-            # Each start would add its handlers again.
+            # Otherwise, each start of a server would add its handlers again.
             for logger in [logging.root, *logging.root.manager.loggerDict.values()]:
                 logger.handlers = []
         self.is_started = False
@@ -96,7 +96,7 @@ class Running:
         # The log after the latest call, and the fields of each entry, which are compared much faster than objects.
         self.entries: list[Any] = []
         self.rows: list[Any] = []
-        # Copies of what the judge has been told.
+        # Copies of what was last reported to the judge.
         self.values: tuple[Any, ...] = ()
         self.progress: tuple[Any, ...] = ()
         self.old_rows: list[Any] = []
@@ -115,8 +115,8 @@ class Running:
             raise Misuse("request", repr(request), method)
         if len(events) < MAX_EVENTS:
             if self.has_other_entries():
-                self.tell_log()
-            # The judge checks it after the call, and needs the line that has called `Server.send`.
+                self.report_log()
+            # The judge checks the message after the call, so it needs the line that has called `Server.send`.
             events.append(["send", peer, method, message_for_judge(request), [sys._getframe(2).f_lineno]])
 
     def restart_timer(self) -> None:
@@ -132,7 +132,7 @@ class Running:
         self.entries, self.rows = log[:], [getattr(entry, "__dict__", entry) for entry in log]
         return True
 
-    def tell_log(self) -> None:
+    def report_log(self) -> None:
         log, old = self.entries, self.old_rows
         at = [*map(operator.eq, self.rows, old), False].index(False)
         events.append(["log", at, [{**entry_for_judge(entry), "$": keep(entry)} for entry in log[at:]]])
@@ -141,10 +141,10 @@ class Running:
         ]
         self.texts.pop("log", None)
 
-    def tell_changes(self) -> None:
+    def report_changes(self) -> None:
         server = self.server
         if self.has_other_entries() or self.rows != self.old_rows:
-            self.tell_log()
+            self.report_log()
         values = server.current_term, server.voted_for, server.commit_index, server.state
         if values != self.values:
             self.values = values
@@ -160,11 +160,11 @@ class Running:
             if comparable != self.saved:
                 self.saved = comparable
                 events.append(["saved", keep(saved)])
-        if is_filming:
-            self.tell_texts()
+        if is_replaying:
+            self.report_texts()
 
-    def tell_texts(self) -> None:
-        """For the tab Variables."""
+    def report_texts(self) -> None:
+        """Reports the repr of each changed variable, for the tab Variables."""
         known = self.texts
         variables = {name: getattr(self.server, name) for name in raft.VARIABLES} | raft.fields_of(self.server)
         self.texts = {
@@ -175,7 +175,7 @@ class Running:
         events.append(["texts", [[name, text] for name, text in self.texts.items() if known.get(name) != text]])
 
 
-servers: dict[int, Running] = {}
+servers: dict[int, RunningServer] = {}
 program = compile("", FILE, "exec")
 
 
@@ -184,76 +184,76 @@ def load(text: str) -> None:
     program = compile(text, FILE, "exec", dont_inherit=True)
 
 
-def begin(is_film: bool) -> None:
-    global is_filming
-    is_filming = is_film
+def begin(is_replay: bool) -> None:
+    global is_replaying
+    is_replaying = is_replay
     kept.clear()
     servers.clear()
     gc.collect()
 
 
 def start(me: int, peers: list[int], seed: int) -> dict[str, Any]:
-    running = servers[me] = Running(me, peers, seed)
-    running.tell_changes()
+    running = servers[me] = RunningServer(me, peers, seed)
+    running.report_changes()
     methods = [name for name in dir(running.server) if name.startswith("on_") and name != "on_disk"]
     return {"methods": methods, "hasLogOnDisk": running.has_log_on_disk}
 
 
 def restore(me: int, saved: int, log: list[int] | None) -> None:
-    raft.restore(servers[me].server, revived(saved) | ({} if log is None else {"log": revived(log)}))
-    servers[me].tell_changes()
+    raft.restore(servers[me].server, decoded(saved) | ({} if log is None else {"log": decoded(log)}))
+    servers[me].report_changes()
 
 
 def run(me: int, method: str, peer: int | None, *values: Any) -> Any:
     running = servers[me]
-    # Pickle finds the classes of this server there.
+    # Pickle looks up classes in `sys.modules`, and must find those of this server.
     sys.modules.update(running.modules)
     handle = getattr(running.server, method)
     try:
-        result = handle(peer, *map(revived, values)) if peer else handle(*map(revived, values))
+        result = handle(peer, *map(decoded, values)) if peer else handle(*map(decoded, values))
     except Exception:
-        if is_filming:
-            running.tell_texts()
+        if is_replaying:
+            running.report_texts()
         raise
-    running.tell_changes()
+    running.report_changes()
     return None if result is None else message_for_judge(result)
 
 
 def write(value: Any) -> str:
-    return repr(revived(value))
+    return repr(decoded(value))
 
 
 JOBS: dict[str, Callable[..., Any]] = {job.__name__: job for job in (load, begin, start, restore, run, write)}
 decode = json.JSONDecoder().raw_decode
-# `json.dumps` would make this again for each call.
+# `json.dumps` would create an encoder for each call.
 encode = _json.make_encoder(None, repr, _json.encode_basestring_ascii, None, ":", ",", False, False, True)
 
 
 def call(text: str) -> str:
-    """Takes the name of a job with its arguments, and returns its events with its result or its error."""
+    """Takes the name of a job with its arguments, and returns the job's events with its result or its error."""
     name, *values = decode(text)[0]
     events.clear()
     try:
         return "".join(encode([events, JOBS[name](*values)], 0))
     except BaseException as error:
-        return json.dumps([events, None, described(error)])
+        return json.dumps([events, None, describe_error(error)])
 
 
-def described(error: BaseException) -> dict[str, Any]:
+def describe_error(error: BaseException) -> dict[str, Any]:
     frames = [pair for pair in traceback.walk_tb(error.__traceback__) if pair[0].f_code.co_filename == FILE][::-1]
     lines = [line for _, line in frames]
     if isinstance(error, Misuse):
         return {"misuse": error.args, "lines": lines}
     if isinstance(error, SyntaxError) and error.filename == FILE:
         lines = [error.lineno or 1]
-    # These are CPython's words, with "Did you mean: …?". What is indented repeats the code.
-    words = traceback.TracebackException.from_exception(error).format_exception_only()
-    message = " ".join(line.strip() for line in words if not line.startswith(" "))
-    # At the top level, they would be all names of the file.
+    # This is CPython's own message, with "Did you mean: …?". Its indented lines only repeat the code.
+    parts = traceback.TracebackException.from_exception(error).format_exception_only()
+    message = " ".join(line.strip() for line in parts if not line.startswith(" "))
+    # Only a function's variables are shown. At the top level, they would be all names of the file.
     variables = frames[0][0].f_locals if frames and frames[0][0].f_code.co_flags & inspect.CO_NEWLOCALS else {}
     short = reprlib.Repr()
     short.maxother = 200
-    facts = [[name, short.repr(value)] for name, value in variables.items() if name not in GIVEN]
+    facts = [[name, short.repr(value)] for name, value in variables.items() if name not in SHOWN_PARAMETERS]
     return {"message": message, "lines": lines, "facts": facts}
 
 
@@ -266,12 +266,13 @@ def compiled(source: str) -> types.CodeType:
     return compile(source, "<string>", "exec")
 
 
-# Each start makes the file's dataclasses again, and most of that time went into their docstrings and their methods.
+# Each start defines the file's dataclasses again. Most of that time goes into docstrings and compiling, so both are
+# cut.
 vars(dataclasses)["inspect"] = types.SimpleNamespace(**{**vars(inspect), "signature": lambda *_, **__: ""})
 vars(dataclasses)["exec"] = lambda source, *scopes: exec(compiled(source), *scopes)
 time.sleep = refuse_sleep  # type: ignore[assignment]
 sys.stdout = sys.stderr = Output()
 sys.setrecursionlimit(MAX_DEPTH)
-# It is faster to collect the garbage once before each run, and never to look at what is there by now.
+# It is faster to collect garbage only once before each run, and to exempt all objects that exist by now.
 gc.freeze()
 gc.set_threshold(1_000_000)

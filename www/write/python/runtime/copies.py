@@ -1,7 +1,7 @@
-"""The values between the learner's servers and the judge.
+"""Copies the values that pass between the learner's servers and the judge.
 
 Messages, entries and disks stay here as copies, so they keep their types and share nothing. The judge gets what it
-needs of each, and under "$" its position in `kept`. Any other value that JSON would change comes as {"$text": repr}.
+needs of each, and under "$" its index in `kept`. Any other value that JSON would change comes as {"$text": repr}.
 """
 
 from __future__ import annotations
@@ -15,10 +15,10 @@ from raft import Command, Entry, fields_of
 
 ATOMS = {int, bool, str, type(None)}
 CONSTANTS = {*ATOMS, Command}
-# The yes or no of a reply counts as it would in an `if`.
-ANSWERS = ("success", "vote_granted")
+# These fields of a reply are converted to bool, so any truthy value counts as a yes.
+BOOLEAN_FIELDS = ("success", "vote_granted")
 
-# A pickle, or what is much faster: an entry that can't change, or a flat object's module, class, fields and entries.
+# A pickle, or one of two faster forms: an immutable entry, or a flat object's module, class, fields and entries.
 Stored = bytes | Entry | tuple[str, str, dict[str, Any], list[Any] | None]
 kept: list[Stored] = []
 
@@ -28,7 +28,7 @@ def plain(value: Any) -> Any:
 
 
 def is_constant(entry: Any) -> bool:
-    """Whether nothing in it can change, so that servers can share it."""
+    """Whether an entry is immutable, so that servers can share it."""
     return (
         type(entry) is Entry and type(entry.term) is int and (entry.command is None or type(entry.command) is Command)
     )
@@ -63,11 +63,11 @@ def keep(value: Any) -> int:
     return len(kept) - 1
 
 
-def revived(value: Any) -> Any:
-    """A value from the judge: a position in `kept`, a command, or a list of those."""
+def decoded(value: Any) -> Any:
+    """Decodes a value from the judge: an index in `kept`, a command, or a list of those."""
     if type(value) is int:
         return restored(kept[value])
-    return Command(**value) if type(value) is dict else [*map(revived, value)]
+    return Command(**value) if type(value) is dict else [*map(decoded, value)]
 
 
 def entry_for_judge(entry: Any) -> dict[str, Any]:
@@ -89,7 +89,7 @@ def message_for_judge(message: Any) -> dict[str, Any]:
     entries = fields.pop("entries") if isinstance(fields.get("entries"), (list, tuple)) else None
     if not ATOMS.issuperset(map(type, fields.values())):
         is_flat = False
-        view.update({name: bool(value) if name in ANSWERS else plain(value) for name, value in fields.items()})
+        view.update({name: bool(value) if name in BOOLEAN_FIELDS else plain(value) for name, value in fields.items()})
     if entries is not None:
         # One pickle for all entries is faster than one for each.
         is_flat = is_flat and type(entries) is list and (not entries or is_simple(type(entries[0])))

@@ -1,13 +1,14 @@
-// Makes a file in Python look like one in JavaScript. The judge reads and calls a mirror of each server, which bridge.py runs.
+// Lets the judge check a file in Python. bridge.py runs each server, and this file keeps a mirror of it: an object with the same variables
+// and functions as a learner's file in JavaScript.
 import { tr } from "../../../language/tr.js";
 import { inCamelCase, inPython, namesForJudge } from "../names.js";
 import { Judge } from "../../judge/judge.js";
 import { Cluster } from "../../judge/cluster.js";
-import { Fault } from "../../judge/fault.js";
+import { Violation } from "../../judge/violation.js";
 import { Server } from "../../judge/server.js";
-import { foreign, isIndex, quoted } from "../../judge/values.js";
-/** @import { Anything, Create, Run, Simulation, Verdict } from "../../judge/types.js" */
-/** @import { Fact, Film, Wrong } from "../../types.js" */
+import { printer, isIndex, quoted } from "../../judge/values.js";
+/** @import { Anything, ServerFactory, Run, Simulation, Verdict } from "../../judge/types.js" */
+/** @import { Fact, Replay, Failure } from "../../types.js" */
 
 /** @typedef {(text: string) => string | undefined} Call `call` in bridge.py */
 
@@ -18,28 +19,36 @@ const CONSTANTS = new Map([
   [true, "True"],
   [false, "False"],
 ]);
-const said = (/** @type {string} */ text) => quoted({ $text: text });
+const quotedRepr = (/** @type {string} */ text) => quoted({ $text: text });
 
-/** @type {Record<string, (...values: string[]) => Fault>} Most are what `Misuse` in bridge.py stands for. */
+/**
+ * The violations by their keys, most of which come from `Misuse` in bridge.py.
+ *
+ * @type {Record<string, (...values: string[]) => Violation>}
+ */
 const MISUSES = {
-  class: () => new Fault(tr("The file needs a class `Raft(Server)`.")),
-  variable: (name) => new Fault(tr(`\`__init__\` must set \`self.${name}\`.`), { variable: inCamelCase(name) }),
-  log: (value) => new Fault(tr(`\`log\` must be a list, but it is ${said(value)}.`), { variable: "log" }),
-  entry: (name, value) => new Fault(tr(`\`${name}\` must be \`Entry(term, command)\`, but it is ${value}.`), { variable: "log" }),
-  onDisk: (value) => new Fault(tr(`\`onDisk\` must be a list, but it is ${said(value)}.`), { detail: ON_DISK, variable: "onDisk" }),
+  class: () => new Violation(tr("The file needs a class `Raft(Server)`.")),
+  variable: (name) => new Violation(tr(`\`__init__\` must set \`self.${name}\`.`), { variable: inCamelCase(name) }),
+  log: (value) => new Violation(tr(`\`log\` must be a list, but it is ${quotedRepr(value)}.`), { variable: "log" }),
+  entry: (name, value) => new Violation(tr(`\`${name}\` must be \`Entry(term, command)\`, but it is ${value}.`), { variable: "log" }),
+  onDisk: (value) =>
+    new Violation(tr(`\`onDisk\` must be a list, but it is ${quotedRepr(value)}.`), { detail: ON_DISK, variable: "onDisk" }),
   onDiskName: (value) =>
-    new Fault(tr(`\`onDisk\` has ${said(value)}, which names no attribute of the server.`), { detail: ON_DISK, variable: "onDisk" }),
-  early: () => new Fault(tr("`send` works only after the start, not in `__init__`.")),
-  peer: (value) => new Fault(tr(`\`send\` needs one of \`self.peers\` first, but got ${said(value)}.`)),
-  reply: () => new Fault(tr("`send` is only for requests. To reply to one, `return` the reply.")),
+    new Violation(tr(`\`onDisk\` has ${quotedRepr(value)}, which names no attribute of the server.`), {
+      detail: ON_DISK,
+      variable: "onDisk",
+    }),
+  early: () => new Violation(tr("`send` works only after the start, not in `__init__`.")),
+  peer: (value) => new Violation(tr(`\`send\` needs one of \`self.peers\` first, but got ${quotedRepr(value)}.`)),
+  reply: () => new Violation(tr("`send` is only for requests. To reply to one, `return` the reply.")),
   request: (value, method) =>
-    new Fault(tr(`\`send\` needs a request such as \`RequestVote(…)\` second, but got ${said(value)}.`), {
+    new Violation(tr(`\`send\` needs a request such as \`RequestVote(…)\` second, but got ${quotedRepr(value)}.`), {
       detail: tr(`If that is a request of your own, write the method \`${method}\`.`),
     }),
-  sleep: () => new Fault(tr("`time.sleep` can't work here, because time is simulated.")),
+  sleep: () => new Violation(tr("`time.sleep` can't work here, because time is simulated.")),
 };
 
-/** The way to bridge.py. */
+/** Sends jobs to bridge.py. */
 class Bridge {
   #call;
 
@@ -49,34 +58,34 @@ class Bridge {
   }
 
   /**
-   * Does a job. After all its events, it throws the first error of one, or that of Python.
+   * Runs a job in Python, and passes all its events to `onEvent`. Then it throws the first error from `onEvent`, or else Python's error.
    *
    * @param {unknown[]} job
-   * @param {(event: Anything[]) => void} [hear]
+   * @param {(event: Anything[]) => void} [onEvent]
    */
-  do(job, hear = () => {}) {
+  runJob(job, onEvent = () => {}) {
     const answer = this.#call(JSON.stringify(job));
-    if (!answer) throw new Fault(tr("Python has run out of stack. Is a value nested thousands of times?"), { sign: "Broken" });
+    if (!answer) throw new Violation(tr("Python has run out of stack. Is a value nested thousands of times?"), { kind: "Broken" });
     const [events, result, error] = JSON.parse(answer);
-    const faults = [];
+    const errors = [];
     for (const event of events) {
       try {
-        hear(event);
-      } catch (fault) {
-        faults.push(fault);
+        onEvent(event);
+      } catch (error) {
+        errors.push(error);
       }
     }
-    if (faults.length) throw faults[0];
+    if (errors.length) throw errors[0];
     if (!error) return result;
     const { misuse: [kind, ...values] = [], message, lines, facts } = error;
     throw Object.assign(kind ? MISUSES[kind](...values) : new Error(`⟪${message}⟫`), { lines, facts });
   }
 
-  /** A value of the judge, as Python prints it. @param {Anything} value @returns {string} */
-  write(value) {
+  /** Formats a value of the judge as Python's `repr` would. @param {Anything} value @returns {string} */
+  format(value) {
     if (typeof value !== "object" || !value) return typeof value === "string" ? `'${value}'` : (CONSTANTS.get(value) ?? String(value));
     try {
-      return value.$text ?? this.do(["write", forPython(value)]);
+      return value.$text ?? this.runJob(["write", forPython(value)]);
     } catch {
       // The learner's `__repr__` has failed.
       return "…";
@@ -84,7 +93,7 @@ class Bridge {
   }
 }
 
-/** A message, an entry, a command, or a list of those. @param {Anything} value @returns {unknown} */
+/** Encodes a message, an entry, a command, or a list of those, for `decoded` in copies.py. @param {Anything} value @returns {unknown} */
 function forPython(value) {
   if (Array.isArray(value)) return value.map(forPython);
   if ("$" in value) return value.$;
@@ -95,7 +104,7 @@ function forPython(value) {
 /** @type {Map<string, string>} */
 const CAMEL_CASE = new Map();
 
-/** A message with the judge's names. @param {Record<string, unknown>} fields */
+/** Converts the field names of a message to camel case. @param {Record<string, unknown>} fields */
 function forJudge(fields) {
   /** @type {Record<string, unknown>} */
   const renamed = {};
@@ -107,15 +116,15 @@ function forJudge(fields) {
 }
 
 /**
- * All of a server's disk except its log is one variable, `saved`.
+ * Returns the factory for mirrors. In a mirror, the one variable `saved` stands for everything on the disk except the log.
  *
  * @param {Bridge} bridge
- * @returns {Create}
+ * @returns {ServerFactory}
  */
 const mirrorsOn = (bridge) => (me, peers, send, restartElectionTimer, console) => {
   /** @type {Record<string, Anything>} */
   const code = { log: [], texts: [] };
-  /** @type {Record<string, string>} The judge's names, by the methods. */
+  /** @type {Record<string, string>} The name of the RPC that each method handles. */
   const requests = {};
   let printed = "";
   /** @type {Record<string, (...values: Anything[]) => void>} */
@@ -123,25 +132,25 @@ const mirrorsOn = (bridge) => (me, peers, send, restartElectionTimer, console) =
     values: (currentTerm, votedFor, commitIndex, state) => Object.assign(code, { currentTerm, votedFor, commitIndex, state }),
     progress: (nextIndex, matchIndex) => Object.assign(code, { nextIndex, matchIndex }),
     saved: (saved) => (code.saved = saved),
-    log: (at, entries) => code.log.splice(at, Infinity, ...entries),
+    log: (index, entries) => code.log.splice(index, Infinity, ...entries),
     texts: (texts) => code.texts.push(...texts),
     timer: restartElectionTimer,
     print: (text) => (printed += text),
     send(peer, method, request, lines) {
-      // The judge would blame the message for an entry that is wrong in the log.
-      const at = code.log.findIndex((/** @type {Anything} */ { term }, /** @type {number} */ at) => at && !isIndex(term));
-      if (0 < at) throw MISUSES.entry(`log[${at}]`, quoted(code.log[at]));
+      // A malformed entry is reported as a mistake in the log. Otherwise, the judge would blame the message.
+      const index = code.log.findIndex((/** @type {Anything} */ { term }, /** @type {number} */ index) => index && !isIndex(term));
+      if (0 < index) throw MISUSES.entry(`log[${index}]`, quoted(code.log[index]));
       try {
         send(peer, requests[method], forJudge(request));
-      } catch (fault) {
-        throw Object.assign(Object(fault), { lines });
+      } catch (error) {
+        throw Object.assign(Object(error), { lines });
       }
     },
   };
-  const hear = (/** @type {Anything[]} */ [kind, ...values]) => events[kind](...values);
+  const onEvent = (/** @type {Anything[]} */ [kind, ...values]) => events[kind](...values);
   const invoke = (/** @type {string} */ job, /** @type {unknown[]} */ ...values) => {
     try {
-      return bridge.do([job, me, ...values], hear);
+      return bridge.runJob([job, me, ...values], onEvent);
     } finally {
       if (printed) for (const line of printed.replace(/\n$/, "").split("\n")) Object(console).log(line);
       printed = "";
@@ -158,25 +167,25 @@ const mirrorsOn = (bridge) => (me, peers, send, restartElectionTimer, console) =
     };
   }
   const first = [...code.log];
-  // The judge has put the disk into the mirror, and Python will tell how that differs from its first log.
+  // The judge has restored the mirror from the disk. Its log is reset, because Python reports changes relative to the initial log.
   const restore = () => invoke("restore", code.saved, hasLogOnDisk ? forPython(code.log.splice(0, Infinity, ...first)) : null);
   return Object.assign(code, { onDisk: hasLogOnDisk ? ["saved", "log"] : ["saved"], restore });
 };
 
 class PythonServer extends Server {
-  /** @param {ConstructorParameters<typeof Server>} how */
-  constructor(...how) {
-    super(...how);
-    if (how[4]) this.code.restore();
-    this.watcher.changes = (code) => code.texts.splice(0).map((/** @type {Fact} */ [name, text]) => [name, foreign.cut(text)]);
+  /** @param {ConstructorParameters<typeof Server>} parameters */
+  constructor(...parameters) {
+    super(...parameters);
+    if (parameters[4]) this.code.restore();
+    this.changeTracker.changes = (code) => code.texts.splice(0).map((/** @type {Fact} */ [name, text]) => [name, printer.truncate(text)]);
   }
 
-  /** An exception comes with the variables of its moment, also the local ones. @param {Parameters<Server["run"]>} call */
+  /** Adds the variables at the time of an exception to the call, including the local ones. @param {Parameters<Server["run"]>} call */
   run(...call) {
     try {
       return super.run(...call);
     } catch (error) {
-      Object.assign(this.call, { changes: this.watcher.changes(this.code), facts: Object(error).facts ?? [] });
+      Object.assign(this.call, { changes: this.changeTracker.changes(this.code), facts: Object(error).facts ?? [] });
       throw error;
     }
   }
@@ -193,7 +202,7 @@ class PythonCluster extends Cluster {
 
   begin() {
     super.begin();
-    this.#bridge.do(["begin", this.isFilming]);
+    this.#bridge.runJob(["begin", this.isReplaying]);
   }
 }
 
@@ -206,30 +215,30 @@ export class PythonJudge extends Judge {
     const bridge = new Bridge(call);
     super(simulation, new PythonCluster(bridge));
     this.#bridge = bridge;
-    foreign.write = (value) => bridge.write(value);
+    printer.format = (value) => bridge.format(value);
   }
 
-  /** Takes another file, and returns its syntax error, if any. @param {string} text @returns {Wrong | undefined} */
+  /** Compiles another file, and returns its syntax error, if any. @param {string} text @returns {Failure | undefined} */
   load(text) {
     try {
-      if (text !== this.#text) this.#bridge.do(["load", text]);
+      if (text !== this.#text) this.#bridge.runJob(["load", text]);
       this.#text = text;
     } catch (error) {
-      const { message, lines } = /** @type {Error & Wrong} */ (error);
+      const { message, lines } = /** @type {Error & Failure} */ (error);
       if (!lines) throw error;
-      return { sign: "Syntax", headline: message, lines };
+      return { kind: "Syntax", headline: message, lines };
     }
   }
 
   /** @param {Verdict} verdict @param {Run} run @param {boolean} isStrict */
-  wrongIn(verdict, run, isStrict) {
-    const wrong = super.wrongIn(verdict, run, isStrict);
-    return wrong?.stack === undefined ? wrong : { ...wrong, stack: "", lines: Object(this.cluster.failure?.error).lines };
+  failureIn(verdict, run, isStrict) {
+    const failure = super.failureIn(verdict, run, isStrict);
+    return failure?.stack === undefined ? failure : { ...failure, stack: "", lines: Object(this.cluster.exception?.error).lines };
   }
 
-  /** @param {Film} film @param {boolean} isStrict */
-  film(film, isStrict) {
-    const news = super.film(film, isStrict);
-    return { ...news, moments: news.moments?.map((moment) => ({ ...moment, name: inPython(moment.name) })) };
+  /** @param {Replay} replay @param {boolean} isStrict */
+  replay(replay, isStrict) {
+    const update = super.replay(replay, isStrict);
+    return { ...update, moments: update.moments?.map((moment) => ({ ...moment, name: inPython(moment.name) })) };
   }
 }

@@ -1,23 +1,23 @@
 /*! Pyodide: MPL-2.0, with CPython and others. See licenses.txt beside this file. */
-// All that depends on Pyodide's internals. xtask/python.mjs bundles it with Pyodide as a classic script, and
+// Starts Pyodide. Everything that depends on its internals is in this file. xtask/python.mjs bundles both as a classic script, and
 // tests/judge/python.test.mjs fails if an upgrade breaks it.
 
-/** Of the pinned version, as in its pyodide-lock.json. */
+/** The ABI of the pinned version of Pyodide, as in its pyodide-lock.json. */
 const ABI_VERSION = "2026_0";
 
 /**
- * Starts Python without a request. Pyodide has no setting for that, so its downloads get their answers here.
+ * Starts Python without any network request. Pyodide has no setting for that, so `fetch` and `instantiateStreaming` are replaced.
  *
- * @param {WebAssembly.Module} module with the standard library in its section `library`
- * @param {Record<string, string>} sources of our modules, by their names
+ * @param {WebAssembly.Module} module has the standard library in its custom section `library`
+ * @param {Record<string, string>} sources the source of each of our Python modules, by name
  * @returns {Promise<(text: string) => string>} `call` in bridge.py
  */
 export async function startPython(module, sources) {
   const [library] = WebAssembly.Module.customSections(module, "library");
   const { fetch } = globalThis;
-  // By `importScripts`, Pyodide recognizes and refuses a classic worker, the only kind that the sandbox can start.
+  // Pyodide refuses to run in a classic worker, the only kind that the sandbox can start. It recognizes one by `importScripts`.
   Object.assign(globalThis, { importScripts: undefined, fetch: async () => new Response(library) });
-  /** @type {Promise<never>} Pyodide would wait for ever. */
+  /** @type {Promise<never>} Pyodide would wait for ever if the instantiation fails. */
   const failure = new Promise((_, reject) => {
     WebAssembly.instantiateStreaming = async (_, imports) => ({
       module,
@@ -33,13 +33,13 @@ export async function startPython(module, sources) {
     createPyodideModule,
     indexURL: "https://python.invalid/",
     lockFileContents: JSON.stringify({ info: { abi_version: ABI_VERSION }, packages: {} }),
-    // A set of texts has the same order in each run.
+    // A fixed hash seed gives a set of strings the same order in each run.
     env: { PYTHONHASHSEED: "0" },
     jsglobals: {},
   });
   const python = await Promise.race([starting, failure]);
   globalThis.fetch = fetch;
-  // `os.urandom` and `uuid` ask this, and must repeat like `Math.random`.
+  // `os.urandom` and `uuid` use this function, so it must be as deterministic as `Math.random` is in the worker.
   crypto.getRandomValues = (array) => {
     const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
     bytes.set(bytes.map(() => 256 * Math.random()));

@@ -1,4 +1,4 @@
-// The worker's script for a file in Python. xtask/write.mjs bundles it as judge-python.js, which follows the script of pyodide.js.
+// The entry of the worker's script for Python. The build bundles it as a classic script, which runs after that of pyodide.js.
 import { start as startWith } from "../../judge/judge-worker.js";
 import { PythonJudge } from "./mirror.js";
 // @ts-expect-error: the build makes this module of the files in Python here, and of lab/adapters/raft.py.

@@ -1,0 +1,424 @@
+// The workspace of one task: its instructions, its editor and its buttons. It runs the code, and shows the result.
+import { choicesOf } from "../editor/choices.js";
+import { button, fill, make, paragraph, plain, sentences, title, richText } from "./dom.js";
+import { Draft } from "../storage/draft.js";
+import { Editor } from "../editor/editor.js";
+import { ERROR_KINDS, explain, unsupportedIn } from "./explain.js";
+import { passes } from "../sandbox/grading.js";
+import { tr } from "../../language/tr.js";
+import { isSameCode, joined } from "../tasks/raft-file.js";
+import { passedHeadline, passedResult, solutionOf, failureResult } from "./results.js";
+import { Outline } from "../editor/syntax.js";
+import { checkOf, exerciseOf, fileOf, listedNameOf, PYTHON, PYTHON_MARK, taskOf, titleOf } from "../tasks/tasks.js";
+/** @import { Child } from "./dom.js" */
+/** @import { Pane } from "./pane.js" */
+/** @import { Picture } from "./picture.js" */
+/** @import { Sandbox } from "../sandbox/sandbox.js" */
+/** @import { Test } from "../tasks/stages.js" */
+/** @import { Store } from "../storage/saved-code.js" */
+/** @import { Replay, JobUpdate, Piece, Task, Failure } from "../types.js" */
+
+/** The code runs after this pause in typing. */
+const TYPING_PAUSE_MS = 900;
+
+/**
+ * What the view provides to every task.
+ *
+ * @typedef {object} TaskContext
+ * @property {Store} store
+ * @property {Sandbox} sandbox
+ * @property {Picture} picture
+ * @property {Pane} pane
+ * @property {Document | ShadowRoot} root
+ * @property {string | null} student the student's number, in homework
+ * @property {string | null} page the base of links
+ * @property {string} language
+ * @property {(type: string, detail: object) => void} emit sends an event to the host page
+ * @property {(name: string, student: string, text: string) => Promise<string | undefined>} codeFor makes a completion code
+ * @property {() => void} onSolved
+ */
+
+export class Workspace {
+  #name;
+  /** @type {Task} */
+  #task;
+  #context;
+  #next;
+  #draft;
+  #editor;
+  #checklist;
+  /** Code from a link or a file doesn't run before the visitor has agreed. */
+  #mayRun;
+  /** Returns the learner's solution of an earlier exercise. Homework and links lack it, and run with our solutions. */
+  #solvedTextOf;
+  /** @type {(string | undefined)[]} The learner's texts from other tasks that are part of this task's file. */
+  #inheritedTexts;
+  /** @type {{ text: string, file: Piece[], onlyTest?: Test } | undefined} The latest run. */
+  #latestRun;
+  #isRunning = false;
+  #typingTimer = 0;
+  #runButton = button(tr("Run"), () => (this.#isRunning ? this.#stop() : this.#run()), { className: "run" });
+  #replayButton = button(tr("Replay"), () => this.#context.picture.playFromStart(), {
+    hidden: true,
+    title: tr("Watch the run in the picture from its start"),
+  });
+  #progress = make("span", { className: "progress" });
+  #warning = make("p", { className: "warning", role: "alert" });
+  #announcement = make("p", { className: "unseen", role: "status" });
+
+  /**
+   * @param {string} name the task
+   * @param {TaskContext} context
+   * @param {{ linkedCode?: string, next: Child, languages: Child }} options
+   *   `next` is the button for the next task, and `languages` switches the programming language
+   */
+  constructor(name, context, { linkedCode, next, languages }) {
+    const { store, student, page, language, root } = context;
+    const [{ start, startWith }, exercise, raft] = [taskOf(name), exerciseOf(name), store.solved("all")];
+    const ownStart = raft && startWith?.(raft, (word) => Boolean(new Outline(raft).find(word)));
+    this.#task = { ...taskOf(name), start: ownStart || start };
+    this.#name = name;
+    this.#context = context;
+    this.#next = next;
+    // The solutions are read once, so that the code that runs is the code that the editor shows.
+    const solved = new Map(Array.from({ length: Number(name) }, (_, index) => [String(index), store.solved(String(index))]));
+    this.#solvedTextOf = student || linkedCode !== undefined ? undefined : (/** @type {string} */ name) => solved.get(name);
+    const draft = new Draft(name, {
+      store,
+      start: this.#task.start,
+      defaultStart: ownStart && start,
+      linkedCode,
+      // Homework has a link of its own.
+      pageUrl: student ? null : page,
+      onReplace: (text, isByLearner) => this.#replace(text, isByLearner),
+      warn: (message) => fill(this.#warning, message),
+    });
+    this.#draft = draft;
+    this.#inheritedTexts = [...(this.#solvedTextOf ? solved.values() : []), ownStart && raft];
+    this.#mayRun = linkedCode === undefined && !store.isFromLink(name) && !store.isFromFile([draft.text, ...this.#inheritedTexts]);
+    this.#editor = new Editor(this.#file(), {
+      label: exercise ? tr("Your part of the code") : tr("Your Raft"),
+      root,
+      onChange: (text) => this.#onType(text),
+      onTooLong: (length) => draft.warnTooLong(length),
+      run: () => void (this.#mayRun && this.#run()),
+    });
+    const choose = (/** @type {string} */ text) => {
+      this.#editor.set(text);
+      this.#editor.showOpen();
+      this.#onType(text);
+    };
+    const inLanguage = language === "en" ? "" : `lang=${language}&`;
+    const heading = make("h2", {}, exercise && make("small", {}, `${name} `), titleOf(name));
+    this.heading = make(
+      "div",
+      { className: exercise ? "task" : "task whole", tabIndex: -1 },
+      heading,
+      exercise && instructionsOf(exercise, !student, page && `${page}?${inLanguage}scenario=${exercise.lesson}`),
+    );
+    this.#checklist = this.#task.checklist?.(checkOf(name), context.sandbox, {
+      run: (test) => (this.#mayRun ? this.#run(test) : this.#runButton.focus()),
+      stop: () => this.#stop(),
+    });
+    if (languages) this.#checklist?.element.prepend(languages);
+    const keys = make("small", { id: "keys" }, tr("Ctrl+Enter runs. Esc, then Tab, leaves."));
+    const runner = make("div", { className: "runner" }, this.#runButton, keys, this.#progress, context.pane.shortcut);
+    this.parts = [
+      this.heading,
+      this.#checklist?.element,
+      this.#editor.element,
+      exercise && choicesOf(exercise, () => draft.text, choose),
+      this.#warning,
+      make(
+        "div",
+        { className: "acts bar" },
+        runner,
+        this.#replayButton,
+        this.#task.dialect?.saveButton(() => draft.text),
+        draft.element,
+      ),
+      this.#announcement,
+    ];
+  }
+
+  /** Runs the code, or asks for permission first. Call it once the elements are in the document. */
+  start() {
+    const { pane, picture } = this.#context;
+    this.#editor.showOpen();
+    picture.setChart(this.#task.chart?.((at) => picture.seek(at)));
+    pane.reset(this.#task.dialect?.print);
+    if (this.#mayRun) return void this.#run();
+    picture.clear();
+    const { isLinked, text } = this.#draft;
+    const isFromFile = !isLinked && this.#context.store.isFromFile([text, ...this.#inheritedTexts]);
+    pane.show("", [
+      make("h3", {}, isFromFile ? tr("Some of this code came from a file") : tr("This code came with a link")),
+      paragraph(
+        sentences([
+          tr("It runs only if you choose Run, in a sandbox without any access to this page or the network."),
+          isLinked ? tr("Your own code stays as it is.") : "",
+        ]),
+      ),
+      isLinked && make("a", { href: `?write=${this.#name}` }, tr("Go to your own code")),
+    ]);
+  }
+
+  /** Takes over changes from another tab. */
+  syncWithStorage() {
+    this.#draft.syncWithStorage();
+  }
+
+  /** Simulates a replay for the picture, which has extended it or added an action. @param {Replay} replay */
+  async play(replay) {
+    const [{ sandbox }, run] = [this.#context, this.#latestRun];
+    const job = { replay, isStrict: checkOf(this.#name).isStrict };
+    const update = await sandbox.runJob(job);
+    if (update || !run || run !== this.#latestRun) return update;
+    // Stop has ended the worker, so a new one is needed.
+    sandbox.load(run.file);
+    return sandbox.runJob(job);
+  }
+
+  /** Shows the failure, if any, that the learner's action in the picture has caused. @param {JobUpdate | null} update */
+  onAction(update) {
+    if (update?.failure && !this.#isRunning)
+      this.#report("wrong", this.#showFailure(update.failure, tr("In the run with your clicks:")).headline);
+  }
+
+  destroy() {
+    this.#latestRun = undefined;
+    clearTimeout(this.#typingTimer);
+    this.#context.sandbox.stop();
+    this.#editor.destroy();
+  }
+
+  #file() {
+    return fileOf(this.#name, this.#draft.text, { solved: this.#solvedTextOf });
+  }
+
+  /** @param {string} text */
+  #onType(text) {
+    fill(this.#warning);
+    // The draft may respond by replacing the text, which CodeMirror doesn't allow during an update.
+    queueMicrotask(() => this.#draft.change(text));
+    clearTimeout(this.#typingTimer);
+    if (this.#mayRun) this.#typingTimer = setTimeout(() => this.#run(), TYPING_PAUSE_MS);
+  }
+
+  /** @param {string} text @param {boolean} isByLearner */
+  #replace(text, isByLearner) {
+    this.#editor.set(text);
+    // On a phone, the button that has replaced the text is far below the editor.
+    if (isByLearner) this.#editor.element.scrollIntoView({ block: "nearest" });
+    fill(this.#warning);
+    if (this.#context.store.isFromFile([text])) {
+      this.#mayRun = false;
+      clearTimeout(this.#typingTimer);
+      if (this.#isRunning) this.#stop();
+      return this.start();
+    }
+    if (isByLearner && this.#mayRun) return void this.#run();
+    // The other tab runs the code, so this one doesn't.
+    if (!isByLearner && !this.#isRunning) this.#progress.textContent = tr("Changed in another tab.");
+  }
+
+  /** @param {boolean} isRunning @param {string} message */
+  #setRunning(isRunning, message) {
+    this.#isRunning = isRunning;
+    this.#runButton.textContent = isRunning ? tr("Stop") : tr("Run");
+    this.#progress.textContent = message;
+    this.#context.pane.result.classList.toggle("stale", isRunning);
+  }
+
+  #stop() {
+    this.#latestRun &&= { ...this.#latestRun };
+    this.#context.sandbox.stop();
+    this.#setRunning(false, tr("Stopped."));
+    this.#report("stopped", tr("Stopped"));
+  }
+
+  /** @param {Test} [onlyTest] a single test of a whole-file task */
+  async #run(onlyTest) {
+    const { sandbox, picture, pane, store } = this.#context;
+    const check = checkOf(this.#name);
+    const run = { text: this.#draft.text, file: this.#file(), onlyTest };
+    this.#latestRun = run;
+    clearTimeout(this.#typingTimer);
+    // Code from a link or a file gets an interpreter that no other code has changed.
+    const hasSameAuthor = this.#mayRun;
+    if (!this.#mayRun && !this.#draft.isLinked) store.allowToRun(this.#name, [run.text, ...this.#inheritedTexts]);
+    this.#mayRun = true;
+    this.#setRunning(true, tr("Running …"));
+    const onUpdate = (/** @type {JobUpdate} */ update) => {
+      if (run !== this.#latestRun) return;
+      if (update.replay) {
+        picture.showDemo(update);
+        pane.show(
+          "",
+          paragraph(
+            tr(
+              `So far, so good: your servers elect a leader and commit entries. Now they get ${check.runs.toLocaleString("en")} runs with faults …`,
+            ),
+          ),
+        );
+      }
+      if (update.runs) picture.pauseDemo();
+      if (update.failure) this.#showFailure(update.failure);
+      if (update.failure || update.runs)
+        this.#progress.textContent = update.failure
+          ? tr("Looking for a shorter run …")
+          : tr(`${Number(update.runs)} of ${check.runs.toLocaleString("en")} runs`);
+    };
+    const suite = this.#checklist?.suite;
+    suite?.setText(run.text);
+    const unsupported = unsupportedIn(run.file);
+    const download = !unsupported && this.#task.dialect?.interpreter.progress();
+    if (download) {
+      pane.show("", download.message);
+      fill(this.#progress, download.bar);
+    }
+    if (unsupported) sandbox.stop();
+    else sandbox.load(run.file, hasSameAuthor);
+    const lastUpdate = unsupported
+      ? { failure: unsupported }
+      : await (suite?.run(onUpdate, onlyTest) ?? sandbox.runJob({ check }, onUpdate));
+    if (run !== this.#latestRun || !lastUpdate) return;
+    if (lastUpdate.replay || !lastUpdate.failure) this.#replayButton.hidden = false;
+    if (!lastUpdate.failure) return onlyTest ? this.#passTest(onlyTest, lastUpdate) : this.#pass(run.text, lastUpdate);
+    const { failure } = lastUpdate;
+    const explanation = this.#showFailure(failure);
+    // A storm of messages has no replay, and the demo would be mistaken for one.
+    if (failure.kind === "Storm") picture.clear();
+    picture.show(lastUpdate, failure.isInLog ? undefined : failure.at, false, `${explanation.headline}. ${failure.detail ?? ""}`);
+    const failsOnlyWithEarlierParts = await this.#passesAlone(failure, run);
+    if (run !== this.#latestRun) return;
+    if (failsOnlyWithEarlierParts)
+      return this.#pass(run.text, {
+        remarks: [
+          tr(
+            `Your part is right, but not together with your parts of earlier exercises: ${explanation.headline}. The picture shows that run. Run those exercises again.`,
+          ),
+        ],
+      });
+    this.#setRunning(false, "");
+    this.#report(ERROR_KINDS.includes(failure.kind) ? "error" : "wrong", explanation.headline, explanation.reply || explanation.detail);
+  }
+
+  /**
+   * Whether a part that fails with the learner's solutions of earlier exercises passes with our solutions.
+   *
+   * @param {Failure} failure
+   * @param {{ text: string, file: Piece[] }} run
+   */
+  async #passesAlone({ kind }, { text, file }) {
+    const isOurs = joined(file) === joined(fileOf(this.#name, text));
+    if (isOurs || isSameCode(text, this.#task.start) || ["Syntax", "Unsupported", "Broken", "Endless"].includes(kind)) return false;
+    const { sandbox } = this.#context;
+    const run = this.#latestRun;
+    const doesPass = await passes(sandbox, this.#name, text).catch(() => false);
+    // Actions in the picture need the learner's own file again.
+    if (run === this.#latestRun) sandbox.load(file);
+    return doesPass;
+  }
+
+  /** @param {Failure} failure @param {string} [runLabel] names the run, if it isn't part of the check */
+  #showFailure(failure, runLabel) {
+    const [task, { store, pane }] = [this.#task, this.#context];
+    const { text, file } = this.#latestRun ?? { text: this.#draft.text, file: this.#file() };
+    const explanation = explain(failure, task, file);
+    const isStart = isSameCode(text, task.start);
+    const hasPassed = text === store.solved(this.#name) && !failure.isUnavailable && !this.#latestRun?.onlyTest;
+    const first = exerciseOf(this.#name) ? tr("Without your part:") : task.task;
+    const testLabel = this.#checklist?.suite.failedTestLabel ?? "";
+    const intro = runLabel ?? (isStart ? first : hasPassed ? tr("This code has passed before, but today's check is stricter:") : testLabel);
+    pane.show(
+      "✕",
+      failureResult(explanation, intro, (line) => this.#editor.goTo(line)),
+      Number(failure.call?.server),
+    );
+    const hasNote = ["Syntax", "Unsupported", "Thrown"].includes(failure.kind);
+    const note = hasNote ? plain(explanation.note ?? explanation.headline) : undefined;
+    const pitfallLines = explanation.pitfall?.match(/(?<=⟦\D*)\d+/)?.map(Number) ?? [];
+    // If the learner has typed since, the line numbers may be wrong.
+    if (text === this.#draft.text) this.#editor.mark(isStart || runLabel ? [] : [...explanation.lines, ...pitfallLines], note);
+    return explanation;
+  }
+
+  /** @param {string} text @param {JobUpdate} update */
+  async #pass(text, { counts, remarks: untrustedRemarks }) {
+    const { store, pane, student, page, emit, onSolved } = this.#context;
+    const { dialect } = this.#task;
+    const [name, exercise, { runs }] = [this.#name, exerciseOf(this.#name), checkOf(this.#name)];
+    const isOwnCode = !this.#draft.isLinked;
+    const remarks = Array.isArray(untrustedRemarks)
+      ? untrustedRemarks.slice(0, 5).map((remark) => (dialect?.reworded ?? String)(String(remark).slice(0, 500)))
+      : [];
+    const codeFor = (/** @type {string} */ number) =>
+      this.#context.codeFor(listedNameOf(name), number, (name === PYTHON ? PYTHON_MARK : "") + text);
+    this.#setRunning(false, "");
+    this.#editor.mark([]);
+    if (isOwnCode) {
+      store.save(name, { solved: text });
+      onSolved();
+    }
+    const next = isOwnCode && this.#next;
+    const count = runs.toLocaleString("en");
+    const survived = listedNameOf(name) === "all" ? tr(`My Raft survived ${count} runs`) : tr(`My store survived ${count} runs`);
+    const success = {
+      survived,
+      next,
+      pageUrl: page,
+      runs,
+      counts,
+      remarks,
+      text,
+      dialect,
+      codeFor: isOwnCode && !student && codeFor,
+    };
+    pane.show("✓", exercise ? passedResult(exercise, runs, remarks, next) : this.#task.successResult?.(success));
+    this.#report("passed", exercise ? passedHeadline(runs) : survived, sentences(remarks));
+    if (student) emit("complete", { code: await codeFor(student), right: 0, questions: 0, task: "solved" });
+  }
+
+  /** A single test doesn't solve the task, so the host page gets no event. @param {Test} test @param {JobUpdate} update */
+  #passTest({ name }, update) {
+    const { pane, picture } = this.#context;
+    const headline = tr(`“${name}” passes`);
+    this.#setRunning(false, "");
+    this.#editor.mark([]);
+    pane.show("", [title("✓", headline, "safe"), paragraph(tr("The picture shows one of its runs. Choose Run to try all tests."))]);
+    picture.show(update, 0, true);
+    fill(this.#announcement, make("span", {}, headline));
+  }
+
+  /** @param {string} result @param {string} message @param {string} [detail] */
+  #report(result, message, detail) {
+    // A screen reader announces a new element even if its text is the same as before.
+    fill(this.#announcement, make("span", {}, plain([message, detail].filter(Boolean).join(tr(". ")))));
+    this.#context.emit("result", { exercise: this.#name, result, message: plain(message), code: this.#latestRun?.text });
+  }
+}
+
+/** @param {import("../types.js").Exercise} exercise */
+const quotationOf = ({ source, figure: { original, translation } }) =>
+  make("blockquote", {}, make("cite", {}, source), " ", translation ? [translation, make("small", { lang: "en" }, original)] : original);
+
+/** @param {import("../types.js").Exercise} exercise @param {boolean} hasSolution @param {string | null} lesson the URL of the lesson */
+const instructionsOf = (exercise, hasSolution, lesson) => [
+  make(
+    "p",
+    { className: "reason" },
+    richText(exercise.why),
+    " ",
+    lesson && make("a", { href: lesson, target: "_blank" }, tr("See the lesson")),
+  ),
+  paragraph(exercise.task),
+  quotationOf(exercise),
+  make(
+    "details",
+    {},
+    make("summary", {}, tr("Hint")),
+    paragraph(exercise.hint),
+    hasSolution && solutionOf(exercise, tr("Show our solution")),
+  ),
+];
