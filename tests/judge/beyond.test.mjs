@@ -93,7 +93,7 @@ test("an exception after a snapshot gets a hint about the log only if its line r
 
 test("the headline, the detail and the chart agree on a wrong answer, and on the server that has sent it", () => {
   const text = changed(STORE, "client?.term === entry.term", "client");
-  const { output, failure, log, answers } = judge("store", text, { scenes: ["ANSWERS 0"], runs: 0 });
+  const { output, failure, log, answers } = judge("store", text, { scenes: ["waitingEntriesReplaced"], runs: 0 });
   const [, client, server] = output.match(/^Client (\d) .*\n.*\nS(\d) answers C\1's request 1/) ?? assert.fail(output);
   assert.deepEqual(failure.namedOperations, [`${client} 1`]);
   const operation = operationsIn(log).find(({ id }) => id === failure.namedOperations[0]);

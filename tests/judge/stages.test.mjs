@@ -1,9 +1,12 @@
 // The stages of the two whole-file tasks.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { sceneNamed } from "../../www/write/judge/beyond/named.js";
-import { TOPICS } from "../../www/write/judge/beyond/topics.js";
+import { STAGE_SCENES, TOPICS } from "../../www/write/judge/beyond/topics.js";
 import { FIGURE_2_SCENES } from "../../www/write/judge/judge.js";
+import * as apply from "../../www/write/judge/scenes/apply.js";
+import * as clients from "../../www/write/judge/scenes/clients.js";
+import * as elections from "../../www/write/judge/scenes/elections.js";
+import * as snapshots from "../../www/write/judge/scenes/snapshots.js";
 import { RAFT_STAGES, STORE_STAGES } from "../../www/write/tasks/stages.js";
 import { Suite } from "../../www/write/sandbox/suite.js";
 import { Outline } from "../../www/write/editor/syntax.js";
@@ -16,15 +19,20 @@ import { changed, STORE } from "./stores.mjs";
 const namesIn = (stages) => stages.flatMap(({ tests }) => tests.flatMap(({ scenes = [] }) => scenes));
 
 test("the stages have each scene of the whole check, with logs that get full, and name no other", () => {
-  const fixed = FIGURE_2_SCENES.map((_, index) => `FIXED ${index}`);
-  assert.deepEqual(namesIn(RAFT_STAGES), fixed);
+  const figure2 = Object.keys(FIGURE_2_SCENES);
+  assert.deepEqual(namesIn(RAFT_STAGES), figure2);
   assert.deepEqual(
-    namesIn(STORE_STAGES).filter((name) => !sceneNamed(name)),
-    fixed,
+    namesIn(STORE_STAGES).filter((name) => !STAGE_SCENES[name]),
+    figure2,
   );
-  const staged = namesIn(STORE_STAGES.filter(({ hasUnlimitedLog }) => !hasUnlimitedLog)).map(sceneNamed);
-  const missing = TOPICS.store.scenes.filter((scene) => !staged.includes(scene)).map(({ description }) => description);
+  const staged = namesIn(STORE_STAGES.filter(({ hasUnlimitedLog }) => !hasUnlimitedLog));
+  const missing = Object.keys(TOPICS.store.scenes).filter((name) => !staged.includes(name));
   assert.deepEqual(missing, [], "Add these scenes to www/write/tasks/stages.js");
+});
+
+test("no two scenes have the same name, so none replaces another in a topic", () => {
+  const names = [FIGURE_2_SCENES, ...[apply, clients, elections, snapshots].flatMap(Object.values)].flatMap(Object.keys);
+  assert.deepEqual(names, [...new Set(names)]);
 });
 
 test("a store that has done the first stages passes those, fails the next one, and leaves the rest untried", async () => {
@@ -47,7 +55,7 @@ test("a stage needs no later one, also with another Raft and other timeouts", ()
 });
 
 test("the picture of an early stage has unlimited logs, too, also after a click", () => {
-  const { replay } = judge("store", storeAfter(3), { scenes: ["TAKE 0"], hasUnlimitedLog: true, runs: 0, replaysFirstRun: true });
+  const { replay } = judge("store", storeAfter(3), { scenes: ["logFillsUp"], hasUnlimitedLog: true, runs: 0, replaysFirstRun: true });
   assert.equal(judge("store", storeAfter(3), { replay }).failure, undefined);
   assert.equal(judge("store", storeAfter(3), { replay: { ...replay, hasUnlimitedLog: false } }).failure.kind, "LogFull");
 });

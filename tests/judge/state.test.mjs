@@ -47,7 +47,10 @@ test("a peek that shows no values refuses no store", () => {
 
 test("a store that applies one entry in each call gets a remark", () => {
   const slow = changed(BASE, "while (lastApplied < commitIndex)", "if (lastApplied < commitIndex)");
-  assert.match(judge("store", slow, { scenes: ["APPLY 1"], runs: 0, isVerdictOnly: true }).output, /^It passes\.\n.*apply them in a loop/);
+  assert.match(
+    judge("store", slow, { scenes: ["followerAppliesAfterRestart"], runs: 0, isVerdictOnly: true }).output,
+    /^It passes\.\n.*apply them in a loop/,
+  );
 });
 
 test("a text keeps its point if only the legacy check passes it", async () => {
@@ -65,13 +68,13 @@ test("a text keeps its point if only the legacy check passes it", async () => {
 
 test("the result has the call that commits an entry which is never applied", () => {
   const lazy = changed(STORE, "lastNew));\n    apply();", "lastNew));\n    if (entries.length) apply();");
-  const { output } = judge("store", lazy, { scenes: ["APPLY 0"], runs: 0, isVerdictOnly: true });
+  const { output } = judge("store", lazy, { scenes: ["everyServerApplies"], runs: 0, isVerdictOnly: true });
   assert.match(output, /never applies entry (\d)\n[^]*in AppendEntries[^]*entries: \[\][^]*\ncommitIndex \d → \1\n/);
 });
 
 test("the result has the log that a late snapshot leaves", () => {
   const { output } = judge("store", changed(STORE, "index <= commitIndex", "index <= lastIncludedIndex"), {
-    scenes: ["INSTALL 4"],
+    scenes: ["snapshotBehindStateMachine"],
     runs: 0,
   });
   assert.match(output, /\nlog \(terms\) \[\(snapshot up to \d+\).*\] → \[\(snapshot up to 12\), 1\]/);
@@ -85,6 +88,6 @@ test("the result of a restart has the values and the snapshot, also if they have
     "lastApplied = lastIncludedIndex;",
     "lastApplied = 0;",
   );
-  const { output } = judge("store", shared, { scenes: ["TAKE 2"], runs: 0 });
+  const { output } = judge("store", shared, { scenes: ["allRestartAfterSnapshot"], runs: 0 });
   assert.match(output, /starts:[^]*\nsnapshot \{ values: [^→\n]*\n[^]*\nvalues \{ x: \d+ \}(\n|$)/);
 });

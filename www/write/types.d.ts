@@ -4,6 +4,11 @@ import type { Checklist } from "./view/checklist.js";
 import type { Child } from "./view/dom.js";
 import type { Sandbox } from "./sandbox/sandbox.js";
 import type { Outline } from "./editor/syntax.js";
+import type { FIGURE_2_SCENES } from "./judge/judge.js";
+import type { STAGE_SCENES } from "./judge/beyond/topics.js";
+
+/** A scene that a test in tasks/stages.js can play. */
+export type SceneName = keyof typeof FIGURE_2_SCENES | keyof typeof STAGE_SCENES;
 
 /** All that is needed to repeat a run: its seed, its actions as in `2300000 crash S1`, and its end. Times are in microseconds. */
 export interface Replay {
@@ -22,7 +27,7 @@ export interface Check {
   runs: number;
   firstSeed?: number;
   /** Limits the check to these scenes. The default is all scenes of the task. */
-  scenes?: string[];
+  scenes?: SceneName[];
   seconds: number;
   /** Whether a server must adopt the higher term of a late reply. Many correct programs drop such a reply first. */
   isStrict: boolean;

@@ -3,8 +3,8 @@ import { tr } from "../../language/tr.js";
 import { momentsOf, failureIn } from "./report.js";
 import { RUN_FOR_REMARKS } from "./rules.js";
 import { remarkOnWaste, symptom } from "./symptoms.js";
-/** @import { FailedOutcome, Outcome, Run, Simulation, Verdict } from "./types.js" */
-/** @import { Check, Replay, JobUpdate, Failure } from "../types.js" */
+/** @import { FailedOutcome, Outcome, Run, Simulation, TimedScene, Verdict } from "./types.js" */
+/** @import { Check, SceneName, Replay, JobUpdate, Failure } from "../types.js" */
 /** @import { Cluster } from "./cluster.js" */
 
 export const SECOND = 1_000_000;
@@ -31,27 +31,32 @@ const requests = (from, until) =>
     (_, index) => `${(from + 400 * index) * 1_000} request C${1 + (index % 3)} set x ${index + 1}`,
   );
 
-/** The scenes of Figure 2, in the order in which they are played. In each, the cluster must have done its work by `end`. */
-export const FIGURE_2_SCENES = [
-  { description: tr("There are no faults in this run."), isFaultFree: true, actions: requests(1_000, 2_200), end: 3 * SECOND },
-  { description: tr("In this run, there is only one request."), isFaultFree: true, actions: requests(1_400, 1_400), end: 2.2 * SECOND },
+/** @satisfies {Record<string, TimedScene>} The scenes of Figure 2, in the order in which they are played. */
+export const FIGURE_2_SCENES = {
+  noFaults: { description: tr("There are no faults in this run."), isFaultFree: true, actions: requests(1_000, 2_200), end: 3 * SECOND },
+  singleRequest: {
+    description: tr("In this run, there is only one request."),
+    isFaultFree: true,
+    actions: requests(1_400, 1_400),
+    end: 2.2 * SECOND,
+  },
   // Slow messages lead to two candidates in one term, which is rare otherwise.
-  {
+  slowMessages: {
     description: tr("In this run, messages are slow at first."),
     actions: ["0 latency 60ms", `${0.6 * SECOND} latency 5ms`, ...requests(1_600, 2_000)],
     end: 2.6 * SECOND,
   },
-  {
+  allServersIsolated: {
     description: tr("In this run, no server can reach another in the first second."),
     actions: ["0 partition S1 | S2 | S3 | S4", `${SECOND} heal`, ...requests(2_000, 2_400)],
     end: 3 * SECOND,
   },
-  {
+  twoServersDown: {
     description: tr("In this run, S4 and S5 are down."),
     actions: ["0 crash S4", "0 crash S5", ...requests(1_000, 2_200)],
     end: 3 * SECOND,
   },
-  {
+  followerMissesElection: {
     description: tr("In this run, S5 misses some entries and an election, and then the network is healed."),
     actions: [
       "0 partition S5",
@@ -62,7 +67,7 @@ export const FIGURE_2_SCENES = [
     ],
     end: 5.4 * SECOND,
   },
-];
+};
 
 /**
  * Passes a run and its verdict to `use`, and then frees the run's memory in wasm.
@@ -83,7 +88,7 @@ const actionsOf = (/** @type {Run} */ run) => run.acts().split("\n").filter(Bool
 
 export class Judge {
   /** The actions of the demo, which the picture shows during a check and after a pass. */
-  demo = FIGURE_2_SCENES[0].actions;
+  demo = FIGURE_2_SCENES.noFaults.actions;
 
   /** @param {Simulation} simulation @param {Cluster} cluster */
   constructor(simulation, cluster) {
@@ -111,11 +116,12 @@ export class Judge {
    * Plays the scenes, and yields the outcome of each.
    *
    * @param {boolean} isStrict
-   * @param {string[]} [names] see `scenes` in `Check`
+   * @param {SceneName[]} [names] see `scenes` in `Check`
    * @returns {Generator<Outcome>}
    */
   *scenes(isStrict, names) {
-    for (const scene of FIGURE_2_SCENES.filter((_, index) => !names || names.includes(`FIXED ${index}`))) {
+    for (const [name, scene] of Object.entries(FIGURE_2_SCENES)) {
+      if (names && !names.some((wanted) => wanted === name)) continue;
       const failure = this.#playScene(scene, isStrict);
       yield { failure, replay: () => ({ seed: 1, actions: scene.actions, end: scene.end + REPLAY_TAIL_US }) };
     }
@@ -227,7 +233,7 @@ export class Judge {
   /**
    * Plays a scene. Elections take a random time, so a cluster that isn't done at the end gets a second, longer run.
    *
-   * @param {(typeof FIGURE_2_SCENES)[number]} scene
+   * @param {TimedScene} scene
    * @param {boolean} isStrict
    */
   #playScene({ description, actions, end, isFaultFree }, isStrict) {

@@ -38,6 +38,14 @@ export interface Observation {
   entries: Anything[];
 }
 
+/** A scene whose actions have fixed times, in the format of a `Replay`. The cluster must have done its work by `end`. */
+export interface TimedScene {
+  description: string;
+  actions: string[];
+  end: number;
+  isFaultFree?: boolean;
+}
+
 /** The failure of a run, if any, and a function that makes its replay. */
 export interface Outcome {
   failure?: Failure;

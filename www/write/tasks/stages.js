@@ -1,11 +1,12 @@
 // The stages of the two whole-file tasks, with their instructions and their tests. A test plays scenes, which judge/judge.js and
 // judge/scenes define. A scene belongs to the first stage whose instruction is enough to pass it.
 import { tr } from "../../language/tr.js";
+/** @import { SceneName } from "../types.js" */
 
 /**
  * @typedef {object} Test
  * @property {string} name
- * @property {string[]} [scenes]
+ * @property {SceneName[]} [scenes]
  * @property {number} [seed] makes the test a single random run with this seed
  * @property {boolean} [isExtra] whether it runs only when the learner clicks it
  *
@@ -16,7 +17,7 @@ import { tr } from "../../language/tr.js";
  * @property {boolean} [hasUnlimitedLog] see `Check`
  */
 
-/** @type {(name: string, ...scenes: string[]) => Test} */
+/** @type {(name: string, ...scenes: SceneName[]) => Test} */
 const test = (name, ...scenes) => ({ name, scenes });
 const scenesIn = (/** @type {Stage[]} */ stages) => stages.flatMap(({ tests }) => tests.flatMap(({ scenes = [] }) => scenes));
 
@@ -41,7 +42,7 @@ export const RAFT_STAGES = [
     instruction: tr(
       "Write Figure 2. Begin with elections and heartbeats. Then let the leader append each command, send it to its followers, and commit it. The result says what is missing next.",
     ),
-    tests: [test(tr("Elect a leader and commit"), "FIXED 0"), test(tr("Commit a single request"), "FIXED 1")],
+    tests: [test(tr("Elect a leader and commit"), "noFaults"), test(tr("Commit a single request"), "singleRequest")],
   },
   {
     name: tr("Simple faults"),
@@ -49,10 +50,10 @@ export const RAFT_STAGES = [
       "Elections can fail, and followers can fall behind. A majority must be enough to commit, and the leader must find the place where a follower's log agrees with its own.",
     ),
     tests: [
-      test(tr("Messages are slow"), "FIXED 2"),
-      test(tr("All servers are cut off"), "FIXED 3"),
-      test(tr("Two servers are down"), "FIXED 4"),
-      test(tr("A follower misses an election"), "FIXED 5"),
+      test(tr("Messages are slow"), "slowMessages"),
+      test(tr("All servers are cut off"), "allServersIsolated"),
+      test(tr("Two servers are down"), "twoServersDown"),
+      test(tr("A follower misses an election"), "followerMissesElection"),
     ],
   },
   lastStage(),
@@ -65,14 +66,14 @@ const BEFORE_SNAPSHOTS = [
     instruction: tr(
       "Whenever `commitIndex` rises, on the leader and on the followers, apply the new entries in order: raise `lastApplied`, and call `operate` with the entry's `command`, if it has one.",
     ),
-    tests: [test(tr("Every server applies the log"), "APPLY 0"), test(tr("A follower restarts"), "APPLY 1")],
+    tests: [test(tr("Every server applies the log"), "everyServerApplies"), test(tr("A follower restarts"), "followerAppliesAfterRestart")],
   },
   {
     name: tr("Answer"),
     instruction: tr(
       "`onCommand` gets `{ client, serial, type, key, value }`, and now a second parameter, `answer`. Keep it, and call `answer(result)` when that command's entry is applied. If another leader has put its own entry at that index, say nothing: the client asks again.",
     ),
-    tests: [test(tr("Add, set and get"), "CALM 0"), test(tr("Another entry takes the index"), "ANSWERS 0")],
+    tests: [test(tr("Add, set and get"), "addSetAndGet"), test(tr("Another entry takes the index"), "waitingEntriesReplaced")],
   },
   {
     name: tr("Repeats"),
@@ -80,11 +81,11 @@ const BEFORE_SNAPSHOTS = [
       "A client repeats a command, with the same `serial`, until it has an answer. So the log can have it twice, even after that client's next command. Execute it only once, on every server. A client's serials rise, and it waits only for its latest command, so keep that one's result for a repeat.",
     ),
     tests: [
-      test(tr("An answer is lost"), "RETRIES 0"),
-      test(tr("A client asks the next leader"), "RETRIES 1"),
-      test(tr("A set is repeated"), "REPEATED_SETS 0", "REPEATED_SETS 1"),
-      test(tr("An old request arrives late"), "RETRIES 2", "ANSWERS 2"),
-      test(tr("A deposed leader leads again"), "ANSWERS 1"),
+      test(tr("An answer is lost"), "lostAnswer"),
+      test(tr("A client asks the next leader"), "retryAtNewLeader"),
+      test(tr("A set is repeated"), "repeatedSet", "repeatedFirstSet"),
+      test(tr("An old request arrives late"), "lateRequest", "lateRequestTakesIndex"),
+      test(tr("A deposed leader leads again"), "deposedLeaderLeadsAgain"),
     ],
   },
 ];
@@ -98,9 +99,9 @@ export const STORE_STAGES = [
       "Now a log has room for 6 applied entries. In `onLogFull`, replace them with a snapshot: a copy of the values and of the table of clients. `log[0]` then has the term of entry `lastIncludedIndex`, so each use of `log` needs that offset; indexes in messages stay. Put that variable and the snapshot in `onDisk`, and restore the state, `lastApplied` and `commitIndex` in `onStart`. For now, send nothing to a follower that needs a deleted entry.",
     ),
     tests: [
-      test(tr("The log is full"), "TAKE 0"),
-      test(tr("Some entries aren't committed"), "TAKE 1"),
-      test(tr("A repeat after a restart"), "RETRIES 3"),
+      test(tr("The log is full"), "logFillsUp"),
+      test(tr("Some entries aren't committed"), "fullLogWithUncommittedEntries"),
+      test(tr("A repeat after a restart"), "retryAfterSnapshot"),
     ],
   },
   {
@@ -109,13 +110,20 @@ export const STORE_STAGES = [
       'A follower that needs a deleted entry gets the snapshot: send it `"InstallSnapshot"`, with the snapshot as `data`. Follow Figure 13 in `InstallSnapshot`, and handle the reply in `onInstalled`. Both messages can arrive late or twice.',
     ),
     tests: [
-      test(tr("A follower needs a snapshot"), "SEND 0", "SEND 1", "TAKE 2"),
-      test(tr("A snapshot or a reply is late"), "SEND 2", "SEND 3", "SEND 4", "INSTALL 0", "INSTALL 4"),
-      test(tr("A late snapshot after a restart"), "INSTALL 5"),
-      test(tr("A repeat is in the snapshot"), "INSTALL 6"),
-      test(tr("A candidate gets a snapshot"), "STEP_DOWN 0"),
-      test(tr("A log goes past the snapshot"), "INSTALL 1", "INSTALL 2"),
-      test(tr("Old entries arrive again"), "TAKE 3", "INSTALL 3"),
+      test(tr("A follower needs a snapshot"), "followerMissesSnapshot", "followerLacksLastEntry", "allRestartAfterSnapshot"),
+      test(
+        tr("A snapshot or a reply is late"),
+        "snapshotFromEarlierTerm",
+        "lateSnapshotReply",
+        "snapshotFromDeposedLeader",
+        "oldSnapshotsAfterCatchUp",
+        "snapshotBehindStateMachine",
+      ),
+      test(tr("A late snapshot after a restart"), "oldSnapshotAfterRestart"),
+      test(tr("A repeat is in the snapshot"), "retryOnlyInSnapshot"),
+      test(tr("A candidate gets a snapshot"), "candidateGetsSnapshot"),
+      test(tr("A log goes past the snapshot"), "snapshotOfKnownEntries", "longerLogThanSnapshot"),
+      test(tr("Old entries arrive again"), "lateEntriesAfterSnapshot", "resentEntriesInSnapshot"),
       test(tr("Stages 2 and 3 with full logs"), ...scenesIn(BEFORE_SNAPSHOTS.slice(1))),
     ],
   },
@@ -125,13 +133,13 @@ export const STORE_STAGES = [
       "Reads come to `onCommand`, and it is correct to put them in the log. To answer them without an entry, write `onRead(command, answer)`. The leader must then make sure that it still leads, and that it has applied everything that is committed (exercise 19). It may add fields to messages, and entries without a command.",
     ),
     tests: [
-      test(tr("A leader is cut off"), "READS 0", "READS 2", "READS 10"),
-      test(tr("A leader is frozen"), "READS 1", "READS 8"),
-      test(tr("A read follows another one"), "READS 7"),
-      test(tr("Followers vote right away"), "READS 9"),
-      test(tr("A new leader gets a read"), "READS 3", "READS 5"),
-      test(tr("A read waits for a later term"), "READS 4"),
-      test(tr("Two servers are down"), "READS 6"),
+      test(tr("A leader is cut off"), "readAtIsolatedLeader", "readWithOneFollower", "readWithDuplicateReplies"),
+      test(tr("A leader is frozen"), "readAtPausedLeader", "readAfterOldReplies"),
+      test(tr("A read follows another one"), "readDuringEarlierRound"),
+      test(tr("Followers vote right away"), "readAfterFollowersVote"),
+      test(tr("A new leader gets a read"), "readAtNewLeader", "onlyReadAfterElection"),
+      test(tr("A read waits for a later term"), "readWaitsForLaterTerm"),
+      test(tr("Two servers are down"), "readWithTwoServersDown"),
     ],
   },
   lastStage(test(tr("Elections and replication"), ...scenesIn(RAFT_STAGES))),

@@ -6,11 +6,10 @@ import { describeCall, fromError, momentsOf } from "../report.js";
 import { symptom } from "../symptoms.js";
 import { TopicCluster } from "./ledger-cluster.js";
 import { Director } from "./director.js";
-import { sceneNamed } from "./named.js";
 import { answeredAt, withOperations, withSnapshots } from "./store-replay.js";
-import { TOPICS } from "./topics.js";
+import { STAGE_SCENES, TOPICS } from "./topics.js";
 /** @import { ServerFactory, Outcome, RecordedCall, Run, Simulation, Verdict } from "../types.js" */
-/** @import { Check, Replay, ServerState, Failure } from "../../types.js" */
+/** @import { Check, SceneName, Replay, ServerState, Failure } from "../../types.js" */
 /** @import { Note, Scene } from "./types.js" */
 
 /** Each scene is played with these seeds, which give it different latencies and timeouts. */
@@ -45,9 +44,11 @@ export class TopicJudge extends Judge {
     yield* super.check({ ...check, usesLegacyCheck: false });
   }
 
-  /** @param {boolean} isStrict @param {string[]} [names] */
+  /** @param {boolean} isStrict @param {SceneName[]} [names] */
   *scenes(isStrict, names) {
-    const scenes = names?.flatMap((name) => sceneNamed(name) ?? []) ?? this.cluster.topic.scenes;
+    /** @type {Partial<Record<SceneName, Scene>>} The base class plays the scenes of Figure 2. */
+    const byName = STAGE_SCENES;
+    const scenes = names?.flatMap((name) => byName[name] ?? []) ?? Object.values(this.cluster.topic.scenes);
     for (const seed of SEEDS)
       for (const scene of scenes)
         if (!scene.isNotInLegacyCheck || !this.cluster.usesLegacyTopicCheck) yield this.#direct(scene, seed, isStrict);

@@ -9,7 +9,8 @@ import type { StoreServer } from "./store-server.js";
 /** How a task beyond Figure 2 is checked. */
 export interface Topic {
   ServerClass: typeof Server;
-  scenes: Scene[];
+  /** By name, in the order in which they are played. */
+  scenes: Record<string, Scene>;
   /** Extra checks after each call, which rely on names in the given file. Each throws if something is wrong. */
   probes?: ((server: StoreServer, call: FinishedCall) => void)[];
   /** Whether the learner has written the whole file. Then a `Note` alone isn't a failure, because any safe design is right. */

@@ -4,12 +4,14 @@ import { MAX_APPLIED } from "../beyond/snapshot-rules.js";
 /** @import { Director } from "../beyond/director.js" */
 /** @import { Scene, Steps } from "../beyond/types.js" */
 
-/** @type {Scene} */
-export const CALM = {
-  description: tr("There are no faults in this run."),
-  mustFinish: true,
-  *play(director, [leader]) {
-    for (const request of ["add x 5", "set x 7", "get x"]) yield* director.call(1, leader, request);
+/** @satisfies {Record<string, Scene>} */
+export const FAULT_FREE = {
+  addSetAndGet: {
+    description: tr("There are no faults in this run."),
+    mustFinish: true,
+    *play(director, [leader]) {
+      for (const request of ["add x 5", "set x 7", "get x"]) yield* director.call(1, leader, request);
+    },
   },
 };
 
@@ -29,9 +31,9 @@ function* loseAnswer(director, leader) {
   return operation;
 }
 
-/** @type {Scene[]} */
-export const RETRIES = [
-  {
+/** @satisfies {Record<string, Scene>} */
+export const RETRIES = {
+  lostAnswer: {
     description: tr("In this run, an answer is lost, and its client asks again."),
     *play(director, [leader]) {
       const operation = yield* loseAnswer(director, leader);
@@ -39,7 +41,7 @@ export const RETRIES = [
       yield* director.answered(operation);
     },
   },
-  {
+  retryAtNewLeader: {
     description: tr("In this run, a client asks a new leader again, before that one has committed the first attempt."),
     *play(director, [leader, next, ...others]) {
       yield* director.do(`cut all -> ${leader}`);
@@ -55,7 +57,7 @@ export const RETRIES = [
       yield* director.call(1, next, "get x");
     },
   },
-  {
+  lateRequest: {
     description: tr("In this run, a request is so late that its client has finished the next one."),
     *play(director, [leader]) {
       yield* director.do("intercept hold from C1");
@@ -68,7 +70,11 @@ export const RETRIES = [
       yield* director.call(1, leader, "get x");
     },
   },
-  {
+};
+
+/** @satisfies {Record<string, Scene>} */
+export const RETRIES_WITH_SNAPSHOTS = {
+  retryAfterSnapshot: {
     description: tr("In this run, an answer is lost, and its client asks again after a snapshot and a restart."),
     *play(director, servers) {
       const operation = yield* loseAnswer(director, servers[0]);
@@ -79,7 +85,7 @@ export const RETRIES = [
       yield* director.answered(operation);
     },
   },
-];
+};
 
 /**
  * Puts C1's write, C2's write to the same key, and a repeat of C1's write into the log. Then it drops C1's answer.
@@ -104,9 +110,9 @@ function* repeatSet(director, [leader, ...others]) {
   yield* director.answered(operation);
 }
 
-/** @type {Scene[]} */
-export const REPEATED_SETS = [
-  {
+/** @satisfies {Record<string, Scene>} */
+export const REPEATED_SETS = {
+  repeatedSet: {
     description: tr("In this run, a client repeats a write after another client has written to the same key."),
     isNotInLegacyCheck: true,
     *play(director, servers) {
@@ -114,8 +120,12 @@ export const REPEATED_SETS = [
       yield* repeatSet(director, servers);
     },
   },
-  { description: tr("In this run, a client repeats the first write to a key."), isNotInLegacyCheck: true, play: repeatSet },
-];
+  repeatedFirstSet: {
+    description: tr("In this run, a client repeats the first write to a key."),
+    isNotInLegacyCheck: true,
+    play: repeatSet,
+  },
+};
 
 /**
  * Cuts a leader off, lets C1 send it a request, and drops C1's retries.
@@ -131,9 +141,9 @@ function* askIsolatedLeader(director, leader) {
   yield* director.do("intercept drop from C1");
 }
 
-/** @type {Scene[]} */
-export const ANSWERS = [
-  {
+/** @satisfies {Record<string, Scene>} */
+export const ANSWERS = {
+  waitingEntriesReplaced: {
     description: tr(
       "In this run, a leader is cut off while clients wait for it, and the next leader puts other entries at the same indexes.",
     ),
@@ -155,7 +165,7 @@ export const ANSWERS = [
       yield* director.pass(60);
     },
   },
-  {
+  deposedLeaderLeadsAgain: {
     description: tr("In this run, a deposed leader gets another leader's entry where a client waits, and then leads again."),
     *play(director, [leader, next, ...others]) {
       yield* askIsolatedLeader(director, leader);
@@ -167,7 +177,7 @@ export const ANSWERS = [
       yield* director.call(3, leader);
     },
   },
-  {
+  lateRequestTakesIndex: {
     description: tr("In this run, a client waits at a deposed leader, and a late copy of its previous request takes that index."),
     *play(director, [leader, next, ...others]) {
       yield* director.call(2, leader);
@@ -183,7 +193,7 @@ export const ANSWERS = [
       yield* director.until(() => director.stateOf(leader)?.lastApplied === director.lastIndex(next));
     },
   },
-];
+};
 
 /**
  * Lets a leader commit and answer a write, and crash before any follower learns of the commit. `next` and `second` have the entry.
@@ -251,9 +261,9 @@ function* readWithOneFollower(director, [leader, follower, next, ...others]) {
   yield* director.pass(300);
 }
 
-/** @type {Scene[]} */
-export const READS = [
-  {
+/** @satisfies {Record<string, Scene>} */
+export const READS = {
+  readAtIsolatedLeader: {
     description: tr("In this run, a leader is cut off, and a client asks it after the others have elected another one."),
     *play(director, [leader, next, ...others]) {
       yield* director.call(1, leader, "set x 1");
@@ -263,7 +273,7 @@ export const READS = [
       yield* director.pass(200);
     },
   },
-  {
+  readAtPausedLeader: {
     description: tr(
       "In this run, a leader is frozen while the others elect another one. It wakes up to a read, and to replies from before.",
     ),
@@ -272,11 +282,11 @@ export const READS = [
       yield* wakeToRead(director, servers[0]);
     },
   },
-  {
+  readWithOneFollower: {
     description: tr("In this run, a leader is cut off with one follower, and a client asks it after the others have elected another one."),
     play: readWithOneFollower,
   },
-  {
+  readAtNewLeader: {
     description: tr("In this run, a client reads from a new leader, whose followers have fallen behind."),
     *play(director, servers) {
       const [, next, , ...behind] = servers;
@@ -289,7 +299,7 @@ export const READS = [
       yield* director.pass(600);
     },
   },
-  {
+  readWaitsForLaterTerm: {
     description: tr("In this run, a read waits at a deposed leader until that one leads again."),
     *play(director, [leader, next, third, voter, last]) {
       yield* director.call(1, leader, "set x 1");
@@ -308,7 +318,7 @@ export const READS = [
       yield* director.pass(900);
     },
   },
-  {
+  onlyReadAfterElection: {
     description: tr("In this run, a new leader gets only a read."),
     mustFinish: true,
     *play(director, [leader, next, ...others]) {
@@ -319,7 +329,7 @@ export const READS = [
       yield* director.call(2, next, "get x");
     },
   },
-  {
+  readWithTwoServersDown: {
     description: tr("In this run, two of the five servers are down."),
     mustFinish: true,
     *play(director, [leader, first, second]) {
@@ -327,7 +337,7 @@ export const READS = [
       for (const request of ["set x 1", "get x"]) yield* director.call(1, leader, request);
     },
   },
-  {
+  readDuringEarlierRound: {
     description: tr("In this run, a deposed leader gets a read while it waits for the replies that confirm an earlier one."),
     isNotInLegacyCheck: true,
     *play(director, servers) {
@@ -335,7 +345,7 @@ export const READS = [
       yield* wakeToRead(director, servers[0]);
     },
   },
-  {
+  readAfterOldReplies: {
     description: tr("In this run, a deposed leader gets replies to old heartbeats, and then a read."),
     isNotInLegacyCheck: true,
     *play(director, servers) {
@@ -348,7 +358,7 @@ export const READS = [
       yield* director.pass(200);
     },
   },
-  {
+  readAfterFollowersVote: {
     description: tr(
       "In this run, followers answer a heartbeat, restart, and vote for another server right away. Then their old leader gets a read.",
     ),
@@ -382,7 +392,7 @@ export const READS = [
       yield* director.pass(200);
     },
   },
-  {
+  readWithDuplicateReplies: {
     description: tr("In this run, a deposed leader reaches one follower, whose replies arrive twice."),
     isNotInLegacyCheck: true,
     *play(director, servers) {
@@ -390,4 +400,4 @@ export const READS = [
       yield* readWithOneFollower(director, servers);
     },
   },
-];
+};

@@ -21,28 +21,38 @@ function* fallBehind(director, servers) {
   yield* director.do("heal", `restart ${follower}`);
 }
 
-/** @type {Scene[]} */
-export const BACKUP = [
-  { description: tr("In this run, a follower misses some entries and an election."), play: fallBehind },
-  ...[7, 1].map((count) => ({
-    description:
-      count === 1
-        ? tr("In this run, a deposed leader returns with an entry that was never committed.")
-        : tr("In this run, a deposed leader returns with entries that were never committed."),
-    /** @type {Scene["play"]} */
-    *play(director, servers) {
-      const [leader, next, ...others] = servers;
-      yield* buildCommonLog(director, servers);
-      yield* director.reelect(leader, [next, ...others]);
-      yield* director.do("cut all -> all");
-      yield* director.append(leader, count);
-      yield* director.do(`crash ${leader}`);
-      yield* director.elect(next, others);
-      yield* director.append(next, count);
-      yield* director.reelect(next, others);
-    },
-  })),
-  {
+/**
+ * Leaves a deposed leader with `count` entries that conflict with the next leader's.
+ *
+ * @param {Director} director
+ * @param {string[]} servers
+ * @param {number} count
+ * @returns {Steps}
+ */
+function* leaveConflict(director, servers, count) {
+  const [leader, next, ...others] = servers;
+  yield* buildCommonLog(director, servers);
+  yield* director.reelect(leader, [next, ...others]);
+  yield* director.do("cut all -> all");
+  yield* director.append(leader, count);
+  yield* director.do(`crash ${leader}`);
+  yield* director.elect(next, others);
+  yield* director.append(next, count);
+  yield* director.reelect(next, others);
+}
+
+/** @satisfies {Record<string, Scene>} */
+export const BACKUP = {
+  shortLog: { description: tr("In this run, a follower misses some entries and an election."), play: fallBehind },
+  manyConflictingEntries: {
+    description: tr("In this run, a deposed leader returns with entries that were never committed."),
+    play: (director, servers) => leaveConflict(director, servers, 7),
+  },
+  oneConflictingEntry: {
+    description: tr("In this run, a deposed leader returns with an entry that was never committed."),
+    play: (director, servers) => leaveConflict(director, servers, 1),
+  },
+  lateRefusal: {
     description: tr("In this run, a refusal arrives after its follower has caught up."),
     *play(director, servers) {
       const [leader, follower] = servers;
@@ -54,7 +64,7 @@ export const BACKUP = [
       yield* director.do("deliver all");
     },
   },
-];
+};
 
 /**
  * Lets only one server ask for pre-votes, and holds the replies to it.
@@ -70,9 +80,9 @@ function* holdPreVotes(director, [, asker, ...others]) {
   yield* director.do("intercept off");
 }
 
-/** @type {Scene[]} */
-export const PRE_VOTE = [
-  {
+/** @satisfies {Record<string, Scene>} */
+export const PRE_VOTE = {
+  isolatedFollower: {
     description: tr("In this run, a follower is cut off for two seconds."),
     *play(director, [leader, follower]) {
       yield* director.append(leader, 2);
@@ -80,14 +90,14 @@ export const PRE_VOTE = [
       yield* director.pass(2_000);
     },
   },
-  {
+  followerMissesHeartbeats: {
     description: tr("In this run, a follower doesn't hear the leader, but reaches all others."),
     *play(director, [leader, follower]) {
       yield* director.do(`cut ${leader} -> ${follower}`);
       yield* director.pass(1_500);
     },
   },
-  {
+  outdatedFollowerAsks: {
     description: tr("In this run, a follower misses entries and an election, and then reaches two others that have no leader."),
     *play(director, [leader, follower, next, ...others]) {
       yield* director.do(`crash ${follower}`);
@@ -100,7 +110,7 @@ export const PRE_VOTE = [
       yield* director.pass(2_000);
     },
   },
-  {
+  preVotesAfterLeaderReturns: {
     description: tr("In this run, pre-votes arrive when their server hears its leader again."),
     *play(director, servers) {
       yield* holdPreVotes(director, servers);
@@ -109,7 +119,7 @@ export const PRE_VOTE = [
       yield* director.do(`deliver all to ${servers[1]}`);
     },
   },
-  {
+  preVotesAfterTheirTerm: {
     description: tr("In this run, pre-votes arrive after the term that they were for."),
     *play(director, servers) {
       const [, asker, next, ...others] = servers;
@@ -121,4 +131,4 @@ export const PRE_VOTE = [
       yield* director.do(`deliver all to ${asker}`);
     },
   },
-];
+};

@@ -69,13 +69,13 @@ function* shiftSnapshots(director, leader, follower) {
 const caughtUp = (director, leader, follower) =>
   director.until(() => director.stateOf(follower)?.lastApplied === director.lastIndex(leader));
 
-/** @type {Scene[]} */
-export const TAKE = [
-  {
+/** @satisfies {Record<string, Scene>} */
+export const TAKE = {
+  logFillsUp: {
     description: tr("There are no faults in this run."),
     play: (director, [leader]) => director.fill(leader, 2 * MAX_APPLIED + 2),
   },
-  {
+  fullLogWithUncommittedEntries: {
     description: tr("In this run, the log is full while some of its entries aren't committed yet."),
     *play(director, [leader, ...others]) {
       yield* director.fill(leader, MAX_APPLIED - 1);
@@ -85,7 +85,7 @@ export const TAKE = [
       yield* director.do("intercept off", "deliver all");
     },
   },
-  {
+  allRestartAfterSnapshot: {
     description: tr("In this run, all servers restart after a snapshot, and one has missed its last entries."),
     *play(director, [leader, next, behind, ...others]) {
       yield* director.fill(leader, 2);
@@ -99,7 +99,7 @@ export const TAKE = [
       yield* readFrom(director, next, others);
     },
   },
-  {
+  lateEntriesAfterSnapshot: {
     description: tr("In this run, an AppendEntries arrives after its follower has taken a snapshot of its entries."),
     *play(director, [leader, follower, ...others]) {
       // The message spans an election, and arrives once before the snapshot and once after it.
@@ -120,11 +120,11 @@ export const TAKE = [
       }
     },
   },
-];
+};
 
-/** @type {Scene[]} */
-export const SEND = [
-  {
+/** @satisfies {Record<string, Scene>} */
+export const SEND = {
+  followerMissesSnapshot: {
     description: tr("In this run, a follower is down while the leader takes a snapshot, and leads later."),
     *play(director, [leader, follower, ...others]) {
       yield* director.do(`crash ${follower}`);
@@ -135,7 +135,7 @@ export const SEND = [
       yield* readFrom(director, follower, others);
     },
   },
-  {
+  followerLacksLastEntry: {
     description: tr("In this run, a follower lacks only the last entry of the snapshot. Later, it restarts and leads."),
     *play(director, [leader, follower, ...others]) {
       yield* director.fill(leader, MAX_APPLIED - 1);
@@ -150,7 +150,7 @@ export const SEND = [
       yield* readFrom(director, follower, others);
     },
   },
-  {
+  snapshotFromEarlierTerm: {
     description: tr("In this run, a snapshot arrives when its sender leads again, in a later term."),
     *play(director, [leader, follower, ...others]) {
       yield* holdSnapshots(director, leader, follower);
@@ -159,7 +159,7 @@ export const SEND = [
       yield* director.pass(60);
     },
   },
-  {
+  lateSnapshotReply: {
     description: tr("In this run, the reply to a snapshot arrives after the leader has taken the next one."),
     *play(director, [leader, follower]) {
       yield* holdSnapshots(director, leader, follower);
@@ -170,7 +170,7 @@ export const SEND = [
       yield* director.do("intercept off", "deliver all");
     },
   },
-  {
+  snapshotFromDeposedLeader: {
     description: tr("In this run, a snapshot arrives from a leader that has been deposed."),
     *play(director, [leader, follower, next, ...others]) {
       yield* holdSnapshots(director, leader, follower);
@@ -184,11 +184,11 @@ export const SEND = [
       yield* director.pass(60);
     },
   },
-];
+};
 
-/** @type {Scene[]} */
-export const INSTALL = [
-  {
+/** @satisfies {Record<string, Scene>} */
+export const INSTALL = {
+  oldSnapshotsAfterCatchUp: {
     description: tr("In this run, old snapshots arrive after their follower has caught up."),
     *play(director, [leader, follower, ...others]) {
       yield* holdSnapshots(director, leader, follower);
@@ -201,7 +201,7 @@ export const INSTALL = [
       yield* readFrom(director, follower, others);
     },
   },
-  {
+  snapshotOfKnownEntries: {
     description: tr("In this run, a follower gets a snapshot of entries that it has, because its replies are late."),
     *play(director, servers) {
       const [leader, follower, ...others] = servers;
@@ -222,7 +222,7 @@ export const INSTALL = [
       yield* director.pass(140);
     },
   },
-  {
+  longerLogThanSnapshot: {
     description: tr("In this run, a deposed leader has a longer log than the snapshot that it gets."),
     *play(director, [leader, next, ...others]) {
       yield* director.do(`partition ${leader}`);
@@ -233,7 +233,7 @@ export const INSTALL = [
       yield* caughtUp(director, next, leader);
     },
   },
-  {
+  resentEntriesInSnapshot: {
     description: tr("In this run, a follower's replies are lost, and its own snapshot replaces the entries that the leader sends again."),
     *play(director, [leader, follower]) {
       yield* shiftSnapshots(director, leader, follower);
@@ -243,7 +243,7 @@ export const INSTALL = [
       yield* caughtUp(director, leader, follower);
     },
   },
-  {
+  snapshotBehindStateMachine: {
     description: tr("In this run, a snapshot is newer than the follower's own, but older than its state machine."),
     *play(director, [leader, follower, ...others]) {
       yield* shiftSnapshots(director, leader, follower);
@@ -259,7 +259,7 @@ export const INSTALL = [
       yield* readFrom(director, follower, others);
     },
   },
-  {
+  oldSnapshotAfterRestart: {
     description: tr("In this run, an old snapshot is the first message that a follower gets after a restart."),
     isNotInLegacyCheck: true,
     *play(director, [leader, follower, ...others]) {
@@ -272,7 +272,7 @@ export const INSTALL = [
       yield* readFrom(director, follower, others);
     },
   },
-  {
+  retryOnlyInSnapshot: {
     description: tr("In this run, answers are lost, and their clients ask a new leader that has got their requests only in a snapshot."),
     isNotInLegacyCheck: true,
     *play(director, [leader, follower, ...others]) {
@@ -298,11 +298,11 @@ export const INSTALL = [
       yield* director.call(4, follower, "get y");
     },
   },
-];
+};
 
-/** @type {Scene[]} Only the store needs this, because the exercises have the rule in their given code. */
-export const STEP_DOWN = [
-  {
+/** @satisfies {Record<string, Scene>} Only the store needs this, because the exercises have the rule in their given code. */
+export const STEP_DOWN = {
+  candidateGetsSnapshot: {
     description: tr("In this run, a snapshot is the first message that a candidate gets from the leader of its term."),
     isNotInLegacyCheck: true,
     *play(director, [leader, candidate, ...others]) {
@@ -317,4 +317,4 @@ export const STEP_DOWN = [
       yield* director.pass(30);
     },
   },
-];
+};
