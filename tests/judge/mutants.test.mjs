@@ -1,3 +1,4 @@
+// The mutants of our Raft of Figure 2.
 import { test } from "node:test";
 import { assertLawFor, assertListOf, FIGURE_2 } from "./mutant_law.mjs";
 

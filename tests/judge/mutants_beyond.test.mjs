@@ -1,3 +1,4 @@
+// The mutants of our code beyond Figure 2.
 import { test } from "node:test";
 import { assertLawFor, assertListOf, BEYOND } from "./mutant_law.mjs";
 

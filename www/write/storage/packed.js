@@ -1,4 +1,4 @@
-// Packs a text for a link: raw deflate, in base64url. Write Raft and www/homework/homework.js use it.
+// Packs a text for a link: raw deflate, in base64url. Write Raft and www/homework use it.
 
 const FORMAT = "deflate-raw";
 
