@@ -60,8 +60,8 @@ impl JudgedRun {
     }
 
     /// Its actions up to its end, as steps for [`Simulation::direct`].
-    pub fn acts(&self) -> String {
-        self.0.acts()
+    pub fn actions(&self) -> String {
+        self.0.actions()
     }
 
     /// Its log, for the picture.

@@ -45,7 +45,7 @@ pub struct Reading {
     pub(crate) is_finished: bool,
     /// Whether there is the run of a learner's servers instead of a scenario.
     pub(crate) has_guests: bool,
-    /// The entries that the result of that run names.
+    /// The entries that the failure of that run is about.
     pub(crate) guests_entries: Vec<(ServerSet, u64)>,
 }
 

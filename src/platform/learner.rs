@@ -10,10 +10,10 @@ extern "C" {
     pub(crate) fn begin(this: &LearnersServers);
     #[wasm_bindgen(method, catch)]
     pub(crate) fn start(this: &LearnersServers, server: u8, first: &str) -> Result<(), JsValue>;
-    /// Returns the lines that the server writes.
-    #[wasm_bindgen(method, catch)]
-    pub(crate) fn tell(this: &LearnersServers, server: u8, line: &str) -> Result<String, JsValue>;
-    /// Like `tell`, for the time and the number of a kept message, or 0 for none.
+    /// Gives a server the line with a client's request, and returns the lines that it writes.
+    #[wasm_bindgen(method, catch, js_name = deliverRequest)]
+    pub(crate) fn deliver_request(this: &LearnersServers, server: u8, line: &str) -> Result<String, JsValue>;
+    /// Like `deliver_request`, for the time and the number of a kept message, or 0 for none.
     #[wasm_bindgen(method, catch)]
     pub(crate) fn deliver(
         this: &LearnersServers,
@@ -30,6 +30,6 @@ extern "C" {
     #[wasm_bindgen(method, js_name = nextStep)]
     pub(crate) fn next_step(this: &LearnersServers) -> Option<String>;
     /// How often the learner's functions were called, in all runs.
-    #[wasm_bindgen(method, getter)]
-    pub(crate) fn work(this: &LearnersServers) -> f64;
+    #[wasm_bindgen(method, getter, js_name = callCount)]
+    pub(crate) fn call_count(this: &LearnersServers) -> f64;
 }

@@ -132,6 +132,9 @@ export interface Failure {
   /** The later time at which a wrong state caused harm, if it wasn't evident at once. */
   provenAt?: number;
   call?: DescribedCall;
+  /** The picture marks the entries with these indexes in the logs of these servers, or in all logs if there are none. */
+  servers?: number[];
+  entries?: number[];
   /** The variable whose value is wrong. */
   variable?: string;
   /** If an answer isn't linearizable: the operations that contradict each other, each as its client and its serial number. */

@@ -22,6 +22,8 @@ pub struct Wrong {
     pub section: &'static str,
     /// Who decided wrongly, and how. None for a broken guarantee.
     pub decision: Option<(ServerId, Mistake)>,
+    /// The broken guarantee, with its servers and entries. None for a wrong decision.
+    pub guarantee: Option<Verdict>,
 }
 
 /// The result of checking a log.
@@ -119,9 +121,9 @@ fn first_wrong(world: &mut World) -> Option<Wrong> {
 
 fn wrong_decision(at: Time, server: ServerId, line: u32, mistake: Mistake) -> Wrong {
     let Sentence { headline, detail, .. } = scenario::narrate_mistake(server, mistake);
-    let rule = mistake.rule();
+    let (rule, section) = (mistake.rule().name(), mistake.rule().section());
     let decision = Some((server, mistake));
-    Wrong { at, line: Some(line), headline, detail, rule: rule.name(), section: rule.section(), decision }
+    Wrong { at, line: Some(line), headline, detail, rule, section, decision, guarantee: None }
 }
 
 fn broken_guarantee(at: Time, verdict: &Verdict) -> Wrong {
@@ -129,7 +131,8 @@ fn broken_guarantee(at: Time, verdict: &Verdict) -> Wrong {
     let section = source.map_or("", |source| source.section);
     let detail =
         verdict.misplaced.filter(is_swapped).map_or(detail, |one| scenario::narrate_misplaced(&one, true));
-    Wrong { at, line: None, headline, detail, rule: verdict.property.id(), section, decision: None }
+    let (rule, guarantee) = (verdict.property.id(), Some(verdict.clone()));
+    Wrong { at, line: None, headline, detail, rule, section, decision: None, guarantee }
 }
 
 /// Whether the answer says that a swap succeeded. The judges take `cas_ok` for the value before the change, which no program

@@ -2,12 +2,13 @@
 //! doesn't carry out an action itself: it asks for it, and gets the log of a run with that action.
 
 use experiment::Destination;
-use raft::{ServerId, Time};
+use raft::{ServerId, ServerSet, Time};
 use sim::Mistake;
 
 use super::log::{first_failure, mistakes, replay};
+use crate::Player;
 use crate::playback::Jump;
-use crate::{Named, Player};
+use crate::servers::all_servers;
 
 impl Player {
     /// Shows the run in this log at a time, or else at its first wrong decision.
@@ -27,11 +28,13 @@ impl Player {
         Ok(())
     }
 
-    /// Marks the entries that the sentence about this run names.
-    pub fn name_guests_entries(&mut self, sentence: &str) {
-        let mut named = Named::default();
-        named.read(sentence, self.world().hosts().iter().map(sim::Host::id).collect());
-        self.reading.guests_entries = named.entries;
+    /// Marks these entries in the logs of the servers with these numbers, or in all logs if there is no such server.
+    pub fn mark_guests_entries(&mut self, servers: &[u32], indexes: &[u32]) {
+        let all = all_servers(self.world());
+        let named: ServerSet =
+            all.iter().filter(|server| servers.contains(&u32::from(server.number()))).collect();
+        let holders = if named.is_empty() { all } else { named };
+        self.reading.guests_entries = indexes.iter().map(|index| (holders, u64::from(*index))).collect();
     }
 
     /// The learner's server that has just made a mistake, and the mistake.
@@ -51,7 +54,7 @@ mod tests {
     use sim::{Action, ServerAction, Setup};
 
     use super::*;
-    use crate::{Commits, PlayerEvent};
+    use crate::{Commits, Named, PlayerEvent};
 
     /// S1 is alone, so our server in its place would commit the entry at once. Then it deletes the entry.
     const LOG: &str = r#"{"run":"a","servers":1}
@@ -74,10 +77,10 @@ mod tests {
     }
 
     #[test]
-    fn the_entries_of_the_sentence_are_named_until_another_run_opens() {
+    fn the_entries_of_a_failure_are_marked_until_another_run_opens() {
         let mut player = Player::new(Setup::default());
         player.show_guests(LOG, None, false).unwrap();
-        player.name_guests_entries("S1 deletes entry 1, in term 2");
+        player.mark_guests_entries(&[1, 9], &[1]);
         assert_eq!(player.named().entries, [([ServerId::new(1)].into_iter().collect(), 1)]);
         player.show_guests(LOG, None, false).unwrap();
         assert_eq!(player.named(), Named::default());

@@ -23,7 +23,7 @@ const MAX_RANGE: usize = 20;
 
 impl Named {
     /// Adds what a text names of these servers and their logs.
-    pub fn read(&mut self, text: &str, servers: ServerSet) {
+    fn read(&mut self, text: &str, servers: ServerSet) {
         let (mut named, mut indexes) = (ServerSet::EMPTY, Vec::<u64>::new());
         let (mut is_about_entries, mut is_range) = (false, false);
         for word in text.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty())

@@ -1,11 +1,13 @@
 //! What runs in the sandbox of *Write Raft*: it puts servers that are functions in JavaScript in the simulated world, and
 //! judges them. `www/write/judge` has those servers, and decides what to run.
 
+use check::{Property, Verdict};
 use guests::{Attempt, Programs, Wrong};
 use language::translated;
-use raft::{ServerId, Time};
+use raft::{LogIndex, Refusal, ServerId, ServerSet, Time};
 use scenario::{Instruction, Statement};
-use serde_json::json;
+use serde_json::{Value, json};
+use sim::Mistake;
 use swarm::{Plan, TrialFailure};
 use wasm_bindgen::JsValue;
 
@@ -28,7 +30,7 @@ pub(crate) trait Judged {
     fn verdict(&self) -> String;
     fn shortened(self: Box<Self>, servers: &LearnersServers, calls: f64) -> Box<dyn Judged>;
     fn contradiction(&self) -> String;
-    fn acts(&self) -> String;
+    fn actions(&self) -> String;
     fn log(&self) -> String;
 }
 
@@ -80,7 +82,7 @@ impl Programs for JsServers<'_> {
     fn tell(&mut self, server: ServerId, line: &str) -> Result<Vec<String>, String> {
         let lines = match numbers_in(line) {
             Some((now, message)) => self.0.deliver(server.number(), now as f64, message),
-            None => self.0.tell(server.number(), line),
+            None => self.0.deliver_request(server.number(), line),
         };
         Ok(lines.map_err(failed)?.lines().map(str::to_owned).collect())
     }
@@ -130,19 +132,9 @@ fn read_step(line: &str) -> Option<(Time, Option<Instruction>)> {
 impl Judged for Attempt {
     fn verdict(&self) -> String {
         let Attempt { wrong, harmless, log, outcome, .. } = self;
-        let to_json = |Wrong { at, line, headline, detail, rule, section, decision }: &Wrong| {
-            json!({
-                "sign": decision.map_or(*rule, |(_, mistake)| mistake.code()),
-                "server": decision.map(|(server, _)| server.number()),
-                "event": line.and_then(|line| log.lines().nth(line as usize - 1)),
-                "at": at.as_micros(),
-                "headline": headline,
-                "detail": detail,
-                "section": translated(section),
-            })
-        };
+        let to_json = |wrong: &Wrong| finding(wrong, log);
         let verdict = json!({
-            "wrong": wrong.as_ref().map(to_json),
+            "failure": wrong.as_ref().map(to_json),
             "harmless": harmless.iter().map(to_json).collect::<Vec<_>>(),
             "isStuck": matches!(outcome.failure, Some(TrialFailure::Stuck { .. })),
             "healed": outcome.healed.map(Time::as_micros),
@@ -152,8 +144,8 @@ impl Judged for Attempt {
     }
 
     fn shortened(self: Box<Self>, servers: &LearnersServers, calls: f64) -> Box<dyn Judged> {
-        let end = servers.work() + calls;
-        Box::new(guests::with_fewer_actions(*self, &|| end < servers.work(), &mut JsServers(servers)))
+        let end = servers.call_count() + calls;
+        Box::new(guests::with_fewer_actions(*self, &|| end < servers.call_count(), &mut JsServers(servers)))
     }
 
     fn contradiction(&self) -> String {
@@ -165,7 +157,7 @@ impl Judged for Attempt {
         json!({ "operations": operations, "headline": headline }).to_string()
     }
 
-    fn acts(&self) -> String {
+    fn actions(&self) -> String {
         let actions = self.outcome.deeds.iter().filter(|timed| timed.at <= self.outcome.end);
         actions
             .map(|timed| format!("{} {}\n", timed.at.as_micros(), Instruction::from(&timed.action)))
@@ -175,4 +167,103 @@ impl Judged for Attempt {
     fn log(&self) -> String {
         self.log.clone()
     }
+}
+
+/// `Finding` in `www/write/judge/types.d.ts`.
+fn finding(wrong: &Wrong, log: &str) -> Value {
+    let Wrong { at, line, headline, detail, rule, section, decision, guarantee } = wrong;
+    let code = decision.map_or(*rule, |(_, mistake)| mistake.code());
+    let (kind, reason) = code.split_once(' ').map_or((code, None), |(kind, reason)| (kind, Some(reason)));
+    let (servers, entries): (Vec<ServerId>, Vec<LogIndex>) = match (decision, guarantee) {
+        (Some((server, mistake)), _) => {
+            (other_servers(*mistake).iter().chain([*server]).collect(), entries(*mistake))
+        }
+        // These indexes are the old and the new value of a variable.
+        (_, Some(Verdict { property: Property::Monotonicity, servers, .. })) => (servers.clone(), Vec::new()),
+        (_, Some(Verdict { servers, indexes, .. })) => (servers.clone(), indexes.clone()),
+        (None, None) => (Vec::new(), Vec::new()),
+    };
+    json!({
+        "kind": kind,
+        "reason": reason,
+        "server": decision.map(|(server, _)| server.number()),
+        "servers": servers.into_iter().map(ServerId::number).map(Value::from).collect::<Value>(),
+        "entries": entries.into_iter().map(|index| Value::from(index.0)).collect::<Value>(),
+        "variable": decision.and_then(|(_, mistake)| variable(mistake)),
+        "event": line.and_then(|line| log.lines().nth(line as usize - 1)),
+        "at": at.as_micros(),
+        "headline": headline,
+        "detail": detail,
+        "section": translated(section),
+    })
+}
+
+/// The servers whose logs a mistake is about, besides the one that has made it.
+fn other_servers(mistake: Mistake) -> ServerSet {
+    match mistake {
+        Mistake::GrantedVote { candidate: other, .. }
+        | Mistake::RecordedRefusedVote { candidate: other, .. }
+        | Mistake::ChangedLogOnRefusal { leader: other, .. }
+        | Mistake::SkippedCheck { leader: other, .. }
+        | Mistake::RefusedEntries { leader: other, .. }
+        | Mistake::OtherCommand { other, .. } => [other].into_iter().collect(),
+        Mistake::CommittedWithoutMajority { holders, .. } => holders,
+        _ => ServerSet::EMPTY,
+    }
+}
+
+/// The entries that a mistake is about. Of a range, these are its ends.
+fn entries(mistake: Mistake) -> Vec<LogIndex> {
+    match mistake {
+        Mistake::GrantedVote { because: Refusal::LogBehind { own_index, their_index, .. }, .. }
+        | Mistake::RecordedRefusedVote {
+            because: Refusal::LogBehind { own_index, their_index, .. }, ..
+        } => {
+            vec![own_index, their_index]
+        }
+        Mistake::DeletedEntries { from, last }
+        | Mistake::LostNewEntries { from, last }
+        | Mistake::RewroteOwnLog { from, last }
+        | Mistake::ForgotEntries { from, last } => vec![from, last],
+        Mistake::ChangedLogOnRefusal { from: index, .. }
+        | Mistake::SkippedCheck { prev_log_index: index, .. }
+        | Mistake::RefusedEntries { last: index, .. }
+        | Mistake::OtherCommand { index, .. }
+        | Mistake::KeptConflict { index, .. }
+        | Mistake::KeptAfterSnapshot { index, .. }
+        | Mistake::CommittedWithoutMajority { index, .. }
+        | Mistake::CommittedOldTerm { index, .. }
+        | Mistake::CommittedTooMuch { index, .. } => vec![index],
+        _ => Vec::new(),
+    }
+}
+
+/// The variable in the learner's code that a mistake is about.
+const fn variable(mistake: Mistake) -> Option<&'static str> {
+    Some(match mistake {
+        Mistake::ForgotTerm { .. } | Mistake::ForgotVote { .. } | Mistake::ForgotEntries { .. } => "onDisk",
+        Mistake::GrantedVote { .. }
+        | Mistake::RefusedVote { .. }
+        | Mistake::RefusedVoteAgain { .. }
+        | Mistake::RecordedRefusedVote { .. }
+        | Mistake::ChangedVote { .. }
+        | Mistake::KeptVote { .. } => "votedFor",
+        Mistake::CommittedWithoutMajority { .. }
+        | Mistake::CommittedOldTerm { .. }
+        | Mistake::CommittedTooMuch { .. } => "commitIndex",
+        Mistake::IgnoredTerm { .. }
+        | Mistake::IgnoredReply { .. }
+        | Mistake::TermWentBack { .. }
+        | Mistake::KeptTerm { .. } => "currentTerm",
+        Mistake::LedWithoutMajority { .. } | Mistake::StayedCandidate { .. } => "state",
+        Mistake::SkippedCheck { .. }
+        | Mistake::RefusedEntries { .. }
+        | Mistake::DeletedEntries { .. }
+        | Mistake::KeptConflict { .. }
+        | Mistake::LostNewEntries { .. }
+        | Mistake::RewroteOwnLog { .. }
+        | Mistake::OtherCommand { .. }
+        | Mistake::ChangedLogOnRefusal { .. } => "log",
+        Mistake::ObeyedStaleLeader { .. } | Mistake::KeptAfterSnapshot { .. } => return None,
+    })
 }

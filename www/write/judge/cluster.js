@@ -12,7 +12,7 @@ const MAX_CALLS_LEGACY = 200_000;
 
 export class Cluster {
   /** The number of calls of the learner's functions, in all runs. */
-  work = 0;
+  callCount = 0;
   /** Called before each of those calls. */
   beforeCall = (/** @type {string} */ _name) => {};
   /** Whether calls record what they print and change, which only a replay needs. */
@@ -62,7 +62,7 @@ export class Cluster {
   }
 
   /** @param {number} number @param {string} line has the request of a client */
-  tell(number, line) {
+  deliverRequest(number, line) {
     const { now, message } = JSON.parse(line);
     return this.deliver(number, now, 0, { client: Number(message.src.slice(1)), ...message.body });
   }
@@ -107,7 +107,7 @@ export class Cluster {
    * @param {RecordedCall} call
    */
   record(call) {
-    this.work += 1;
+    this.callCount += 1;
     this.beforeCall(call.name);
     if ((this.usesLegacyCheck ? MAX_CALLS_LEGACY : MAX_CALLS) < this.calls.length) throw this.#messageStorm();
     return this.calls.push(call) - 1;

@@ -84,7 +84,7 @@ export function withRun(run, use) {
   }
 }
 
-const actionsOf = (/** @type {Run} */ run) => run.acts().split("\n").filter(Boolean);
+const actionsOf = (/** @type {Run} */ run) => run.actions().split("\n").filter(Boolean);
 
 export class Judge {
   /** The actions of the demo, which the picture shows during a check and after a pass. */

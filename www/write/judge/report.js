@@ -19,10 +19,10 @@ const MAX_PRINTED = 5_000;
  * @param {boolean} isStrict see `Check`
  * @returns {Failure | undefined}
  */
-export function failureIn({ wrong, harmless, isStuck, end }, cluster, isStrict) {
-  if (wrong) return { ...fromLog(wrong, cluster), isInLog: true };
+export function failureIn({ failure, harmless, isStuck, end }, cluster, isStrict) {
+  if (failure) return { ...fromLog(failure, cluster), isInLog: true };
   for (const finding of harmless) {
-    if (isStrict || (finding.sign !== "IgnoredReply" && !cluster.usesLegacyCheck)) return fromLog(finding, cluster);
+    if (isStrict || (finding.kind !== "IgnoredReply" && !cluster.usesLegacyCheck)) return fromLog(finding, cluster);
     cluster.remark(
       "term",
       tr(
@@ -51,13 +51,13 @@ export function fromError(error, call, cluster) {
 }
 
 /** @param {Finding} finding @param {Cluster} cluster @returns {Failure} */
-function fromLog({ sign: kind, event, server, ...finding }, cluster) {
+function fromLog({ kind, reason, variable, event, server, ...finding }, cluster) {
   // If crates/sim has inferred a message, `event` is the line of its receiver. So this takes the blamed server's calls up to that line.
   const serverCalls = event ? cluster.calls.slice(0, JSON.parse(event).call + 1).filter((call) => call.server === server) : [];
   // If a server grants a vote without storing it, crates/sim only notices in a later call. The granting call is to blame.
   const wasVoteNotStored = kind === "ChangedVote" && serverCalls.at(-1)?.before?.votedFor === serverCalls.at(-1)?.after?.votedFor;
   const call = (wasVoteNotStored && serverCalls.findLast(({ result }) => result?.voteGranted)) || serverCalls.at(-1);
-  return { ...finding, kind, call: describeCall(call, cluster) };
+  return { ...finding, kind: reason ? `${kind} ${reason}` : kind, variable: variable ?? undefined, call: describeCall(call, cluster) };
 }
 
 /** @param {RecordedCall | undefined} call @param {Cluster} cluster @returns {DescribedCall | undefined} */

@@ -89,9 +89,13 @@ export interface Command {
 
 /** A wrong decision or a broken property that Rust has found in the log of a run (src/features/parts/sandbox.rs). */
 export interface Finding {
-  /** Becomes `kind` in `Failure`. */
-  sign: string;
+  kind: string;
+  reason: string | null;
+  /** The server that has decided wrongly. */
   server: number | null;
+  servers: number[];
+  entries: number[];
+  variable: string | null;
   /** The line of the log that shows it. */
   event: string | null;
   at: number;
@@ -102,7 +106,7 @@ export interface Finding {
 
 /** What Rust reports about a run. */
 export interface Verdict {
-  wrong: Finding | null;
+  failure: Finding | null;
   /** Mistakes that have no worse effect than a lost message. */
   harmless: Finding[];
   /** Whether no client got an answer after everything was repaired. */
@@ -114,7 +118,7 @@ export interface Verdict {
 export interface Run {
   verdict(): string;
   contradiction(): string;
-  acts(): string;
+  actions(): string;
   log(): string;
   /** Searches for a run with fewer actions and the same failure, within this many calls. It frees this run. */
   shortened(cluster: Cluster, calls: number): Run;

@@ -1,8 +1,7 @@
 // The picture: an inner playground that shows a replay of the learner's servers. When the learner acts in it, the action is added to the
 // replay, and the sandbox simulates the whole run again. Runs are deterministic, so the picture continues from the same moment.
-import { tr } from "../../language/tr.js";
 /** @import { RaftPlaygroundElement } from "../../element/raft-playground.js" */
-/** @import { Chart, Replay, JobUpdate } from "../types.js" */
+/** @import { Chart, Failure, Replay, JobUpdate } from "../types.js" */
 
 /** The controls that the picture offers: the actions that the sandbox can simulate, and those that only move through time. */
 const CONTROLS = `play pause next-event previous-event beginning end speed faster slower scrub choose-server enter-card open-logs
@@ -20,6 +19,9 @@ const isReplay = (replay) =>
   Number.isFinite(replay?.end) &&
   Array.isArray(replay?.actions) &&
   replay.actions.every((action) => typeof action === "string");
+
+/** Validates an untrusted list from the sandbox. @param {unknown} list */
+const integersIn = (list) => (Array.isArray(list) ? list.filter(Number.isInteger) : []);
 
 /**
  * @typedef {object} PictureOptions
@@ -100,9 +102,9 @@ export class Picture {
   /**
    * @param {JobUpdate | null} update
    * @param {number} [at] the time to show. The default is the first wrong decision
-   * @param {string} [sentence] the logs highlight the entries that this sentence names
+   * @param {Pick<Failure, "servers" | "entries">} [failure] the logs highlight its entries
    */
-  async show(update, at, shouldPlay = false, sentence = "") {
+  async show(update, at, shouldPlay = false, failure = {}) {
     if (!isReplay(update?.replay) || typeof update?.log !== "string") return;
     const shown = { ...update.replay, isAborted: update.isAborted };
     this.#replay = shown;
@@ -110,13 +112,13 @@ export class Picture {
     if (shown !== this.#replay) return;
     if (!playground) {
       // The element reports its failed download itself, and offers to try again.
-      this.element.addEventListener("ready", () => shown === this.#replay && this.show(update, at, shouldPlay, sentence), { once: true });
+      this.element.addEventListener("ready", () => shown === this.#replay && this.show(update, at, shouldPlay, failure), { once: true });
       return this.element.classList.add("loaded");
     }
     const showing = playground.show_guests(
       update.log,
-      // The playground looks for the English word.
-      sentence.replaceAll(tr("entry"), " entry "),
+      integersIn(failure.servers),
+      integersIn(failure.entries),
       Number.isFinite(at) ? Math.max(Number(at), 0) : undefined,
       shouldPlay,
       this.#addActions.bind(this),

@@ -289,7 +289,7 @@ export class Workspace {
     const explanation = this.#showFailure(failure);
     // A storm of messages has no replay, and the demo would be mistaken for one.
     if (failure.kind === "Storm") picture.clear();
-    picture.show(lastUpdate, failure.isInLog ? undefined : failure.at, false, `${explanation.headline}. ${failure.detail ?? ""}`);
+    picture.show(lastUpdate, failure.isInLog ? undefined : failure.at, false, failure);
     const failsOnlyWithEarlierParts = await this.#passesAlone(failure, run);
     if (run !== this.#latestRun) return;
     if (failsOnlyWithEarlierParts)
