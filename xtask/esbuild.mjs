@@ -1,16 +1,23 @@
-// Bundles and minifies scripts and styles with esbuild.
-import { basename, relative, resolve, sep } from "node:path";
+// Bundles and minifies the scripts and styles of www/ with esbuild.
+import { existsSync, readdirSync } from "node:fs";
+import { join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import esbuild from "esbuild";
 import { RUNS_IN } from "./browsers.mjs";
+import { translatedScript } from "./language/scripts.mjs";
 
-/** A built page, whose scripts import packages, may be anywhere. */
-const PACKAGES = fileURLToPath(new URL("../node_modules", import.meta.url));
+const WWW = fileURLToPath(new URL("../www", import.meta.url));
 const COMMON = { minify: true, target: [`chrome${RUNS_IN.chrome}`, `firefox${RUNS_IN.firefox}`, `safari${RUNS_IN.safari}`] };
 /** wasm-bindgen's glue code has the same key for each import of a module. */
 const QUIET = /** @type {const} */ ({ "duplicate-object-key": "silent" });
-/** What www/element/program/load.js tells the bundlers of host pages, and esbuild drops. */
-const UNTOUCHED = "/* @vite-ignore */ /* webpackIgnore: true */";
+/** The scripts that are translated when they are built. Those of the element look their texts up when they run. */
+const TRANSLATED_FOLDERS = ["site/", "write/"];
+
+/** The bundlers of host pages need the comments in this `import()`. esbuild would drop them, so it doesn't get to see the function. */
+const IMPORT = {
+  module: { "element/program/import.js": "export const importFrom = (address) => importUnbundled(address);" },
+  declaration: "const importUnbundled=a=>import(/* @vite-ignore */ /* webpackIgnore: true */a);",
+};
 
 /**
  * The options for a classic script, which puts its exports into a variable.
@@ -20,54 +27,76 @@ const UNTOUCHED = "/* @vite-ignore */ /* webpackIgnore: true */";
  */
 export const asScript = (globalName) => ({ format: "iife", globalName, define: { "import.meta.url": '""' } });
 
-/** @param {string} css */
-export const minifyStyle = (css) => esbuild.transformSync(css, { ...COMMON, loader: "css" }).code;
-
 /** @type {(script: string, define?: Record<string, string>) => string} */
 export const minifyScript = (script, define) => esbuild.transformSync(script, { ...COMMON, define, format: "iife" }).code;
 
 /**
- * One script of a module and all that it imports.
+ * A style sheet, followed by the sheets of features in the folder of the same name. What they import is inlined, because a shadow root
+ * can't import, and a page would have to wait.
  *
- * @param {string} folder where the modules are
- * @param {string} entry
- * @param {object} [how]
- * @param {Record<string, string>} [how.modules] sources by their path in the folder, which replace the files
- * @param {Record<string, string>} [how.moved] packages and files that it leaves out, and from where it imports each instead
- * @param {boolean} [how.isWhole] whether it also has the modules that are imported later, with `import()`
- * @param {import("esbuild").BuildOptions} [how.options]
- * @returns {Promise<{ code: string, inputs: string[] }>} the script, and the paths of the modules in it
+ * @param {string} path in www/, without `.css`
  */
-export async function bundle(folder, entry, { modules = {}, moved = {}, isWhole = false, options } = {}) {
-  const root = resolve(folder);
-  /** @param {string} path */
-  const nameOf = (path) => relative(root, path).replaceAll(sep, "/");
-  /** @type {import("esbuild").Plugin} */
-  const plugin = {
-    name: "modules",
-    setup(build) {
-      build.onResolve({ filter: /./ }, ({ kind, path, resolveDir }) => {
-        const other = moved[path] ?? moved[basename(path)];
-        if (other) return { path: other, external: true, sideEffects: false };
-        if ((kind === "dynamic-import" && !isWhole) || options?.external?.includes(path)) return { external: true };
-        const isPackage = kind !== "entry-point" && !path.startsWith(".");
-        return isPackage ? undefined : { path: resolve(resolveDir, path) };
-      });
-      build.onLoad({ filter: /./ }, ({ path }) => (nameOf(path) in modules ? { contents: modules[nameOf(path)] } : undefined));
-    },
-  };
-  const { outputFiles, metafile } = await esbuild.build({
+export function bundleStyle(path) {
+  const features = existsSync(join(WWW, path)) ? readdirSync(join(WWW, path)).filter((file) => file.endsWith(".css")) : [];
+  const imports = [`${path}.css`, ...features.sort().map((file) => `${path}/${file}`)].map((sheet) => `@import "./${sheet}";`);
+  const stdin = { contents: imports.join("\n"), resolveDir: WWW, loader: /** @type {const} */ ("css") };
+  return esbuild.buildSync({ ...COMMON, stdin, bundle: true, write: false }).outputFiles[0].text;
+}
+
+/**
+ * Modules are named by their paths in www/, and packages by their names. `PATH?TAG` is a module of Write Raft in one language, so
+ * that one script can have several.
+ *
+ * @typedef {object} Bundling
+ * @property {string} [language] the tag of the language of its texts
+ * @property {Record<string, string>} [modules] generated sources, which replace the files
+ * @property {(module: string, language: string, isDynamic: boolean) => string | undefined} [addressOf] from where to import a module that is left out
+ * @property {import("esbuild").BuildOptions} [options]
+ */
+
+/**
+ * One script with a module and all that it imports.
+ *
+ * @param {string} entry its path in www/
+ * @param {Bundling} [how]
+ */
+export async function bundle(entry, how = {}) {
+  const { outputFiles } = await esbuild.build({
     ...COMMON,
     format: "esm",
     logOverride: QUIET,
-    ...options,
-    absWorkingDir: root,
-    nodePaths: [PACKAGES],
-    entryPoints: [entry],
+    ...how.options,
+    absWorkingDir: WWW,
+    entryPoints: [`./${entry}`],
     bundle: true,
-    plugins: [plugin],
+    plugins: [{ name: "www", setup: (build) => loadModules(build, how) }],
     write: false,
-    metafile: true,
   });
-  return { code: outputFiles[0].text.replace(/\bimport\((?!")/g, `import(${UNTOUCHED}`), inputs: Object.keys(metafile.inputs) };
+  const [{ text }] = outputFiles;
+  return text.includes("importUnbundled(") ? IMPORT.declaration + text : text;
+}
+
+/**
+ * @param {import("esbuild").PluginBuild} build
+ * @param {Bundling} how
+ */
+function loadModules(build, { language: ofEntry = "en", modules, addressOf }) {
+  /** @type {Record<string, string | undefined>} */
+  const generated = { ...IMPORT.module, ...modules };
+  const nameOf = (/** @type {string} */ path) => relative(WWW, path).replaceAll(sep, "/");
+  build.onResolve({ filter: /./ }, ({ kind, path, resolveDir, pluginData }) => {
+    const [file, language = pluginData ?? ofEntry] = path.split("?");
+    const isPackage = !file.startsWith(".");
+    const name = isPackage ? file : nameOf(resolve(resolveDir, file));
+    const address = kind !== "entry-point" && addressOf?.(name, language, kind === "dynamic-import");
+    if (address) return { path: address, external: true, sideEffects: false };
+    if (isPackage || name.startsWith("../")) return undefined;
+    return { path: join(WWW, name), suffix: name.startsWith("write/") ? `?${language}` : "" };
+  });
+  build.onLoad({ filter: /./ }, ({ path, suffix }) => {
+    const [name, language] = [nameOf(path), suffix.slice(1) || ofEntry];
+    const isTranslated = TRANSLATED_FOLDERS.some((folder) => name.startsWith(folder));
+    const contents = generated[name + suffix] ?? generated[name] ?? (isTranslated ? translatedScript(path, language) : undefined);
+    return contents === undefined ? undefined : { contents, pluginData: language };
+  });
 }

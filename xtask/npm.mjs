@@ -3,12 +3,13 @@
 //     node xtask/npm.mjs DIRECTORY PACKAGE LAB [URL]
 //
 // Reads the built page in DIRECTORY and `raft-lab` for Node.js in LAB, writes the folder PACKAGE, and prints its size.
-import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, mkdirSync, readdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { scripts } from "./scripts/bundles.mjs";
+import { read, writeAll } from "./site/html.mjs";
 import { addTeachersPages, startPage } from "./site/places.mjs";
 import { render } from "./site/template.mjs";
-import { unversioned, versionOf } from "./version.mjs";
+import { LAYOUT_FILE, versionOf } from "./version.mjs";
 
 /** What is added to the built page, and where it is in the repository. */
 const OURS = {
@@ -25,40 +26,35 @@ const LEFT_OUT =
   /^(npm|raft-playground\.html|\..*|site|zh|manual|glossary|paxos|offline|404\.html|sitemap\.xml|(robots|version)\.txt|service-worker\.js|manifest\.json)$/;
 
 const [dist, folder, lab, url] = process.argv.slice(2);
-const repository = fileURLToPath(new URL("..", import.meta.url));
 
 try {
-  make();
+  await createPackage();
 } catch (error) {
-  console.error(`Can't create the npm package from ${dist}/: ${error.message}`);
+  console.error(`Can't create the npm package from ${dist}/: ${error instanceof Error ? error.message : error}`);
   process.exit(1);
 }
 
-function make() {
+async function createPackage() {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
-  const places = readFileSync(join(repository, "www/site/routes.txt"), "utf8").match(/^\w+/gm);
+  const version = versionOf(dist);
+  const leftOut = [version, ...(read("www/site/routes.txt").match(/^\w+/gm) ?? [])];
   for (const name of readdirSync(dist)) {
-    if (!LEFT_OUT.test(name) && !places.includes(name)) cpSync(join(dist, name), join(folder, name), { recursive: true });
+    if (!LEFT_OUT.test(name) && !leftOut.includes(name)) cpSync(join(dist, name), join(folder, name), { recursive: true });
   }
-  // Each version of the package has its own files, and bundlers name them.
-  const inner = join(folder, versionOf(folder));
+  // Each version of the package has its own files, and bundlers name them, so there is no folder for the version.
+  cpSync(join(dist, version), folder, { recursive: true });
+  writeAll(folder, await scripts(JSON.parse(read(join(dist, LAYOUT_FILE)))));
   // Bundlers wouldn't find the file of each lesson, so the program takes the part with all of them (www/element/program/addresses.js).
-  rmSync(join(inner, "lessons"), { recursive: true });
-  cpSync(inner, folder, { recursive: true });
-  rmSync(inner, { recursive: true });
-  for (const name of readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".js"))) {
-    writeFileSync(join(folder, name), unversioned(readFileSync(join(folder, name), "utf8")));
-  }
+  rmSync(join(folder, "lessons"), { recursive: true });
   // The package has no folder for each place of the site.
   const site = { url, hasFolders: false };
-  writeFileSync(join(folder, "index.html"), render(site, startPage()));
+  writeAll(folder, { "index.html": render(site, startPage()), "package.json": manifest() });
   addTeachersPages(folder, site);
   cpSync(lab, join(folder, "raft-lab"), { recursive: true });
-  for (const [name, from] of Object.entries(OURS)) cpSync(join(repository, from), join(folder, name));
+  for (const [name, from] of Object.entries(OURS)) cpSync(from, join(folder, name));
   for (const command of ["serve.mjs", "raft-lab/raft-lab.mjs"]) chmodSync(join(folder, command), 0o755);
-  writeFileSync(join(folder, "package.json"), manifest());
-  const files = readdirSync(folder, { recursive: true })
+  const files = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .map((name) => statSync(join(folder, name)))
     .filter((file) => file.isFile());
   const bytes = files.reduce((sum, { size }) => sum + size, 0);
@@ -67,7 +63,7 @@ function make() {
 
 /** That of the repository, which npm reads when it installs from git, seen from within the package. */
 function manifest() {
-  const text = readFileSync(join(repository, "package.json"), "utf8").replaceAll("./dist/npm/", "./");
-  const { files, scripts, devDependencies, ...rest } = JSON.parse(text);
+  const text = read("package.json").replaceAll("./dist/npm/", "./");
+  const { files, scripts: _, devDependencies, ...rest } = JSON.parse(text);
   return `${JSON.stringify(rest, null, 2)}\n`;
 }

@@ -3,7 +3,6 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { join } from "node:path";
 import { MODULES } from "../www/write/python/modules.js";
 import { asScript, bundle } from "./esbuild.mjs";
 import { read, write } from "./site/html.mjs";
@@ -15,7 +14,7 @@ const { version } = JSON.parse(String(ofPyodide("package.json")));
 /** Our own modules. The page needs only the first part of the one that `raft-lab adapter` prints. */
 export const SOURCES = {
   raft: read("lab/adapters/raft.py").split("# ── In a terminal ──")[0],
-  ...Object.fromEntries(["bridge", "copies"].map((name) => [name, read(`www/write/judge/python/${name}.py`)])),
+  ...Object.fromEntries(["bridge", "copies"].map((name) => [name, read(`www/write/python/runtime/${name}.py`)])),
 };
 
 /** @param {Uint8Array} library a zip archive */
@@ -36,20 +35,15 @@ function licenses() {
   return [notices, ...texts].join("\n\n");
 }
 
-/** Writes the files, with the whole library as Pyodide has it, which takes no time. @param {string} folder */
-export async function addPython(folder) {
-  const options = {
-    ...asScript("pyodide"),
-    define: { "import.meta.url": '"https://python.invalid/"', process: "undefined", "globalThis.process": "undefined" },
-  };
-  const script = await bundle("www/write/judge/python", "pyodide.js", {
-    isWhole: true,
-    options: { ...options, external: ["node:*", "ws"] },
-  });
-  write(join(folder, "pyodide.js"), script.code);
-  write(join(folder, "python.wasm"), wasmWith(ofPyodide("python_stdlib.zip")));
-  write(join(folder, "licenses.txt"), licenses());
+/** Pyodide's script and the licenses, by their paths in the folder of the version. */
+export async function pyodideFiles() {
+  const define = { "import.meta.url": '"https://python.invalid/"', process: "undefined", "globalThis.process": "undefined" };
+  const options = { ...asScript("pyodide"), define, external: ["node:*", "ws"] };
+  return { "python/pyodide.js": await bundle("write/python/runtime/pyodide.js", { options }), "python/licenses.txt": licenses() };
 }
+
+/** The WebAssembly with the whole library as Pyodide has it, which takes no time. */
+export const wholePython = () => wasmWith(ofPyodide("python_stdlib.zip"));
 
 /** The WebAssembly with only those modules that a Raft may use, compiled. That saves a third of the download, and half of the start. */
 export async function compactPython() {

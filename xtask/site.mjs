@@ -8,7 +8,6 @@
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { bundle } from "./esbuild.mjs";
-import { translatedModules } from "./language/scripts.mjs";
 import { read, write } from "./site/html.mjs";
 import { addManual, addTranslatedPages } from "./site/manual.mjs";
 import { addNotFound } from "./site/not_found.mjs";
@@ -36,10 +35,10 @@ addTeachersPages(dist, site);
 addManual(dist, site);
 await addNotFound(dist, site);
 for (const language of LANGUAGES) {
-  const { tag, folder, translationOf } = language;
-  const [scripts, modules] = [join(dist, folder, "site"), translatedModules("www/site", translationOf)];
-  write(join(scripts, "text.css"), styleOf("site/text"));
-  for (const name of ["texts.js", "keep.js", "offline.js"]) write(join(scripts, name), (await bundle("www/site", name, { modules })).code);
+  const { tag, folder } = language;
+  const scripts = join(dist, folder, "site");
+  write(join(scripts, "text.css"), styleOf("text"));
+  for (const name of ["texts.js", "keep.js", "offline.js"]) write(join(scripts, name), await bundle(`site/${name}`, { language: tag }));
   addPlaces(dist, site, language, drawn[tag]);
   if (folder) addTranslatedPages(dist, site, language, drawn[tag]?.glossary ?? read("docs/glossary.md"));
 }

@@ -1,20 +1,17 @@
-// The program, its styles and all that its scripts load are in a folder whose name has a digest of them. So a browser that still knows an older entry
-// never gets a newer program with it, and can keep the files for ever.
+// The program, its styles and all that its scripts load are in a folder whose name has a digest of them. So a browser that still has
+// an older script never gets a newer program with it, and can keep the files for ever.
+import { createHash } from "node:crypto";
 import { readdirSync } from "node:fs";
 
-const VERSIONED = /\bapp-[0-9a-f]{12}\//;
+/** The file in a built page that lists the files of the program, so that npm.mjs can build the scripts without that folder. */
+export const LAYOUT_FILE = ".layout.json";
 
-/**
- * A text that refers to the program without that folder.
- *
- * @param {string} text
- */
-export const unversioned = (text) =>
-  text.replaceAll(new RegExp(VERSIONED, "g"), "").replace(/\.\.\/(\.\.\/write\/frame\.html)\?[^"]*/, "$1");
+/** In hexadecimal digits. @param {(string | Buffer)[]} contents */
+export const digestOfFiles = (contents) => contents.reduce((hash, content) => hash.update(content), createHash("sha256")).digest("hex");
 
 /**
  * The folder with the program, in a built page.
  *
  * @param {string} folder
  */
-export const versionOf = (folder) => readdirSync(folder).find((name) => VERSIONED.test(`${name}/`)) ?? ".";
+export const versionOf = (folder) => readdirSync(folder).find((name) => /^app-[0-9a-f]{12}$/.test(name)) ?? ".";

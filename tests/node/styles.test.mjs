@@ -1,11 +1,30 @@
 // What the style sheets must not do, because it slows down every frame.
 import assert from "node:assert/strict";
+import { existsSync, readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 
+/** The sheets of single features that the build adds to a sheet. */
+const featureSheets = (sheet) => (existsSync(`www/styles/${sheet}`) ? readdirSync(`www/styles/${sheet}`) : []);
+/** The source of a sheet with those of its features. */
+const sourceOf = async (sheet) =>
+  (
+    await Promise.all(
+      [`${sheet}.css`, ...featureSheets(sheet).map((file) => `${sheet}/${file}`)].map((file) => readFile(`www/styles/${file}`)),
+    )
+  ).join("\n");
+
+test("a sheet in a folder of www/styles is named after a feature, and only the parts are in the folder tools", () => {
+  const folders = { playground: "src/features", panels: "src/features", tools: "src/features/parts" };
+  for (const entry of readdirSync("www/styles", { withFileTypes: true }).filter((entry) => entry.isDirectory())) {
+    assert.ok(entry.name in folders, `the build doesn't read www/styles/${entry.name}`);
+    for (const file of featureSheets(entry.name)) assert.ok(existsSync(`${folders[entry.name]}/${file.replace(/css$/, "rs")}`), file);
+  }
+});
+
 test("`:has()` looks only for classes, so that a new message does not make the browser look again", async () => {
-  for (const file of ["playground.css", "panels.css"]) {
-    const text = await readFile(new URL(`../../www/${file}`, import.meta.url), "utf8");
+  for (const file of ["playground", "panels"]) {
+    const text = await sourceOf(file);
     const looked = [...text.matchAll(/:has\(([^()]*[(]?)/g)].map(([, looked]) => looked);
     assert.ok(looked.length > 0, file);
     assert.deepEqual(
@@ -17,8 +36,8 @@ test("`:has()` looks only for classes, so that a new message does not make the b
 });
 
 test("the styles only use what all promised browsers know", async () => {
-  for (const file of ["playground.css", "panels.css", "page.css", "tools.css"]) {
-    const text = await readFile(new URL(`../../www/${file}`, import.meta.url), "utf8");
+  for (const file of ["playground", "panels", "page", "tools"]) {
+    const text = await sourceOf(file);
     // Safari knows only the line in this shorthand; the rest has properties of its own.
     assert.deepEqual(text.match(/text-decoration: [^;]+ [^;]+;/g), null, file);
     // Firefox before 128 and Safari before 17.4 ignore a text for screen readers, and the rule with it.

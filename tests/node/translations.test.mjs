@@ -10,7 +10,7 @@ import { bundle } from "../../xtask/esbuild.mjs";
 import { extract, textsInRust } from "../../xtask/language/extract.mjs";
 import { entriesOf, TRANSLATED, translatorFor } from "../../xtask/language/po.mjs";
 import { problemsOf } from "../../xtask/language/rules.mjs";
-import { callsIn, translatedModules, translateScript } from "../../xtask/language/scripts.mjs";
+import { callsIn, translateScript } from "../../xtask/language/scripts.mjs";
 
 for (const language of TRANSLATED) {
   const { missing, faults } = problemsOf(language, extract(), entriesOf(language));
@@ -105,17 +105,17 @@ test("a translated script keeps its holes, also those with texts of their own, a
 });
 
 /** The file of each task of Write Raft as it begins. */
-async function startingFiles(translationOf) {
-  const { code } = await bundle("www/write", "tasks.js", { modules: translatedModules("www/write", translationOf), isWhole: true });
+async function startingFiles(language) {
+  const code = await bundle("write/tasks/tasks.js", { language });
   const { NAMES, fileOf, loadTask, taskOf } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
   await loadTask("store");
   return NAMES.map((name) => joined(fileOf(name, taskOf(name).start)));
 }
 
 test("in each language, a learner's file has the same code in the same lines, and no English comment", async () => {
-  const english = await startingFiles(() => undefined);
+  const english = await startingFiles("en");
   for (const language of TRANSLATED) {
-    for (const [at, file] of (await startingFiles(translatorFor(language))).entries()) {
+    for (const [at, file] of (await startingFiles(language)).entries()) {
       assert.ok(isSameCode(file, english[at]), file);
       const kept = file.match(/\/\/ (?!function |\}).*/g).filter((comment) => english[at].includes(`${comment}\n`));
       assert.deepEqual(kept, []);

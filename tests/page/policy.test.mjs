@@ -72,7 +72,7 @@ test("the policy allows only its own two inline scripts, no style attribute, no 
     const [text] = readFileSync(fileURLToPath(new URL(`../../www/${file}`, import.meta.url)), "utf8").match(part);
     return digestOf(text);
   };
-  const sandbox = digest("write/frame.html", /(?<=<script>)[^]*(?=<\/script>)/);
+  const sandbox = digest("write/sandbox/frame.html", /(?<=<script>)[^]*(?=<\/script>)/);
   const built = readFileSync(`${DIST}index.html`, "utf8").replace(/<template[^]*<\/template>/, "");
   const inline = (pattern) => built.match(pattern).map(digestOf).join(" ");
   assert.equal(directives["script-src"], `'self' ${inline(/(?<=<script>)[^]*?(?=<\/script>)/g)} ${sandbox} 'wasm-unsafe-eval' blob:`);

@@ -1,7 +1,6 @@
 // The picture that is shown until the program has loaded: the program then draws the same one, and nothing jumps.
 import assert from "node:assert/strict";
 import { after } from "node:test";
-import { unversioned } from "../../xtask/version.mjs";
 import { LESSONS, sampleOf } from "../sweep.mjs";
 import { test } from "./test.mjs";
 import { holds, look, newPage, ready, shows, start } from "./visit.mjs";
@@ -201,7 +200,7 @@ test("with a platform's parameters in the address, a newcomer is welcomed at onc
 test("the page loads each byte once", async () => {
   const { page } = await newPage(browser, { realFrames: true, firstVisit: true, prefetches: true });
   const asked = [];
-  page.on("request", (request) => asked.push(unversioned(new URL(request.url()).pathname)));
+  page.on("request", (request) => asked.push(new URL(request.url()).pathname.replace(/app-\w+\//, "")));
   await page.goto(site.url);
   await ready(page);
   assert.deepEqual(asked.sort(), ["/", "/panels.css", "/playground.js", "/playground_bg.wasm", "/raft-playground.js"]);

@@ -52,7 +52,7 @@ test("on a phone, the groups show their progress, and each exercise leads to its
   await page.reload();
   await result(page);
   assert.deepEqual(
-    requested.filter((address) => /lazy-tasks|beyond/.test(address)),
+    requested.filter((address) => /later|beyond/.test(address)),
     [],
   );
   const groups = page.getByRole("navigation", { name: "Exercises" }).getByRole("link", { name: / of / });

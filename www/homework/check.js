@@ -1,4 +1,5 @@
 // The page for lecturers that checks completion codes (docs/homework.md).
+import { PAST_LESSONS } from "../element/program/addresses.js";
 import { load as loadProgram } from "../element/program/load.js";
 import { newerVersion, renewPage } from "../element/program/version.js";
 import { byId } from "./by-id.js";
@@ -28,7 +29,7 @@ function loadOnce() {
 }
 
 async function fetchPastLessons() {
-  const response = await fetch(new URL("./past-lessons.txt", import.meta.url));
+  const response = await fetch(PAST_LESSONS);
   if (!response.ok) throw new Error(`past-lessons.txt is missing (${response.status})`);
   return response.text();
 }

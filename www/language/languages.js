@@ -1,12 +1,6 @@
 // The languages of the playground (docs/translating.md), and the link in the header that leads from one to the other.
 
-/** Each language by its tag, with its copy of Write Raft (xtask/write.mjs). Written like this, bundlers find them, too. */
-export const WRITE_IN = {
-  en: () => import("../write/view/view.js"),
-  // @ts-expect-error: the build makes this folder.
-  "zh-Hans": () => import("./write-zh-Hans/view.js"),
-};
-export const LANGUAGES = Object.keys(WRITE_IN);
+import { LANGUAGES } from "./translated.js";
 
 /** Where the visitor's choice is stored. www/site/poster.js follows it before anything is shown. */
 const CHOSEN = "raft-playground language";

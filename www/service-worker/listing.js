@@ -1,25 +1,6 @@
 // Which files of the site the service worker stores, and under which addresses. A *path* is an address from the top folder,
 // without a query or `index.html`.
 
-/**
- * What the build tells the worker (xtask/site/offline.mjs).
- *
- * @typedef {object} Listing
- * @property {string} version the folder of the program, without its slash
- * @property {string[]} others the files that are only stored when they are used
- * @property {string[]} program what a playground can't start or be reloaded without
- * @property {Record<string, Copy>} languages by their folders
- *
- * @typedef {object} Copy
- * @property {string[]} places the pages with a playground, for which a shell can stand in
- * @property {string[]} base what each visit stores
- * @property {string[]} whole what *Make available offline* stores
- * @property {number} download the bytes of that with gzip
- * @property {number} size and without
- */
-
-/** @type {Listing} */
-// @ts-expect-error: the build defines it.
 export const { version: VERSION, languages: LANGUAGES, others: OTHERS, program: PROGRAM } = LISTING;
 export const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
 export const TOP = worker.registration.scope;

@@ -1,8 +1,18 @@
-// The addresses of what the view loads. Written like this, bundlers and xtask/one_file.mjs find them, too.
+// The addresses of the files that Write Raft loads. The build generates this module for each language (xtask/scripts/bundles.mjs); this
+// file describes its exports, and stands in for it in tests.
 
-export const style = new URL("./write.css", import.meta.url);
-export const frame = new URL("./frame.html", import.meta.url);
-/** What the worker runs besides the program and the learner's code. xtask/write.mjs makes it of the folder judge. */
-export const judge = new URL("./judge.js", import.meta.url);
-/** The same for the tasks beyond Figure 2. */
-export const judgeBeyond = new URL("./judge-beyond.js", import.meta.url);
+const NOWHERE = new URL("about:blank");
+
+export const style = NOWHERE;
+/** The page in which the sandbox starts its worker. */
+export const frame = NOWHERE;
+/** The judge for the tasks of Figure 2, as one classic script. */
+export const judge = NOWHERE;
+/** The judge for the tasks beyond Figure 2. */
+export const judgeBeyond = NOWHERE;
+/** The judge for a file in Python. */
+export const judgePython = NOWHERE;
+/** The script that starts Python. */
+export const pyodide = NOWHERE;
+/** The Python interpreter with its standard library. */
+export const pythonWasm = NOWHERE;

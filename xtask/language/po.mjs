@@ -8,8 +8,10 @@ import { isOfProgram } from "./catalog.mjs";
 /** @import { Text } from "./extract.mjs" */
 
 export const TRANSLATED = readdirSync("po").flatMap((file) => file.match(/.*(?=\.po$)/) ?? []);
-/** The copies of Write Raft in a built page, the English one first. */
-export const WRITE_FOLDERS = ["write", ...TRANSLATED.map((language) => `write-${language}`)];
+export const LANGUAGE_TAGS = ["en", ...TRANSLATED];
+
+/** @type {Map<string, (text: string, context?: string) => string | undefined>} English has no translations. */
+const translators = new Map([["en", () => undefined]]);
 
 /** @param {string} language */
 const parse = (language) => po.parse(read(`po/${language}.po`));
@@ -37,8 +39,12 @@ export const entriesOf = (language) =>
  * @param {string} language
  */
 export function translatorFor(language) {
+  const known = translators.get(language);
+  if (known) return known;
   const all = new Map(entriesOf(language).map(({ text, context, translation }) => [`${context}#${text}`, translation]));
-  return (/** @type {string} */ text, context = "") => all.get(`${context}#${text}`);
+  const translationOf = (/** @type {string} */ text, context = "") => all.get(`${context}#${text}`);
+  translators.set(language, translationOf);
+  return translationOf;
 }
 
 /**

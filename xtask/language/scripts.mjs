@@ -1,9 +1,8 @@
 // Scripts are translated when they are built: each language gets a copy, with other texts in the calls of `tr`
 // (www/language/tr.js). So English readers download nothing for it, and two languages can share a host page.
-import { readdirSync } from "node:fs";
-import { sep } from "node:path";
 import { parser } from "@lezer/javascript";
 import { read } from "../site/html.mjs";
+import { translatorFor } from "./po.mjs";
 
 /**
  * @typedef {object} Call
@@ -76,13 +75,18 @@ export function translateScript(source, translationOf) {
   return result + source.slice(done);
 }
 
+/** @type {Map<string, string>} Many bundles share a module, and parsing it takes longer than bundling. */
+const translated = new Map();
+
 /**
- * The scripts of a folder in another language, by their paths in it.
+ * The source of a script in a language.
  *
- * @param {string} folder
- * @param {(text: string) => string | undefined} translationOf
+ * @param {string} path
+ * @param {string} language
  */
-export function translatedModules(folder, translationOf) {
-  const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".js"));
-  return Object.fromEntries(files.map((file) => [file.replaceAll(sep, "/"), translateScript(read(`${folder}/${file}`), translationOf)]));
+export function translatedScript(path, language) {
+  const key = `${language} ${path}`;
+  const source = translated.get(key) ?? translateScript(read(path), translatorFor(language));
+  translated.set(key, source);
+  return source;
 }

@@ -1,7 +1,7 @@
 // What the scripts that write the site's pages share.
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
+import { dirname, join } from "node:path";
 
 /** What a page without a description of its own says to search engines. It is translated. */
 export const DESCRIPTION =
@@ -11,19 +11,20 @@ export const DESCRIPTION =
 export const read = (path) => readFileSync(path, "utf8");
 
 /**
- * A style sheet of www/, with the sheets that it imports in place: a shadow root can't import, and a page would have to wait.
- *
- * @param {string} name without `.css`
- */
-export const sheetOf = (name) => read(`www/${name}.css`).replace(/^@import "(.+)";$/gm, (_, file) => read(`www/${file}`));
-
-/**
  * @param {string} path
  * @param {string | Buffer} content
  */
 export function write(path, content) {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, content);
+}
+
+/**
+ * @param {string} folder
+ * @param {Record<string, string | Buffer>} files by their paths in it
+ */
+export function writeAll(folder, files) {
+  for (const [path, content] of Object.entries(files)) write(join(folder, path), content);
 }
 
 /** @param {string} text */

@@ -9,9 +9,9 @@ import { inlineSources, policyOf, render, styleOf } from "./template.mjs";
  * @param {import("./template.mjs").Site} site
  */
 export async function addNotFound(dist, site) {
-  const style = styleOf("header") + styleOf("site/text");
+  const style = styleOf("header") + styleOf("text");
   // With its address, it needs no script to find the site.
-  const [root, scripts] = site.url ? [site.url, []] : ["/", [(await bundle("www/site", "not-found.js")).code]];
+  const [root, scripts] = site.url ? [site.url, []] : ["/", [await bundle("site/not-found.js")]];
   const page = {
     path: "404.html",
     root,

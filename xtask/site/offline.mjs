@@ -1,10 +1,10 @@
 // What lets the site work offline and be installed: the service worker with its list of files, the pages that it needs, and the
 // manifests. It is written last, because it lists all other files.
-import { createHash } from "node:crypto";
 import { copyFileSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
 import { gzipSync } from "node:zlib";
 import { bundle } from "../esbuild.mjs";
+import { digestOfFiles } from "../version.mjs";
 import { DESCRIPTION, read, rootOf, write } from "./html.mjs";
 import { startPage } from "./places.mjs";
 import { LANGUAGES, render } from "./template.mjs";
@@ -56,7 +56,7 @@ export async function addOffline(dist, site) {
     };
   });
   const listed = new Set(copies.flatMap(({ places, whole }) => [...places, ...whole]));
-  /** @type {import("../../www/service-worker/listing.js").Listing} */
+  /** @type {import("../../www/service-worker/types.js").Listing} */
   const listing = {
     version: site.version,
     others: paths.filter((path) => !listed.has(path)),
@@ -64,10 +64,9 @@ export async function addOffline(dist, site) {
     languages: Object.fromEntries(LANGUAGES.map(({ folder }, index) => [folder, copies[index]])),
   };
   const define = { LISTING: JSON.stringify(listing), "process.env.NODE_ENV": '"production"' };
-  const { code } = await bundle("www/service-worker", "main.js", { options: { format: "iife", define } });
+  const code = await bundle("service-worker/main.js", { options: { format: "iife", define } });
   // Browsers install a worker whose bytes have changed.
-  const digest = [...contents.values()].reduce((hash, content) => hash.update(content), createHash("sha256")).digest("hex");
-  write(join(dist, "service-worker.js"), `${code}// ${digest}\n`);
+  write(join(dist, "service-worker.js"), `${code}// ${digestOfFiles([...contents.values()])}\n`);
 }
 
 /**

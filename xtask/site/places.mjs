@@ -13,8 +13,15 @@ import { LANGUAGES, render, styleOf } from "./template.mjs";
  * @property {{ path: string, title: string, description: string, picture: string, shapes: NonNullable<Page["shapes"]>, text: string }[]} places
  */
 
-/** The pages of www/ that fill the template's blocks. */
-const FOR_TEACHERS = ["homework", "check", "course", "course/elections", "course/replication", "course/recipes"];
+/** The pages of www/ that fill the template's blocks, by their addresses. */
+const FOR_TEACHERS = {
+  "homework.html": "homework/homework.html",
+  "check.html": "homework/check.html",
+  "course.html": "course/overview.html",
+  "course/elections.html": "course/elections.html",
+  "course/replication.html": "course/replication.html",
+  "course/recipes.html": "course/recipes.html",
+};
 
 /**
  * The start page.
@@ -57,7 +64,7 @@ export function addPlaces(dist, site, language, drawn) {
     if (/^((learn|chapter)\/.|recap\/|paper\/)/.test(path)) write(join(top, path, "text.html"), place?.text ?? "");
   }
   const figures = rulesFor(drawn?.places.map(({ text }) => text).join("") ?? "");
-  write(join(top, "site/figure.css"), styleOf("playground") + panels + styleOf("site/figure") + figures);
+  write(join(top, "site/figure.css"), styleOf("playground") + panels + styleOf("figure") + figures);
 }
 
 /**
@@ -67,8 +74,8 @@ export function addPlaces(dist, site, language, drawn) {
  * @param {Site} site
  */
 export function addTeachersPages(dist, site) {
-  for (const path of FOR_TEACHERS.map((name) => `${name}.html`)) {
-    write(join(dist, path), render({ ...site, policy: "", tail: "" }, { path, section: "teach" }, read(`www/${path}`)));
+  for (const [path, source] of Object.entries(FOR_TEACHERS)) {
+    write(join(dist, path), render({ ...site, policy: "", tail: "" }, { path, section: "teach" }, read(`www/${source}`)));
   }
 }
 

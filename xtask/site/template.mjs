@@ -1,10 +1,10 @@
 // Makes a page from index.html, the template of all of them.
 import { Liquid } from "liquidjs";
-import { SETTINGS } from "../../www/element/controller.js";
+import { SETTINGS_WITH_LANG } from "../../www/element/setting-names.js";
 import { MARK } from "../../www/site/mark.js";
-import { minifyScript, minifyStyle } from "../esbuild.mjs";
-import { TRANSLATED, translatorFor } from "../language/po.mjs";
-import { digestOf, escaped, part, read, rootOf, sheetOf } from "./html.mjs";
+import { bundleStyle, minifyScript } from "../esbuild.mjs";
+import { LANGUAGE_TAGS, translatorFor } from "../language/po.mjs";
+import { digestOf, escaped, part, read, rootOf } from "./html.mjs";
 import { previewOf } from "./previews.mjs";
 
 /**
@@ -48,20 +48,18 @@ import { previewOf } from "./previews.mjs";
  */
 
 /** @type {Language[]} English is the first. */
-export const LANGUAGES = ["en", ...TRANSLATED].map((tag) => {
+export const LANGUAGES = LANGUAGE_TAGS.map((tag) => {
   const [base] = tag.split("-");
   const name = new Intl.DisplayNames(tag, { type: "language" }).of(base) ?? tag;
-  return tag === "en"
-    ? { tag, name, folder: "", translationOf: () => undefined }
-    : { tag, name, folder: `${base}/`, translationOf: translatorFor(tag) };
+  return { tag, name, folder: tag === "en" ? "" : `${base}/`, translationOf: translatorFor(tag) };
 });
 
-/** A style sheet of www/, minified. @param {string} name */
-export const styleOf = (name) => minifyStyle(sheetOf(name));
+/** A style sheet of www/styles, minified. @param {string} name */
+export const styleOf = (name) => bundleStyle(`styles/${name}`);
 
 /** Inline, so that the first picture appears without waiting. */
 const [POSTER_SCRIPT, PICTURE_STYLE, PAGE_STYLES] = [
-  minifyScript(read("www/site/poster.js"), { SETTINGS: JSON.stringify([...SETTINGS, "lang"]) }),
+  minifyScript(read("www/site/poster.js"), { SETTINGS: JSON.stringify(SETTINGS_WITH_LANG) }),
   styleOf("playground"),
   ["page", "header"].map(styleOf),
 ];

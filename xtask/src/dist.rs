@@ -1,6 +1,6 @@
 //! Builds the page for release and measures its size.
 //!
-//! 1. Trunk builds the program with the feature `split`, which marks where each part begins. Without that feature, as in
+//! 1. Cargo builds the program with the feature `split`, which marks where each part begins. Without that feature, as in
 //!    `cargo xtask serve` and the native tests, everything is in one file.
 //! 2. `xtask/split` divides the wasm by its call graph into the first file and the parts, and wasm-bindgen generates the
 //!    JavaScript for the first file.
@@ -14,7 +14,7 @@
 //! notices that the site was updated.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 
 use crate::Result;
@@ -30,11 +30,6 @@ pub const FOLDER: &str = "dist";
 
 /// The environment variable with the folder of a built page. Tests and commands then use it instead of building one.
 pub const BUILT_PAGE: &str = "BUILT_PAGE";
-
-/// Tells trunk's hook that the page will be packed.
-pub const PACKED: &str = "RAFT_PLAYGROUND_PACKED";
-
-const SPLIT: [&str; 2] = ["--features", "split"];
 
 /// Where the npm package goes.
 const PACKAGE: &str = "dist/npm";
@@ -110,31 +105,32 @@ pub fn dist(tools: &mut Toolbox, options: &Options) -> Result<()> {
     measure(tools)
 }
 
-/// The command that compiles the program as trunk does here, so that it can start earlier.
+/// The command that compiles the program. The tests start it early.
 pub fn build_command(tools: &Toolbox) -> Command {
     let mut build = setup::build_page_command(tools, true);
-    build.args(SPLIT);
+    build.args(["--features", "split"]);
     build
 }
 
 /// Builds the page for release, and the single-file version that needs no server. `prerenderer` is the path of
 /// `src/bin/prerender.rs`, if that is compiled already.
 pub fn build(tools: &mut Toolbox, prerenderer: Option<&str>, url: Option<&str>) -> Result<()> {
-    needs::install_missing(tools, &needs::TO_BUILD)?;
+    needs::install_missing(
+        tools,
+        &[Need::Target, Need::Crates, Need::Packages(Packages::Product), Need::WasmBindgen],
+    )?;
     // Much of the page's build uses only one core.
     let background =
         prerenderer.is_none().then(|| run::spawn_silently(prerender_command(tools, "build"))).flatten();
-    let build = ["build", "--release", "--offline=true", "--skip-version-check", "--dist", FOLDER];
-    run::pass_through(tools.command("trunk").env(PACKED, "1").args(build).args(SPLIT))?;
-    if let Some(url) = url {
-        run::pass_through(tools.command("node").args(["xtask/address.mjs", FOLDER, url]))?;
-    }
+    run::print("Compiling the page for release. After a change in Rust, that takes a few minutes.");
+    run::pass_through(&mut build_command(tools))?;
     split(tools)?;
+    let _ = fs::remove_dir_all(FOLDER);
+    run::pass_through(tools.command("node").args(["xtask/pack.mjs", FOLDER]).arg(parts()).args(url))?;
     background.map(|mut build| build.wait());
     let prerendered = prerender(
         prerenderer.map_or_else(|| prerender_command(tools, "run"), |program| tools.command(program)),
     )?;
-    run::pass_through(tools.command("node").args(["xtask/pack.mjs", FOLDER]).arg(parts()).args(url))?;
     let site = |tools: &Toolbox, options: &[&str]| {
         run::pass_through(
             tools
@@ -160,13 +156,13 @@ fn prerender_command(tools: &Toolbox, command: &str) -> Command {
     cargo
 }
 
-/// Draws the pages of the site in each language, and returns the file with the result. Packing moves the catalogs that it reads.
+/// Draws the pages of the site in each language, and returns the file with the result. It reads the translations that packing has written.
 fn prerender(mut prerenderer: Command) -> Result<PathBuf> {
     let file = run::target_directory().join("prerendered.json");
     let files = fs::read_dir("po").map_err(|error| format!("can't read po/: {error}."))?.flatten();
     // Editors leave files of their own there.
     let languages = files.filter(|file| file.path().extension().is_some_and(|ending| ending == "po"));
-    let catalogs = languages.map(|po| Path::new(FOLDER).join(po.file_name()).with_extension("txt"));
+    let catalogs = languages.map(|po| parts().join(po.file_name()).with_extension("txt"));
     run::pass_through(prerenderer.arg(&file).args(catalogs))?;
     Ok(file)
 }

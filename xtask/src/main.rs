@@ -174,10 +174,7 @@ fn ensure_page(tools: &mut Toolbox) -> Result<()> {
 fn after_build() -> Result<()> {
     let folder =
         env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from).ok_or("only trunk runs `after-build`.")?;
-    run::pass_through(Toolbox::new().command("node").arg("xtask/write.mjs").arg(&folder))?;
-    if env::var_os(dist::PACKED).is_some() {
-        return Ok(());
-    }
+    run::pass_through(Toolbox::new().command("node").arg("xtask/unpacked.mjs").arg(&folder))?;
     let served = env::var_os(serve::SERVED).map(|_| "--served");
     run::pass_through(Toolbox::new().command("node").arg("xtask/site.mjs").arg(&folder).args(served))
 }

@@ -1,19 +1,20 @@
-// The addresses of the program and its style sheets. Written like this, bundlers find them, too.
-// `cargo xtask dist` generates this module instead, with the files of all parts (xtask/pack.mjs).
+// Where the files of the program are. The build generates this module for each script (xtask/scripts/bundles.mjs); this file describes
+// its exports, and stands in for it in tests.
 
-/** @type {Record<string, URL>} */
-export const ADDRESSES = {
-  "playground.js": new URL("./playground.js", import.meta.url),
-  "sandbox.js": new URL("./playground.js", import.meta.url),
-  "playground_bg.wasm": new URL("./playground_bg.wasm", import.meta.url),
-  "playground.css": new URL("./playground.css", import.meta.url),
-  "panels.css": new URL("./panels.css", import.meta.url),
-  "tools.css": new URL("./tools.css", import.meta.url),
-  "zh-Hans.txt": new URL("./zh-Hans.txt", import.meta.url),
-};
+/** @type {Record<string, URL>} The wasm files, the glue code, the style sheets and the translations, by their names. */
+export const ADDRESSES = {};
 
-/** The wasm files for the sandbox of Write Raft: the first file, and then those of its part. */
-export const SANDBOX = ["playground_bg.wasm"];
+/** @type {string[]} The wasm files for the sandbox of Write Raft: the first file, and then those of its part. */
+export const SANDBOX = [];
 
-/** The folder of this version, if there is one. Only then each lesson has a file of its own, next to the program. */
-export const FOLDER = "";
+/** @type {string} The folder of this version, if there is one. Only then each lesson has a file of its own, next to the program. */
+export const VERSION = "";
+
+/** @type {string} The address of the site, if `cargo xtask dist --url` has named it. */
+export const PUBLISHED_AT = "";
+
+/** @type {URL | string} The earlier texts of the lessons, which old completion codes need. */
+export const PAST_LESSONS = "";
+
+/** Starts background-worker.js. */
+export const createWorker = () => new Worker("worker.js", { type: "module" });

@@ -1,7 +1,6 @@
-// Loads the program from the page itself. The single file has this instead of files.js (xtask/one_file.mjs).
+// Loads the program from the page itself. The single file has this instead of load.js (xtask/one_file.mjs).
 
-// @ts-expect-error: xtask/one_file.mjs generates this module.
-import createProgram from "./playground.js";
+import { createProgram } from "./glue.js";
 
 export { SANDBOX } from "./addresses.js";
 export { isStored } from "./version.js";
@@ -16,6 +15,8 @@ export const style = css(poster.content.querySelector("style")?.textContent ?? "
 export const panels = css(textOf("panels.css"));
 /** It comes with the parts. */
 export const tools = undefined;
+/** The lessons are in the file. */
+export const preloadLesson = undefined;
 
 /** @param {string} name a file of the program */
 export async function fetchFile(name) {
@@ -27,9 +28,9 @@ export async function fetchFile(name) {
 export const fetchCatalog = async (language) => (language === "en" ? "" : (await fetchFile(`${language}.txt`)).text());
 
 /** Each call creates another instance, with memory that no panic has damaged. */
-export async function load(_again = 0, language = "en") {
+export async function load(_attempt = 0, language = "en") {
   const program = createProgram();
-  await program.start(fetchFile("playground_bg.wasm"), { part: fetchFile });
+  await program.start?.(fetchFile("playground_bg.wasm"), { part: fetchFile });
   program.install_language(await fetchCatalog(language));
   return program;
 }

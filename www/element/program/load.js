@@ -1,6 +1,8 @@
-// Loads the program from a web server. The single file has one-file.js instead.
+// Loads the program from a web server. The single file has load-inline.js instead.
 
-import { ADDRESSES, FOLDER } from "./addresses.js";
+import { ADDRESSES, VERSION } from "./addresses.js";
+import { importFrom } from "./import.js";
+/** @import { Program } from "../types.js" */
 
 export { SANDBOX } from "./addresses.js";
 export { isStored } from "./version.js";
@@ -20,7 +22,8 @@ async function fetchAtOnce(address) {
   const request = new XMLHttpRequest();
   request.open("GET", address, false);
   request.send();
-  return { ok: request.status === 200, status: request.status, text: async () => request.responseText };
+  // The body of a real `Response` can only be read in a later task.
+  return /** @type {Response} */ ({ ok: request.status === 200, status: request.status, text: async () => request.responseText });
 }
 
 /**
@@ -35,39 +38,61 @@ export async function fetchCatalog(language) {
   return answer.text();
 }
 
+/** @type {Map<string, Promise<Response>>} The files that were requested before the program asked for them, by their addresses. */
+const preloaded = new Map();
+
+/** The address of a lesson, and that of its translations. @param {string} name @param {string} language */
+const lessonFiles = (name, language) =>
+  ["", ...(language === "en" ? [] : [`.${language}.txt`])].map((end) => new URL(`lessons/${name}.raft${end}`, ADDRESSES["playground.js"]));
+
+/** Requests a lesson while the program is still on its way. @param {string} name @param {string} language */
+export function preloadLesson(name, language) {
+  for (const { href } of VERSION ? lessonFiles(name, language) : []) {
+    if (preloaded.has(href)) continue;
+    const response = fetch(href);
+    preloaded.set(href, response);
+    // After a failure, the program's own request tries again.
+    response.then(
+      ({ ok }) => ok || preloaded.delete(href),
+      () => preloaded.delete(href),
+    );
+  }
+}
+
+/** @param {URL} address */
+function fetchLesson(address) {
+  const early = preloaded.get(address.href);
+  preloaded.delete(address.href);
+  return early ?? (isPrinting ? fetchAtOnce(address) : fetch(address));
+}
+
 /**
  * Loads the first file of the program, which downloads its other parts when it needs them.
  *
- * @param {number} again the number of panics so far
+ * @param {number} attempt the number of panics and failed downloads so far
  * @param {string} [language] its tag; each has an instance of its own
- * @returns {Promise<Record<string, Function>>} the exports of src/element.rs
  */
-export async function load(again = 0, language = "en") {
-  const { href } = ADDRESSES["playground.js"];
+export async function load(attempt = 0, language = "en") {
   // Another address gives another instance, with memory that no panic has damaged.
-  const query = [again && `again=${again}`, language !== "en" && `lang=${language}`].filter(Boolean).join("&");
-  const address = href + (query && `?${query}`);
-  // Both are downloaded at the same time. If the script fails, its error is reported, not this one.
-  const first = fetchFile("playground_bg.wasm");
-  first.catch(() => {});
-  const catalog = fetchCatalog(language);
-  catalog.catch(() => {});
-  const program = await import(/* @vite-ignore */ /* webpackIgnore: true */ address);
-  /** A part or a lesson arrives with its translations, or not at all. @param {URL} address @param {URL} [texts] */
-  const withTexts = async (address, texts) => {
-    const get = isPrinting && address.pathname.endsWith(".raft") ? fetchAtOnce : fetch;
-    const [file, piece] = await Promise.all([get(address), texts && language !== "en" && get(texts)]);
-    if (piece && !piece.ok) return piece;
-    if (piece) program.install_language(await piece.text());
+  const query = [attempt && `again=${attempt}`, language !== "en" && `lang=${language}`].filter(Boolean).join("&");
+  // All three are downloaded at the same time. If the script fails, its error is reported, not theirs.
+  const [first, catalog] = [fetchFile("playground_bg.wasm"), fetchCatalog(language)];
+  for (const download of [first, catalog]) download.catch(() => {});
+  /** @type {Program} */
+  const program = await importFrom(ADDRESSES["playground.js"].href + (query && `?${query}`));
+  /** A part or a lesson arrives with its translations, or not at all. @param {Promise<Response>[]} downloads */
+  const withTexts = async (downloads) => {
+    const [file, texts] = await Promise.all(downloads);
+    if (texts && !texts.ok) return texts;
+    if (texts) program.install_language(await texts.text());
     return file;
   };
-  /** @param {string} name */
-  const part = (name) => withTexts(ADDRESSES[name], ADDRESSES[`${name}.${language}.txt`]);
-  /** @param {string} name */
-  const lesson = (name) => withTexts(new URL(`lessons/${name}.raft`, href), new URL(`lessons/${name}.raft.${language}.txt`, href));
+  const part = (/** @type {string} */ name) =>
+    withTexts([name, `${name}.${language}.txt`].filter((file) => file in ADDRESSES).map(fetchFile));
+  const lesson = (/** @type {string} */ name) => withTexts(lessonFiles(name, language).map(fetchLesson));
   // `cargo xtask serve` builds the program in one file.
   if (!program.start) await program.default({ module_or_path: first });
-  else await program.start(first, { part, lesson: FOLDER ? lesson : undefined });
+  else await program.start(first, { part, lesson: VERSION ? lesson : undefined });
   program.install_language(await catalog);
   return program;
 }

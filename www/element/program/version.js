@@ -1,10 +1,9 @@
 // Notices that the server has another version than this script, which may come from the browser's cache, or may have waited
 // in an open page. The files of this version are gone then (docs/hosting.md).
 
-import { ADDRESSES, FOLDER } from "./addresses.js";
-
-/** The version of this script; empty without a folder for it. */
-export const VERSION = FOLDER.slice(0, -1);
+import { ADDRESSES, VERSION } from "./addresses.js";
+import { importFrom } from "./import.js";
+/** @import { ControllerClass } from "../facade.js" */
 
 /** For how long an answer of the server counts. */
 const TRUST_MS = 5_000;
@@ -63,8 +62,8 @@ async function ask(limitMs) {
  */
 export async function successorIn(version) {
   if (!version) return undefined;
-  /** @type {{ successor: { version: string, Controller: unknown, accompany: (own: Element | null) => unknown } }} */
-  const { successor } = await import(/* @vite-ignore */ /* webpackIgnore: true */ inTopFolder(`raft-playground.js?v=${version}`));
+  /** @type {{ successor: { version: string, Controller: ControllerClass, accompany: (own: Element | null) => unknown } }} */
+  const { successor } = await importFrom(inTopFolder(`raft-playground.js?v=${version}`));
   return successor.version === version ? successor : undefined;
 }
 

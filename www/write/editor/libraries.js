@@ -1,5 +1,5 @@
 /*! CodeMirror and Lezer: copyright Marijn Haverbeke and others, MIT license (https://codemirror.net). */
-// What we use of them. xtask/write.mjs replaces this file with a bundle, so that the other modules run in a browser as they are.
+// What we use of them.
 export { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
 export { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } from "@codemirror/commands";
 export { javascriptLanguage } from "@codemirror/lang-javascript";

@@ -7,15 +7,10 @@ import { interpreterOf } from "./interpreter.js";
 import { MISTAKES } from "./mistakes.js";
 import { inPython, reworded } from "./names.js";
 import { PythonOutline } from "./outline.js";
+import { judgePython, pyodide, pythonWasm } from "../urls.js";
 import { START } from "./start.js";
 /** @import { Dialect, Task } from "../types.js" */
 
-/** xtask/python.mjs makes the first two, and xtask/write.mjs the third. */
-const FILES = {
-  wasm: new URL("../python/python.wasm", import.meta.url),
-  pyodide: new URL("../python/pyodide.js", import.meta.url),
-  judge: new URL("./judge-python.js", import.meta.url),
-};
 const FILE = "my_raft.py";
 const COMMANDS = ["raft-lab adapter python-raft > raft.py", `raft-lab try -- python3 raft.py ${FILE}`];
 
@@ -31,7 +26,7 @@ const PYTHON = {
   reworded,
   outline: (text) => new PythonOutline(text),
   extensions,
-  interpreter: interpreterOf([FILES.pyodide, FILES.judge], FILES.wasm),
+  interpreter: interpreterOf([pyodide, judgePython], pythonWasm),
   saveButton,
   nextStep: () =>
     make(

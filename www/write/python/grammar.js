@@ -1,2 +1,2 @@
-// xtask/write.mjs replaces this file with a bundle, which takes the rest of CodeMirror from ../libraries.js.
+// The grammar of Python. The build takes the rest of CodeMirror from the view's copy of ../editor/libraries.js (xtask/scripts/bundles.mjs).
 export { pythonLanguage } from "@codemirror/lang-python";

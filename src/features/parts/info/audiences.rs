@@ -164,8 +164,8 @@ mod tests {
             let lessons = match target {
                 Place(Route::Playground) => panic!("{name} leads to no lesson"),
                 Link(page) => {
-                    let file = format!("www/{}", page.split('#').next().unwrap_or_default());
-                    assert!(std::path::Path::new(&file).exists(), "{name}");
+                    let address = format!("\"{}\":", page.split('#').next().unwrap_or_default());
+                    assert!(include_str!("../../../../xtask/site/places.mjs").contains(&address), "{name}");
                     page.split("&do=").skip(1).collect()
                 }
                 _ => Vec::new(),

@@ -1,7 +1,6 @@
 // The entry of the worker's script for Python. The build bundles it as a classic script, which runs after that of pyodide.js.
 import { start as startWith } from "../../judge/judge-worker.js";
 import { PythonJudge } from "./mirror.js";
-// @ts-expect-error: the build makes this module of the files in Python here, and of lab/adapters/raft.py.
 import { SOURCES } from "./sources.js";
 
 /** @param {Parameters<typeof startWith>[0]} program @param {typeof import("./pyodide.js")} pyodide */

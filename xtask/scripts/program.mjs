@@ -1,0 +1,53 @@
+// The program as it ships: the first file and the parts, and the scripts that start them.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { asScript, bundle } from "../esbuild.mjs";
+import { read } from "../site/html.mjs";
+import { digestOfFiles } from "../version.mjs";
+
+/**
+ * @param {string} split the folder with the output of xtask/split, and with what wasm-bindgen has made of the first file
+ * @returns the wasm files by their names, the names of those that the sandbox runs, and the glue code for each place
+ */
+export async function programIn(split) {
+  /** @type {Record<string, string[]>} The files of each part, without their endings. */
+  const parts = JSON.parse(read(join(split, "parts.json")));
+  const stems = [...new Set(Object.values(parts).flat())].sort();
+  const [first, ...others] = ["playground_bg", ...stems].map((stem) => readFileSync(join(split, `${stem}.wasm`)));
+  // The npm package has no folder for its version, and a part must never meet the first file of another one.
+  const digest = digestOfFiles([first, ...others]).slice(0, 6);
+  /** @param {string} stem */
+  const nameOf = (stem) => `playground-${stem.replace(/^split_/, "").replace("_", "-")}.${digest}.wasm`;
+  // Write Raft has a style of its own.
+  const loaders = Object.entries(parts).map(
+    ([part, stems]) =>
+      `export const __wasm_split_load_${part} = loaderOf(${JSON.stringify(stems.map(nameOf))}${part === "sandbox" ? ", false" : ""});`,
+  );
+  const modules = {
+    "bindgen.js": read(join(split, "playground.js")),
+    "__wasm_split.js": `import { loaderOf } from "./element/program/parts.js";\n${loaders.join("\n")}`,
+    "playground.js": `
+      import init, { set_downloads } from "./bindgen.js";
+      import { startProgram } from "./element/program/parts.js";
+      export * from "./bindgen.js";
+      export { toolSheet } from "./element/program/parts.js";
+      export default init;
+      export const start = (first, files) => startProgram({ default: init, set_downloads }, first, files);`,
+    "sandbox.js": `
+      import { initSync as init } from "./bindgen.js";
+      import { startWithParts } from "./element/program/parts.js";
+      export { open_simulation } from "./bindgen.js";
+      export const initSync = (modules) => startWithParts(init, modules);`,
+  };
+  const [forPages, inline, forSandbox] = await Promise.all([
+    bundle("playground.js", { modules }),
+    bundle("playground.js", { modules, options: asScript("program") }),
+    bundle("sandbox.js", { modules, options: asScript("glue") }),
+  ]);
+  return {
+    first,
+    parts: Object.fromEntries(stems.map((stem, index) => [nameOf(stem), others[index]])),
+    sandbox: ["playground_bg.wasm", ...parts.sandbox.map(nameOf)],
+    glue: { forPages, inline, forSandbox: `${forSandbox}const { initSync, open_simulation } = glue;` },
+  };
+}
