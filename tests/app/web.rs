@@ -7,20 +7,22 @@ use wasm_bindgen_futures::JsFuture;
 use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Document, Element, HtmlElement};
 
-/// The modules that `www/element/controller.js` imports, and those that they import.
-const IMPORTED: [(&str, &str); 11] = [
-    ("addresses", "export const ADDRESSES = {}, FOLDER = '';"),
-    ("early", include_str!("../../www/element/held-events.js")),
-    ("facade", include_str!("../../www/element/facade.js")),
-    ("languages", include_str!("../../www/language/languages.js")),
-    ("manners", include_str!("../../www/element/manners.js")),
-    ("mark", include_str!("../../www/site/mark.js")),
-    ("screen-texts", include_str!("../../www/element/screen-texts.js")),
-    ("screens", include_str!("../../www/element/screens.js")),
-    ("sight", include_str!("../../www/element/sight.js")),
-    ("site", include_str!("../../www/site/navigation.js")),
-    ("version", include_str!("../../www/element/program/version.js")),
-];
+/// The names of these files of `www/`, and their sources.
+macro_rules! modules {
+    ($($folder:literal: $($name:literal)+,)+) => {
+        &[$($(($name, include_str!(concat!("../../www/", $folder, "/", $name))),)+)+]
+    };
+}
+
+/// The element's controller with all that it imports. Each module follows those that it imports.
+const MODULES: &[(&str, &str)] = modules! {
+    "element/program": "addresses.js" "import.js" "version.js",
+    "language": "translated.js" "languages.js",
+    "site": "mark.js" "navigation.js",
+    "element": "facade.js" "screens.js" "setting-names.js" "settings.js" "sight.js" "manners.js" "held-events.js",
+    "element": "loader.js" "machine-translation.js" "own-page.js" "print-link.js" "saved-sessions.js",
+    "element": "failure-screens.js" "run.js" "playground-run.js" "write-run.js" "controller.js",
+};
 const NAME: &str = "raft-playground";
 
 #[wasm_bindgen_test]
@@ -293,21 +295,26 @@ async fn define_once() {
 /// Loads `www/element/controller.js` without a request for each module. The server of the test runner can leave one without an
 /// answer if more than four arrive at once (`TaskPool::spawn` in tiny_http 0.12), and then no test runs.
 async fn element_module() -> JsValue {
-    let import = Function::new_with_args("address", "return import(address)");
-    let module = import.call1(&JsValue::NULL, &inlined(include_str!("../../www/element/controller.js")).into());
-    JsFuture::from(Promise::from(module.expect("a promise"))).await.expect("the modules load")
-}
-
-/// A `data:` address of this module, with all that it imports inside.
-fn inlined(module: &str) -> String {
-    let mut module = module.to_owned();
-    for (name, source) in IMPORTED {
-        let path = format!("\"./{name}.js\"");
-        if module.contains(&path) {
-            module = module.replace(&path, &format!("\"{}\"", inlined(source)));
-        }
+    let address_of = Function::new_with_args(
+        "source",
+        "return URL.createObjectURL(new Blob([source], { type: 'text/javascript' }))",
+    );
+    let mut addresses: Vec<(&str, String)> = Vec::new();
+    for (name, source) in MODULES {
+        let link = |line: &str| {
+            let (import, path) = line.split_once(" from \".").filter(|_| line.starts_with("import "))?;
+            let known = addresses.iter().find(|(name, _)| path.ends_with(&format!("/{name}\";")));
+            let (_, address) = known.unwrap_or_else(|| panic!("add this to MODULES, before {name}: {line}"));
+            Some(format!("{import} from \"{address}\";"))
+        };
+        let lines: Vec<String> = source.lines().map(|line| link(line).unwrap_or(line.to_owned())).collect();
+        let address = address_of.call1(&JsValue::NULL, &lines.join("\n").into()).expect("a blob");
+        addresses.push((name, address.as_string().expect("an address")));
     }
-    format!("data:text/javascript,{}", js_sys::encode_uri_component(&module))
+    let (_, controller) = addresses.last().expect("a module");
+    let import = Function::new_with_args("address", "return import(address)");
+    let module = import.call1(&JsValue::NULL, &controller.into());
+    JsFuture::from(Promise::from(module.expect("a promise"))).await.expect("the modules load")
 }
 
 fn set(object: &Object, name: &str, value: &JsValue) {

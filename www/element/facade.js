@@ -1,5 +1,5 @@
 // The class of the custom element. A page can't define an element twice, so this class does nothing itself: a controller
-// (element.js) does. After a deployment, an element that still has to load gets the controller of the new version.
+// (controller.js) does. After a deployment, an element that still has to load gets the controller of the new version.
 //
 // So this file meets the controllers of later versions, which must keep the interface `Controller`.
 

@@ -1,10 +1,11 @@
-// What visitors do before the playground is ready is kept, and done again afterwards.
+// What a visitor does before the playground is ready is held back, and replayed afterwards.
+/** @import { Early } from "../site/types.js" */
 
-/** The events that are done again: those of www/site/poster.js, which has no forms, and "submit". */
-const KEPT = ["click", "input", "change", "keydown", "submit"];
-/** All events that the program waits for. */
+/** The events that are replayed: those of www/site/poster.js, which has no forms, and "submit". */
+const REPLAYED = ["click", "input", "change", "keydown", "submit"];
+/** All events that the program listens to. */
 export const HELD = [
-  ...KEPT,
+  ...REPLAYED,
   "pointerdown",
   "pointermove",
   "pointerup",
@@ -26,44 +27,68 @@ export const HELD = [
   "transitionend",
 ];
 
-/** Keeps the events in `root` from the program in `place`, until `repeat` does them again. */
-export function holdEvents(root, place) {
-  const over = new AbortController();
-  const kept = [];
-  const keep = (event) => {
-    const [target] = event.composedPath();
-    kept.push({ event, target: place.contains(target) && target, value: target.value });
-  };
-  const hold = (event) => {
-    if (!place.contains(event.target)) return;
+/** @typedef {HTMLElement & { value?: string }} Target */
+
+/**
+ * Keeps the events in `root` from the program in `container`, until they are replayed or `signal` aborts.
+ *
+ * @param {ShadowRoot} root
+ * @param {HTMLElement} container
+ * @param {AbortSignal} signal
+ */
+export function holdEvents(root, container, signal) {
+  const holding = new AbortController();
+  signal.addEventListener("abort", () => holding.abort());
+  /** @type {{ event: Event, target: Target | undefined, value: string | undefined }[]} */
+  const queue = [];
+  const app = () => /** @type {HTMLElement} */ (container.querySelector(".app"));
+
+  /** @param {Event} event */
+  function add(event) {
+    const [target] = /** @type {Target[]} */ (event.composedPath());
+    queue.push({ event, target: container.contains(target) ? target : undefined, value: target.value });
+  }
+
+  /** @param {Event} event */
+  function hold(event) {
+    const target = /** @type {Element} */ (event.target);
+    if (!container.contains(target)) return;
     event.stopImmediatePropagation();
     // The browser would leave the page.
-    if (event.type === "submit" || (event.type === "click" && event.target.closest("a[data-control]"))) event.preventDefault();
-    if (KEPT.includes(event.type)) keep(event);
-  };
-  for (const type of HELD) root.addEventListener(type, hold, { capture: true, signal: over.signal });
+    if (event.type === "submit" || (event.type === "click" && target.closest("a[data-control]"))) event.preventDefault();
+    if (REPLAYED.includes(event.type)) add(event);
+  }
+  for (const type of HELD) root.addEventListener(type, hold, { capture: true, signal: holding.signal });
 
   /**
-   * Adds what happened to the first picture, for the elements that have replaced those of the picture. Both are built
-   * alike at first, so this must happen before anything else changes.
+   * Adds what happened to the first picture, for the elements that have replaced those of the picture. Both trees have the same
+   * shape at first, so this must happen before anything else changes.
+   *
+   * @param {Early} early
+   * @param {Element | null} focused
    */
-  const keepEarlier = ({ picture, events }, focused) => {
-    const twin = (element) => {
-      if (element === picture) return place;
-      const parent = element?.parentNode;
-      return parent && twin(parent)?.children[[...parent.children].indexOf(element)];
+  function addFromPicture({ picture, events }, focused) {
+    /** @type {(element: Element) => Target | undefined} */
+    const counterpartOf = (element) => {
+      if (element === picture) return container;
+      const parent = element.parentElement ?? undefined;
+      return /** @type {Target | undefined} */ (parent && counterpartOf(parent)?.children[[...parent.children].indexOf(element)]);
     };
-    kept.unshift(...events.map(({ event, target, value }) => ({ event, target: twin(target), value })));
-    if (focused) (twin(focused) ?? place.querySelector(".app")).focus({ preventScroll: true });
-  };
-  const repeat = async () => {
-    over.abort();
-    for (const { event, target, value } of kept) {
+    queue.unshift(...events.map(({ event, target, value }) => ({ event, target: counterpartOf(target), value })));
+    if (focused) (counterpartOf(focused) ?? app()).focus({ preventScroll: true });
+  }
+
+  async function replay() {
+    holding.abort();
+    for (const { event, target, value } of queue) {
+      if (signal.aborted) return;
       if (target && value !== undefined) target.value = value;
-      (target?.isConnected ? target : place.querySelector(".app")).dispatchEvent(new event.constructor(event.type, event));
+      const SameEvent = /** @type {typeof Event} */ (event.constructor);
+      (target?.isConnected ? target : app()).dispatchEvent(new SameEvent(event.type, event));
       // What one event changes is visible before the next one.
       await new Promise((resolve) => setTimeout(resolve));
     }
-  };
-  return { keep, keepEarlier, repeat, forget: () => over.abort() };
+  }
+
+  return { add, addFromPicture, replay };
 }

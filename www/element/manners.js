@@ -1,108 +1,120 @@
-// How the playground behaves on a host page: it only keeps keys, scrolling and content that it uses.
+// How the playground behaves on a host page: it takes only the keys, scrolling and content that it uses, and its events disturb
+// nothing there.
 
 /** Elements that handle keys themselves. */
 const HAS_KEYS = "a[href], button, input, select, summary, textarea, [tabindex='0']";
 /** The height of a line, for wheels that scroll by lines. */
 const LINE_PX = 40;
+/** Content that belongs to the page, not to the fallback inside the tag. */
+const OF_HOST_PAGE = "raft-playground, [data-raft], [data-raft-go], [data-raft-show], [data-raft-value], h1, h2, h3";
+
+/** @param {Event} event */
+const stopPropagation = (event) => event.stopPropagation();
+
+/**
+ * Decides which of the visitor's events cross the border of the element, until `signal` aborts.
+ *
+ * @param {HTMLElement} host
+ * @param {ShadowRoot} root
+ * @param {boolean} isEmbedded
+ * @param {AbortSignal} signal
+ */
+export function isolateEvents(host, root, isEmbedded, signal) {
+  root.addEventListener("keydown", (event) => keepUsedKey(/** @type {KeyboardEvent} */ (event)), { signal });
+  root.addEventListener("click", (event) => ignoreSecondClick(/** @type {MouseEvent} */ (event)), { signal, capture: true });
+  // Typing in here must not change a form on the host page.
+  root.addEventListener("input", stopPropagation, { signal });
+  // Not on the root, because Chromium does not wait for listeners there.
+  if (isEmbedded) host.addEventListener("wheel", (event) => scrollHostPage(event, host), { signal, passive: false });
+}
+
+/**
+ * Sends an event to the host page. It bubbles, so that one listener can serve all playgrounds.
+ *
+ * @param {HTMLElement} host
+ * @param {string} type
+ * @param {unknown} detail
+ */
+export function dispatch(host, type, detail) {
+  // The preview in the Embed dialog is not a playground of the host page.
+  const composed = hostAround(host)?.localName !== host.localName;
+  // In a form, "change" means that a field has changed; on a window, "error" means that a script failed.
+  const bubbles = type !== "change" || !isInForm(host);
+  if (type === "error") document.addEventListener(type, stopPropagation);
+  host.dispatchEvent(new CustomEvent(type, { detail, bubbles, composed }));
+  document.removeEventListener("error", stopPropagation);
+}
+
+/** The element in whose shadow root this one is. @param {Element} element */
+const hostAround = (element) => /** @type {Partial<ShadowRoot>} */ (element.getRootNode()).host;
+
+/** Whether the element is in a form, even across shadow roots. @param {Element | undefined} element @returns {boolean} */
+const isInForm = (element) => element !== undefined && (element.closest("form") !== null || isInForm(hostAround(element)));
 
 /**
  * Keeps a key from the host page if it was used inside, or belongs to the focused element. Tab and Escape always
  * reach the host page.
+ *
+ * @param {KeyboardEvent} event
  */
-export function keepKey(event) {
-  const [target] = event.composedPath();
+function keepUsedKey(event) {
+  const [target] = /** @type {Element[]} */ (event.composedPath());
   if (["Tab", "Escape"].includes(event.key)) return;
   const isChord = event.ctrlKey || event.metaKey || event.altKey;
   if (event.defaultPrevented || (!isChord && target.matches(HAS_KEYS))) event.stopPropagation();
 }
 
-/** Lets the wheel scroll the host page instead of a list inside, until the visitor has clicked into the playground. */
-export function handOnWheel(event, host) {
-  const { deltaX, deltaY, deltaMode } = event;
-  if (host.matches(":focus-within") || event.ctrlKey || event.defaultPrevented) return;
-  const path = event.composedPath();
-  const inside = path.slice(0, path.indexOf(host)).filter((node) => node instanceof Element);
-  if (!inside.some((node) => takes(node, deltaX, deltaY))) return;
+/**
+ * Ignores the second click of a double click in a lesson or on the start page. Many beginners double-click, and by then another
+ * button can be there.
+ *
+ * @param {MouseEvent} event
+ */
+function ignoreSecondClick(event) {
+  const isSecond = 0 < event.detail && event.detail % 2 === 0;
+  if (!isSecond || !(/** @type {Element} */ (event.target).closest(".frame:not(.with-tools) :is(.guide, .server)"))) return;
+  event.stopImmediatePropagation();
   event.preventDefault();
-  const around = path.slice(path.indexOf(host) + 1).filter((node) => node instanceof Element);
-  const page = around.find((node) => takes(node, deltaX, deltaY)) ?? document.scrollingElement;
-  const unit = [1, LINE_PX, page.clientHeight][deltaMode];
-  page.scrollBy({ left: deltaX * unit, top: deltaY * unit, behavior: "instant" });
-}
-
-/** Whether the wheel would scroll this element. */
-function takes(node, deltaX, deltaY) {
-  const { overflowX, overflowY } = getComputedStyle(node);
-  const scrolls = (overflow) => overflow === "auto" || overflow === "scroll";
-  const isRoom = (delta, at, most) => (delta < 0 ? 0 < at : 0 < delta && at + 1 < most);
-  return (
-    (scrolls(overflowY) && isRoom(deltaY, node.scrollTop, node.scrollHeight - node.clientHeight)) ||
-    (scrolls(overflowX) && isRoom(deltaX, node.scrollLeft, node.scrollWidth - node.clientWidth))
-  );
 }
 
 /**
- * Whether a click is the second one of a double click in a lesson or on the start page. Many beginners double-click, and
- * by then another button can be there.
+ * Lets the wheel scroll the host page instead of a list inside, until the visitor has clicked into the playground.
+ *
+ * @param {WheelEvent} event
+ * @param {HTMLElement} host
  */
-export const isSecondClick = ({ detail, target }) =>
-  0 < detail && detail % 2 === 0 && Boolean(target.closest(".frame:not(.with-tools) :is(.guide, .server)"));
+function scrollHostPage(event, host) {
+  if (host.matches(":focus-within") || event.ctrlKey || event.defaultPrevented) return;
+  const path = event.composedPath().filter((node) => node instanceof Element);
+  const [inside, outside] = [path.slice(0, path.indexOf(host)), path.slice(path.indexOf(host) + 1)];
+  if (!inside.some((element) => wouldScroll(element, event))) return;
+  event.preventDefault();
+  const page = outside.find((element) => wouldScroll(element, event)) ?? document.scrollingElement ?? document.documentElement;
+  const unit = [1, LINE_PX, page.clientHeight][event.deltaMode];
+  page.scrollBy({ left: event.deltaX * unit, top: event.deltaY * unit, behavior: "instant" });
+}
 
-/** Content that belongs to the page, not to the fallback inside the tag. */
-const AROUND = "raft-playground, [data-raft], [data-raft-go], [data-raft-show], [data-raft-value], h1, h2, h3";
+/** @param {Element} element @param {WheelEvent} wheel */
+function wouldScroll(element, { deltaX, deltaY }) {
+  const { overflowX, overflowY } = getComputedStyle(element);
+  /** @type {(overflow: string, delta: number, position: number, end: number) => boolean} */
+  const moves = (overflow, delta, position, end) =>
+    ["auto", "scroll"].includes(overflow) && (delta < 0 ? 0 < position : 0 < delta && position + 1 < end);
+  return (
+    moves(overflowY, deltaY, element.scrollTop, element.scrollHeight - element.clientHeight) ||
+    moves(overflowX, deltaX, element.scrollLeft, element.scrollWidth - element.clientWidth)
+  );
+}
 
 /**
  * Moves swallowed content back to the page. HTML has no self-closing tags, so whatever follows `<raft-playground />`
  * ends up inside it.
+ *
+ * @param {HTMLElement} host
  */
-export function giveBack(element) {
-  if (element.nextSibling || !element.querySelector(AROUND)) return;
-  console.warn(
-    `<${element.localName} /> is not closed, so HTML treats everything after it as its content. ` +
-      `Write <${element.localName}></${element.localName}>.`,
-    element,
-  );
-  element.after(...[...element.childNodes].filter((node) => !node.matches?.('script[type="text/raft"]')));
-}
-
-/**
- * Keeps the page working after a machine translation. Translators replace texts with elements, and the program would
- * then update invisible texts. So each text stays on the page, empty, until the program changes it, which
- * removes the outdated translation. Returns a function that stops this.
- */
-export function outliveTranslation(place) {
-  const translations = new WeakMap();
-  const keep = (text, font) => {
-    const written = new MutationObserver(() => end(translation));
-    const translation = { text, font, words: text.data, written };
-    translations.set(text, translation).set(font, translation);
-    text.data = "";
-    font.before(text);
-    written.observe(text, { characterData: true });
-  };
-  const end = ({ text, font, written }) => {
-    written.disconnect();
-    translations.delete(text);
-    translations.delete(font);
-    font.remove();
-  };
-  const isNew = (node) => node?.localName === "font" && node.isConnected && !translations.has(node);
-  const observer = new MutationObserver((changes) => {
-    for (const { addedNodes, removedNodes, previousSibling, nextSibling } of changes) {
-      for (const gone of removedNodes) {
-        if (gone.isConnected) continue;
-        const translation = translations.get(gone);
-        if (translation) {
-          end(translation);
-          // The translator restores the original text.
-          if (gone === translation.font) translation.text.data = translation.words;
-        } else if (gone.nodeType === Node.TEXT_NODE) {
-          const font = [...addedNodes, previousSibling, nextSibling].find(isNew);
-          if (font) keep(gone, font);
-        }
-      }
-    }
-  });
-  observer.observe(place, { childList: true, subtree: true });
-  return () => observer.disconnect();
+export function releaseSwallowedContent(host) {
+  if (host.nextSibling || !host.querySelector(OF_HOST_PAGE)) return;
+  const tag = host.localName;
+  console.warn(`<${tag} /> is not closed, so HTML treats everything after it as its content. Write <${tag}></${tag}>.`, host);
+  host.after(...[...host.childNodes].filter((node) => !(node instanceof Element && node.matches('script[type="text/raft"]'))));
 }

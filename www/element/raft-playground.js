@@ -7,19 +7,18 @@
 // The program is loaded when the first element needs it, once for all of them.
 
 import { controllerClass, define } from "./controller.js";
-import { load, panels, style, tools } from "./program/load.js";
+import { VERSION } from "./program/addresses.js";
+import { load, panels, preloadLesson, style, tools } from "./program/load.js";
 import { followLanguage, followLanguageInPlace } from "../language/languages.js";
 import { keepOffline } from "../site/navigation.js";
-import { newerVersion, successorIn, VERSION } from "./program/version.js";
+import { newerVersion, successorIn } from "./program/version.js";
 
 export { forOthers } from "./facade.js";
-
-const createWorker = () => new Worker(new URL("./worker.js", import.meta.url), { type: "module" });
 
 /** What the script of an earlier version needs of this one, when its own files are gone. */
 export const successor = {
   version: VERSION,
-  Controller: controllerClass({ load, panels, style, tools, createWorker }),
+  Controller: controllerClass({ load, preloadLesson, panels, style, tools }),
   /** @param {Element | null} own the playground of the site's own page, which has no text that controls it */
   accompany: (own) =>
     own ? import("../embed/frame.js").then(({ listen }) => listen(own)) : import("../embed/prose.js").then(({ watch }) => watch(document)),

@@ -1,15 +1,17 @@
-// The screens before a playground has loaded, and when it has failed. They are plain elements with a style of their
-// own, because nothing else may be available. All content is text, never markup.
+// The screens before a playground has loaded, and what all of the element's screens are made of. They are plain elements with a style
+// of their own, because nothing else may be available. All content is text, never markup.
 
+import { SCREEN_TEXTS } from "../language/translated.js";
 import { MARK } from "../site/mark.js";
-import { SCREEN_TEXTS } from "./screen-texts.js";
 
 const SVG = "http://www.w3.org/2000/svg";
 
+/** @type {CSSStyleSheet | undefined} */
+let base;
+
 /** The style of these screens. It also gives the element its size before any other style sheet has loaded. */
-export const baseSheet = lazily(() => {
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync(`
+export function baseSheet() {
+  base ??= sheetOf(`
     :host { display: flex; flex-direction: column; direction: ltr; text-align: start; }
     :host([hidden]), .mount[hidden] { display: none; }
     /* Only the colour scheme, the visibility and the pointer events of the host page apply in here. */
@@ -42,58 +44,55 @@ export const baseSheet = lazily(() => {
     .screen p { margin: .6em 0; }
     .screen .choices { display: flex; flex-wrap: wrap; gap: .6em; margin: 1em 0; }
   `);
-  return sheet;
-});
+  return base;
+}
 
-/** The `tr` of these screens. One script serves all languages, so it looks a text up, and that can have no holes. */
+/** The style sheet that hides the buttons of these controls, if there are any. @param {string[]} ids */
+export const sheetsHiding = (ids) =>
+  ids.length === 0 ? [] : [sheetOf(`:is(${ids.map((id) => `[data-control="${id}"]`).join(", ")}) { display: none !important; }`)];
+
+/** @param {string} css */
+function sheetOf(css) {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(css);
+  return sheet;
+}
+
+/**
+ * The `tr` of these screens. One script serves all languages, so it looks a text up, and that can have no holes.
+ *
+ * @type {(language: string) => (text: string) => string}
+ */
 export const translatorFor = (language) => (text) => SCREEN_TEXTS[language]?.[text] ?? text;
 
-/** The screen before a playground is loaded: the mark and a start button. */
+/**
+ * The screen before a playground is loaded: the mark and a start button.
+ *
+ * @param {string} language
+ * @param {string} title
+ * @param {() => void} start
+ */
 export function poster(language, title, start) {
   const tr = translatorFor(language);
   return waiting(language, title, button(tr("Start"), start));
 }
 
-/** The mark while the playground is loading. */
+/** The mark while the playground is loading. @param {string} language @param {string} title */
 export function loading(language, title) {
   const tr = translatorFor(language);
   return waiting(language, title, element("p", { role: "status", textContent: tr("Loading Raft Playground …") }));
 }
 
-/** The line below a printed picture, with a link to it. The text is short enough to type, and the target is exact. */
-export function linkLine() {
-  const link = element("a", {});
-  const line = ltr(element("p", { className: "printed", textContent: "Raft Playground: " }));
-  line.append(link);
-  return { line, lead: (textContent, href) => void Object.assign(link, { textContent, href }) };
-}
-
-/** A message with a way to continue; without children, a status. */
-export function screen(language, title, children = []) {
-  const box = element("div", { className: "screen", role: children.length ? "alert" : "status" });
-  box.append(element("h2", { textContent: title }), ...children);
-  return ltr(box, language);
-}
-
+/** @param {string} textContent */
 export const paragraph = (textContent) => element("p", { textContent });
-/** The message of an error, which isn't translated. */
-export const preformatted = (textContent) => element("pre", { textContent, lang: "en" });
 
-/** Buttons beside each other. */
-export function choices(...buttons) {
-  const row = element("div", { className: "choices" });
-  row.append(...buttons);
-  return row;
-}
+/** @param {string} textContent @param {() => void} onclick */
+export const button = (textContent, onclick) => element("button", { textContent, onclick, type: "button" });
 
-export function button(textContent, onclick) {
-  return element("button", { textContent, onclick, type: "button" });
-}
-
-/** Saves a text as a file. */
-export function save(download, text) {
+/** Saves a text as a file. @param {string} name @param {string} text */
+export function save(name, text) {
   const href = URL.createObjectURL(new Blob([text]));
-  element("a", { href, download }).click();
+  element("a", { href, download: name }).click();
   URL.revokeObjectURL(href);
 }
 
@@ -109,40 +108,20 @@ export function element(name, properties, children = []) {
   return made;
 }
 
-function waiting(language, title, last) {
-  const tr = translatorFor(language);
-  const box = element("div", { className: "waiting" });
+/** @param {string} lang @param {string} title @param {Node} below */
+function waiting(lang, title, below) {
+  const tr = translatorFor(lang);
+  const mark = svgElement("svg", { viewBox: "0 0 32 32", "aria-hidden": "true" });
+  mark.append(...MARK.map((path) => svgElement("path", path)));
+  // Our languages are written from left to right, whatever the direction of the host page is.
+  const box = element("div", { className: "waiting", dir: "ltr", lang }, [mark, element("strong", {}, [title]), below]);
   box.dataset.printed = tr("This playground was still loading. Print again to get its picture.");
-  box.append(mark(), element("strong", { textContent: title }), last);
-  return ltr(box, language);
+  return box;
 }
 
-/** Our languages are written from left to right, whatever the direction of the host page is. */
-function ltr(box, lang = "en") {
-  return Object.assign(box, { dir: "ltr", lang });
-}
-
-function mark() {
-  const picture = drawn("svg", { viewBox: "0 0 32 32", "aria-hidden": "true" });
-  picture.append(...MARK.map((path) => drawn("path", path)));
-  return picture;
-}
-
-function drawn(name, attributes) {
+/** @param {string} name @param {object} attributes */
+function svgElement(name, attributes) {
   const node = document.createElementNS(SVG, name);
   for (const [attribute, value] of Object.entries(attributes)) node.setAttribute(attribute, value);
   return node;
-}
-
-function lazily(make) {
-  let made;
-  return () => (made ??= make());
-}
-
-/** A style sheet that hides the buttons of locked controls. */
-export function without(ids) {
-  if (ids.length === 0) return [];
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync(`:is(${ids.map((id) => `[data-control="${id}"]`).join(", ")}) { display: none !important; }`);
-  return [sheet];
 }

@@ -2,7 +2,8 @@
 // (src/features/shared/route.rs). Each place gets an entry in the browser's history, and each entry keeps the session as the
 // visitor left it, so that going back loses nothing.
 
-import { VERSION } from "../element/program/version.js";
+import { VERSION } from "../element/program/addresses.js";
+import { importFrom } from "../element/program/import.js";
 
 const SHARE = '[data-control="share"]';
 /** Opening and closing the tools changes the address, but is no step to go back from. */
@@ -35,7 +36,7 @@ export function markSection(path) {
 export function keepOffline() {
   const link = header()?.querySelector('[data-control="offline"]');
   if (!(link instanceof HTMLAnchorElement) || window !== parent) return;
-  setTimeout(() => import(new URL(`../site/keep.js${OF_VERSION}`, link.href).href).catch(() => {}), SETTLED_MS);
+  setTimeout(() => importFrom(new URL(`../site/keep.js${OF_VERSION}`, link.href).href).catch(() => {}), SETTLED_MS);
 }
 
 /**
@@ -105,7 +106,7 @@ export function followRoutes(app, site) {
   /** @type {Promise<typeof import("./texts.js")> | undefined} */
   let texts;
   const showText = () => {
-    if (WITH_TEXTS.test(pathIn(root) ?? "")) texts ??= import(`${root}site/texts.js${OF_VERSION}`);
+    if (WITH_TEXTS.test(pathIn(root) ?? "")) texts ??= importFrom(`${root}site/texts.js${OF_VERSION}`);
     texts?.then(({ show }) => show(pathIn(root))).catch(() => {});
   };
   const show = () => {

@@ -1,0 +1,45 @@
+// What a playground does only on its own page: it survives a reload, follows the site's addresses, and downloads in advance.
+import { followRoutes } from "../site/navigation.js";
+/** @import { PlaygroundRun } from "./playground-run.js" */
+/** @import { Playground } from "./types.js" */
+
+/** Downloads in advance begin after this time, so that they don't compete with the visitor's first tap. */
+const PREFETCH_DELAY_MS = 1_000;
+
+/**
+ * @param {PlaygroundRun} run one that is ready
+ * @param {Playground} playground
+ * @param {HTMLElement} app the root element of its view
+ */
+export function actAsOwnPage(run, playground, app) {
+  const { sessions, settings } = run.context;
+  const { signal } = run;
+
+  // A hidden page may never be shown again, without any further event.
+  const save = () => {
+    const session = playground.session();
+    if (session) sessions.saveForReload(session);
+  };
+  addEventListener("pagehide", save, { signal });
+  document.addEventListener("visibilitychange", () => document.hidden && save(), { signal });
+
+  if (settings.site) {
+    const stop = followRoutes(app, {
+      root: settings.folder,
+      now: () => playground.session(),
+      before: () => sessions.checkpoint,
+      reopen: (session) => playground.reopen(session, true),
+      go(path) {
+        run.saveCheckpoint();
+        playground.go(path);
+      },
+      share: () => playground.share(),
+    });
+    run.onAbort(stop);
+  }
+
+  if (window !== parent || /** @type {{ connection?: { saveData: boolean } }} */ (navigator).connection?.saveData) return;
+  // Safari has no requestIdleCallback.
+  const whenIdle = globalThis.requestIdleCallback ?? setTimeout;
+  setTimeout(() => whenIdle(() => signal.aborted || playground.prefetch()), PREFETCH_DELAY_MS);
+}

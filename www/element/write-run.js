@@ -1,0 +1,80 @@
+// A run that shows Write Raft (www/write/view/view.js). That has a second element with the learner's servers, on which the methods of
+// the outer element act.
+import { WRITE_IN } from "../language/translated.js";
+import { controllerOf } from "./facade.js";
+import { documentParsed, INTERFACE_VERSION, Run } from "./run.js";
+import { loading, translatorFor } from "./screens.js";
+import { SETTINGS_WITH_LANG } from "./setting-names.js";
+/** @import { RaftPlaygroundElement } from "./raft-playground.js" */
+/** @import { Playground, RunContext } from "./types.js" */
+
+/** @param {HTMLElement} servers @returns {Promise<Playground>} */
+const playgroundOf = (servers) => Reflect.get(servers, controllerOf).wake();
+
+export class WriteRun extends Run {
+  #task;
+  /** @type {RaftPlaygroundElement | undefined} */
+  #servers;
+
+  /** @param {RunContext} context @param {string} task the value of the setting `write` */
+  constructor(context, task) {
+    super(context);
+    this.#task = task;
+    const tr = translatorFor(this.language);
+    this.show([loading(this.language, tr("Write Raft"))], []);
+  }
+
+  get state() {
+    return this.#servers?.state ?? null;
+  }
+
+  async begin() {
+    try {
+      this.#servers = await this.#mount();
+    } catch (error) {
+      await this.showLoadFailure(error, true);
+      throw error;
+    }
+    this.emit("ready", { version: INTERFACE_VERSION });
+    return playgroundOf(this.#servers);
+  }
+
+  async #mount() {
+    const { host, loader, pictureStyle, restart, settings, upgrade } = this.context;
+    const { language, signal } = this;
+    await upgrade(this, false);
+    signal.throwIfAborted();
+    const view = await WRITE_IN[language]();
+    const [style, ownStyle] = await Promise.all([pictureStyle ?? loader.style.get(), view.sheet(), documentParsed()]);
+    // Nothing has observed the attribute so far.
+    if (!signal.aborted && this.#task !== settings.get("write")) restart();
+    signal.throwIfAborted();
+    this.show([this.container], [style, ownStyle]);
+    settings.observe(SETTINGS_WITH_LANG, (attributes, hasNewScenario) => this.#onChange(attributes, hasNewScenario), signal);
+    const program = loader.programs[language];
+    const { servers, stop } = await view.mount(this.container, {
+      requestedTask: this.#task,
+      ownsAddress: settings.ownsAddress,
+      student: settings.get("for"),
+      theme: this.applyTheme(),
+      page: settings.page,
+      tag: host.localName,
+      language,
+      programOf: playgroundOf,
+      codeFor: async (task, number, text) => (await program.get()).written_code(task, number, text),
+      onLoadError: () => void upgrade(this, true),
+      transfer: async (file) => (await program.get()).transfer_progress(file),
+      emit: (type, detail) => this.emit(type, detail),
+    });
+    this.onAbort(stop);
+    signal.throwIfAborted();
+    return servers;
+  }
+
+  /** @param {string[]} attributes @param {boolean} hasNewScenario */
+  #onChange(attributes, hasNewScenario) {
+    if (attributes.length > 0 || hasNewScenario) return this.context.restart();
+    const theme = this.applyTheme();
+    this.#servers?.setAttribute("theme", theme);
+  }
+}
