@@ -86,6 +86,7 @@ pub(super) fn shapes(page: &mut Page) -> Vec<Shape> {
 }
 
 /// The cluster and the logs at this moment. They have a shadow root, which keeps the playground's style away from the text.
+/// That style is a download, so where scripts run, `www/site/texts.js` unwraps the figure only when the text is in sight.
 pub(super) fn figure(page: &Page, root: &str) -> Html {
     let (cx, drawings) = (&page.view_context(), drawings(page));
     let words = if page.player.names().are_given() { stage::state::roles } else { stage::state::sentence };
@@ -93,7 +94,7 @@ pub(super) fn figure(page: &Page, root: &str) -> Html {
     let has_logs = shows_logs(cx) && (!page.player.is_for_beginners() || page.player.shows_logs());
     html! {
         <div class={classes!("figure", has_logs.then_some("with-logs"))} role="img" aria-label={summary(cx).unwrap_or_else(|| words(page.player.world()))}>
-            <div inert=true>
+            <noscript><div inert=true>
                 <template shadowrootmode="closed">
                     <link rel="stylesheet" href={format!("{root}site/figure.css")} />
                     <div class="mount">
@@ -105,7 +106,7 @@ pub(super) fn figure(page: &Page, root: &str) -> Html {
                         </div></div>
                     </div>
                 </template>
-            </div>
+            </div></noscript>
         </div>
     }
 }

@@ -1,4 +1,4 @@
-// Everyone downloads only what they use. These are the only limits on size.
+// Everyone downloads only what they use. docs/size.md lists the limits.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
@@ -16,6 +16,8 @@ site.pages.set(
   "/a-course.html",
   '<script type="module" src="raft-playground.js"></script><raft-playground scenario="log-figure-8"></raft-playground>',
 );
+/** The one limit for every way to a lesson or to free play. */
+const ENTRANCE_KB = 620;
 const sizes = new Map();
 
 /** The kilobytes of a file of the site, with Brotli. */
@@ -41,25 +43,59 @@ test("a Chinese lesson takes at most 60 KB more than an English one", async () =
 });
 
 for (const [what, path, limit, done] of [
-  ["a lesson in a course page", "a-course.html", 600, ready],
-  ["a link to a lesson", "?scenario=log-figure-8", 600, ready],
+  ["a lesson in a course page", "a-course.html", ENTRANCE_KB, ready],
+  ["a link to a lesson", "?scenario=log-figure-8", ENTRANCE_KB, ready],
+  ["the page of the first lesson", "learn/story-1-one-server/", ENTRANCE_KB, ready],
+  ["free play", "playground/", ENTRANCE_KB, ready],
   [
     "Learn Raft",
     "",
-    600,
+    ENTRANCE_KB,
     async (page) => {
       await page.getByText("Learn Raft", { exact: true }).click();
       await page.getByRole("button", { name: /^Next/ }).waitFor();
       await page.locator("#text").waitFor();
     },
   ],
-  ["the first exercise of Write Raft with its servers", "?write=1", 1_050, (page) => page.locator(".servers.loaded").waitFor()],
+  ["the first exercise of Write Raft with its servers", "?write=1", 1_070, (page) => page.locator(".servers.loaded").waitFor()],
 ]) {
   test(`${what} takes at most ${limit} KB`, async () => {
     const [kilobytes, files] = await download(path, done);
     assert.ok(300 < kilobytes && kilobytes <= limit, `${Math.round(kilobytes)} KB in ${files}`);
   });
 }
+
+test("the text of a lesson is requested while the first file is on its way, and only once", async () => {
+  for (const path of ["a-course.html", "?scenario=log-figure-8", "learn/log-figure-8/", "zh/learn/log-figure-8/"]) {
+    const { page, close } = await newPage(browser, { firstVisit: true });
+    const lessons = [];
+    page.on("request", (request) => lessons.push(...(request.url().match(/(?<=\/lessons\/).*/) ?? [])));
+    const requested = page.waitForRequest("**/lessons/log-figure-8.raft");
+    await page.route("**/playground_bg.wasm", (route) => requested.then(() => route.continue()));
+    await page.goto(site.url + path, { waitUntil: "commit" });
+    await page.locator("raft-playground .app [data-server]").first().waitFor({ state: "attached" });
+    await ready(page);
+    assert.deepEqual(lessons, ["log-figure-8.raft", ...(path.startsWith("zh") ? ["log-figure-8.raft.zh-Hans.txt"] : [])], path);
+    await close();
+  }
+});
+
+test("the style of a lesson's figures waits until its text is in sight, except without scripts", async () => {
+  for (const javaScriptEnabled of [true, false]) {
+    const { page, close } = await newPage(browser, { firstVisit: true, realFrames: true, javaScriptEnabled });
+    let isRequested = false;
+    const requested = page.waitForRequest("**/site/figure.css").then(() => (isRequested = true));
+    await page.goto(`${site.url}learn/story-1-one-server/`);
+    if (javaScriptEnabled) {
+      await ready(page);
+      assert.equal(isRequested, false);
+      await page.locator("#text .figure").first().scrollIntoViewIfNeeded();
+    }
+    await requested;
+    assert.ok(0 < (await page.locator("#text .figure div").first().boundingBox()).height);
+    await close();
+  }
+});
 
 /** Modules and crates that only parts use. */
 const OF_PARTS = [

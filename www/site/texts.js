@@ -1,9 +1,10 @@
-// What the site has besides the program: the text below a lesson or a chapter. www/site/navigation.js loads this at the first place
-// that has one.
+// What the site has besides the program: the text below a lesson or a chapter. A page with such a text loads this, and so does
+// navigation.js when the visitor goes on to one.
 import { tr } from "../language/tr.js";
 
 /** The places with a text, in a file of its own (xtask/site/places.mjs). */
 const WITH_TEXT = /^((learn|chapter|recap)\/[^/]+|recap|paper)\/$/;
+const WRAPPED_FIGURES = "#text .figure > noscript";
 
 const root = new URL("../", import.meta.url);
 /** It names the version (www/site/navigation.js). */
@@ -44,9 +45,7 @@ export async function show(path) {
   await styled();
   if (path !== wanted || document.getElementById("text")) return;
   document.querySelector("main")?.append(text);
-  // Most visitors never scroll down to a lesson's pictures, whose style is a download. A list is there to be printed.
-  if (text.matches(".lesson")) inSight.observe(text);
-  else attachFigures();
+  showFigures(text);
   offer();
 }
 
@@ -64,21 +63,32 @@ function styled() {
 }
 
 /**
- * Only the parser of a page attaches shadow roots by itself, and not in the oldest browsers that we support.
+ * Takes each figure out of its `noscript` element (src/prerender/picture.rs), and attaches its shadow root.
  *
  * @param {CSSStyleSheet[]} sheets
  */
 function attachFigures(...sheets) {
-  for (const template of document.querySelectorAll("template")) {
-    if (!template.hasAttribute("shadowrootmode")) continue;
-    const shadow = template.parentElement?.attachShadow({ mode: "closed" });
-    shadow?.adoptedStyleSheets.push(...sheets);
-    shadow?.append(template.content);
-    template.remove();
+  for (const wrapper of document.querySelectorAll(WRAPPED_FIGURES)) {
+    const { body } = new DOMParser().parseFromString(wrapper.innerHTML, "text/html");
+    for (const template of body.querySelectorAll("template")) {
+      const host = document.adoptNode(/** @type {HTMLElement} */ (template.parentElement));
+      const shadow = host.attachShadow({ mode: "closed" });
+      shadow.adoptedStyleSheets = sheets;
+      shadow.append(template.content);
+      template.remove();
+      wrapper.replaceWith(host);
+    }
   }
 }
-attachFigures();
 const inSight = new IntersectionObserver((all) => all.some((one) => one.isIntersecting) && attachFigures(), { rootMargin: "-2px" });
+
+/** @param {Element | null} text */
+function showFigures(text) {
+  // Most visitors never scroll down to a lesson's figures, whose style is a download. A list is there to be printed.
+  if (text?.matches(".lesson")) inSight.observe(text);
+  else attachFigures();
+}
+showFigures(document.getElementById("text"));
 
 // On paper, a lesson is whole: unfolded, and with the pictures that were never in sight.
 addEventListener("beforeprint", () => {
@@ -86,7 +96,7 @@ addEventListener("beforeprint", () => {
     folded.toggleAttribute("open");
     addEventListener("afterprint", () => folded.removeAttribute("open"), { once: true });
   }
-  if (!document.querySelector("#text template")) return;
+  if (!document.querySelector(WRAPPED_FIGURES)) return;
   // The browser prints as soon as this returns, so only a synchronous request is in time.
   const [request, sheet] = [new XMLHttpRequest(), new CSSStyleSheet()];
   request.open("GET", new URL("site/figure.css", root), false);
