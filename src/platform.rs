@@ -80,7 +80,7 @@ pub(crate) fn replace_address(link: &str) -> bool {
     window().and_then(put).is_some()
 }
 
-/// Asks the custom element around this one to keep the run and to reload its page (`www/element/controller.js`).
+/// Asks the custom element around this one to keep the run and to reload its page (`www/element/playground-run.js`).
 pub(crate) fn ask_to_reload(element: Option<Element>) {
     if let Some((element, event)) = element.zip(Event::new("raft-playground-reload").ok()) {
         // This only fails for an event that is already being dispatched.

@@ -163,7 +163,7 @@ pub const ATTRIBUTES: [Attribute; 20] = [
     attribute("write", "text", "none")
         .allowed("the number of an exercise, all, all-python, store, or nothing for the next one")
         .describe("Shows Write Raft instead of a playground. Only `for` and `theme` apply to it.")
-        // www/element/controller.js reads it before it mounts a playground.
+        // www/element/controller.js reads it to choose the kind of run.
         .read(|_, _| Ok(())),
     attribute("plan", "text", "none")
         .allowed("a plan from Copy link, or nothing for the example")
