@@ -101,6 +101,7 @@ export function save(name, text) {
  * @param {Name} name
  * @param {Partial<HTMLElementTagNameMap[Name]>} [properties]
  * @param {(Node | string)[]} [children]
+ * @returns {HTMLElementTagNameMap[Name]}
  */
 export function element(name, properties, children = []) {
   const made = Object.assign(document.createElement(name), properties);

@@ -87,7 +87,7 @@ async function showLinks(names, ownScenarios, sampleNumber) {
     settings.length === 1 ? "1 lesson" : `${settings.length} lessons`,
     sampleNumber ? [...settings, ["like", sampleNumber]] : settings,
   );
-  /** @type {HTMLElement} */
+  /** @type {HTMLButtonElement} */
   const button = element("button", { type: "button", className: "dark", onclick: () => copy(forStudents.href, button) }, ["Copy link"]);
   const forProjector = anchor("present them", [...settings, ["present", "1"]]);
   byId("made").replaceChildren(

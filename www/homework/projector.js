@@ -28,7 +28,7 @@ export async function presentLessons(settings) {
   };
   const focusPlayground = () => /** @type {HTMLElement | null} */ (playground.shadowRoot?.querySelector(".app"))?.focus();
 
-  /** @type {string[]} The topic, the name and the title of each lesson, in turn. */
+  // The topic, the name and the title of each lesson, in turn.
   const catalog = (await loadProgram()).lessons();
   for (const [index, lesson] of lessons.entries()) {
     const title = lesson.startsWith(OWN_PREFIX) ? "Your own scenario" : (catalog[catalog.indexOf(lesson) + 1] ?? lesson);
