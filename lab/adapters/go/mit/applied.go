@@ -20,15 +20,15 @@ type applied struct {
 	snapshotTerm int
 }
 
-// A shape has the names of the fields.
+// A shape has the paths of the fields in this lab's ApplyMsg.
 type shape struct{ isCommand, command, index, snapshot, snapshotTerm string }
 
 func shapeOf(kind reflect.Type) shape {
 	all := raftlab.Fields(reflect.New(kind))
-	find := func(test func(reflect.Value) bool, isNeeded bool, name string, patterns ...string) string {
+	find := func(test func(reflect.Value) bool, isRequired bool, name string, patterns ...string) string {
 		meaning, paths := raftlab.NewMeaning("apply."+name, patterns...), raftlab.Paths(all, test)
 		path := meaning.Among(paths)
-		if path == "" && isNeeded {
+		if path == "" && isRequired {
 			raftlab.Fail("%s", meaning.Question(kind.Name(), paths))
 		}
 		return path

@@ -61,20 +61,20 @@ func start() {
 // receive passes a message to the server.
 func receive(m labrpc.Message) {
 	if m.Src[0] != 'n' {
-		ask(m)
+		submit(m)
 		return
 	}
 	var kind string
 	var call int64
 	json.Unmarshal(m.Body["type"], &kind)
-	own := raftlab.Body{}
+	payload := raftlab.Body{}
 	for name, value := range m.Body {
 		// The arguments may have a field Type.
 		if name != "type" {
-			own[name] = value
+			payload[name] = value
 		}
 	}
-	content := []byte(raftlab.Encode(own))
+	content := []byte(raftlab.Encode(payload))
 	if json.Unmarshal(m.Body["in_reply_to"], &call) == nil {
 		if answer := labrpc.TakeCall(call); answer != nil {
 			recorder.Receives(m.Src, m.Body)
@@ -93,18 +93,18 @@ func receive(m labrpc.Message) {
 	labrpc.Send(m.Src, reply.Interface(), fields{"type": kind, "in_reply_to": m.Body["msg_id"]})
 }
 
-// finishStep waits until every goroutine does, and logs what they have done. Only then does time pass.
+// finishStep waits until all goroutines are blocked, and logs what they have done. Time passes only while they are blocked.
 func finishStep() {
-	// A timer that is about to fire would otherwise do so while the state is read, or in the step of a message.
+	// It also waits for timers that are due soon. Otherwise they would fire while the state is read, or in the step of a message.
 	const soon = 50 // nanoseconds
-	for tries, isCalm := 0, false; !isCalm && tries < 2*soon; tries++ {
-		isCalm = time.Now().UnixNano()+soon < nextTimer()
+	for tries, isIdle := 0, false; !isIdle && tries < 2*soon; tries++ {
+		isIdle = time.Now().UnixNano()+soon < nextTimer()
 		time.Sleep(1)
 	}
 	recorder.EndStep(rf)
-	// What the store does to Raft is a step of its own.
+	// A call from the store to Raft is a separate step.
 	select {
-	case storesTurn <- struct{}{}:
+	case storeMayCall <- struct{}{}:
 		finishStep()
 	default:
 	}

@@ -2,7 +2,7 @@
 
 package labrpc
 
-// Takes the place of the lab's network. It is a part of labrpc, so that it starts before Raft does.
+// Replaces the lab's network. This file is in the package labrpc, so that Go initializes it before Raft.
 
 import (
 	"encoding/json"
@@ -51,13 +51,13 @@ func init() {
 	lastCall = First.Seed
 	os.Setenv("GODEBUG", "randseednop=0")
 	rand.Seed(First.Seed)
-	// Each server has another date, because Raft may take random numbers from it.
+	// Each server gets a different date, because Raft may seed its random numbers with it.
 	SetTime(time.Now().UnixNano() + First.Seed)
 }
 
 func NewEnd(name string) *ClientEnd { return &ClientEnd{endname: name} }
 
-// Send sends the fields of a struct or map, and some more.
+// Send sends a message with the fields of a struct or map, and those in more.
 func Send(to string, content interface{}, more Fields) {
 	var body raftlab.Body
 	if json.Unmarshal([]byte(raftlab.Encode(content)), &body); body == nil {
@@ -87,7 +87,7 @@ func (e *ClientEnd) Call(method string, args, reply interface{}) bool {
 	}
 }
 
-// TakeCall returns where a call waits for its reply, or nil if it no longer does.
+// TakeCall removes a pending call, and returns the channel for its reply. It returns nil if the call has ended.
 func TakeCall(id int64) chan<- []byte {
 	callsMu.Lock()
 	defer callsMu.Unlock()

@@ -15,22 +15,22 @@ import (
 
 // A store is also its own snapshot.
 type store struct {
-	// Digests has one for each entry that was applied.
+	// Digests has the digest of each applied entry.
 	Digests []string
 	Values  map[string]json.RawMessage
 }
 
 var (
-	mu    sync.Mutex
-	asked = map[int][]string{} // the commands that clients wait for, by index
+	mu      sync.Mutex
+	pending = map[int][]string{} // the commands that clients wait for, by index
 	// lastCommand numbers the commands. A request can arrive twice, and the recorder tells entries apart by their commands.
 	lastCommand = labrpc.First.Seed
-	// storesTurn lets the store call Raft.
-	storesTurn = make(chan struct{})
+	// The store receives from storeMayCall before it calls Raft, so that the call gets its own step.
+	storeMayCall = make(chan struct{})
 )
 
-// ask passes a client's request to Raft.
-func ask(m labrpc.Message) {
+// submit passes a client's request to Raft.
+func submit(m labrpc.Message) {
 	mu.Lock()
 	lastCommand++
 	m.Body["number"] = []byte(raftlab.Encode(lastCommand))
@@ -42,24 +42,24 @@ func ask(m labrpc.Message) {
 	}
 	mu.Lock()
 	defer mu.Unlock()
-	asked[index] = append(asked[index], command)
+	pending[index] = append(pending[index], command)
 	if !isLeader {
 		answer(0, "", nil)
 	}
 }
 
-// answer tells the clients that wait for an entry what it has done, if it is theirs.
+// answer replies to the clients that wait for this index: with the result if the entry has their command, or else with an error.
 func answer(index int, command string, result fields) {
-	for _, own := range asked[index] {
+	for _, request := range pending[index] {
 		var m labrpc.Message
-		json.Unmarshal([]byte(own), &m)
-		told := result
-		if own != command {
-			told = fields{"type": "error", "code": 11}
+		json.Unmarshal([]byte(request), &m)
+		reply := result
+		if request != command {
+			reply = fields{"type": "error", "code": 11}
 		}
-		labrpc.Send(m.Src, told, fields{"in_reply_to": m.Body["msg_id"]})
+		labrpc.Send(m.Src, reply, fields{"in_reply_to": m.Body["msg_id"]})
 	}
-	delete(asked, index)
+	delete(pending, index)
 }
 
 // readSnapshot returns the store in a snapshot, or an empty one.
@@ -71,14 +71,14 @@ func readSnapshot(snapshot []byte) *store {
 	return s
 }
 
-// apply takes what Raft has sent to applyCh.
+// apply handles a message that Raft has sent to applyCh.
 func (s *store) apply(message applied) {
 	next := len(s.Digests) + 1
 	switch {
 	case !message.isCommand && 0 < len(message.snapshot):
 		s.install(message)
 	case !message.isCommand && (message.command != nil || message.index != next), message.index < next:
-		// Neither new nor a command. An empty entry of a new leader may come without the flag.
+		// Ignores an old entry, and a message that is no entry. The empty entry of a new leader counts even without the flag.
 	case next < message.index:
 		raftlab.Fail("Raft applies entry %d, but not entry %d", message.index, next)
 	default:
@@ -91,7 +91,7 @@ func (s *store) apply(message applied) {
 		mu.Unlock()
 		// Labs before 2021 have no such method.
 		if compacts, ok := rf.(interface{ Snapshot(int, []byte) }); ok && next%10 == 0 {
-			<-storesTurn
+			<-storeMayCall
 			recorder.HasSnapshot(s.Digests)
 			compacts.Snapshot(next, []byte(raftlab.Encode(s)))
 		}
@@ -100,9 +100,9 @@ func (s *store) apply(message applied) {
 
 func (s *store) install(message applied) {
 	newer := readSnapshot(message.snapshot)
-	// Until 2022, the service had to ask.
+	// In the labs until 2022, the service must ask Raft before it installs a snapshot.
 	if old, isOld := rf.(interface{ CondInstallSnapshot(int, int, []byte) bool }); isOld {
-		<-storesTurn
+		<-storeMayCall
 		if !old.CondInstallSnapshot(message.snapshotTerm, len(newer.Digests), message.snapshot) {
 			return
 		}
@@ -116,12 +116,12 @@ func (s *store) execute(command string) fields {
 	var m labrpc.Message
 	json.Unmarshal([]byte(command), &m)
 	key, kind := string(m.Body["key"]), strings.Trim(string(m.Body["type"]), `"`)
-	value, isThere := s.Values[key]
+	value, exists := s.Values[key]
 	result := fields{"type": kind + "_ok"}
 	switch {
 	case kind == "write":
 		s.Values[key] = m.Body["value"]
-	case !isThere:
+	case !exists:
 		result = fields{"type": "error", "code": 20}
 	case kind == "read":
 		result["value"] = value

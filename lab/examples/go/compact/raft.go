@@ -1,5 +1,5 @@
 // Package raft is a second Raft in the shape of the MIT labs, for the tests of `raft-lab try`. It takes snapshots, has no
-// logging function, and does much in another way than the first one. It needs that one's persister.go.
+// logging function, and differs from ../raft in its names and structure on purpose. It needs persister.go from there.
 package raft
 
 import (
@@ -197,8 +197,8 @@ func (rf *Raft) RequestVote(args *VoteArgs, reply *Reply) {
 	}
 }
 
-// obeys says whether a request is from the current leader.
-func (rf *Raft) obeys(term int, reply *Reply) bool {
+// acceptLeader returns whether a request is from the current leader, and follows that leader if so.
+func (rf *Raft) acceptLeader(term int, reply *Reply) bool {
 	rf.observe(term)
 	reply.Term = rf.term
 	if term < rf.term {
@@ -212,11 +212,11 @@ func (rf *Raft) obeys(term int, reply *Reply) bool {
 func (rf *Raft) AppendEntries(args *AppendArgs, reply *Reply) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
-	if !rf.obeys(args.LeaderTerm, reply) {
+	if !rf.acceptLeader(args.LeaderTerm, reply) {
 		return
 	}
 	reply.Next = rf.committed + 1
-	// What a snapshot has is committed, so the leader has the same.
+	// The entries in a snapshot are committed, so they match the leader's.
 	start := rf.log.LastIncludedIndex
 	if rf.log.last() < args.PreIndex || start <= args.PreIndex && rf.log.term(args.PreIndex) != args.PreTerm {
 		return
@@ -236,7 +236,7 @@ func (rf *Raft) AppendEntries(args *AppendArgs, reply *Reply) {
 func (rf *Raft) InstallSnapshot(args *SnapshotArgs, reply *Reply) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
-	if reply.Success = rf.obeys(args.LeaderTerm, reply); reply.Success && rf.committed < args.LastIncludedIndex {
+	if reply.Success = rf.acceptLeader(args.LeaderTerm, reply); reply.Success && rf.committed < args.LastIncludedIndex {
 		rf.log.compact(args.LastIncludedIndex, args.LastIncludedTerm)
 		rf.snapshot = args.Data
 		rf.persist()

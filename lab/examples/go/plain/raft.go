@@ -146,8 +146,8 @@ func (s *server) handle(m message) {
 		s.save()
 		s.resetTimer()
 	}
-	request, isAsked := s.sent[m.Body.InReplyTo]
-	isCurrent := isAsked && request.Term == s.CurrentTerm
+	request, isReply := s.sent[m.Body.InReplyTo]
+	isCurrent := isReply && request.Term == s.CurrentTerm
 	switch kind := m.Body.Type; {
 	case kind == "request_vote":
 		s.reply(m, body{Type: "request_vote_ok", Success: s.vote(m.Src, m.Body)})
@@ -230,11 +230,11 @@ func (s *server) commit(index int) {
 	for s.commitIndex < index {
 		s.commitIndex++
 		request := *s.Log[s.commitIndex].Op
-		value, isThere := s.values[request.Body.Key]
+		value, exists := s.values[request.Body.Key]
 		answer := body{Type: request.Body.Type + "_ok", Value: value}
 		if request.Body.Type == "write" {
 			s.values[request.Body.Key] = request.Body.Value
-		} else if !isThere {
+		} else if !exists {
 			answer = body{Type: "error", Code: 20}
 		}
 		if request.Dest == s.name && s.state == "leader" {
