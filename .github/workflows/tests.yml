@@ -37,8 +37,6 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-          # The part `exceptions` compares a list with its first commit.
-          fetch-depth: 0
       # Debian 12 has Node.js 18, and a package of the page tests needs 20.
       - uses: actions/setup-node@v6
         with:

@@ -1,12 +1,10 @@
-//! Checks the formatting, lints and types of JavaScript, Python and Go, the crates that we depend on, and the workflows.
+//! Checks the formatting, lints and types of JavaScript, CSS, Python and Go, the crates that we depend on, and the workflows.
 //!
-//! The exceptions (`sources::EXCEPTIONS`) skip the checks of formatting and types, and in Go also `go vet`. Biome lints
-//! all JavaScript. A type error in an exception never fails the check of a file that imports it. Tests are formatted and
-//! linted, but need no types.
+//! Tests are formatted and linted, but need no types.
 
 use std::collections::BTreeMap;
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::Result;
@@ -15,52 +13,91 @@ use crate::node::Packages;
 use crate::python;
 use crate::run::{self, check, print};
 use crate::setup::{self, Toolbox};
-use crate::sources::{self, GO, JAVASCRIPT, PYTHON};
+use crate::sources::{self, CSS, GO, JAVASCRIPT, PYTHON};
 use crate::tally::Tally;
 
 /// The folders of our Cargo workspaces.
 pub const WORKSPACES: [&str; 5] = [".", "xtask", "xtask/bindgen", "xtask/split", "xtask/texts"];
 const BIOME: &str = "tests/node_modules/.bin/biome";
+const TSC: &str = "tests/node_modules/.bin/tsc";
+/// The folders with a `tsconfig.json`: for Node.js, for pages, and for the service worker.
+const TYPESCRIPT_PROJECTS: [&str; 3] = [".", "www", "www/service-worker"];
 const WORKFLOWS: &str = ".github/workflows";
 
-/// Formats Rust, and the checked files of the other languages. It doesn't download Go only to format it.
+/// Formats the files of all languages. It doesn't download Go only to format it.
 pub fn format(tools: &mut Toolbox) -> Result<()> {
     setup::ensure_component(tools, "rustfmt", "fmt")?;
     for folder in WORKSPACES {
         run::pass_through(tools.cargo().args(["fmt", "--all"]).current_dir(folder))?;
     }
     Packages::Tests.ensure(tools)?;
-    run::pass_through(tools.command(BIOME).args(["format", "--write"]).args(sources::checked(JAVASCRIPT)?))?;
+    run::pass_through(tools.command(BIOME).args(["format", "--write"]).args(files_for_biome()?))?;
     python::ensure_linters(tools)?;
     run::pass_through(tools.command("ruff").args(["format", "--no-cache"]).args(sources::all(PYTHON)?))?;
     if go::has_go(tools)? {
-        run::pass_through(gofmt(tools)?.arg("-w").args(sources::checked(GO)?))
+        run::pass_through(gofmt(tools)?.arg("-w").args(sources::all(GO)?))
     } else {
         print("Go is not installed, so its files were not formatted. `cargo xtask test go` installs it.");
         Ok(())
     }
 }
 
-/// Checks that the list of exceptions has only become shorter.
-pub fn exceptions() -> Result<Tally> {
-    let errors = sources::exception_errors()?;
-    errors.iter().for_each(|error| run::print_error(&format!("error: {error}")));
-    Ok(Tally::check(errors.is_empty()))
+/// Runs Biome on scripts and style sheets, and TypeScript's checker.
+pub fn javascript(tools: &mut Toolbox) -> Result<Tally> {
+    let files = files_for_biome()?;
+    let biome = |args: &[&str]| check(tools.command(BIOME).args(args).args(&files));
+    Ok(biome(&["format"]).map(with_format_hint)? + biome(&["lint", "--error-on-warnings"])? + types(tools)?)
 }
 
-/// Runs Biome and TypeScript's checker. Code in `www/` has the globals of a browser, and all other code those of Node.js.
-pub fn javascript(tools: &mut Toolbox) -> Result<Tally> {
-    let mut files = sources::checked(JAVASCRIPT)?;
-    let mut tally = check(tools.command(BIOME).arg("format").args(&files)).map(with_format_hint)?;
-    let all_files = sources::all(JAVASCRIPT)?;
-    tally = tally + check(tools.command(BIOME).args(["lint", "--error-on-warnings"]).args(all_files))?;
-    files.retain(|file| !sources::is_test(file));
-    let (browser, node): (Vec<_>, Vec<_>) = files.iter().partition(|file| file.starts_with("www/"));
-    let (worker, browser) = browser.into_iter().partition(|file| file.starts_with("www/service-worker/"));
-    for (platform, files) in [("browser", browser), ("worker", worker), ("node", node)] {
-        tally = tally + check(tools.command("node").args(["xtask/typecheck.mjs", platform]).args(files))?;
+/// Biome skips those of them that `biome.jsonc` excludes.
+fn files_for_biome() -> Result<Vec<String>> {
+    sources::all(&[JAVASCRIPT, CSS].concat())
+}
+
+/// Runs `tsc` with each `tsconfig.json`, and checks that together they cover all scripts outside the tests.
+fn types(tools: &Toolbox) -> Result<Tally> {
+    let mut uncovered = sources::all(JAVASCRIPT)?;
+    uncovered.retain(|file| !sources::is_test(file));
+    let mut tally = Tally::default();
+    for project in TYPESCRIPT_PROJECTS {
+        print(&format!("$ tsc -p {project}"));
+        let mut tsc = tools.command(TSC);
+        // `skipLibCheck` skips our own .d.ts files too. So it is off here, and errors in packages are ignored instead.
+        tsc.args(["-p", project, "--listFiles", "--skipLibCheck", "false", "--skipDefaultLibCheck"]);
+        let (_, TscOutput { files, errors, .. }) = run::tee(&mut tsc, io::sink(), TscOutput::read)?;
+        errors.iter().for_each(|line| print(line));
+        uncovered.retain(|file| !Path::new(file).canonicalize().is_ok_and(|path| files.contains(&path)));
+        tally = tally + Tally::check(errors.is_empty() && !files.is_empty());
     }
-    Ok(tally)
+    for file in &uncovered {
+        run::report_error(&format!("no tsconfig.json covers {file}; add it to `include` or `files` in one."));
+    }
+    Ok(tally + Tally::check(uncovered.is_empty()))
+}
+
+/// What `tsc --listFiles` prints.
+#[derive(Default)]
+struct TscOutput {
+    /// The files that it has checked.
+    files: Vec<PathBuf>,
+    /// The lines of its errors, except those in packages.
+    errors: Vec<String>,
+    /// Whether the latest error is in a package. An error can have several lines.
+    is_in_package: bool,
+}
+
+impl TscOutput {
+    fn read(&mut self, line: &str) {
+        if Path::new(line).is_absolute() {
+            return self.files.extend(Path::new(line).canonicalize());
+        }
+        if let Some((location, _)) = line.split_once("error TS") {
+            self.is_in_package = location.contains("node_modules/");
+        }
+        if !self.is_in_package {
+            self.errors.push(line.to_owned());
+        }
+    }
 }
 
 /// Runs Ruff and mypy on all Python files.
@@ -84,14 +121,12 @@ pub fn python(tools: &mut Toolbox) -> Result<Tally> {
 
 /// Runs gofmt and `go vet`.
 pub fn go(tools: &mut Toolbox) -> Result<Tally> {
-    let files = sources::checked(GO)?;
+    let files = sources::all(GO)?;
     // gofmt prints the files that differ, but succeeds.
     let has_output = |found: &mut bool, _: &str| *found = true;
     let (status, differs) = run::tee(gofmt(tools)?.arg("-l").args(&files), io::stdout(), has_output)?;
     let formatted = with_format_hint(Tally::check(status.success() && !differs));
-    let exceptions = sources::exceptions()?;
-    let vetted = by_folder(&files).into_keys().map(|folder| vet(tools, folder, &exceptions));
-    Ok(formatted + vetted.sum::<Result<Tally>>()?)
+    Ok(formatted + check(tools.command("sh").arg("xtask/vet.sh").args(&files))?)
 }
 
 /// The gofmt of the Go that the tests use. It isn't always on PATH.
@@ -100,33 +135,6 @@ fn gofmt(tools: &mut Toolbox) -> Result<Command> {
     let root = run::output_of(go::command(tools)?.args(["env", "GOROOT"])).unwrap_or_default();
     let bundled = Path::new(&root).join("bin/gofmt");
     Ok(tools.command(bundled.to_str().filter(|_| bundled.is_file()).unwrap_or("gofmt")))
-}
-
-/// Vets the package in a folder. `go vet` takes only whole packages, so its findings in exceptions are filtered out.
-/// It finds nothing else in a package in which an exception doesn't compile.
-fn vet(tools: &Toolbox, folder: &Path, exceptions: &[String]) -> Result<Tally> {
-    // With a list of files, it also works outside a module.
-    let entries = folder.read_dir().map_err(|error| format!("can't read {}: {error}.", folder.display()))?;
-    let names = entries.flatten().map(|entry| entry.file_name());
-    let mut vet = go::command(tools)?;
-    vet.arg("vet").args(names.filter(|name| sources::has_extension(&name.to_string_lossy(), GO)));
-    print(&format!("in {}:", folder.display()));
-    let collect =
-        |files: &mut Vec<String>, line: &str| files.extend(file_of_finding(line).map(str::to_owned));
-    let (status, files) = run::tee(vet.current_dir(folder), io::stdout(), collect)?;
-    let exceptions: Vec<_> = exceptions.iter().flat_map(|file| Path::new(file).canonicalize()).collect();
-    let is_exception = |file| folder.join(file).canonicalize().is_ok_and(|path| exceptions.contains(&path));
-    let only_exceptions = !files.is_empty() && files.iter().all(is_exception);
-    if only_exceptions {
-        print(&format!("These findings don't count: their files are in {}.", sources::EXCEPTIONS));
-    }
-    Ok(Tally::check(status.success() || only_exceptions))
-}
-
-/// The file in a line of `go vet`: `./raft.go` in `vet: ./raft.go:87:13: undefined: Persister`.
-fn file_of_finding(line: &str) -> Option<&str> {
-    let (file, _) = line.trim_start_matches("vet: ").split_once(':')?;
-    sources::has_extension(file, GO).then_some(file)
 }
 
 /// Checks the licenses, sources and duplicates of the crates in each workspace, by the rules in `deny.toml`.
@@ -178,7 +186,18 @@ fn by_folder(files: &[String]) -> BTreeMap<&Path, Vec<&str>> {
 
 #[cfg(test)]
 mod tests {
-    use super::file_of_finding;
+    use super::TscOutput;
+
+    #[test]
+    fn type_errors_count_unless_they_are_in_a_package() {
+        let ours = ["www/a.d.ts(1,1): error TS2322: 'node_modules/b' is wrong.", "The reason."];
+        let theirs = ["tests/node_modules/b/b.d.ts(1,1): error TS2322: It is wrong.", "Another reason."];
+        let mut output = TscOutput::default();
+        for line in [theirs, ours, theirs].concat() {
+            output.read(line);
+        }
+        assert_eq!(output.errors, ours);
+    }
 
     #[test]
     fn the_workflows_use_the_image_of_our_rust_version() {
@@ -187,13 +206,5 @@ mod tests {
         let image = format!("image: rust:{}-", version.trim_matches('"'));
         assert!(include_str!("../../.github/workflows/tests.yml").contains(&image), "{image}");
         assert!(include_str!("../../.github/workflows/pages.yml").contains(&image), "{image}");
-    }
-
-    #[test]
-    fn a_finding_of_go_vet_begins_with_its_file() {
-        assert_eq!(file_of_finding("vet: ./raft.go:87:13: undefined: Persister"), Some("./raft.go"));
-        assert_eq!(file_of_finding("main.go:14:2: unreachable code"), Some("main.go"));
-        assert_eq!(file_of_finding("# command-line-arguments"), None);
-        assert_eq!(file_of_finding("go: errors parsing go.mod"), None);
     }
 }

@@ -6,7 +6,7 @@
 //! | modules | purpose |
 //! | --- | --- |
 //! | `serve`, `test`, `dist`, `bench`, `walk`, `lab` | the commands |
-//! | `lint`, `sources` | formatting, lints and types of JavaScript, Python and Go, and the files that they apply to |
+//! | `lint`, `sources` | formatting, lints and types of JavaScript, CSS, Python and Go, and the files that they apply to |
 //! | `needs`, `setup`, `conda`, `debian`, `node`, `go`, `python`, `actionlint` | find and install tools |
 //! | `run`, `tally` | run other programs, and count their test results |
 
@@ -70,7 +70,7 @@ Serve, test, measure and release Raft Playground
   cargo xtask test quick   run only Rust's lints and the native tests; use it before a commit
   cargo xtask test PART…   run only these parts (listed below)
   cargo xtask test FILE…   run only these files of tests in JavaScript; after `shipped`, in the page as it ships
-  cargo xtask fmt          format Rust, JavaScript, Python and Go
+  cargo xtask fmt          format Rust, JavaScript, CSS, Python and Go
   cargo xtask translate    update po/ from the English texts, and list what is left to translate
   cargo xtask dist [--url URL] [--compress] [--npm] [--scorm[=LESSON,…]]
                            build the page for release into dist/ and print its size

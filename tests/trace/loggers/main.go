@@ -27,6 +27,8 @@ type Raft struct {
 func main() {
 	rf := &Raft{me: 1, state: 2, currentTerm: 3, votedFor: -1, commitIndex: 1, log: []LogEntry{{1, nil}, {3, nil}}}
 	args, reply, server := &RequestVoteArgs{3, 1, 2, 3}, &RequestVoteReply{3, true}, 2
+	// The calls that the test inserts use them. Without those, `go vet` would reject them as unused.
+	_, _, _ = args, reply, server
 	// CALLS
 	var threads sync.WaitGroup
 	for i := 0; i < 8; i++ {

@@ -10,7 +10,7 @@ use crate::setup::Toolbox;
 /// What every build depends on. In these lists, a path stands for all that begin with it, and one with `!` takes some back.
 const BUILD: &str = "Cargo.toml Cargo.lock rust-toolchain.toml .cargo/ xtask/src/test";
 /// What makes the page as it ships, and opens it.
-const PAGE: &str = "index.html Trunk.toml package xtask/ !xtask/times.tsv !xtask/unchecked.txt tests/package tests/sweep.mjs \
+const PAGE: &str = "index.html Trunk.toml package xtask/ !xtask/times.tsv tests/package tests/sweep.mjs \
     tests/page/serve.mjs tests/page/visit.mjs tests/page/test.mjs tests/page/clock.mjs tests/page/timers.mjs";
 /// The crates that run and check a cluster.
 const ENGINE: &str = "crates/raft/ crates/sim/ crates/check/ crates/scenario/ crates/experiment/ crates/trace/ crates/formats/ \
@@ -18,7 +18,7 @@ const ENGINE: &str = "crates/raft/ crates/sim/ crates/check/ crates/scenario/ cr
 
 /// The files that each part of `test full` depends on, besides [`BUILD`].
 const INPUTS: [(&str, &[&str]); 8] = [
-    ("go", &["lab/adapters/go/ lab/examples/go/ tests/trace/loggers/"]),
+    ("go", &["lab/adapters/go/ lab/examples/go/ tests/trace/loggers/ xtask/vet.sh"]),
     ("doc", &["crates/ src/ player/ lab/src/ bench/"]),
     ("adapters", &[ENGINE, "lab/ crates/guests/ crates/swarm/"]),
     ("sweeps", &["crates/ src/ player/ scenarios/ !scenarios/regressions/"]),

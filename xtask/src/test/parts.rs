@@ -53,7 +53,7 @@ const FOR_CHINESE_PAGE: &[Need] =
     &[Need::Chromium, Need::ChineseFont, PRODUCT, TESTS, Need::Trunk, Need::WasmBindgen];
 
 /// In each group the fast ones come first, so that simple mistakes show up early, and the page compiles meanwhile.
-pub static PARTS: [Part; 24] = [
+pub static PARTS: [Part; 23] = [
     Part {
         group: Group::Test,
         name: "format",
@@ -63,15 +63,8 @@ pub static PARTS: [Part; 24] = [
     },
     Part {
         group: Group::Test,
-        name: "exceptions",
-        about: "the list of unchecked files has not grown",
-        needs: &[],
-        run: |_| lint::exceptions(),
-    },
-    Part {
-        group: Group::Test,
         name: "javascript",
-        about: "formatting, lints (Biome) and types (TypeScript) of JavaScript",
+        about: "formatting and lints (Biome) of JavaScript and CSS, and types (TypeScript)",
         needs: &[PRODUCT, TESTS],
         run: |runner| lint::javascript(&mut runner.tools),
     },
