@@ -22,7 +22,7 @@ expect  S2 vote S1
 
 /// The exit status, standard output and standard error.
 fn lab(arguments: &[&str], input: &str) -> (i32, String, String) {
-    let mut lab = Command::new(env!("CARGO_BIN_EXE_lab"));
+    let mut lab = Command::new(env!("CARGO_BIN_EXE_raft-lab"));
     let mut lab = lab
         .args(arguments)
         .stdin(Stdio::piped())

@@ -39,7 +39,7 @@ fn check(table: impl AsRef<[u8]>) -> (i32, Vec<String>, String) {
 
 /// Runs `check-codes` with extra arguments. Returns the exit status, the results and the summary.
 fn check_with(arguments: &[&str], table: impl AsRef<[u8]>) -> (i32, Vec<String>, String) {
-    let mut lab = Command::new(env!("CARGO_BIN_EXE_lab"));
+    let mut lab = Command::new(env!("CARGO_BIN_EXE_raft-lab"));
     lab.args(["check-codes", "-"]).args(arguments);
     lab.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut lab = lab.spawn().expect("it is built");

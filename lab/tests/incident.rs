@@ -1,4 +1,4 @@
-//! What `lab incident` says about the logs of a real cluster.
+//! What `raft-lab incident` says about the logs of a real cluster.
 
 use std::process::Command;
 
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 /// The exit status, the output and the errors, in a folder of recorded logs.
 fn incident(folder: &str, words: &[&str]) -> (Option<i32>, String, String) {
     let folder = format!("{}/../crates/incident/tests/logs/{folder}", env!("CARGO_MANIFEST_DIR"));
-    let output = Command::new(env!("CARGO_BIN_EXE_lab"))
+    let output = Command::new(env!("CARGO_BIN_EXE_raft-lab"))
         .arg("incident")
         .args(words)
         .current_dir(folder)

@@ -16,7 +16,7 @@ expect  S1 is crashed
 ";
 
 fn lab(arguments: &str, input: impl AsRef<[u8]>) -> Output {
-    let mut lab = Command::new(env!("CARGO_BIN_EXE_lab"))
+    let mut lab = Command::new(env!("CARGO_BIN_EXE_raft-lab"))
         .args(arguments.split_whitespace())
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
@@ -51,14 +51,12 @@ fn object(line: &str) -> Value {
 }
 
 #[test]
-fn under_both_names_it_runs_a_lesson_in_any_folder() {
-    for program in [env!("CARGO_BIN_EXE_raft-lab"), env!("CARGO_BIN_EXE_lab")] {
-        let mut lab = Command::new(program);
-        lab.args(["run", "log-figure-8"]).current_dir(env!("CARGO_TARGET_TMPDIR"));
-        let output = lab.output().expect("it runs");
-        let stdout = String::from_utf8_lossy(&output.stdout);
-        assert!(output.status.success() && stdout.contains("\npassed at "), "{program}: {stdout}");
-    }
+fn it_runs_a_lesson_in_any_folder() {
+    let mut lab = Command::new(env!("CARGO_BIN_EXE_raft-lab"));
+    lab.args(["run", "log-figure-8"]).current_dir(env!("CARGO_TARGET_TMPDIR"));
+    let output = lab.output().expect("it runs");
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    assert!(output.status.success() && stdout.contains("\npassed at "), "{stdout}");
 }
 
 #[test]
@@ -252,7 +250,7 @@ fn a_hunt_prints_a_scenario_that_expects_the_violation() {
     assert!(stdout.contains(" is broken: "), "{stdout}");
 
     // The command that it names gives the same.
-    let again = story.lines().find_map(|line| line.strip_prefix("# Rerun: lab ")).expect(&story);
+    let again = story.lines().find_map(|line| line.strip_prefix("# Rerun: raft-lab ")).expect(&story);
     assert_eq!(run_lab(again, "").1, story);
 }
 
@@ -282,7 +280,7 @@ fn a_flaw_without_a_failing_seed_is_reported_as_not_found() {
 fn help_goes_to_standard_output_and_errors_to_standard_error() {
     let (status, stdout, stderr) = run_lab("run --help", "");
     assert_eq!((status, stderr.as_str()), (0, ""));
-    assert!(stdout.contains("Usage: lab run "), "{stdout}");
+    assert!(stdout.contains("Usage: raft-lab run "), "{stdout}");
     let (status, stdout, stderr) = run_lab("run --hlep", "");
     assert_eq!((status, stdout.as_str()), (2, ""));
     assert!(stderr.starts_with("error: unexpected argument '--hlep'"), "{stderr}");
@@ -307,15 +305,19 @@ fn completions_have_the_commands_and_their_options() {
     assert_eq!(run_lab("completions cobol", "").0, 2);
 }
 
+#[cfg(unix)]
 #[test]
 fn help_uses_the_name_that_the_program_was_called_by() {
-    let usage = |program: &str, package: &str| {
-        let output = Command::new(program).arg("--help").env("CARGO_PKG_NAME", package).output();
+    use std::os::unix::process::CommandExt;
+
+    let usage = |name: &str, package: &str| {
+        let mut lab = Command::new(env!("CARGO_BIN_EXE_raft-lab"));
+        let output = lab.arg0(name).arg("--help").env("CARGO_PKG_NAME", package).output();
         String::from_utf8(output.expect("it is built").stdout).expect("it writes UTF-8")
     };
-    assert!(usage(env!("CARGO_BIN_EXE_raft-lab"), "").contains("Usage: raft-lab <COMMAND>"));
-    assert!(usage(env!("CARGO_BIN_EXE_lab"), "").contains("Usage: lab <COMMAND>"));
-    assert!(usage(env!("CARGO_BIN_EXE_lab"), "xtask").contains("Usage: cargo xtask <COMMAND>"));
+    assert!(usage("/usr/bin/raft-lab", "").contains("Usage: raft-lab <COMMAND>"));
+    assert!(usage("lab", "").contains("Usage: lab <COMMAND>"));
+    assert!(usage("raft-lab", "xtask").contains("Usage: cargo xtask <COMMAND>"));
 }
 
 #[test]

@@ -68,7 +68,7 @@ fn words<'a>(command: &'a str, folder: &'a Path) -> Vec<&'a str> {
 }
 
 fn try_in(folder: &Path, options: &[&str], program: &[&str]) -> (bool, String) {
-    let lab = Command::new(env!("CARGO_BIN_EXE_lab"))
+    let lab = Command::new(env!("CARGO_BIN_EXE_raft-lab"))
         .current_dir(folder)
         .arg("try")
         .args(options)

@@ -28,7 +28,7 @@ fn prepare(own: &str, options: &str) -> (TempDir, Command) {
         format!("import json, os, sys, time\ndef started(): pass\ndef asked(): pass\n{own}{SERVER}");
     fs::write(folder.path().join("server.py"), program).expect("there is room");
     fs::create_dir(folder.path().join("tmp")).expect("there is room");
-    let mut lab = Command::new(env!("CARGO_BIN_EXE_lab"));
+    let mut lab = Command::new(env!("CARGO_BIN_EXE_raft-lab"));
     lab.current_dir(&folder).env("TMPDIR", folder.path().join("tmp"));
     lab.args(["try", "--servers", "1", "--seconds", "3"]).args(options.split(' '));
     lab.args(["--", "python3", "-u", "server.py"]);

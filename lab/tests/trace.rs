@@ -1,4 +1,4 @@
-//! What `lab trace` says about the log of another implementation.
+//! What `raft-lab trace` says about the log of another implementation.
 
 use std::io::Write;
 use std::process::{Command, Stdio};
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 /// The exit status and the output for a log on standard input.
 fn trace(options: &[&str], log: &str) -> (Option<i32>, String) {
-    let mut lab = Command::new(env!("CARGO_BIN_EXE_lab"))
+    let mut lab = Command::new(env!("CARGO_BIN_EXE_raft-lab"))
         .arg("trace")
         .args(options)
         .arg("-")
@@ -102,7 +102,7 @@ fn trace_files(folder: &str, options: &[&str], files: &[(&str, &[u8])]) -> (Opti
         std::fs::write(folder.join(name), content).expect("the file is written");
     }
     let names = files.iter().map(|(name, _)| name);
-    let mut lab = Command::new(env!("CARGO_BIN_EXE_lab"));
+    let mut lab = Command::new(env!("CARGO_BIN_EXE_raft-lab"));
     let output =
         lab.current_dir(folder).arg("trace").args(options).args(names).output().expect("it is built");
     let text = |bytes| String::from_utf8(bytes).expect("it writes UTF-8");

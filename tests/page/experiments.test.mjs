@@ -30,7 +30,7 @@ test("the page measures the same values as the terminal", async () => {
   await measured(page);
   const { name, bytes } = await saved(page, () => control(page, "save-values").click());
   assert.equal(name, "raft-commit.csv");
-  const lab = process.env.BUILT_LAB ?? new URL("../../target/debug/lab", import.meta.url).pathname;
+  const lab = process.env.BUILT_LAB ?? new URL("../../target/debug/raft-lab", import.meta.url).pathname;
   assert.equal(bytes.toString(), execFileSync(lab, ["experiment", "commit", "--csv"], { encoding: "utf8" }));
   assert.equal((await saved(page, () => control(page, "save-curves").click())).name, "raft-commit.svg");
   await alone(page);

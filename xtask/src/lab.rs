@@ -37,7 +37,7 @@ fn exec(program: &mut Command) -> io::Result<ExitCode> {
 
 /// Builds the lab program.
 fn build(tools: &Toolbox) -> Result<Command> {
-    let program = run::target_directory().join("release").join("lab");
+    let program = run::target_directory().join("release").join("raft-lab");
     let mut cargo = tools.cargo();
     cargo.args(["build", "--release", "--package", "raft-lab"]);
     // The first build takes a while, so it shows its progress.

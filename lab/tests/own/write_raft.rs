@@ -24,7 +24,7 @@ fn solution_with(changes: &[(&str, &str)]) -> String {
 #[track_caller]
 fn check(program: &str, options: &[&str], expected: &[&str]) {
     let folder = folder("write-raft");
-    let adapter = Command::new(env!("CARGO_BIN_EXE_lab")).args(["adapter", "python-raft"]).output();
+    let adapter = Command::new(env!("CARGO_BIN_EXE_raft-lab")).args(["adapter", "python-raft"]).output();
     fs::write(folder.join("raft.py"), adapter.expect("it was built").stdout).expect("there is room");
     fs::write(folder.join("my_raft.py"), program).expect("there is room");
     let (_, output) = try_in(&folder, options, &["python3", "raft.py", "my_raft.py"]);

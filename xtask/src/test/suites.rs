@@ -64,7 +64,7 @@ impl Runner {
 
     /// Runs those with the page as it ships, which is built once.
     fn run_shipped(&mut self, paths: &[&str]) -> Result<Tally> {
-        self.tools.set(lab::BUILT, native_program(&self.tools, "lab")?);
+        self.tools.set(lab::BUILT, native_program(&self.tools, "raft-lab")?);
         if !self.has_shipped_page {
             let prerender = native_program(&self.tools, "prerender")?;
             dist::build(&mut self.tools, Some(&prerender), None)?;
@@ -191,7 +191,7 @@ pub fn doc(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
 
 /// Runs the swarm. 2,000 seeds without a failure count as one test, and 300 long ones as another.
 pub fn swarm(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
-    let lab = native_program(tools, "lab")?;
+    let lab = native_program(tools, "raft-lab")?;
     let swarm =
         |seeds, seconds| check(tools.command(&lab).args(["swarm", "--seeds", seeds, "--seconds", seconds]));
     Ok(swarm("2000", "10")? + swarm("300", "60")?)
