@@ -1,6 +1,5 @@
 //! Tools from Debian's packages, mainly browsers and their drivers.
 
-use std::env;
 use std::io::{self, BufRead, IsTerminal, Write};
 use std::process::Command;
 use std::sync::OnceLock;
@@ -8,35 +7,6 @@ use std::sync::OnceLock;
 use crate::Result;
 use crate::run;
 use crate::setup::{self, Toolbox};
-
-/// Installs Chromium with its driver for `wasm-pack`. Where Debian has it, the headless version is installed as well,
-/// because it opens a page in a third of the time. The page tests find the browser's path in CHROMIUM.
-pub fn ensure_chromium(tools: &mut Toolbox) -> Result<()> {
-    if !has_chromium() {
-        install(tools, &["chromium", "chromium-driver"], "Chromium and its driver (chromedriver)")?;
-        if run::output_of(Command::new("apt-cache").args(["show", HEADLESS])).is_some() {
-            // The tests also work without it.
-            let _ = install(tools, &[HEADLESS], "headless Chromium");
-        }
-    }
-    let path = chromium()
-        .ok_or("Chromium was installed but is not on PATH; add it there, or set CHROMIUM to its path.")?;
-    tools.set("CHROMIUM", path);
-    Ok(())
-}
-
-/// Whether Chromium and its driver are installed.
-pub fn has_chromium() -> bool {
-    chromium().is_some() && run::on_path("chromedriver").is_some()
-}
-
-const HEADLESS: &str = "chromium-headless-shell";
-
-fn chromium() -> Option<String> {
-    let names = [HEADLESS, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
-    let found = || names.iter().find_map(|name| run::on_path(name));
-    env::var("CHROMIUM").ok().or_else(|| Some(found()?.to_string_lossy().into_owned()))
-}
 
 /// Installs the font that Linux and Android use for Chinese.
 pub fn ensure_chinese_font(tools: &Toolbox) -> Result<()> {
@@ -104,7 +74,7 @@ pub fn install(tools: &Toolbox, packages: &[&str], what: &str) -> Result<()> {
         "{what} can't be found; run `apt-get install {names}` as root, or install it with your system's \
          package manager, and run this command again."
     );
-    if run::on_path("apt-get").is_none() || !(is_root() || can_sudo()) {
+    if !can_install() {
         return Err(instructions);
     }
     let terminal = (!is_root() && io::stdin().is_terminal()).then(|| io::stdin().lock());
@@ -112,14 +82,42 @@ pub fn install(tools: &Toolbox, packages: &[&str], what: &str) -> Result<()> {
         return Err(instructions);
     }
     let log = setup::log(packages[0])?;
-    let update = || run::logged(apt(tools).arg("update"), "updating Debian's package list", &log);
-    static UPDATED: OnceLock<Result<()>> = OnceLock::new();
-    let install = ["install", "--yes", "--no-install-recommends"];
-    (UPDATED.get_or_init(update).clone())
+    update(tools)
         .and_then(|()| {
-            run::logged(apt(tools).args(install).args(packages), &format!("installing {what}"), &log)
+            run::logged(apt(tools).args(INSTALL).args(packages), &format!("installing {what}"), &log)
         })
         .map_err(|problem| format!("{problem} To install it by hand: {instructions}"))
+}
+
+const INSTALL: [&str; 3] = ["install", "--yes", "--no-install-recommends"];
+
+/// Whether this system has apt-get, and this user may run it without a password.
+pub fn can_install() -> bool {
+    run::on_path("apt-get").is_some() && (is_root() || can_sudo())
+}
+
+/// Renews the list of packages, once in each run.
+fn update(tools: &Toolbox) -> Result<()> {
+    static UPDATED: OnceLock<Result<()>> = OnceLock::new();
+    let update = || {
+        run::logged(apt(tools).arg("update"), "updating Debian's package list", &setup::log("apt-update")?)
+    };
+    UPDATED.get_or_init(update).clone()
+}
+
+/// Whether Debian has this package, and can install it without upgrading or removing another.
+pub fn is_harmless(tools: &Toolbox, package: &str) -> bool {
+    let simulate = || run::output_of(apt(tools).args(INSTALL).args(["--simulate", package]));
+    update(tools).is_ok() && simulate().is_some_and(|steps| only_adds(&steps))
+}
+
+/// Reads the output of `apt-get --simulate`. An upgrade has the installed version in brackets, after the name.
+fn only_adds(steps: &str) -> bool {
+    steps.lines().all(|line| match line.split(' ').collect::<Vec<_>>()[..] {
+        ["Inst", _, version, ..] => !version.starts_with('['),
+        ["Remv" | "Purg", ..] => false,
+        _ => true,
+    })
 }
 
 /// Names the packages, and asks for permission if there is a terminal to answer in.
@@ -155,7 +153,15 @@ fn can_sudo() -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::is_allowed;
+    use super::{is_allowed, only_adds};
+
+    #[test]
+    fn a_package_is_harmless_unless_it_upgrades_or_removes_another() {
+        let new = "Reading package lists...\nInst shell (2.0 Debian:12/stable [amd64]) []\nConf shell (2.0 Debian:12/stable [amd64])\n";
+        assert!(only_adds(new));
+        assert!(!only_adds(&format!("{new}Inst chromium [1.0] (2.0 Debian:12/stable [amd64])\n")));
+        assert!(!only_adds(&format!("Remv chromium [1.0]\n{new}")));
+    }
 
     #[test]
     fn packages_are_named_first_and_a_terminal_must_say_yes() {

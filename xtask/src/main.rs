@@ -7,11 +7,12 @@
 //! | --- | --- |
 //! | `serve`, `test`, `dist`, `bench`, `walk`, `lab` | the commands |
 //! | `lint`, `sources` | formatting, lints and types of JavaScript, CSS, Python and Go, and the files that they apply to |
-//! | `needs`, `setup`, `conda`, `debian`, `node`, `go`, `python`, `actionlint` | find and install tools |
+//! | `needs`, `setup`, `conda`, `debian`, `chromium`, `node`, `go`, `python`, `actionlint` | find and install tools |
 //! | `run`, `tally` | run other programs, and count their test results |
 
 mod actionlint;
 mod bench;
+mod chromium;
 mod conda;
 mod debian;
 mod dist;
@@ -188,14 +189,14 @@ fn translate(tools: &mut Toolbox) -> Result<()> {
 /// Measures the built page in a browser.
 fn measure(tools: &mut Toolbox, parts: &[&str]) -> Result<()> {
     ensure_page(tools)?;
-    debian::ensure_chromium(tools)?;
+    chromium::ensure(tools)?;
     run::pass_through(tools.command("node").arg("tests/page/measure.mjs").args(parts))
 }
 
 /// Renews the pictures of the README and the manual.
 fn pictures(tools: &mut Toolbox, names: &[&str]) -> Result<()> {
     ensure_page(tools)?;
-    debian::ensure_chromium(tools)?;
+    chromium::ensure(tools)?;
     run::pass_through(tools.command("node").arg("tests/page/pictures.mjs").args(names))
 }
 

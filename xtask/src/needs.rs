@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use crate::Result;
 use crate::actionlint;
+use crate::chromium;
 use crate::conda;
 use crate::debian;
 use crate::go;
@@ -121,7 +122,7 @@ impl Need {
             Need::Java => Ok(debian::has_java()),
             Need::Hugo => Ok(debian::has_hugo()),
             Need::ChineseFont => Ok(debian::has_chinese_font()),
-            Need::Chromium => Ok(debian::has_chromium()),
+            Need::Chromium => Ok(chromium::is_installed()),
             Need::OtherBrowsers => {
                 Ok(debian::has_other_browsers() && setup::geckodriver().is_installed(tools)?)
             }
@@ -144,7 +145,7 @@ impl Need {
             Need::Java => debian::ensure_java(tools),
             Need::Hugo => debian::ensure_hugo(tools),
             Need::ChineseFont => debian::ensure_chinese_font(tools),
-            Need::Chromium => debian::ensure_chromium(tools),
+            Need::Chromium => chromium::ensure(tools),
             Need::OtherBrowsers => debian::ensure_other_browsers(tools),
             Need::Packages(packages) => packages.ensure(tools),
         }

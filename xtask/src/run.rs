@@ -60,6 +60,17 @@ pub fn spawn_silently(mut command: Command) -> Option<Child> {
     command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).spawn().ok()
 }
 
+/// The same program with the same arguments and variables, for the cores that others leave idle.
+pub fn with_low_priority(command: Command) -> Command {
+    if on_path("nice").is_none() {
+        return command;
+    }
+    let mut nice = Command::new("nice");
+    nice.args(["-n", "15"]).arg(command.get_program()).args(command.get_args());
+    nice.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?))));
+    nice
+}
+
 /// Runs a program and shows its output.
 pub fn pass_through(command: &mut Command) -> Result<()> {
     let status = command.status().map_err(|error| cannot_start(command, &error))?;

@@ -316,12 +316,8 @@ fn fetch_tool(tools: &Toolbox, tool: &PinnedTool, root: &Path) -> Result<()> {
 
 fn compile_tool(tools: &Toolbox, tool: &PinnedTool, root: &Path) -> Result<()> {
     ensure_compiler()?;
-    let mut install = tools.cargo();
-    if run::on_path("nice").is_some() {
-        // The page may compile at the same time. It takes longer, so it goes first.
-        install = tools.command("nice");
-        install.args(["-n", "15"]).arg(tools.cargo().get_program());
-    }
+    // The page may compile at the same time. It takes longer, so it goes first.
+    let mut install = run::with_low_priority(tools.cargo());
     install.arg("install");
     if !tool.is_published() {
         install.args(["--path", tool.package, "--locked"]);

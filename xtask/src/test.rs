@@ -22,6 +22,7 @@ use std::process::{Child, ExitCode};
 use std::time::{Duration, Instant};
 
 use crate::Result;
+use crate::chromium;
 use crate::dist;
 use crate::needs::{self, Need};
 use crate::run::{self, format_estimate, print};
@@ -117,6 +118,10 @@ fn choose(names: &[&str]) -> Result<Vec<&'static Part>> {
 
 /// Installs the tools of these parts, and returns the builds that it has started meanwhile.
 fn prepare(parts: &[&Part], Runner { tools, times, .. }: &mut Runner) -> Result<Vec<Child>> {
+    if parts.iter().any(|part| part.needs.contains(&Need::Chromium)) {
+        // First, so that its advice comes before the wait.
+        chromium::offer_shell(tools);
+    }
     // It compiles the tests.
     setup::ensure_component(tools, "clippy", "clippy")?;
     needs::install_missing(tools, &[Need::Target, Need::Crates])?;
@@ -138,6 +143,10 @@ fn prepare(parts: &[&Part], Runner { tools, times, .. }: &mut Runner) -> Result<
         parts.iter().any(|part| part.uses_shipped_page()) || env::var_os(RELEASE_FOLLOWS).is_some();
     if needs_page && env::var_os(dist::BUILT_PAGE).is_none() {
         builds.push(dist::build_command(tools));
+        // It is needed last, and the tests in a browser leave it a core.
+        let mut splitter = dist::splitter(tools, "build");
+        setup::with_clippy(&mut splitter);
+        builds.push(run::with_low_priority(splitter));
     }
     let background = builds.into_iter().filter_map(run::spawn_silently).collect();
     if let Err(problem) = needs::install_missing(tools, &all_needs) {

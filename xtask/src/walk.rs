@@ -5,6 +5,7 @@
 use std::path::Path;
 
 use crate::Result;
+use crate::chromium;
 use crate::debian;
 use crate::run;
 use crate::setup::Toolbox;
@@ -60,7 +61,7 @@ impl Options {
 pub fn walk(tools: &mut Toolbox, Options { browser, args }: &Options) -> Result<()> {
     crate::ensure_page(tools)?;
     if browser == BROWSERS[0] {
-        debian::ensure_chromium(tools)?
+        chromium::ensure(tools)?
     } else {
         debian::ensure_other_browsers(tools)?
     }
