@@ -59,7 +59,8 @@ test("a translated page has the sections, the lessons and the numbers of its ori
 test("updating the file lists a changed text, and keeps its old translation to start from", (t) => {
   const cwd = mkdtempSync(join(tmpdir(), "translate-"));
   t.after(() => rmSync(cwd, { recursive: true }));
-  for (const name of ["crates", "index.html", "player", "scenarios", "src", "www"]) symlinkSync(resolve(name), join(cwd, name));
+  // Without `.cargo`, cargo would compile xtask/texts again, with another linker.
+  for (const name of [".cargo", "crates", "index.html", "player", "scenarios", "src", "www"]) symlinkSync(resolve(name), join(cwd, name));
   mkdirSync(join(cwd, "po"));
   const file = join(cwd, "po/zh-Hans.po");
   writeFileSync(file, readFileSync("po/zh-Hans.po", "utf8").replace('msgid "Menu"', 'msgid "Old menu"'));
