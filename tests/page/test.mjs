@@ -1,4 +1,4 @@
-// `test` for pages: it has a time limit, closes the pages that it has opened, and keeps what they showed if it fails.
+// `test` for pages: it has a time limit, gives back the pages that it has opened, and keeps what they showed if it fails.
 import { mkdir, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { test as nodeTest } from "node:test";
@@ -38,6 +38,7 @@ async function within(ms, work) {
 
 async function keepEvidence(folder) {
   await mkdir(folder, { recursive: true });
+  // After `context.pages`, no other test gets these pages (reuse.mjs), on which the failed test may still be working.
   const pages = [...visits].flatMap(({ context, printed }) => context.pages().map((page) => ({ page, printed })));
   const files = pages.flatMap(({ page, printed }, index) =>
     Object.entries({

@@ -2,6 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { installClock } from "./clock.mjs";
+import { borrowPage } from "./reuse.mjs";
 import { launch, serveDist } from "./serve.mjs";
 import { installTimers } from "./timers.mjs";
 
@@ -31,15 +32,14 @@ export async function start(how) {
 }
 
 /**
- * A new empty page. Time in its playgrounds passes only while a test waits in `until` or `pass`. With `realFrames`, and in
+ * An empty page. Time in its playgrounds passes only while a test waits in `until` or `pass`. With `realFrames`, and in
  * iframes, the browser runs the frames, and timers end only in `elapse`. `errors` collects the errors of the page.
  * The tools are open and the site's header is gone, unless it is a `firstVisit`. Only with `prefetches` does it download
  * anything in advance, which arrives when it likes, and only with `stores` does it get its service worker.
+ * `scripts` are functions that run before those of each document. With `isNew`, its process has had no other test (reuse.mjs).
  */
-export async function newPage(browser, { realFrames = false, firstVisit = false, prefetches = false, stores = false, ...options } = {}) {
-  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, ...options });
-  context.setDefaultTimeout(LIMIT_MS);
-  const scripts = [
+export async function newPage(browser, { realFrames, firstVisit, prefetches, stores, scripts = [], ...options } = {}) {
+  const standard = [
     installTimers,
     liftShield,
     !realFrames && installClock,
@@ -47,14 +47,20 @@ export async function newPage(browser, { realFrames = false, firstVisit = false,
     !prefetches && saveData,
     !stores && withoutWorker,
   ].filter(Boolean);
-  await context.addInitScript(scripts.map((script) => `(${script})();`).join("\n"));
-  const page = await context.newPage();
+  const { page, context, giveBack } = await borrowPage(browser, {
+    viewport: { width: 1280, height: 800 },
+    // These go on downloading in the background.
+    isNew: prefetches || stores,
+    scripts: [standard, scripts].filter((group) => group.length).map((group) => group.map((script) => `(${script})();`).join("\n")),
+    timeout: LIMIT_MS,
+    ...options,
+  });
   if (SLOWDOWN > 1) {
     devtools.set(page, await context.newCDPSession(page));
     await slowDown(page, SLOWDOWN);
   }
   // The page may be busy when a key is sent to it, or download a part for it: continue when it has handled the key.
-  const press = page.keyboard.press.bind(page.keyboard);
+  const { press } = page.keyboard;
   page.keyboard.press = async (key) => {
     await settled(page).catch(() => {});
     await press(key);
@@ -71,7 +77,7 @@ export async function newPage(browser, { realFrames = false, firstVisit = false,
     // Chromium asks every server for an icon.
     if (message.type() === "error" && !/favicon/.test(message.location().url)) errors.push(message.text());
   });
-  const visit = { page, context, errors, printed, close: async () => visits.delete(visit) && context.close() };
+  const visit = { page, context, errors, printed, close: async () => visits.delete(visit) && giveBack() };
   visits.add(visit);
   return visit;
 }

@@ -27,9 +27,8 @@ function sampleRuns() {
 
 /** Opens a URL with the browser's own frames. The sandbox works in real time, so a simulated clock would trigger its watchdog. */
 export async function learner(browser, address, { hasAllRuns = IS_WHOLE, ...options } = {}) {
-  const visit = await newPage(browser, { realFrames: true, ...options });
-  await visit.context.addInitScript(keepResults);
-  if (!hasAllRuns) await visit.context.addInitScript(sampleRuns);
+  const scripts = hasAllRuns ? [keepResults] : [keepResults, sampleRuns];
+  const visit = await newPage(browser, { realFrames: true, scripts, ...options });
   if (address) await visit.page.goto(address);
   return visit;
 }

@@ -11,7 +11,8 @@ use crate::setup::Toolbox;
 const BUILD: &str = "Cargo.toml Cargo.lock rust-toolchain.toml .cargo/ xtask/src/test";
 /// What makes the page as it ships, and opens it.
 const PAGE: &str = "index.html Trunk.toml package xtask/ !xtask/times.tsv tests/package tests/sweep.mjs \
-    tests/page/serve.mjs tests/page/visit.mjs tests/page/test.mjs tests/page/clock.mjs tests/page/timers.mjs";
+    tests/page/serve.mjs tests/page/visit.mjs tests/page/test.mjs tests/page/reuse.mjs tests/page/clock.mjs \
+    tests/page/timers.mjs";
 /// The crates that run and check a cluster.
 const ENGINE: &str = "crates/raft/ crates/sim/ crates/check/ crates/scenario/ crates/experiment/ crates/trace/ crates/formats/ \
     crates/language/ crates/tr/";

@@ -94,7 +94,21 @@ fn measured() -> PathBuf {
 
 #[cfg(test)]
 mod tests {
-    use super::{Duration, Times};
+    use super::{COMMITTED, Duration, Times, fs};
+
+    #[test]
+    fn every_file_of_tests_in_javascript_has_a_committed_time() {
+        let times = Times::parse(include_str!("../../times.tsv"));
+        let mut missing = Vec::new();
+        for (folder, suffix) in [("node", ""), ("page", ""), ("judge", ""), ("tools", " (whole)")] {
+            let files = fs::read_dir(format!("{}/../tests/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+            let names = files.map(|file| file.unwrap().file_name().into_string().unwrap());
+            let tests = names.filter(|name| name.ends_with(".test.mjs"));
+            let rows = tests.map(|name| format!("tests/{folder}/{name}{suffix}"));
+            missing.extend(rows.filter(|row| times.of(row).is_none()));
+        }
+        assert!(missing.is_empty(), "Add {missing:?} to {COMMITTED}, each with a tab and its seconds.");
+    }
 
     #[test]
     fn a_later_time_replaces_an_earlier_one() {
