@@ -1,5 +1,6 @@
 // Tests the judge of Write Raft with programs in the styles of students. Each is a change to our own Raft.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { EXERCISES } from "../../www/write/tasks/exercises.js";
 import { Outline } from "../../www/write/editor/syntax.js";
@@ -250,4 +251,27 @@ test("the console has its other methods, and shows sets, maps and whole objects 
   assert.ok(300_000 <= at && at <= 600_000);
   const first = `Set { ${server} } of 5 Map { 1 => { log: [{ term: 0 }], text: "${"x".repeat(99)}", a: (itself) } }`;
   assert.deepEqual(printed, [first, "Assertion failed. no", "g", "  default: 1", "Warning: 1n", "[1]"]);
+});
+
+test("the kinds of failure that Rust finds are exactly those in the types of the judge", () => {
+  const textsIn = (file, part) => {
+    const [source] = readFileSync(new URL(`../../${file}`, import.meta.url), "utf8").match(part);
+    return [...source.matchAll(/"(.*?)"/g)].map(([, text]) => text);
+  };
+  const union = (name) => new Set(textsIn("www/write/kinds.d.ts", RegExp(`type ${name} =[^;]*`)));
+  const codes = textsIn("crates/sim/src/mistake.rs", /fn code\([^]*?\n {4}\}/).map((code) => code.split(" "));
+  assert.deepEqual(union("DecisionKind"), new Set(codes.map(([kind]) => kind)));
+  assert.deepEqual(union("DecisionReason"), new Set(codes.flatMap(([, ...reasons]) => reasons)));
+  assert.deepEqual(union("PropertyKind"), new Set(textsIn("crates/check/src/verdict.rs", /fn id\([^]*?\n {4}\}/)));
+});
+
+test("a failure has the server, the entry and the variable that it is about, whether Rust or JavaScript finds it", () => {
+  const inRust = judge("10", solution(10, "if (isMajority(others + 1)) ", "")).failure;
+  assert.deepEqual([inRust.kind, inRust.variable], ["CommittedWithoutMajority", "commitIndex"]);
+  assert.ok(inRust.servers.includes(inRust.call.server));
+  assert.deepEqual(inRust.entries, [inRust.call.after.commitIndex]);
+  const inJavaScript = judge("6", solution(6, "slice(nextIndex[peer])", "slice(nextIndex[peer] + 1)")).failure;
+  assert.deepEqual([inJavaScript.kind, inJavaScript.variable, inJavaScript.entries], ["LateEntries", "log", [2]]);
+  const { kind, reason } = judge("1", solution(1, "  if (term < currentTerm) return false;\n", "")).failure;
+  assert.deepEqual([kind, reason], ["GrantedVote", "StaleTerm"]);
 });

@@ -1,5 +1,6 @@
 // The types that the view and the judge exchange, and the types of a task. view/view.js explains the words of Write Raft.
 import type { Extension } from "@codemirror/state";
+import type { FailureKind, Reason } from "./kinds.js";
 import type { Checklist } from "./view/checklist.js";
 import type { Child } from "./view/dom.js";
 import type { Sandbox } from "./sandbox/sandbox.js";
@@ -114,14 +115,16 @@ export interface DescribedCall extends Call {
   replies: (Required<Pick<Call, "name" | "peer" | "args" | "reply">> & { lastIndex: number })[];
   /** With snapshots: the log as the server stores it after the call. It is set even if the call broke a rule and has no `after`. */
   storedLog?: { lastIncludedIndex: number; terms: number[] };
+  /** Whether it has returned a reply whose yes or no is `undefined`. */
+  isUndecided: boolean;
   /** Only in a key–value store: the names of the durable variables. */
   onDisk?: string[];
 }
 
 /** What went wrong in a run, or what kept the run from starting. */
 export interface Failure {
-  /** Identifies the kind of failure in every language, such as `KeptTerm`. */
-  kind: string;
+  kind: FailureKind;
+  reason?: Reason;
   headline: string;
   detail?: string;
   /** The section of the paper with the broken rule. */
@@ -132,11 +135,15 @@ export interface Failure {
   /** The later time at which a wrong state caused harm, if it wasn't evident at once. */
   provenAt?: number;
   call?: DescribedCall;
-  /** The picture marks the entries with these indexes in the logs of these servers, or in all logs if there are none. */
+  /** The servers and the indexes that it is about. The picture marks these entries in their logs, or without servers in all logs. */
   servers?: number[];
   entries?: number[];
-  /** The variable whose value is wrong. */
+  /** The variable that is to blame, as it is spelled in JavaScript. */
   variable?: string;
+  /** The field of a request that is wrong, as it is spelled in JavaScript. */
+  field?: string;
+  /** A value that the judge can't use, as it would be written in the code. */
+  value?: string;
   /** If an answer isn't linearizable: the operations that contradict each other, each as its client and its serial number. */
   operations?: string[];
   /** The operations that the headline and the detail mention, in the format of `operations`. */
@@ -200,8 +207,10 @@ export interface JobUpdate {
 
 /** A typical mistake of learners: how to recognize it in a failure, and what to reply. */
 export interface Mistake {
-  /** Matches the kinds of failure that this mistake causes. */
-  kind: RegExp;
+  /** The kinds of failure that this mistake causes. The default is any kind. */
+  kinds?: FailureKind[];
+  /** If it is set, the failure must have this reason. */
+  reason?: Reason;
   /** Distinguishes mistakes that cause the same kind of failure. If it throws, as it does without a call, the mistake doesn't match. */
   when?: (call: Required<DescribedCall>, failure: Failure, code: string) => boolean;
   reply: string;
@@ -228,8 +237,13 @@ export type FileOutline = Pick<Outline, "lineAt" | "loops" | "unsupported"> & {
   find(name: string): Definition | undefined;
   unmatchedBracket?: Outline["unmatchedBracket"];
   /** Describes a bug that the language accepts silently, such as a shadowed variable, if it can have caused the failure. */
-  findPitfall(failure: Failure, variable: string | undefined, own: number[]): string | undefined;
+  findPitfall(failure: Failure, variable: string | undefined, own: number[]): Pitfall | undefined;
 };
+
+export interface Pitfall {
+  line: number;
+  text: string;
+}
 
 /** A variable or a function in the learner's file. */
 export interface Definition {
@@ -249,8 +263,6 @@ export interface Dialect {
   print: string;
   /** Converts the name of a variable or function from JavaScript to this language. */
   localName(name: string): string;
-  /** Converts the names and terms in a finished sentence from JavaScript to this language. */
-  reworded(sentence: string): string;
   outline(text: string): FileOutline;
   /** The extensions for CodeMirror. */
   extensions: Extension;

@@ -21,7 +21,7 @@ const BLOCKS = ["Block", "ForStatement", "SwitchBody", "CatchClause"];
 const LOOPS = ["ForStatement", "WhileStatement", "DoStatement"];
 const CHANGING_METHODS = /^\.(push|pop|splice|shift|unshift|add|set|delete|clear)$/;
 
-export const NO_TIMERS = tr(
+const NO_TIMERS = tr(
   "Time is simulated. You have two timers: `onHeartbeat` runs on the leader every 100 ms, and `onElectionTimeout` after `restartElectionTimer()`.",
 );
 const NO_WAITING = tr(
@@ -129,13 +129,16 @@ export class Outline extends Source {
         ownLines.includes(line) && (!isRead || name === variable || (kind === "Thrown" && headline.includes(`'${name}'`))),
     );
     if (found)
-      return tr(
-        `⟦Line ${found.line}⟧ declares a second \`${found.name}\`, which hides the server's. To change that one, leave out \`${found.keyword}\`.`,
-      );
+      return {
+        line: found.line,
+        text: tr(
+          `⟦Line ${found.line}⟧ declares a second \`${found.name}\`, which hides the server's. To change that one, leave out \`${found.keyword}\`.`,
+        ),
+      };
     const lines = this.text.split("\n");
     const sorting = variable === "commitIndex" ? ownLines.filter((line) => /^[^/]*\.(sort|toSorted)\(\)/.test(lines[line - 1])) : [];
     return sorting.length
-      ? tr(`⟦Line ${sorting[0]}⟧ sorts numbers as texts, so 10 comes before 9. Use \`sort((a, b) => a - b)\`.`)
+      ? { line: sorting[0], text: tr(`⟦Line ${sorting[0]}⟧ sorts numbers as texts, so 10 comes before 9. Use \`sort((a, b) => a - b)\`.`) }
       : undefined;
   }
 

@@ -3,6 +3,7 @@
 import { tr } from "../../language/tr.js";
 import { Violation } from "./violation.js";
 import { Server } from "./server.js";
+import { wording } from "./wording.js";
 /** @import { Anything, Command, ServerFactory, RecordedCall } from "./types.js" */
 
 /** A run of our solution has up to 6,000 calls. */
@@ -119,10 +120,11 @@ export class Cluster {
     const sent = new Map();
     for (const call of recent) sent.set(call.name, (sent.get(call.name) ?? 0) + call.sent.length);
     const [[name]] = [...sent].sort(([, one], [, other]) => other - one);
+    const sender = wording.name(name);
     return new Violation(tr("The servers send too many messages"), {
       kind: "Storm",
       detail: tr(
-        `One run was stopped after ${MAX_CALLS.toLocaleString("en")} calls, where a few thousand are enough. In the end, most requests came from \`${name}\`.`,
+        `One run was stopped after ${MAX_CALLS.toLocaleString("en")} calls, where a few thousand are enough. In the end, most requests came from \`${sender}\`.`,
       ),
       call: recent.findLast((call) => call.name === name && call.sent.length),
     });

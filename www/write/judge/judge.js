@@ -5,6 +5,7 @@ import { RUN_FOR_REMARKS } from "./rules.js";
 import { remarkOnWaste, symptom } from "./symptoms.js";
 /** @import { FailedOutcome, Outcome, Run, Simulation, TimedScene, Verdict } from "./types.js" */
 /** @import { Check, SceneName, Replay, JobUpdate, Failure } from "../types.js" */
+/** @import { FailureKind } from "../kinds.js" */
 /** @import { Cluster } from "./cluster.js" */
 
 export const SECOND = 1_000_000;
@@ -18,6 +19,8 @@ export const REPLAY_TAIL_US = 5 * SECOND;
 const RUNS_PER_ATTACK = 3;
 /** Most mistakes show in the first runs, so the demo is only simulated after them. */
 const RUNS_BEFORE_DEMO = 10;
+/** @type {FailureKind[]} Without faults, a slow election doesn't explain these. */
+const NOT_BAD_LUCK = ["Restless", "NoHeartbeat", "NoCommit"];
 
 /**
  * The actions for a client's request every 400 ms.
@@ -222,10 +225,12 @@ export class Judge {
     const shown = { ...replay(), hasUnlimitedLog };
     const played = this.replay(shown, isStrict);
     // A replay finds a wrong decision again, with more details. It doesn't look for a lack of progress, which is shown at the scene's end.
-    const isDecision = failure.at !== undefined && played.failure;
+    const replayed = failure.at !== undefined && played.failure;
     yield {
       ...played,
-      failure: isDecision ? { ...failure, ...played.failure } : { at: shown.end - REPLAY_TAIL_US, ...failure },
+      failure: replayed
+        ? { at: failure.at, description: failure.description, ...replayed }
+        : { at: shown.end - REPLAY_TAIL_US, ...failure },
       isDone: true,
     };
   }
@@ -247,8 +252,7 @@ export class Judge {
       });
     const failure = failureOf(actions, end, isFaultFree);
     if (isFaultFree && !failure) remarkOnWaste(cluster);
-    if (!failure || failure.at !== undefined || (isFaultFree && ["Restless", "NoHeartbeat", "NoCommit"].includes(failure.kind)))
-      return failure;
+    if (!failure || failure.at !== undefined || (isFaultFree && NOT_BAD_LUCK.includes(failure.kind))) return failure;
     const later = end / 1_000 + 400;
     return failureOf([...actions, ...requests(later, later + 2_000)], end + 4 * SECOND) && failure;
   }

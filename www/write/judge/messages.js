@@ -2,6 +2,7 @@
 import { tr } from "../../language/tr.js";
 import { Violation } from "./violation.js";
 import { copy, isIndex, quoted } from "./values.js";
+import { wording } from "./wording.js";
 /** @import { Anything, Message } from "./types.js" */
 /** @import { Args, Reply, ServerState } from "../types.js" */
 /** @import { Server } from "./server.js" */
@@ -43,11 +44,13 @@ export function requestOf(server, to, name, givenArgs) {
   const args = copy(givenArgs);
   const numbers = RPCS.get(name)?.numbers ?? [];
   for (const field of numbers) {
-    if (!isIndex(args?.[field]))
-      throw new Violation(tr(`${name} needs \`${field}\`, a whole number from 0 on, but it is ${quoted(args?.[field])}.`));
+    if (isIndex(args?.[field])) continue;
+    const value = quoted(args?.[field]);
+    throw new Violation(tr(`${name} needs \`${wording.name(field)}\`, a whole number from 0 on, but it is ${value}.`), { field, value });
   }
   const [, sender] = numbers;
-  if (sender && args[sender] !== me) throw new Violation(tr(`\`${sender}\` must be \`me\`, which is ${me}, but it is ${args[sender]}.`));
+  if (sender && args[sender] !== me)
+    throw new Violation(tr(`\`${wording.name(sender)}\` must be \`me\`, which is ${me}, but it is ${args[sender]}.`), { field: sender });
   if (name === "AppendEntries") checkEntries(server, args);
   const extraFields = name === "RequestVote" ? Object.entries(args).filter(([field, value]) => value && !numbers.includes(field)) : [];
   const candidates = RPCS.has(name) ? extraFields : [[name]];
@@ -67,7 +70,7 @@ export function requestOf(server, to, name, givenArgs) {
  * @param {Anything} args
  */
 function checkEntries({ code: { log }, cluster, offset }, { entries, prevLogIndex }) {
-  if (!Array.isArray(entries)) throw new Violation(tr(`AppendEntries needs \`entries\`, a list, but it is ${quoted(entries)}.`));
+  if (!Array.isArray(entries)) throw new Violation(wording.entriesAreNoList(quoted(entries)), { field: "entries", value: quoted(entries) });
   /** @param {number} first */
   const isAt = (first) =>
     entries.every(
@@ -78,11 +81,22 @@ function checkEntries({ code: { log }, cluster, offset }, { entries, prevLogInde
     );
   if (isAt(prevLogIndex + 1 - offset)) return;
   const first = [...log.keys()].findIndex(isAt);
-  if (first < 0) throw new Violation(tr(`\`prevLogIndex\` is ${prevLogIndex}, but the entries in the message are not those in its log.`));
+  const field = "prevLogIndex";
+  if (first < 0)
+    throw new Violation(tr(`\`${wording.name(field)}\` is ${prevLogIndex}, but the entries in the message are not those in its log.`), {
+      field,
+    });
   const kind = first + offset <= prevLogIndex ? "EarlyEntries" : "LateEntries";
-  throw new Violation(tr(`\`prevLogIndex\` is ${prevLogIndex}, but the entries in the message begin with entry ${first + offset}.`), {
-    kind,
-  });
+  throw new Violation(
+    tr(`\`${wording.name(field)}\` is ${prevLogIndex}, but the entries in the message begin with entry ${first + offset}.`),
+    {
+      kind,
+      // The entry may be in any log.
+      servers: [],
+      entries: [first + offset],
+      variable: "log",
+    },
+  );
 }
 
 /**
@@ -97,7 +111,10 @@ export function checkRequestFields({ name, args, isPreVote }, { state, currentTe
   const termAt = (/** @type {number} */ index) => (index === 0 ? 0 : log[index - 1]);
   if (name === "AppendEntries" && log.length < args.prevLogIndex) {
     throw new Violation(
-      tr(`AppendEntries is sent with \`prevLogIndex: ${args.prevLogIndex}\`, but this server's log ends at ${log.length}.`),
+      tr(
+        `AppendEntries is sent with \`${wording.field("prevLogIndex", args.prevLogIndex)}\`, but this server's log ends at ${log.length}.`,
+      ),
+      { field: "prevLogIndex" },
     );
   }
   /** @type {Record<string, number | undefined>} */
@@ -109,8 +126,13 @@ export function checkRequestFields({ name, args, isPreVote }, { state, currentTe
     const value = expected[field];
     if (args[field] === value) continue;
     const isAhead = name === "RequestVote" && field === "term" && args.term === currentTerm + 1 && state !== "leader";
-    const detail = isAhead ? tr("A candidate raises its term before it asks. If this is a pre-vote, add `preVote: true`.") : undefined;
-    throw new Violation(tr(`${name} is sent with \`${field}: ${args[field]}\`, but this server's is ${value}.`), { detail });
+    const detail = isAhead
+      ? tr(`A candidate raises its term before it asks. If this is a pre-vote, add \`${wording.field("preVote", wording.true)}\`.`)
+      : undefined;
+    throw new Violation(tr(`${name} is sent with \`${wording.field(field, args[field])}\`, but this server's is ${value}.`), {
+      detail,
+      field,
+    });
   }
 }
 
@@ -151,6 +173,7 @@ export function replyOf({ name, isPreVote }, reply) {
     return answer === "success"
       ? { term: reply.term, success: Boolean(reply.success) }
       : { term: reply.term, voteGranted: Boolean(reply.voteGranted) };
-  if (!RPCS.has(name)) return undefined;
-  throw new Violation(tr(`\`${name}\` must return \`{ term, ${answer} }\`, but it returned ${quoted(reply)}.`), { kind: "NoResult" });
+  if (!answer || !RPCS.has(name)) return undefined;
+  const [expected, value] = [wording.reply(name, answer), quoted(reply)];
+  throw new Violation(tr(`\`${wording.name(name)}\` must return \`${expected}\`, but it returned ${value}.`), { kind: "NoResult", value });
 }

@@ -46,8 +46,8 @@ export function failureIn({ failure, harmless, isStuck, end }, cluster, isStrict
 
 /** @param {Anything} error @param {RecordedCall | undefined} call @param {Cluster} cluster @returns {Failure} */
 export function fromError(error, call, cluster) {
-  const details = error instanceof Violation ? error.details : { kind: "Thrown" };
-  return { ...details, headline: String(error?.message ?? error), call: describeCall(call, cluster) };
+  const details = error instanceof Violation ? error.details : { kind: /** @type {const} */ ("Thrown") };
+  return { servers: call && [call.server], ...details, headline: String(error?.message ?? error), call: describeCall(call, cluster) };
 }
 
 /** @param {Finding} finding @param {Cluster} cluster @returns {Failure} */
@@ -57,13 +57,13 @@ function fromLog({ kind, reason, variable, event, server, ...finding }, cluster)
   // If a server grants a vote without storing it, crates/sim only notices in a later call. The granting call is to blame.
   const wasVoteNotStored = kind === "ChangedVote" && serverCalls.at(-1)?.before?.votedFor === serverCalls.at(-1)?.after?.votedFor;
   const call = (wasVoteNotStored && serverCalls.findLast(({ result }) => result?.voteGranted)) || serverCalls.at(-1);
-  return { ...finding, kind: reason ? `${kind} ${reason}` : kind, variable: variable ?? undefined, call: describeCall(call, cluster) };
+  return { ...finding, kind, reason: reason ?? undefined, variable: variable ?? undefined, call: describeCall(call, cluster) };
 }
 
 /** @param {RecordedCall | undefined} call @param {Cluster} cluster @returns {DescribedCall | undefined} */
 export function describeCall(call, cluster) {
   if (!call) return undefined;
-  const { name, server, peer, args, reply, result, after, storedLog, printed } = call;
+  const { name, server, peer, args, reply, result, returned, after, storedLog, printed } = call;
   const serverCalls = cluster.calls.slice(0, cluster.calls.indexOf(call) + 1).filter((other) => other.server === server);
   const replies = serverCalls
     .slice(serverCalls.findLastIndex(({ name }) => name === "onElectionTimeout") + 1)
@@ -86,6 +86,7 @@ export function describeCall(call, cluster) {
     replies,
     variables,
     storedLog,
+    isUndecided: ["voteGranted", "success"].some((answer) => answer in Object(returned) && returned[answer] === undefined),
     onDisk: cluster.hasSessions ? cluster.servers.find(Boolean)?.onDisk : undefined,
     facts: factsOf(call, cluster),
     printed: printed.slice(0, 5),

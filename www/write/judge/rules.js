@@ -1,7 +1,9 @@
 // Checks the rules of Figure 2 that a run's log doesn't show, because they are about timers or a single call. crates/sim checks the rest.
 import { tr } from "../../language/tr.js";
 import { Violation } from "./violation.js";
+import { wording } from "./wording.js";
 /** @import { FinishedCall } from "./types.js" */
+/** @import { FailureKind } from "../kinds.js" */
 /** @import { Server } from "./server.js" */
 
 export const [MIN_TIMEOUT_US, MAX_TIMEOUT_US] = [300_000, 600_000];
@@ -78,7 +80,9 @@ function remarkOnReply({ cluster, me, peers }, { peer, message, args, reply, bef
   if (!reply.success && (before?.matchIndex?.[peer] ?? 0) !== (matchIndex[peer] ?? 0))
     cluster.remark(
       "match",
-      tr("A refusal changes `matchIndex`. A no confirms nothing and takes nothing back, so only `nextIndex` should move (§5.3)."),
+      tr(
+        `A refusal changes \`${wording.name("matchIndex")}\`. A no confirms nothing and takes nothing back, so only \`${wording.name("nextIndex")}\` should move (§5.3).`,
+      ),
     );
   if (!reply.success || commitIndex === log.length) return;
   const [, shared] = peers.map((peer) => matchIndex[peer] ?? 0).sort((one, other) => other - one);
@@ -86,7 +90,7 @@ function remarkOnReply({ cluster, me, peers }, { peer, message, args, reply, bef
     cluster.remark(
       "commit",
       tr(
-        "A majority has confirmed an entry of the leader's term, but the leader doesn't commit it yet, so its client waits. After each reply, count every follower with `matchIndex[peer] >= n` (Figure 2).",
+        `A majority has confirmed an entry of the leader's term, but the leader doesn't commit it yet, so its client waits. After each reply, count every follower with \`${wording.name("matchIndex")}[peer] >= n\` (Figure 2).`,
       ),
     );
 }
@@ -100,8 +104,9 @@ function remarkOnReply({ cluster, me, peers }, { peer, message, args, reply, bef
 function checkCommit({ server, args, result, before, after }) {
   if (!before || before.commitIndex <= after.commitIndex || (result && args && before.commitIndex < args.leaderCommit)) return;
   const detail = tr("What is committed stays committed. A late message or a new leader may know less than this server.");
-  throw new Violation(tr(`S${server} lowers \`commitIndex\` from ${before.commitIndex} to ${after.commitIndex}`), {
+  throw new Violation(tr(`S${server} lowers \`${wording.name("commitIndex")}\` from ${before.commitIndex} to ${after.commitIndex}`), {
     kind: "CommittedLess",
+    variable: "commitIndex",
     detail,
     section: tr("Figure 2"),
   });
@@ -118,10 +123,16 @@ function checkStepDown({ server, peer, message, args, reply, before, after, sent
   if (before.currentTerm < after.currentTerm && after.state === "candidate" && after.votedFor !== server) {
     if (sent.some(({ name }) => name === "RequestVote")) {
       const detail = tr("It counts its own vote, so it must not be able to give that to another candidate.");
-      throw new Violation(tr(`S${server} starts an election, but doesn't vote for itself`), { kind: "NoOwnVote", detail, section: "§5.2" });
+      throw new Violation(tr(`S${server} starts an election, but doesn't vote for itself`), {
+        kind: "NoOwnVote",
+        variable: "votedFor",
+        detail,
+        section: "§5.2",
+      });
     }
     throw new Violation(tr(`S${server} enters term ${after.currentTerm}, but stays a candidate`), {
       kind: "KeptRole",
+      variable: "state",
       detail,
       section: "§5.1",
     });
@@ -131,7 +142,7 @@ function checkStepDown({ server, peer, message, args, reply, before, after, sent
   const isAwaited = args.term === before.currentTerm && before.state === (args.entries ? "leader" : "candidate") && !message?.isPreVote;
   if (reply && isAwaited && after.currentTerm < reply.term) {
     const headline = tr(`S${server} stays in term ${after.currentTerm}, but S${peer}'s reply has term ${reply.term}`);
-    throw new Violation(headline, { kind: "IgnoredReply", detail, section: "§5.1" });
+    throw new Violation(headline, { kind: "IgnoredReply", variable: "currentTerm", detail, section: "§5.1" });
   }
 }
 
@@ -145,7 +156,7 @@ function checkStepDown({ server, peer, message, args, reply, before, after, sent
 function checkTimer(server, call) {
   const { name, message, args, result, before, after, restartsTimer } = call;
   const { me, timerResetCall } = server;
-  /** @type {(headline: string, kind: string, detail: string) => Violation} */
+  /** @type {(headline: string, kind: FailureKind, detail: string) => Violation} */
   const violation = (headline, kind, detail) => new Violation(headline, { kind, detail, section: "§5.2" });
   if (name === "onElectionTimeout" && call.sent.length && timerResetCall && call.now - timerResetCall.now < MIN_TIMEOUT_US - LEEWAY_US) {
     const time = Math.round((call.now - timerResetCall.now) / 1_000);

@@ -7,6 +7,7 @@ import { argsOf, checkRequestFields, replyHandlerOf, replyOf, requestOf } from "
 import { checkRules, MAX_TIMEOUT_US, MIN_TIMEOUT_US } from "./rules.js";
 import { copy, isSame, quoted, replaceContents } from "./values.js";
 import { observe, ChangeTracker } from "./variables.js";
+import { wording } from "./wording.js";
 /** @import { Anything, Command, FinishedCall, Message, RecordedCall, Observation } from "./types.js" */
 /** @import { Args, Call, ServerState } from "../types.js" */
 /** @import { Cluster } from "./cluster.js" */
@@ -201,9 +202,9 @@ export class Server {
     const added = this.entries.slice(length);
     if (name === "onCommand" && added.length && !added.some((entry) => this.cluster.commandIn(entry.command))) {
       const detail = tr(
-        "Its field `command` must be what `onCommand` gets, or a copy: `{ term: currentTerm, command }`. Other fields may stand beside it.",
+        `Its field \`command\` must be what \`${wording.name(name)}\` gets, or a copy: \`${wording.newEntry}\`. Other fields may stand beside it.`,
       );
-      throw new Violation(tr(`The new entry has no command to apply: it is ${quoted(added[0])}.`), { detail });
+      throw new Violation(tr(`The new entry has no command to apply: it is ${quoted(added[0])}.`), { detail, value: quoted(added[0]) });
     }
   }
 
@@ -242,7 +243,7 @@ export class Server {
   run(name, fields, ...values) {
     this.call = this.#beginCall(name, fields);
     const handler = this.code[name];
-    if (typeof handler !== "function") throw new Violation(tr(`There is no function \`${name}\`.`));
+    if (typeof handler !== "function") throw new Violation(wording.missingFunction(wording.name(name)));
     return handler(...values);
   }
 
@@ -345,14 +346,17 @@ function checkLog({ server, args, result, before, after: { log, commitIndex } })
   if (result?.success && args && log.length < args.prevLogIndex) {
     throw new Violation(tr(`S${server} accepts entries that follow entry ${args.prevLogIndex}, but its log ends at ${log.length}`), {
       kind: "Gap",
+      entries: [args.prevLogIndex],
     });
   }
   if (commitIndex <= log.length) return;
   if (before && commitIndex <= before.commitIndex)
     throw new Violation(tr(`S${server} deletes entry ${commitIndex}, which is committed`), {
       kind: "DeletedEntries",
+      entries: [commitIndex],
+      variable: "log",
       detail: tr("A server deletes only entries that conflict with the leader's. A message may have fewer entries than it has."),
       section: "§5.3",
     });
-  throw new Violation(tr(`\`commitIndex\` is ${commitIndex}, but the log ends at ${log.length}.`));
+  throw new Violation(tr(`\`${wording.name("commitIndex")}\` is ${commitIndex}, but the log ends at ${log.length}.`));
 }

@@ -1,5 +1,6 @@
 // Diagnoses a cluster that makes no progress, although it breaks no rule. A function is only named as the `cause` if its calls prove it.
 import { tr } from "../../language/tr.js";
+import { wording } from "./wording.js";
 /** @import { RecordedCall } from "./types.js" */
 /** @import { ServerState, Failure } from "../types.js" */
 /** @import { Cluster } from "./cluster.js" */
@@ -75,6 +76,7 @@ function leaderless(calls) {
       headline: tr("There are pre-votes, but no election"),
       detail: tr("So no server wins, and no client gets an answer."),
     };
+  /** @type {Failure} */
   const found = { kind: "NoLeader", headline: tr("There are elections, but no leader"), suspects: ["RequestVote", "onVote"] };
   const votes = callsNamed(calls, "onVote").filter(
     ({ reply, args, message, before }) =>
@@ -116,6 +118,7 @@ function unfinishedReplication(calls, leader, running) {
     const cause = callsNamed(leaderCalls, "onCommand").length ? "onCommand" : undefined;
     return {
       kind: "NoEntry",
+      servers: [me],
       headline: tr(`S${me} leads, but its log stays empty`),
       detail: tr("Clients send it commands, and get no answer."),
       cause,
@@ -124,8 +127,11 @@ function unfinishedReplication(calls, leader, running) {
   const behind = running.find((serverState) => serverState.log.length < log.length);
   if (behind) {
     const headline = tr(`S${behind.me} never gets entry ${behind.log.length + 1}`);
+    /** @type {Failure} */
     const found = {
       kind: "Behind",
+      servers: [me, behind.me],
+      entries: [behind.log.length + 1],
       headline,
       detail: tr(`S${me} leads, has the entry, and can reach S${behind.me}.`),
       suspects: ["onHeartbeat", "onAppended"],
@@ -142,8 +148,8 @@ function unfinishedReplication(calls, leader, running) {
     if (RECENT_CALLS <= replies.length && holdsRecently(replies, ({ reply, args }) => !reply?.success && args?.prevLogIndex === index)) {
       return {
         ...found,
-        kind: Number(index) < Number(behind.lastIncludedIndex) ? "Behind InSnapshot" : "Behind",
-        detail: tr(`S${behind.me} refuses \`prevLogIndex: ${index}\` again and again, and S${me} keeps sending it.`),
+        reason: Number(index) < Number(behind.lastIncludedIndex) ? "InSnapshot" : undefined,
+        detail: tr(`S${behind.me} refuses \`${wording.field("prevLogIndex", index)}\` again and again, and S${me} keeps sending it.`),
         cause: "onAppended",
       };
     }
@@ -151,7 +157,14 @@ function unfinishedReplication(calls, leader, running) {
   }
   if (commitIndex < log.length) {
     const detail = tr(`${running.length} of the 5 servers have it, but its client gets no answer.`);
-    return { kind: "NoCommit", headline: tr(`S${me} never commits entry ${commitIndex + 1}`), detail, suspects: ["onAppended"] };
+    return {
+      kind: "NoCommit",
+      servers: [me],
+      entries: [commitIndex + 1],
+      headline: tr(`S${me} never commits entry ${commitIndex + 1}`),
+      detail,
+      suspects: ["onAppended"],
+    };
   }
   const uninformed = running.find((serverState) => serverState.commitIndex < commitIndex);
   if (!uninformed) return undefined;
@@ -160,12 +173,15 @@ function unfinishedReplication(calls, leader, running) {
     ({ server, args, result }) =>
       server === uninformed.me && result?.success && args && index <= Math.min(args.leaderCommit, args.prevLogIndex + args.entries.length),
   );
+  const leaderCommit = wording.name("leaderCommit");
   return {
     kind: "Uninformed",
+    servers: [me, uninformed.me],
+    entries: [index],
     headline: tr(`S${uninformed.me} never learns that entry ${index} is committed`),
     detail: gotLeaderCommit
-      ? tr(`S${me} has committed it, and says so in \`leaderCommit\`.`)
-      : tr(`S${me} has committed it, but no \`leaderCommit\` that arrives with this entry or after it says so.`),
+      ? tr(`S${me} has committed it, and says so in \`${leaderCommit}\`.`)
+      : tr(`S${me} has committed it, but no \`${leaderCommit}\` that arrives with this entry or after it says so.`),
     cause: gotLeaderCommit ? "AppendEntries" : undefined,
   };
 }
@@ -189,7 +205,7 @@ export function remarkOnWaste(cluster) {
     cluster.remark(
       "repeats",
       tr(
-        `Without any fault, ${repeated} of ${messages} AppendEntries repeat entries that their follower has confirmed. \`nextIndex\` is there to avoid that (§5.3).`,
+        `Without any fault, ${repeated} of ${messages} AppendEntries repeat entries that their follower has confirmed. \`${wording.name("nextIndex")}\` is there to avoid that (§5.3).`,
       ),
     );
   }

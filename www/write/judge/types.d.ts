@@ -1,5 +1,6 @@
 // The types that the files of the judge share, and those of the exports of src/sandbox.rs.
 import type { Call, DescribedCall, Fact, Replay, ServerState, Failure } from "../types.js";
+import type { FailureKind, Reason } from "../kinds.js";
 import type { Cluster } from "./cluster.js";
 
 /** A value from the learner's code. */
@@ -87,10 +88,36 @@ export interface Command {
   to?: number;
 }
 
+/** The fields of a `Failure` that are known where a violation is found. `servers` defaults to the server of the call. */
+export type ViolationDetails = Partial<
+  Pick<Failure, "kind" | "reason" | "detail" | "section" | "servers" | "entries" | "variable" | "field" | "value" | "namedOperations">
+> & {
+  /** Set if an earlier call than the current one is to blame. */
+  call?: RecordedCall;
+};
+
+/** What the judge's sentences say differently in each programming language. */
+export interface Wording {
+  /** Spells the name of a variable, a field or a function, which is given as in JavaScript. */
+  name(name: string): string;
+  /** A field with its value, as it is written when a message is made. */
+  field(name: string, value: unknown): string;
+  /** The reply to an RPC, whose field `answer` says yes or no. */
+  reply(rpc: string, answer: string): string;
+  newEntry: string;
+  logLength: string;
+  true: string;
+  null: string;
+  /** The texts with a term of the programming language are whole, so that a translation can have the right word in the right form. */
+  initialLog: string;
+  missingFunction(name: string): string;
+  entriesAreNoList(value: string): string;
+}
+
 /** A wrong decision or a broken property that Rust has found in the log of a run (src/features/parts/sandbox.rs). */
 export interface Finding {
-  kind: string;
-  reason: string | null;
+  kind: FailureKind;
+  reason: Reason | null;
   /** The server that has decided wrongly. */
   server: number | null;
   servers: number[];

@@ -128,13 +128,8 @@ function formatPrimitive(value) {
   return typeof value === "bigint" ? `${value}n` : String(value);
 }
 
-/**
- * Formats a value briefly, for use in a sentence. A value from Python gets ⟪marks⟫, so that python/names.js leaves it unchanged.
- *
- * @param {Anything} value
- */
+/** Formats a value briefly, for use in a sentence. @param {Anything} value */
 export function quoted(value) {
   const text = formatValue(value);
-  const short = 70 < text.length ? `${text.slice(0, 60)} …` : text;
-  return printer.format ? `⟪${short}⟫` : short;
+  return 70 < text.length ? `${text.slice(0, 60)} …` : text;
 }

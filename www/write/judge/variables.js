@@ -2,6 +2,7 @@
 import { tr } from "../../language/tr.js";
 import { Violation } from "./violation.js";
 import { copy, isIndex, isSame, quoted, formatValue } from "./values.js";
+import { wording } from "./wording.js";
 /** @import { Anything, Observation } from "./types.js" */
 /** @import { Fact } from "../types.js" */
 /** @import { Cluster } from "./cluster.js" */
@@ -25,30 +26,27 @@ export function observe(server) {
   const { me, peers, code, offset } = server;
   const { serverState, entries: old = [] } = server.stored;
   const { currentTerm, log, commitIndex, nextIndex, matchIndex } = code;
-  /** @type {(name: string, what: string, value?: unknown) => Violation} */
-  const invalid = (name, what, value = code[name]) => {
-    const isMissing = /^\w+$/.test(name) && !(name in code);
-    const headline = isMissing
-      ? tr(`The file needs a variable \`${name}\` at its top level: ${what}.`)
-      : tr(`\`${name}\` must be ${what}, but it is ${quoted(value)}.`);
-    return new Violation(headline, { variable: name.match(/\w+/)?.[0] });
+  /** @type {(variable: string, what: string, part?: [name: string, value: unknown]) => Violation} */
+  const invalid = (variable, what, [name, value] = [wording.name(variable), code[variable]]) => {
+    const headline =
+      variable in code
+        ? tr(`\`${name}\` must be ${what}, but it is ${quoted(value)}.`)
+        : tr(`The file needs a variable \`${name}\` at its top level: ${what}.`);
+    return new Violation(headline, { variable, value: quoted(value) });
   };
   const state = STATES.includes(code.state) ? code.state : (stateIn(code.state) ?? constantFor(code));
   const votedFor = NO_VOTE.includes(code.votedFor) ? null : code.votedFor;
   if (!state) throw invalid("state", tr('"follower", "candidate" or "leader"'));
   if (!isIndex(currentTerm)) throw invalid("currentTerm", tr("a whole number"));
   if (!("votedFor" in code) || (votedFor !== null && votedFor !== me && !peers.includes(votedFor)))
-    throw invalid("votedFor", tr("null or the number of a server"));
+    throw invalid("votedFor", tr(`${wording.null} or the number of a server`));
   if (!isIndex(commitIndex)) throw invalid("commitIndex", tr("a whole number"));
   if (!Array.isArray(log) || (offset ? !log.length : log[0]?.term !== 0))
-    throw invalid(
-      "log",
-      offset ? tr("a list that begins with a stand-in for the snapshot's last entry") : tr("a list that begins with { term: 0 }"),
-    );
-  if (MAX_ENTRIES < log.length) throw invalid("log.length", tr("about the number of commands"), log.length);
+    throw invalid("log", offset ? tr("a list that begins with a stand-in for the snapshot's last entry") : wording.initialLog);
+  if (MAX_ENTRIES < log.length) throw invalid("log", tr("about the number of commands"), [wording.logLength, log.length]);
   const hasChanged = !serverState || !isSame(old, log);
   for (let index = 1; hasChanged && index < log.length; index += 1)
-    if (!isIndex(log[index]?.term)) throw invalid(`log[${index}]`, tr("an entry with a `term`"), log[index]);
+    if (!isIndex(log[index]?.term)) throw invalid("log", tr("an entry with a `term`"), [`log[${index}]`, log[index]]);
   const terms = hasChanged ? log.slice(1).map(({ term }) => term) : serverState.log;
   const progress = state === "leader" && { nextIndex: byPeer(nextIndex), matchIndex: byPeer(matchIndex) };
   const entries = hasChanged

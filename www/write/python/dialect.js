@@ -2,10 +2,11 @@
 import { save } from "../../element/screens.js";
 import { button, copyButton, make, paragraph } from "../view/dom.js";
 import { tr } from "../../language/tr.js";
+import { mistakesWith } from "../tasks/all-of-raft.js";
 import { extensions } from "./editing.js";
 import { interpreterOf } from "./interpreter.js";
 import { MISTAKES } from "./mistakes.js";
-import { inPython, reworded } from "./names.js";
+import { inPython } from "./names.js";
 import { PythonOutline } from "./outline.js";
 import { judgePython, pyodide, pythonWasm } from "../urls.js";
 import { START } from "./start.js";
@@ -23,7 +24,6 @@ const PYTHON = {
   name: "Python",
   print: "print",
   localName: inPython,
-  reworded,
   outline: (text) => new PythonOutline(text),
   extensions,
   interpreter: interpreterOf([pyodide, judgePython], pythonWasm),
@@ -46,4 +46,4 @@ const PYTHON = {
 };
 
 /** @param {Task} task All of Raft in JavaScript @returns {Task} */
-export const withPython = (task) => ({ ...task, start: START, mistakes: [...task.mistakes, ...MISTAKES], dialect: PYTHON });
+export const withPython = (task) => ({ ...task, start: START, mistakes: [...mistakesWith(inPython), ...MISTAKES], dialect: PYTHON });

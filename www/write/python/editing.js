@@ -4,7 +4,7 @@ import { tr } from "../../language/tr.js";
 import { autocompletion, EditorState, indentService, indentUnit, syntaxTree } from "../editor/libraries.js";
 import { underlineExtension } from "../editor/marks.js";
 import { pythonLanguage } from "./grammar.js";
-import { inPython, reworded } from "./names.js";
+import { inPython } from "./names.js";
 import { ancestorOf, isInServer, PythonOutline } from "./outline.js";
 /** @import { Completion, CompletionSource } from "@codemirror/autocomplete" */
 
@@ -23,6 +23,8 @@ const CLASSES = {
   AppendEntriesReply: namesOf(APPENDED),
   Entry: namesOf(ENTRY),
 };
+/** @type {Record<string, string>} The fields whose descriptions differ from those in JavaScript. */
+const FIELD_DETAILS = { voteGranted: tr("True or False"), success: tr("True or False"), leaderCommit: tr("the leader's commit_index") };
 const GLOBALS = [
   ...Object.entries(CLASSES).map(([label, fields]) => ({ label, detail: `(${fields.join(", ")})` })),
   { label: "print", detail: tr("prints to the tab Console") },
@@ -56,9 +58,9 @@ function complete(context) {
     const fields = fieldsOf(owner, outline.textOf(method?.getChild("VariableName")), false);
     return matchingCompletions(
       word,
-      fields.map(({ label, detail = "" }) => ({
+      fields.map(({ label, detail }) => ({
         label: inPython(label),
-        detail: reworded(detail).replace("true", "True").replace("false", "False"),
+        detail: FIELD_DETAILS[label] ?? detail,
       })),
     );
   }
@@ -82,7 +84,7 @@ export const extensions = [
   }),
   EditorState.tabSize.of(4),
   underlineExtension((text, tree) =>
-    new PythonOutline(text, tree).unsupported.map(({ from, to, advice }) => ({ from, to, title: reworded(advice) })),
+    new PythonOutline(text, tree).unsupported.map(({ from, to, advice }) => ({ from, to, title: advice })),
   ),
   autocompletion({ icons: false, override: [complete] }),
 ];

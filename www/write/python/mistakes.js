@@ -5,13 +5,13 @@ import { tr } from "../../language/tr.js";
 /** @type {Mistake[]} */
 export const MISTAKES = [
   {
-    kind: /Thrown/,
+    kinds: ["Thrown"],
     when: ({ name, args, before }, { headline }) =>
       /IndexError/.test(headline) && name === "AppendEntries" && before.log.length < args.prevLogIndex,
-    reply: tr("This server has missed entries, so its log ends before `prevLogIndex`. That is a reason to reply no."),
+    reply: tr("This server has missed entries, so its log ends before `prev_log_index`. That is a reason to reply no."),
   },
   {
-    kind: /Thrown/,
+    kinds: ["Thrown"],
     when: ({ name, args, before }, { headline }) =>
       /IndexError/.test(headline) && name === "AppendEntries" && before.log.length < args.prevLogIndex + args.entries.length,
     reply: tr(
@@ -19,33 +19,34 @@ export const MISTAKES = [
     ),
   },
   {
-    kind: /Thrown|Misuse/,
-    when: ({ before }, { headline }) => /prevLogIndex.*⟪-/.test(headline) || Object.values(before.nextIndex ?? {}).some((next) => next < 1),
+    kinds: ["Thrown", "Misuse"],
+    when: ({ before }, { field, value }) =>
+      (field === "prevLogIndex" && Number(value) < 0) || Object.values(before.nextIndex ?? {}).some((next) => next < 1),
     reply: tr(
-      "`nextIndex` has fallen below 1. Several requests can be rejected at the same place, and after each, the next one should begin with entry `args.prevLogIndex`.",
+      "`next_index` has fallen below 1. Several requests can be rejected at the same place, and after each, the next one should begin with entry `args.prev_log_index`.",
     ),
   },
   {
-    kind: /Thrown/,
+    kinds: ["Thrown"],
     when: ({ before }, { headline }) =>
       /IndexError/.test(headline) && Object.values(before.nextIndex ?? {}).some((next) => before.log.length + 1 < next),
-    reply: tr("`nextIndex` is beyond the log. A yes confirms only the entries up to `args.prevLogIndex + len(args.entries)`."),
+    reply: tr("`next_index` is beyond the log. A yes confirms only the entries up to `args.prev_log_index + len(args.entries)`."),
   },
   {
-    kind: /Thrown/,
+    kinds: ["Thrown"],
     when: ({ before }, _, code) =>
       before.state === "leader" && !Object.keys(before.nextIndex ?? {}).length && /on_disk\b.*=[^\])]*["']state["']/.test(code),
     reply: tr(
-      "A leader that restarts has lost `nextIndex`, and may have been replaced. Every server starts as a follower, so `state` isn't saved.",
+      "A leader that restarts has lost `next_index`, and may have been replaced. Every server starts as a follower, so `state` isn't saved.",
     ),
   },
   {
-    kind: /NoResult/,
-    when: (_, { headline }) => /⟪\w+\(/.test(headline),
+    kinds: ["NoResult"],
+    when: (_, { value = "" }) => /^\w+\(/.test(value),
     reply: tr("A class of your own works, too, if it has fields with these two names."),
   },
   {
-    kind: /Thrown/,
+    kinds: ["Thrown"],
     when: (_, { headline }) => /pickle/i.test(headline),
     reply: tr("Messages and the disk carry only data, in classes at the top level of the file. They can't have a `lambda`."),
   },

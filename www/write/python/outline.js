@@ -1,7 +1,7 @@
 // Static analysis of a learner's Python: the members of its server, likely bugs, and the constructs that can't work in the sandbox. The
 // parser rejects some valid Python, so syntax errors are left to CPython.
 import { tr } from "../../language/tr.js";
-import { NO_TIMERS, Source } from "../editor/syntax.js";
+import { Source } from "../editor/syntax.js";
 import { pythonLanguage } from "./grammar.js";
 import { MODULES } from "./modules.js";
 import { inPython } from "./names.js";
@@ -12,13 +12,16 @@ const CHANGING_METHODS = /^\.(append|extend|insert|pop|remove|clear|add|update|d
 /** The nodes that can group several targets on the left of `=`. */
 const GROUPS = ["TupleExpression", "ArrayExpression", "ParenthesizedExpression"];
 
+const NO_TIMERS = tr(
+  "Time is simulated. You have two timers: `on_heartbeat` runs on the leader every 100 ms, and `on_election_timeout` after `restart_election_timer()`.",
+);
 const NO_WAITING = tr(
-  "Each method must return at once, so it can't be `async` or wait. `send` returns nothing: the reply comes later, to `onVote` or `onAppended`.",
+  "Each method must return at once, so it can't be `async` or wait. `send` returns nothing: the reply comes later, to `on_request_vote_reply` or `on_append_entries_reply`.",
 );
 const NO_THREADS = tr(
-  "A server does one call after another, so it needs no threads and no locks. Its timers call `onHeartbeat` and `onElectionTimeout`.",
+  "A server does one call after another, so it needs no threads and no locks. Its timers call `on_heartbeat` and `on_election_timeout`.",
 );
-const NO_FILES = tr("A server has no files. The attributes that `onDisk` names survive a crash.");
+const NO_FILES = tr("A server has no files. The attributes that `on_disk` names survive a crash.");
 /** The names that can't work in the sandbox, each with the reason. */
 const UNSUPPORTED = new Map([
   ["time.sleep", NO_TIMERS],
@@ -108,17 +111,20 @@ export class PythonOutline extends Source {
    * @param {Failure} failure
    * @param {string} [variable]
    */
-  #missingSelf({ headline }, variable) {
+  #missingSelf({ kind, headline }, variable) {
     const found = this.uses.find(({ name, scope, isSet }) => {
       if (!isSet || !scope || this.members.get(name)?.body !== null) return false;
       const others = this.uses.filter((other) => other.name === name && other.scope?.from === scope.from);
       // It is no bug if the value is passed on, as in `commit_index = min(…)` followed by `self.commit_index = commit_index`.
       const isPassedOn = new RegExp(`self\\.${name}\\b[^\\n]*=.*[^.]\\b${name}\\b|\\b${name} = self\\.${name}\\b`).test(this.textOf(scope));
       const isMeant = name === inPython(variable ?? "") && !isPassedOn;
-      return others.every(({ isSet }) => isSet) || isMeant || headline.includes(`local variable '${name}'`);
+      return others.every(({ isSet }) => isSet) || isMeant || (kind === "Thrown" && headline.includes(`local variable '${name}'`));
     });
     return (
-      found && tr(`⟦Line ${found.line}⟧ sets a local variable \`⟪${found.name}⟫\`. To change the server's, write \`⟪self.${found.name}⟫\`.`)
+      found && {
+        line: found.line,
+        text: tr(`⟦Line ${found.line}⟧ sets a local variable \`${found.name}\`. To change the server's, write \`self.${found.name}\`.`),
+      }
     );
   }
 
@@ -128,7 +134,8 @@ export class PythonOutline extends Source {
     for (const { name, line, changedIn } of attributes) {
       const isOnlySet = changedIn.includes(line) && this.text.split(RegExp(`\\.${name}\\b`)).length - 1 === changedIn.length;
       const meant = isOnlySet && attributes.find((other) => other.name !== name && isSimilar(other.name, name));
-      if (meant) return tr(`⟦Line ${line}⟧ sets \`⟪self.${name}⟫\`, which nothing reads. Did you mean \`⟪self.${meant.name}⟫\`?`);
+      if (meant)
+        return { line, text: tr(`⟦Line ${line}⟧ sets \`self.${name}\`, which nothing reads. Did you mean \`self.${meant.name}\`?`) };
     }
   }
 
@@ -136,23 +143,27 @@ export class PythonOutline extends Source {
     const [, kind] = this.text.match(/self\.state\b.*= *(\w+)\.\w+/) ?? [];
     const isPlain = RegExp(`^class ${kind}\\((enum\\.)?(Int)?Enum\\)`, "m").test(this.text);
     const position = isPlain ? this.text.search(/^[^#\n]*self\.state *(==|!=|(not )?in *[([{]) *["']/m) : -1;
-    return position < 0
-      ? undefined
-      : tr(`⟦Line ${this.lineAt(position)}⟧ compares \`self.state\` with a text, but no member of \`⟪${kind}⟫\` equals one.`);
+    if (position < 0) return undefined;
+    const line = this.lineAt(position);
+    return { line, text: tr(`⟦Line ${line}⟧ compares \`self.state\` with a text, but no member of \`${kind}\` equals one.`) };
   }
 
   /** Finds a `/` where an integer is needed. A comparison may use a float, as in `votes > 5 / 2`. @param {Failure} failure */
-  #floatDivision({ kind, headline, lines }) {
-    const isFloat = /\bfloat\b|\d\.\d/.test(headline) && ["Thrown", "Misuse", "NoResult"].includes(kind);
+  #floatDivision({ kind, headline, value = "", lines }) {
+    const isFloat = /\bfloat\b|\d\.\d/.test(kind === "Thrown" ? headline : value);
     // `5 / 2 + 1` is 3.5, so three servers are no majority. `len(self.peers) / 2 + 1` is exactly 3, and harmless.
     const raisesMajority = (/** @type {SyntaxNode} */ node) =>
-      /^NoLeader|NoCommit/.test(kind) && /\/ *2 *\+ *1$/.test(this.textOf(node.parent)) && !/^len\(self\.peers\)/.test(this.textOf(node));
+      (kind === "NoLeader" || kind === "NoCommit") &&
+      /\/ *2 *\+ *1$/.test(this.textOf(node.parent)) &&
+      !/^len\(self\.peers\)/.test(this.textOf(node));
     const isCompared = (/** @type {SyntaxNode} */ node) => Boolean(node.parent?.getChild("CompareOp"));
     const suspects = this.#divisions
       .filter((node) => (isFloat ? !isCompared(node) : raisesMajority(node)))
       .map(({ from }) => this.lineAt(from));
     const line = suspects.find((line) => lines?.includes(line)) ?? suspects[0];
-    return line ? tr(`⟦Line ${line}⟧ divides with \`/\`, which gives a float: 5 / 2 is 2.5. For a whole number, write \`//\`.`) : undefined;
+    return line
+      ? { line, text: tr(`⟦Line ${line}⟧ divides with \`/\`, which gives a float: 5 / 2 is 2.5. For a whole number, write \`//\`.`) }
+      : undefined;
   }
 
   /** @param {string} word @param {SyntaxNode} node */

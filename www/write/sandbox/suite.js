@@ -124,6 +124,6 @@ export class Suite {
 }
 
 /** Whether the code couldn't even start, in which case no test counts as failed. @param {JobUpdate | null} update */
-const couldNotStart = (update) => ["Syntax", "Broken"].includes(update?.failure?.kind ?? "");
+const couldNotStart = (update) => update?.failure?.kind === "Syntax" || update?.failure?.kind === "Broken";
 
 const labelOf = (/** @type {Test} */ { name }) => tr(`In the test “${name}”:`);

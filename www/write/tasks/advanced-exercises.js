@@ -54,27 +54,29 @@ function goBack(peer, args, reply) {
     mistakes: [
       {
         change: ["Math.max(matchIndex[peer] + 1, reply.conflictIndex)", "reply.conflictIndex"],
-        kind: /BelowMatch/,
+        kinds: ["BelowMatch"],
         reply: tr("This refusal is late: the follower has caught up since. Never go below `matchIndex[peer] + 1`."),
       },
       {
         change: ["log.findIndex((entry) => entry.term === term)", "1"],
-        kind: /PastMatch/,
+        kinds: ["PastMatch"],
         reply: tr("The jump is too long. One refusal says only that one term is in conflict, so go back to the first entry of that term."),
       },
       {
         change: ["log.findIndex((entry) => entry.term === term)", "prevLogIndex"],
-        kind: /Slow Conflict/,
+        kinds: ["Slow"],
+        reason: "Conflict",
         reply: tr("This log is long enough, but its entries are from another term. Skip all entries of that term at once."),
       },
       {
         change: ["conflictIndex: lastIndex() + 1", "conflictIndex: prevLogIndex"],
-        kind: /Slow Short/,
+        kinds: ["Slow"],
+        reason: "Short",
         reply: tr("This log is too short. Its hint can lead the leader straight to its end."),
       },
       {
         change: ["  if (prevLogIndex > lastIndex()) return { conflictIndex: lastIndex() + 1 };\n", ""],
-        kind: /Thrown/,
+        kinds: ["Thrown"],
         when: ({ name, args, before }) => name === "AppendEntries" && before.log.length < args.prevLogIndex,
         reply: tr("This log ends before `prevLogIndex`, so there is no conflicting entry. That case needs a hint of its own."),
       },
@@ -117,40 +119,41 @@ function onLogFull() {
     mistakes: [
       {
         change: ["log[index - lastIncludedIndex]", "log[index]"],
-        kind: /Access/,
+        kinds: ["Access"],
         when: ({ after }) => 0 < Number(after.lastIncludedIndex),
         reply: tr("After a snapshot, an index is no longer a position in `log`. Entry `lastIncludedIndex` is at position 0."),
       },
       {
         change: ["log.slice(index - lastIncludedIndex)", "log.slice(index - lastIncludedIndex - 1)"],
-        kind: /OffByOne/,
+        kinds: ["Access"],
+        reason: "OffByOne",
         reply: tr("This is off by one. `log[0]` is still there, so entry `index` is at `log[index - lastIncludedIndex]`."),
       },
       {
         change: ["entriesFrom(lastApplied + 1)", "entriesFrom(lastApplied)"],
-        kind: /EntriesMoved/,
+        kinds: ["EntriesMoved"],
         reply: tr(
           "The entries have moved to higher indexes. The new log has one stand-in for entry `lastApplied`, and then only the entries after it.",
         ),
       },
       {
         change: ["[{ term: entryAt(lastApplied).term }, ...entriesFrom(lastApplied + 1)]", "[{ term: entryAt(lastApplied).term }]"],
-        kind: /EntriesLost/,
+        kinds: ["EntriesLost"],
         reply: tr("The entries after `lastApplied` aren't in the snapshot, so all of them must stay in the log."),
       },
       {
         change: ["lastIncludedIndex = lastApplied;", "lastIncludedIndex = lastApplied + log.length - 1;"],
-        kind: /SnapshotUncommitted/,
+        kinds: ["SnapshotUncommitted"],
         reply: tr("The snapshot has only what the state machine has applied. It ends at `lastApplied`, and not at the end of the log."),
       },
       {
         change: ["term: entryAt(lastApplied).term", "term: 0"],
-        kind: /LostTerm/,
+        kinds: ["LostTerm"],
         reply: tr("`log[0]` stands for the last entry in the snapshot. Give it that entry's term."),
       },
       {
         change: ["  snapshot = saveState();\n", ""],
-        kind: /Wrong snapshot/,
+        kinds: ["WrongSnapshot"],
         reply: tr("The entries are gone, so a restart has only the snapshot. `saveState()` returns a copy of the state machine."),
       },
     ],
@@ -193,7 +196,7 @@ function onInstalled(peer, args, reply) {
     mistakes: [
       {
         change: ["> lastIncludedIndex", ">= lastIncludedIndex"],
-        kind: /EntriesGone/,
+        kinds: ["EntriesGone"],
         when: ({ before }) =>
           Object.values(before.nextIndex ?? {}).includes(Number(before.lastIncludedIndex)) ||
           before.log.length === before.lastIncludedIndex,
@@ -201,30 +204,31 @@ function onInstalled(peer, args, reply) {
       },
       {
         change: ["  if (args.term !== currentTerm) return;\n", ""],
-        kind: /MatchFromRefusal/,
+        kinds: ["MatchFromRefusal"],
         reply: tr(
           "This reply belongs to a request of an earlier term, which the follower has refused. Compare `args.term` with `currentTerm`.",
         ),
       },
       {
         change: ["args.lastIncludedIndex", "lastIncludedIndex"],
-        kind: /MatchTooHigh/,
+        kinds: ["MatchTooHigh"],
         when: ({ args, before }) => args.leaderCommit < Number(before.lastIncludedIndex),
         reply: tr("The leader may have taken a newer snapshot since. The reply confirms only the one in `args`."),
       },
       {
         change: ["  seeTerm(reply.term);\n", ""],
-        kind: /IgnoredReply/,
+        kinds: ["IgnoredReply"],
         reply: tr("Every reply can bring a newer term. Call `seeTerm` first."),
       },
       {
         change: ["  nextIndex[peer] = matchIndex[peer] + 1;\n", ""],
-        kind: /SentAgain/,
+        kinds: ["SentAgain"],
         reply: tr("After the reply, `nextIndex[peer]` must be the entry after the snapshot."),
       },
       {
         change: ["data: snapshot", "data: saveState()"],
-        kind: /Wrong data Ahead/,
+        kinds: ["WrongData"],
+        reason: "Ahead",
         reply: tr(
           "`data` and `lastIncludedIndex` must belong together. The state machine has gone on since the snapshot, so send `snapshot`.",
         ),
@@ -261,40 +265,40 @@ function onInstalled(peer, args, reply) {
     mistakes: [
       {
         change: ["index <= commitIndex", "index <= lastIncludedIndex"],
-        kind: /RolledBack/,
+        kinds: ["RolledBack"],
         when: ({ args, before }) => args.leaderCommit < Number(before.lastApplied),
         reply: tr("This snapshot is late: the server has applied later entries already. Ignore one that ends at or before `commitIndex`."),
       },
       {
         change: ["[{ term }, ...rest]", "[{ term }]"],
-        kind: /SuffixLost/,
+        kinds: ["SuffixLost"],
         reply: tr("This snapshot covers only the beginning of the log. If the log has its last entry, keep what follows."),
       },
       {
         change: ["entryAt(index)?.term === term ? entriesFrom(index + 1) : []", "entriesFrom(index + 1)"],
-        kind: /SuffixKept/,
+        kinds: ["SuffixKept"],
         when: ({ args, before }) => args.leaderCommit < before.log.length,
         reply: tr("These entries are from a deposed leader. Keep what follows only if entry `index` has the snapshot's term."),
       },
       {
         change: ["  lastApplied = index;", ""],
-        kind: /AppliedAgain/,
+        kinds: ["AppliedAgain"],
         reply: tr("The snapshot has the effect of its entries, so they count as applied. Set `lastApplied`."),
       },
       {
         change: ["  loadState(data);\n", ""],
-        kind: /WrongState/,
+        kinds: ["WrongState"],
         when: ({ name }) => name === "InstallSnapshot",
         reply: tr("The entries in the snapshot are skipped, but their effect is missing. `loadState(data)` gives it to the state machine."),
       },
       {
         change: ["  snapshot = data;\n", ""],
-        kind: /Wrong snapshot/,
+        kinds: ["WrongSnapshot"],
         reply: tr("The server needs this snapshot again after a restart, and as a leader. Keep it in `snapshot`."),
       },
       {
         change: ["index <= commitIndex", "index <= lastIndex()"],
-        kind: /NotInstalled/,
+        kinds: ["NotInstalled"],
         when: ({ args, before }) => args.leaderCommit <= before.log.length,
         reply: tr("A long log isn't enough: its entries may be from a deposed leader. Only those up to `commitIndex` are certain."),
       },
@@ -346,7 +350,8 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
           "  propose(command, answer);\n}\nfunction execute(command) {\n  const session = sessions[command.client];\n  if (session && command.serial <= session.serial) return session.result;",
           "  const session = sessions[command.client];\n  if (session && command.serial <= session.serial) return answer(session.result);\n  propose(command, answer);\n}\nfunction execute(command) {",
         ],
-        kind: /AppliedTwice Pending/,
+        kinds: ["AppliedTwice"],
+        reason: "Pending",
         when: ifCode(/function onCommand(?:(?!\n\})[^])*(sessions|serial)/),
         reply: tr(
           "A check in `onCommand` comes too early: the first attempt was in the log, but not applied yet. Check in `execute`, on every server.",
@@ -354,45 +359,52 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
       },
       {
         change: ["({ values, sessions } =", "({ values } ="],
-        kind: /AfterSnapshot/,
+        kinds: ["AppliedTwice"],
+        reason: "AfterSnapshot",
         reply: tr(
           "This server has got its state from a snapshot, which didn't bring the table. Both `saveState` and `loadState` need `sessions`.",
         ),
       },
       {
         change: ["structuredClone({ values, sessions })", "({ values: { ...values }, sessions })"],
-        kind: /Skipped Loaded/,
+        kinds: ["Skipped"],
+        reason: "Loaded",
         reply: tr("This server has got its state from a snapshot. Is that a copy? If it shares `sessions`, later commands change it."),
       },
       {
         change: ["command.serial <= session.serial", "command.serial === session.serial"],
-        kind: /Older/,
+        kinds: ["AppliedTwice"],
+        reason: "Older",
         reply: tr(
           "This attempt was so late that its client's next command was executed before it. Every serial number up to the latest is a repeat.",
         ),
       },
       {
         change: ["if (session && ", 'if (command.type === "add" && session && '],
-        kind: /AppliedTwice Set/,
+        kinds: ["AppliedTwice"],
+        reason: "Set",
         reply: tr(
           'A repeated "set" does harm, too: it undoes what another client has written in between. Look for a repeat whenever a write is executed.',
         ),
       },
       {
         change: ["if (session && ", "if (session?.result !== undefined && "],
-        kind: /AppliedTwice NoResult/,
+        kinds: ["AppliedTwice"],
+        reason: "NoResult",
         reply: tr(
           "The first attempt had the result `undefined`, because its key had no value. Tell a repeat by its serial number, and not by its result.",
         ),
       },
       {
         change: ["return session.result;", "return;"],
-        kind: /WrongAnswer Repeat/,
+        kinds: ["WrongAnswer"],
+        reason: "Repeat",
         reply: tr("The client has never got the first answer. Keep the result in the table, and return that one again."),
       },
       {
         change: ["  sessions[command.client] = { serial: command.serial, result };\n", ""],
-        kind: /^AppliedTwice(?! AfterSnapshot)/,
+        kinds: ["AppliedTwice"],
+        when: (_, { reason }) => reason !== "AfterSnapshot",
         reply: tr(
           "This command was executed before, in an earlier entry. Remember each client's latest serial number, and look at it first.",
         ),
@@ -436,31 +448,34 @@ function onApplied(index, entry, result) {
     mistakes: [
       {
         change: ["client?.term === entry.term", 'client && state === "leader"'],
-        kind: /Replaced/,
+        kinds: ["Uncommitted", "WrongAnswer"],
+        reason: "Replaced",
         when: ({ name }) => name === "onAppended",
         reply: tr("This server leads again, but another leader's entry has taken this index in between. Compare the entry's term."),
       },
       {
         change: ["client?.term === entry.term", "client"],
-        kind: /Replaced/,
+        kinds: ["Uncommitted", "WrongAnswer"],
+        reason: "Replaced",
         reply: tr(
           "Another leader has put its own entry at this index, so the result belongs to another request. Compare the entry's term, too.",
         ),
       },
       {
         change: ["waiting.set(lastIndex(), { term: currentTerm, answer });", "answer(values[command.key]);"],
-        kind: /Uncommitted/,
+        kinds: ["Uncommitted"],
         reply: tr("This is too early: the entry isn't committed, and has no result yet. Answer in `onApplied`."),
       },
       {
         change: ["waiting.set(lastIndex()", "waiting.set(log.length - 1"],
-        kind: /NoAnswer Compacted/,
+        kinds: ["NoAnswer"],
+        reason: "Compacted",
         when: ifCode(/log\.length|=\s*log\.push/),
         reply: tr("After a snapshot, an entry's place in `log` is no longer its index. `lastIndex()` is the index of the new entry."),
       },
       {
         change: ["client?.term", "client.term"],
-        kind: /Thrown/,
+        kinds: ["Thrown"],
         when: (_, { headline }) => /undefined/.test(headline),
         reply: tr(
           "Every server applies every entry, but a client waits only at the one that it has asked. `waiting` may have nothing for this index.",
@@ -508,14 +523,15 @@ function isReady(read) {
     mistakes: [
       {
         change: ["isMajority(others + 1)", "others > 0"],
-        kind: /Minority/,
+        kinds: ["Unconfirmed"],
+        reason: "Minority",
         reply: tr(
           "The leader and one follower are only two of five. Two followers must answer a round that begins after the read has arrived.",
         ),
       },
       {
         change: ["round: round + 1", "round"],
-        kind: /Unconfirmed/,
+        kinds: ["Unconfirmed"],
         when: ifCode(/confirmed/),
         reply: tr(
           "A heartbeat from before the read proves nothing about now. A majority must answer a round that begins after the read has arrived.",
@@ -526,26 +542,26 @@ function isReady(read) {
           "  const others = peers.filter((peer) => confirmed[peer] >= read.round).length;\n  return isMajority(others + 1) && ",
           "  return ",
         ],
-        kind: /Unconfirmed/,
+        kinds: ["Unconfirmed"],
         reply: tr("A deposed leader doesn't know that it is one. Start a round of heartbeats, and wait until a majority has answered it."),
       },
       {
         change: ["  if (entryAt(commitIndex).term !== currentTerm) return false;\n", ""],
-        kind: /ReadBeforeCommit/,
+        kinds: ["ReadBeforeCommit"],
         reply: tr(
           "A new leader has all committed entries, but doesn't know which they are. Wait until the entry at `commitIndex` is from `currentTerm`.",
         ),
       },
       {
         change: [" && lastApplied >= read.index", ""],
-        kind: /ReadBeforeApply/,
+        kinds: ["ReadBeforeApply"],
         reply: tr(
           "Committed isn't yet applied. Once the leader has committed an entry of its term, note `commitIndex`, and wait until `lastApplied` has reached it.",
         ),
       },
       {
         change: ["others + 1", "others"],
-        kind: /NoAnswer/,
+        kinds: ["NoAnswer"],
         when: (_, { running }) => running === 3,
         reply: tr("Can `isReady` say yes in this run? The leader is part of its own majority."),
       },
@@ -595,13 +611,13 @@ function onPreVote(peer, args, reply) {
     mistakes: [
       {
         change: ['ask("PreVote", currentTerm + 1)', 'ask("PreVote", ++currentTerm + 1)'],
-        kind: /NoPreVote/,
+        kinds: ["NoPreVote"],
         when: ({ name }) => name === "onElectionTimeout",
         reply: tr("The term must stay as it is until a majority has said yes. Only the request has the next one."),
       },
       {
         change: ["  const voteGranted =", "  seeTerm(term);\n  const voteGranted ="],
-        kind: /Bound|ChangedVote/,
+        kinds: ["Bound", "ChangedVote"],
         when: ({ name }) => name === "PreVote",
         reply: tr(
           "This treats the pre-vote as a vote. Its term hasn't begun, so don't call `seeTerm`, `vote` or `restartElectionTimer` here.",
@@ -609,18 +625,18 @@ function onPreVote(peer, args, reply) {
       },
       {
         change: ["startElection();\n}", "{ currentTerm += 1; votedFor = me; becomeLeader(); }\n}"],
-        kind: /LedWithoutMajority|NoPreVote/,
+        kinds: ["LedWithoutMajority", "NoPreVote"],
         when: ({ name, after }) => name === "onPreVote" && after.state === "leader",
         reply: tr("Pre-votes aren't votes: a server can give one to every candidate. After a majority of them, the real election begins."),
       },
       {
         change: ["!hearsLeader() && ", ""],
-        kind: /GrantedWithLeader/,
+        kinds: ["GrantedWithLeader"],
         reply: tr("A server that has a leader needs no election. Say no if `hearsLeader()`."),
       },
       {
         change: ['state !== "precandidate" || ', ""],
-        kind: /NoPreVote/,
+        kinds: ["NoPreVote"],
         when: ({ name, reply }) => name === "onPreVote" && Boolean(reply.voteGranted),
         reply: tr(
           "It has counted replies from another round. Begin each round with new `votes`, and count only while it is a precandidate, and for this term.",
@@ -628,12 +644,12 @@ function onPreVote(peer, args, reply) {
       },
       {
         change: ["new Set([me])", "new Set()"],
-        kind: /NoElection/,
+        kinds: ["NoElection"],
         reply: tr("Can `votes` become a majority in this run? A server counts its own pre-vote, too."),
       },
       {
         change: ["  seeTerm(reply.term);\n", ""],
-        kind: /IgnoredReply/,
+        kinds: ["IgnoredReply"],
         reply: tr("The term in a reply is real, unlike that in the request. Call `seeTerm` with it."),
       },
     ],

@@ -2,7 +2,7 @@
 import { ALL_FAULTS } from "./exercises.js";
 import { tr } from "../../language/tr.js";
 import { comment } from "./raft-file.js";
-/** @import { Mistake, Task } from "../types.js" */
+/** @import { Dialect, Mistake, Task } from "../types.js" */
 
 const EMPTY = `\
 ${comment(tr('Each of the five servers runs this file. It has:\n  me                      its number, from 1 to 5\n  peers                   the numbers of the other four\n  send(peer, name, args)  sends "RequestVote" or "AppendEntries"\n  restartElectionTimer()  with a new random time, 300 to 600 ms\nRequests and replies can be lost, come late, or arrive twice. They and the\nentries may have fields of your own.\nWhen commitIndex rises, the entries are applied and the clients answered.'))}
@@ -46,38 +46,43 @@ function onAppended(peer, args, reply) {
 
 const peersIn = (/** @type {{ peer: number }[]} */ replies) => new Set(replies.map(({ peer }) => peer)).size;
 
-/** @type {Mistake[]} They are recognized from the run alone, because the code may have any structure. */
-const MISTAKES = [
+/**
+ * The typical mistakes. They are recognized from the run alone, because the code may have any structure.
+ *
+ * @param {Dialect["localName"]} localName spells the names in their replies
+ * @returns {Mistake[]}
+ */
+export const mistakesWith = (localName) => [
   {
-    kind: /CommittedWithoutMajority/,
+    kinds: ["CommittedWithoutMajority"],
     when: ({ replies, after }) => replies.some(({ args, reply }) => reply.success && args.term < after.currentTerm),
     reply: tr(
-      "In this term, the leader has got a yes to a request of an earlier one. Its log has changed since, so that yes confirms nothing. Compare `args.term` with `currentTerm`.",
+      `In this term, the leader has got a yes to a request of an earlier one. Its log has changed since, so that yes confirms nothing. Compare \`args.term\` with \`${localName("currentTerm")}\`.`,
     ),
   },
   {
-    kind: /CommittedWithoutMajority/,
+    kinds: ["CommittedWithoutMajority"],
     when: ({ replies, after }) => 2 <= peersIn(replies.filter(({ reply, lastIndex }) => reply.success && after.commitIndex <= lastIndex)),
     reply: tr("The leader's log may have grown since it sent this request. The reply confirms only what was in `args`."),
   },
   {
-    kind: /Thrown|Misuse/,
+    kinds: ["Thrown", "Misuse"],
     when: ({ replies, before }) =>
       replies.some(({ args }) => args.term < before.currentTerm && before.log.length < args.prevLogIndex + args.entries?.length) &&
       Object.values(before.nextIndex ?? {}).some((next) => before.log.length + 1 < next),
     reply: tr(
-      "`nextIndex` is beyond the log, after a reply to a request of an earlier term. The log was longer then. Compare `args.term` with `currentTerm`.",
+      `\`${localName("nextIndex")}\` is beyond the log, after a reply to a request of an earlier term. The log was longer then. Compare \`args.term\` with \`${localName("currentTerm")}\`.`,
     ),
   },
   {
-    kind: /LedWithoutMajority/,
+    kinds: ["LedWithoutMajority"],
     when: ({ replies, after }) => replies.some(({ args, reply }) => reply.voteGranted && args.term < after.currentTerm),
     reply: tr(
-      "In this election, the candidate has got a yes that answers its request in an earlier term. Compare `args.term` with `currentTerm`.",
+      `In this election, the candidate has got a yes that answers its request in an earlier term. Compare \`args.term\` with \`${localName("currentTerm")}\`.`,
     ),
   },
   {
-    kind: /LedWithoutMajority/,
+    kinds: ["LedWithoutMajority"],
     when: ({ replies }) =>
       replies.some(
         ({ peer, reply }, index) =>
@@ -86,43 +91,44 @@ const MISTAKES = [
     reply: tr("The network has delivered one server's yes twice in this election. Count the voters, not the replies."),
   },
   {
-    kind: /LedWithoutMajority/,
+    kinds: ["LedWithoutMajority"],
     when: ({ replies }) => 2 <= peersIn(replies) && replies.some(({ reply }) => reply.voteGranted === false),
-    reply: tr("In this election, the candidate has got a no. Does it count that, too? Look at `reply.voteGranted`."),
+    reply: tr(`In this election, the candidate has got a no. Does it count that, too? Look at \`reply.${localName("voteGranted")}\`.`),
   },
   {
-    kind: /LedWithoutMajority/,
+    kinds: ["LedWithoutMajority"],
     when: ({ after }) => 1 < after.currentTerm,
     reply: tr("Does the candidate still count the voters of an earlier election? Each election begins with only its own vote."),
   },
   {
-    kind: /RefusedVote$/,
+    kinds: ["RefusedVote", "RecordedRefusedVote"],
     when: ({ before, after }) => before.currentTerm < after.currentTerm && after.votedFor !== null && after.votedFor === before.votedFor,
-    reply: tr("`votedFor` is the vote in the current term. In a new term, the server hasn't voted yet."),
+    reply: tr(`\`${localName("votedFor")}\` is the vote in the current term. In a new term, the server hasn't voted yet.`),
   },
   {
-    kind: /./,
     when: ({ name, before, after }) => name !== "start" && after.currentTerm < before.currentTerm,
     reply: tr("A late message can carry an older term. Take on only a term that is higher."),
   },
   {
-    kind: /NoCommit/,
+    kinds: ["NoCommit"],
     when: (_, { running }) => running === 3,
     reply: tr("The leader has the entry, too. With it, two followers are a majority."),
   },
   {
-    kind: /CommittedOldTerm/,
-    reply: tr("You have found the most famous trap in Raft, Figure 8 of the paper. Count only for entries of `currentTerm`."),
+    kinds: ["CommittedOldTerm"],
+    reply: tr(
+      `You have found the most famous trap in Raft, Figure 8 of the paper. Count only for entries of \`${localName("currentTerm")}\`.`,
+    ),
   },
   {
-    kind: /Thrown/,
+    kinds: ["Thrown"],
     when: (_, { headline }) => /\.\w+ is not a function/.test(headline),
     reply: tr("Messages and the disk carry only data. An instance of a class comes back from them as a plain object, without its methods."),
   },
   {
-    kind: /Storm/,
+    kinds: ["Storm"],
     reply: tr(
-      "If each reply leads to a new request, every heartbeat and every duplicate starts one more chain of them. Send again only if the reply has moved `nextIndex`.",
+      `If each reply leads to a new request, every heartbeat and every duplicate starts one more chain of them. Send again only if the reply has moved \`${localName("nextIndex")}\`.`,
     ),
   },
 ];
@@ -133,6 +139,6 @@ export const ALL_OF_RAFT = {
     "Write Figure 2, and let it survive 1,000 runs with crashes, lost messages and an adversary. Begin with elections: the result says what is missing next. With the empty file:",
   ),
   start: EMPTY,
-  mistakes: MISTAKES,
+  mistakes: mistakesWith(String),
   check: { faults: ALL_FAULTS, runs: 1_000, seconds: 10, isStrict: false },
 };

@@ -29,20 +29,21 @@ export const EXERCISES = [
     mistakes: [
       {
         change: [" && votedFor !== candidateId", ""],
-        kind: /RefusedVoteAgain/,
+        kinds: ["RefusedVoteAgain"],
         reply: tr("The network can deliver a request twice. If `votedFor` is already this candidate, the answer is still yes."),
       },
       {
         change: ["  votedFor = candidateId;\n", ""],
-        kind: /GrantedVote AlreadyVoted|ChangedVote/,
-        when: ({ before }) => before.votedFor === null,
+        kinds: ["GrantedVote", "ChangedVote"],
+        when: ({ before }, { kind, reason }) => before.votedFor === null && (kind === "ChangedVote" || reason === "AlreadyVoted"),
         reply: tr(
           "The server had said yes before, but `votedFor` was still null. Remember the vote, so that the next candidate is refused.",
         ),
       },
       {
         change: ["  if (term < currentTerm) return false;\n", ""],
-        kind: /GrantedVote StaleTerm/,
+        kinds: ["GrantedVote"],
+        reason: "StaleTerm",
         reply: tr("This request is from a term that is over. Compare `term` with `currentTerm` first."),
       },
     ],
@@ -71,18 +72,17 @@ export const EXERCISES = [
     mistakes: [
       {
         change: ["    votedFor = null;\n", ""],
-        kind: /KeptVote|RefusedVote$/,
+        kinds: ["KeptVote", "RefusedVote", "RecordedRefusedVote"],
         reply: tr("`votedFor` is the vote in the current term. In a new term, the server hasn't voted yet."),
       },
       {
         change: ['    state = "follower";\n', ""],
-        kind: /KeptRole|LedWithoutMajority|StayedCandidate|ChangedVote|GrantedVote|KeptTerm/,
+        kinds: ["KeptRole", "LedWithoutMajority", "StayedCandidate", "ChangedVote", "GrantedVote", "KeptTerm"],
         when: ({ after }) => after.state !== "follower",
         reply: tr("It was a leader or a candidate in the old term, and that doesn't count in the new one. Set `state`, too."),
       },
       {
         change: ["term > currentTerm", "term !== currentTerm"],
-        kind: /./,
         when: ({ before, after }) => after.currentTerm < before.currentTerm,
         reply: tr("A late message can carry an older term. Take on only a term that is higher."),
       },
@@ -117,23 +117,23 @@ export const EXERCISES = [
     mistakes: [
       {
         change: ["  currentTerm += 1;\n", ""],
-        kind: /KeptTerm/,
+        kinds: ["KeptTerm"],
         reply: tr("The others may have used their vote in this term. A new election needs a new term: raise `currentTerm` before you ask."),
       },
       {
         change: ["  votedFor = me;\n", ""],
-        kind: /NoOwnVote|ChangedVote|KeptVote|GrantedVote|LedWithoutMajority/,
+        kinds: ["NoOwnVote", "ChangedVote", "KeptVote", "GrantedVote", "LedWithoutMajority"],
         when: ({ name, before, after }) => (name === "onElectionTimeout" ? after : before).votedFor !== after.me,
         reply: tr("A candidate counts its own vote, so it must not give that vote to another server. Set `votedFor`."),
       },
       {
         change: ['  state = "candidate";\n', ""],
-        kind: /NoCandidate/,
+        kinds: ["NoCandidate"],
         reply: tr("Only a candidate counts the replies. Set `state`."),
       },
       {
         change: ["votes = new Set([me])", "votes.add(me)"],
-        kind: /LedWithoutMajority/,
+        kinds: ["LedWithoutMajority"],
         reply: tr("Does `votes` still have the voters of an earlier election? Each election begins with a new set."),
       },
     ],
@@ -162,25 +162,25 @@ export const EXERCISES = [
     mistakes: [
       {
         change: ["  if (!reply.voteGranted) return;\n", ""],
-        kind: /LedWithoutMajority/,
+        kinds: ["LedWithoutMajority"],
         when: ({ replies }) => 1 < replies.length && replies.filter(({ reply }) => reply.voteGranted).length < 2,
         reply: tr("One of the replies that it counted was a no. Look at `reply.voteGranted`."),
       },
       {
         change: ["  if (args.term !== currentTerm) return;\n", ""],
-        kind: /LedWithoutMajority/,
+        kinds: ["LedWithoutMajority"],
         when: ({ replies, after }) => replies.some(({ args }) => args.term < after.currentTerm),
         reply: tr("One of the replies that it counted belongs to an earlier election. Compare `args.term` with `currentTerm`."),
       },
       {
         change: ["votes.add(peer)", "votes.add(reply)"],
-        kind: /LedWithoutMajority/,
+        kinds: ["LedWithoutMajority"],
         when: ({ replies }) => new Set(replies.map(({ peer }) => peer)).size < replies.length,
         reply: tr("The network delivered the same reply twice, and both were counted. Count the voters, not the replies."),
       },
       {
         change: ["isMajority(votes.size)", "votes.size >= peers.length / 2"],
-        kind: /LedWithoutMajority/,
+        kinds: ["LedWithoutMajority"],
         reply: tr("A majority is more than half of all five servers: three, with the candidate itself."),
       },
     ],
@@ -208,7 +208,6 @@ export const EXERCISES = [
     mistakes: [
       {
         change: ["  if (term < currentTerm) return false;\n", ""],
-        kind: /./,
         when: ({ args, before, after, result }) =>
           args.term < before.currentTerm && (Boolean(result.success) || after.state !== before.state),
         reply: tr(
@@ -217,12 +216,12 @@ export const EXERCISES = [
       },
       {
         change: ['  state = "follower";\n', ""],
-        kind: /StayedCandidate/,
+        kinds: ["StayedCandidate"],
         reply: tr("Another server has won this term, so this one has lost. Set `state`."),
       },
       {
         change: ["  restartElectionTimer();\n", ""],
-        kind: /TimerNotRestarted|Restless/,
+        kinds: ["TimerNotRestarted", "Restless"],
         reply: tr("A heartbeat must postpone the next election. Call `restartElectionTimer()`."),
       },
     ],
@@ -261,17 +260,17 @@ export const EXERCISES = [
     mistakes: [
       {
         change: ["slice(nextIndex[peer])", "slice(nextIndex[peer] + 1)"],
-        kind: /LateEntries/,
+        kinds: ["LateEntries"],
         reply: tr("The first entry that the follower lacks isn't in the message. `entries[0]` must be `log[prevLogIndex + 1]`."),
       },
       {
         change: ["slice(nextIndex[peer])", "slice(prevLogIndex)"],
-        kind: /EarlyEntries/,
+        kinds: ["EarlyEntries"],
         reply: tr("`log[prevLogIndex]` is the entry before the new ones, so it isn't sent. `entries[0]` must be `log[prevLogIndex + 1]`."),
       },
       {
         change: ["  send(", "  if (lastIndex() >= nextIndex[peer]) send("],
-        kind: /NoHeartbeat/,
+        kinds: ["NoHeartbeat"],
         reply: tr("Send the message even if it has no entries. It tells the follower that its leader is alive."),
       },
     ],
@@ -291,18 +290,18 @@ export const EXERCISES = [
     mistakes: [
       {
         change: ["?.term === prevLogTerm", " !== undefined"],
-        kind: /SkippedCheck/,
+        kinds: ["SkippedCheck"],
         when: ({ args, before }) => args.prevLogIndex <= before.log.length,
         reply: tr("The server has an entry at this index, but from another term, so it is another entry. Compare the terms."),
       },
       {
         change: ["log[prevLogIndex]?.term === prevLogTerm", "lastIndex() === prevLogIndex && lastTerm() === prevLogTerm"],
-        kind: /RefusedEntries/,
+        kinds: ["RefusedEntries"],
         reply: tr("The log may go on after `prevLogIndex`, for example if a message arrives twice. Look only at that one entry."),
       },
       {
         change: ["]?.term", "].term"],
-        kind: /Thrown/,
+        kinds: ["Thrown"],
         when: ({ name, args, before }) => name === "AppendEntries" && before.log.length < args.prevLogIndex,
         reply: tr("This server has missed entries, so `log[prevLogIndex]` is undefined. That is a reason to return false."),
       },
@@ -341,25 +340,25 @@ export const EXERCISES = [
     mistakes: [
       {
         change: ["    if (log[index]?.term === entry.term) continue;\n", ""],
-        kind: /DeletedEntries/,
+        kinds: ["DeletedEntries"],
         when: ({ args, before }) => args.prevLogIndex + args.entries.length < before.log.length,
         reply: tr("This message was overtaken by a newer one, so the log is already longer. Cut the log only where a term differs."),
       },
       {
         change: ["    log.length = index;\n    log.push(entry);", "    log[index] = entry;"],
-        kind: /KeptConflict/,
+        kinds: ["KeptConflict"],
         when: ({ before, after }) => before.log.some((term, index) => after.log[index] !== term),
         reply: tr("What follows a replaced entry is from the old leader, too. Delete all of it."),
       },
       {
         change: ["    if (log[index]?.term === entry.term) continue;\n    log.length = index;\n", ""],
-        kind: /KeptConflict|OtherCommand/,
+        kinds: ["KeptConflict", "OtherCommand"],
         when: ({ args, before, after }) => Math.max(before.log.length, args.prevLogIndex + args.entries.length) < after.log.length,
         reply: tr("The log has grown beyond the last entry in the message. An entry belongs at its index, which isn't always the end."),
       },
       {
         change: ["]?.term", "].term"],
-        kind: /Thrown/,
+        kinds: ["Thrown"],
         when: ({ args, before }, { headline }) => /undefined/.test(headline) && before.log.length < args.prevLogIndex + args.entries.length,
         reply: tr(
           "The message has an entry that is new for this server, so the log has nothing at its index yet. `log[index]?.term` allows for that.",
@@ -393,13 +392,13 @@ export const EXERCISES = [
     mistakes: [
       {
         change: ["args.prevLogIndex + args.entries.length", "lastIndex()"],
-        kind: /CommittedWithoutMajority/,
+        kinds: ["CommittedWithoutMajority"],
         when: ({ replies }) => replies.some(({ args, lastIndex }) => args.prevLogIndex + args.entries?.length < lastIndex),
         reply: tr("The leader's log may have grown since it sent this request. The reply confirms only what was in `args`."),
       },
       {
         change: ["= Math.max(matchIndex[peer] + 1, args.prevLogIndex)", "-= 1"],
-        kind: /Thrown/,
+        kinds: ["Thrown"],
         when: ({ before }) => Object.values(before.nextIndex ?? {}).some((next) => next < 1),
         reply: tr(
           "`nextIndex` has fallen below 1. Several requests can be rejected at the same place, and after each, the next one should begin with entry `args.prevLogIndex`.",
@@ -407,13 +406,13 @@ export const EXERCISES = [
       },
       {
         change: ["args.prevLogIndex + args.entries.length", "nextIndex[peer]"],
-        kind: /Thrown/,
+        kinds: ["Thrown"],
         when: ({ before }) => Object.values(before.nextIndex ?? {}).some((next) => before.log.length + 1 < next),
         reply: tr("`nextIndex` has risen beyond the leader's log. A reply confirms only the entries in `args`, and a heartbeat has none."),
       },
       {
         change: ["    nextIndex[peer] = Math.max(matchIndex[peer] + 1, args.prevLogIndex);\n", ""],
-        kind: /Behind/,
+        kinds: ["Behind"],
         when: (_, { cause }) => cause === "onAppended",
         reply: tr("The follower keeps saying no, and the leader keeps sending the same. After a no, `nextIndex[peer]` must go back."),
       },
@@ -441,18 +440,18 @@ export const EXERCISES = [
     mistakes: [
       {
         change: ["if (isMajority(others + 1)) ", ""],
-        kind: /CommittedWithoutMajority/,
+        kinds: ["CommittedWithoutMajority"],
         reply: tr("If the servers that have this entry crash, the others can elect a leader without it. Wait for three of five."),
       },
       {
         change: ["others + 1", "others"],
-        kind: /NoCommit/,
+        kinds: ["NoCommit"],
         when: (_, { running }) => running === 3,
         reply: tr("The leader has the entry, too. With it, two followers are a majority."),
       },
       {
         change: ["    if (log[n].term !== currentTerm) continue;\n", ""],
-        kind: /CommittedOldTerm/,
+        kinds: ["CommittedOldTerm"],
         reply: tr(
           "You have found the most famous trap in Raft, Figure 8 of the paper. Count only for entries of `currentTerm`: the earlier ones are committed with them.",
         ),
@@ -478,20 +477,21 @@ export const EXERCISES = [
     mistakes: [
       {
         change: ["!== lastTerm()) return lastLogTerm > lastTerm()", "> lastTerm()) return true"],
-        kind: /GrantedVote LogBehind/,
+        kinds: ["GrantedVote"],
+        reason: "LogBehind",
         when: ({ args, before }) => before.log.length <= args.lastLogIndex && args.lastLogTerm < (before.log.at(-1) ?? 0),
         reply: tr("A long log can be full of entries that were never committed. Compare the terms of the last entries first."),
       },
       {
         change: [">= lastIndex()", "> lastIndex()"],
-        kind: /RefusedVote|NoLeader/,
+        kinds: ["RefusedVote", "NoLeader", "RefusedVoteAgain", "RecordedRefusedVote"],
         when: (call) =>
           !call || (call.args.lastLogIndex === call.before.log.length && call.args.lastLogTerm === (call.before.log.at(-1) ?? 0)),
         reply: tr("The two logs are the same, and “at least as up-to-date” includes that."),
       },
       {
         change: ["return lastLogTerm > lastTerm()", "return lastLogTerm > lastTerm() && lastLogIndex >= lastIndex()"],
-        kind: /RefusedVote/,
+        kinds: ["RefusedVote", "RefusedVoteAgain", "RecordedRefusedVote"],
         reply: tr("The candidate's last entry is from a later term. Then the lengths don't matter."),
       },
     ],
@@ -515,22 +515,22 @@ export const EXERCISES = [
     mistakes: [
       {
         change: ['"currentTerm", ', ""],
-        kind: /ForgotTerm/,
+        kinds: ["ForgotTerm"],
         reply: tr("Without its term, a server would follow a deposed leader, or vote again in a term that it has been through."),
       },
       {
         change: ['"votedFor", ', ""],
-        kind: /ForgotVote/,
+        kinds: ["ForgotVote"],
         reply: tr("A server can restart while an election is still going on. Then it could vote a second time in the same term."),
       },
       {
         change: [', "log"', ""],
-        kind: /ForgotEntries/,
+        kinds: ["ForgotEntries"],
         reply: tr("The leader has counted this server's copy to commit the entry."),
       },
       {
         change: ['"log"', '"log", "state"'],
-        kind: /Thrown/,
+        kinds: ["Thrown"],
         when: ({ before }) => before.state === "leader",
         reply: tr(
           "A leader that restarts has lost `nextIndex`, and may have been replaced. Every server starts as a follower, so `state` isn't saved.",

@@ -6,6 +6,7 @@ import { tr } from "../../language/tr.js";
 import { chartOf } from "../view/client-chart.js";
 import { EXERCISES } from "./advanced-exercises.js";
 import { OPERATE, OUR_RAFT, PEEK } from "./advanced-files.js";
+/** @import { FailureKind, Reason } from "../kinds.js" */
 /** @import { Mistake, Task, Failure } from "../types.js" */
 
 const HEAD = `// ── ${tr("The store")} ──\n`;
@@ -31,16 +32,22 @@ const startWith = (raft, has) =>
   [HEAD, ...Object.entries(ADDITIONS).flatMap(([name, text]) => (has(name) ? [] : text)), OWN_HEAD, raft].join("\n");
 
 /**
- * Reuses the mistakes of an exercise that have these kinds. Their replies must not mention its given code.
+ * Reuses the mistakes of an exercise that have one of these kinds or reasons. Their replies must not mention its given code.
  *
  * @param {number} exercise
- * @param {RegExp} kinds
+ * @param {(FailureKind | Reason)[]} wanted
  */
-const mistakesOf = (exercise, kinds) => EXERCISES[exercise].mistakes.filter(({ kind }) => kinds.test(kind.source));
+const mistakesOf = (exercise, wanted) =>
+  EXERCISES[exercise].mistakes.filter(({ kinds, reason }) =>
+    wanted.some((word) => word === reason || kinds?.some((kind) => kind === word)),
+  );
 
 /** The source line that has accessed a missing entry or set an invalid length, or "". @param {Failure} failure @param {string} code */
 const lineOfBadAccess = ({ headline, lines = [] }, code) =>
   (/undefined|array length/.test(headline) && code.split("\n")[lines[0] - 1]?.replace(/\/\/.*/, "")) || "";
+
+/** The fields of a request that come from the sender's log. */
+const LOG_FIELDS = ["prevLogIndex", "prevLogTerm", "lastLogIndex", "lastLogTerm"];
 
 const OFFSET_HINT = tr(
   "This server has a snapshot, so entry `index` is at `log[index - lastIncludedIndex]`, and earlier ones are gone. Does every use of `log` allow for that?",
@@ -49,68 +56,75 @@ const OFFSET_HINT = tr(
 /** @type {Mistake[]} */
 const MISTAKES = [
   {
-    kind: /NotApplied/,
+    kinds: ["NotApplied"],
     reply: tr("Whenever `commitIndex` rises, on the leader and on the followers, execute the entries up to it, and raise `lastApplied`."),
   },
   {
-    kind: /NoAnswer Ever/,
+    kinds: ["NoAnswer"],
+    reason: "Ever",
     reply: tr("Keep the `answer` that `onCommand` gets, and call it with the result when that command's entry is applied."),
   },
-  { kind: /AfterSnapshot/, reply: tr("This server has got its state from a snapshot. That needs the table of clients, too.") },
   {
-    kind: /Ahead|Skipped Loaded/,
+    kinds: ["AppliedTwice"],
+    reason: "AfterSnapshot",
+    reply: tr("This server has got its state from a snapshot. That needs the table of clients, too."),
+  },
+  {
+    kinds: ["WrongState", "Skipped"],
+    when: (_, { reason }) => reason === "Ahead" || reason === "Loaded",
     reply: tr(
       "The values, the table of clients and `lastApplied` must be from the same moment. Is the snapshot a copy of both? If it shares one with the state machine, later commands change it.",
     ),
   },
   {
-    kind: /WrongState/,
+    kinds: ["WrongState"],
     when: ({ name, after }, _, code) =>
       name === "start" && Number(after.lastIncludedIndex) < Number(after.lastApplied) && /onDisk[^;\]]*lastApplied/.test(code),
     reply: tr("`lastApplied` has survived the crash, so the values and the table of clients must survive it, too."),
   },
   {
-    kind: /WrongState/,
+    kinds: ["WrongState"],
     when: ({ name, after }) => name === "start" && 0 < Number(after.lastIncludedIndex),
     reply: tr("Is the snapshot in `onDisk`? Both `onLogFull` and `InstallSnapshot` must save it there, and `onStart` must load it."),
   },
   {
-    kind: /WrongState/,
+    kinds: ["WrongState"],
     when: ({ name }) => name === "InstallSnapshot",
     reply: tr("Does `InstallSnapshot` load `data`, and does the leader send the state after entry `lastIncludedIndex`?"),
   },
   {
-    kind: /RolledBack/,
+    kinds: ["RolledBack"],
     when: ({ name, args, before }) => name === "InstallSnapshot" && args.leaderCommit < Number(before.lastApplied),
     reply: tr(
       "This snapshot is late: the server has applied later entries already. Ignore one that ends at or before `lastApplied`. If you compare it with `commitIndex`, `onStart` must restore that.",
     ),
   },
-  ...mistakesOf(17, /Older|Set|NoResult|Repeat/),
-  ...mistakesOf(19, /Minority|ReadBefore/),
+  ...mistakesOf(17, ["Older", "Set", "NoResult", "Repeat"]),
+  ...mistakesOf(19, ["Minority", "ReadBeforeCommit", "ReadBeforeApply"]),
   {
-    kind: /Unconfirmed/,
+    kinds: ["Unconfirmed"],
     when: ({ name }, _, code) => /onRead|onCommand/.test(name) && /\.now\(/.test(code),
     reply: tr(
       "Does it rely on a lease? That must count from when a heartbeat was sent, and no follower may vote until it ends (thesis 6.4.1). Figure 2 lets them vote at any time, so ask a majority after the read has arrived.",
     ),
   },
   {
-    kind: /Unconfirmed/,
+    kinds: ["Unconfirmed"],
     reply: tr(
       "A heartbeat from before the read proves nothing about now. A majority must answer a round that begins after the read has arrived.",
     ),
   },
   {
-    kind: /AppliedTwice/,
+    kinds: ["AppliedTwice"],
     reply: tr("Keep each client's latest serial number and its result, and look at them when you apply an entry (exercise 17)."),
   },
   {
-    kind: /Replaced/,
+    kinds: ["Uncommitted", "WrongAnswer"],
+    reason: "Replaced",
     reply: tr("Another leader may have put its own entry at the index that this client waits for (exercise 18)."),
   },
   {
-    kind: /Thrown/,
+    kinds: ["Thrown"],
     when: ({ name, before }, failure, code) =>
       name !== "AppendEntries" &&
       Object.values(before.nextIndex ?? {}).some((next) => next <= Number(before.lastIncludedIndex)) &&
@@ -118,28 +132,29 @@ const MISTAKES = [
     reply: tr("A follower needs entries that the leader's snapshot has replaced. Send it the snapshot instead (exercise 15)."),
   },
   {
-    kind: /Behind InSnapshot/,
+    kinds: ["Behind"],
+    reason: "InSnapshot",
     reply: tr(
       "Has this follower's snapshot replaced that entry? It is committed then, so it is the same as the leader's: accept the message, and skip the entries that the snapshot has.",
     ),
   },
   {
-    kind: /Overlap/,
+    kinds: ["Misplaced"],
+    reason: "Overlap",
     reply: tr(
       "This message begins inside the follower's snapshot. Skip the entries that the snapshot has, so that the others keep their indexes.",
     ),
   },
   {
-    kind: /Thrown/,
+    kinds: ["Thrown"],
     when: ({ before }, failure, code) =>
       0 < Number(before.lastIncludedIndex) &&
       /\blog\[(?!0\]|log\.length|[^\]]*lastIncludedIndex)|\blog\.length = /.test(lineOfBadAccess(failure, code)),
     reply: OFFSET_HINT,
   },
   {
-    kind: /Misuse|Misplaced|(Early|Late)Entries/,
-    when: ({ before }, { kind, headline }) =>
-      0 < Number(before.lastIncludedIndex) && (kind !== "Misuse" || /(prev|last)Log/.test(headline)),
+    kinds: ["Misuse", "Misplaced", "EarlyEntries", "LateEntries"],
+    when: ({ before }, { kind, field = "" }) => 0 < Number(before.lastIncludedIndex) && (kind !== "Misuse" || LOG_FIELDS.includes(field)),
     reply: OFFSET_HINT,
   },
 ];

@@ -3,6 +3,7 @@ import { sentences } from "./dom.js";
 import { tr } from "../../language/tr.js";
 import { isSameCode, joined } from "../tasks/raft-file.js";
 import { Outline } from "../editor/syntax.js";
+/** @import { FailureKind } from "../kinds.js" */
 /** @import { DescribedCall, Fact, FileOutline, Piece, ServerState, Task, Failure } from "../types.js" */
 
 /**
@@ -14,6 +15,7 @@ import { Outline } from "../editor/syntax.js";
  * @property {string} [detail]
  * @property {string} [reply] the advice for a typical mistake
  * @property {string} [pitfall] describes a bug that the language accepts silently
+ * @property {number} [pitfallLine] the line that has that bug
  * @property {string} [where] points to the learner's lines that are involved
  * @property {string} [callLabel] names the call that `facts` describes
  * @property {Fact[]} facts
@@ -21,18 +23,9 @@ import { Outline } from "../editor/syntax.js";
  * @property {"call" | "all"} [collapsed] what is behind Details: the call, or in an unchanged exercise all but the headline
  */
 
-/** The kinds of failure that are programming errors, and not wrong decisions about Raft. */
+/** @type {FailureKind[]} The kinds of failure that are programming errors, and not wrong decisions about Raft. */
 export const ERROR_KINDS = ["Syntax", "Unsupported", "Thrown", "Endless", "Storm", "Misuse", "NoResult", "Broken"];
 
-/** @type {[RegExp, string][]} The variable that a kind of failure is about. The first match counts. */
-const VARIABLE_BY_KIND = [
-  [/^Forgot/, "onDisk"],
-  [/Vote/, "votedFor"],
-  [/^Committed/, "commitIndex"],
-  [/Term|IgnoredReply/, "currentTerm"],
-  [/LedWithout|StayedCandidate|KeptRole/, "state"],
-  [/Entries|Conflict|OtherCommand|OwnLog|SkippedCheck|ChangedLog/, "log"],
-];
 /** The learner's functions that the judge calls. */
 const HANDLERS = [
   "onElectionTimeout",
@@ -116,15 +109,6 @@ export function unsupportedIn(file) {
  * @returns {Explanation}
  */
 export function explain(failure, task, pieces) {
-  const entries = Object.entries(explainInJavaScript(failure, task, pieces));
-  const { reworded = String } = pieces[0].dialect ?? {};
-  return /** @type {Explanation} */ (
-    Object.fromEntries(entries.map(([part, value]) => [part, typeof value === "string" ? reworded(value) : value]))
-  );
-}
-
-/** @type {typeof explain} */
-function explainInJavaScript(failure, task, pieces) {
   try {
     const file = new AnalyzedFile(pieces);
     const explanation = { headline: text(failure.headline), detail: text(failure.detail), facts: [], lines: [] };
@@ -134,19 +118,21 @@ function explainInJavaScript(failure, task, pieces) {
     if (failure.kind === "Endless") return { ...explanation, ...endlessLoop(failure, file) };
     const isUnchanged = isSameCode(file.part, task.start);
     const reply = isUnchanged ? "" : task.mistakes.find((mistake) => matches(mistake, failure, file.part))?.reply;
-    const variable = text(failure.variable) || VARIABLE_BY_KIND.find(([kind]) => kind.test(failure.kind))?.[1];
+    const variable = text(failure.variable) || undefined;
+    const pitfall = file.outline.findPitfall(failure, variable, file.ownLines);
     const section = text(failure.section);
     const detail = sentences([explanation.detail, section && tr(`(${section})`), text(failure.description)]);
     /** @type {Explanation} */
-    const found = { ...explanation, detail, reply, pitfall: file.outline.findPitfall(failure, variable, file.ownLines) };
+    const found = { ...explanation, detail, reply, pitfall: pitfall?.text, pitfallLine: pitfall?.line };
     if (!file.isWholeFile || isUnchanged) found.collapsed = isUnchanged && !file.isWholeFile ? "all" : "call";
     return failure.call
       ? withCallAndLines(found, failure, failure.call, file, isUnchanged ? undefined : variable)
       : { ...found, ...whereToBegin(failure, file) };
   } catch {
+    const language = pieces[0].dialect?.name ?? "JavaScript";
     return {
       headline: tr("The sandbox's answer makes no sense"),
-      detail: tr("Does your code change what JavaScript has built in?"),
+      detail: tr(`Does your code change what ${language} has built in?`),
       facts: [],
       lines: [],
     };
@@ -154,9 +140,10 @@ function explainInJavaScript(failure, task, pieces) {
 }
 
 /** @param {Task["mistakes"][number]} mistake @param {Failure} failure @param {string} code */
-function matches({ kind, when }, failure, code) {
+function matches({ kinds, reason, when }, failure, code) {
+  if ((kinds && !kinds.includes(failure.kind)) || (reason && reason !== failure.reason)) return false;
   try {
-    return kind.test(failure.kind) && (!when || when(/** @type {Required<DescribedCall>} */ (failure.call), failure, code));
+    return !when || when(/** @type {Required<DescribedCall>} */ (failure.call), failure, code);
   } catch {
     return false;
   }
@@ -235,8 +222,7 @@ function withCallAndLines(explanation, { lines: stack = [] }, call, file, variab
     const where = tr(`The given code fails because of a value that comes from your part, which begins in ⟦line ${editableLines[0]}⟧.`);
     return { ...explanation, where, callLabel, facts };
   }
-  const returnedNothing =
-    !isWholeFile && call.facts.some(([label, value]) => label === "returned" && /(voteGranted|success): undefined/.test(value));
+  const returnedNothing = !isWholeFile && call.isUndecided;
   const pitfall = explanation.pitfall ?? (returnedNothing ? tr("Your function has returned nothing here, which counts as no.") : undefined);
   const declared = outline.find(variable ?? "");
   const isIn = (/** @type {string} */ name, /** @type {number} */ line) => {
@@ -252,7 +238,7 @@ function withCallAndLines(explanation, { lines: stack = [] }, call, file, variab
     ? [declared?.line ?? 0]
     : [...new Set(declared?.changedIn)].filter((line) => !isElsewhere(line) && !isGiven(line));
   const lines = assignments.filter((line) => editableLines.includes(line));
-  const where = lines.length ? tr(`You set \`${variable}\` in ${lineLinks(lines)}.`) : "";
+  const where = lines.length ? tr(`You set \`${file.localName(String(variable))}\` in ${lineLinks(lines)}.`) : "";
   return { ...explanation, pitfall, where, callLabel, facts, lines: lines.length || !isWholeFile ? lines : [begins || []].flat() };
 }
 

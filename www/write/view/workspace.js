@@ -17,6 +17,12 @@ import { checkOf, exerciseOf, fileOf, listedNameOf, PYTHON, PYTHON_MARK, taskOf,
 /** @import { Test } from "../tasks/stages.js" */
 /** @import { Store } from "../storage/saved-code.js" */
 /** @import { Replay, JobUpdate, Piece, Task, Failure } from "../types.js" */
+/** @import { FailureKind } from "../kinds.js" */
+
+/** @type {FailureKind[]} With these failures, no run has come to its end. */
+const NO_RUN_KINDS = ["Syntax", "Unsupported", "Broken", "Endless"];
+/** @type {FailureKind[]} The editor shows the headline of these failures at their line. */
+const KINDS_WITH_NOTE = ["Syntax", "Unsupported", "Thrown"];
 
 /** The code runs after this pause in typing. */
 const TYPING_PAUSE_MS = 900;
@@ -312,7 +318,7 @@ export class Workspace {
    */
   async #passesAlone({ kind }, { text, file }) {
     const isOurs = joined(file) === joined(fileOf(this.#name, text));
-    if (isOurs || isSameCode(text, this.#task.start) || ["Syntax", "Unsupported", "Broken", "Endless"].includes(kind)) return false;
+    if (isOurs || isSameCode(text, this.#task.start) || NO_RUN_KINDS.includes(kind)) return false;
     const { sandbox } = this.#context;
     const run = this.#latestRun;
     const doesPass = await passes(sandbox, this.#name, text).catch(() => false);
@@ -336,9 +342,9 @@ export class Workspace {
       failureResult(explanation, intro, (line) => this.#editor.goTo(line)),
       Number(failure.call?.server),
     );
-    const hasNote = ["Syntax", "Unsupported", "Thrown"].includes(failure.kind);
+    const hasNote = KINDS_WITH_NOTE.includes(failure.kind);
     const note = hasNote ? plain(explanation.note ?? explanation.headline) : undefined;
-    const pitfallLines = explanation.pitfall?.match(/(?<=⟦\D*)\d+/)?.map(Number) ?? [];
+    const pitfallLines = explanation.pitfallLine ? [explanation.pitfallLine] : [];
     // If the learner has typed since, the line numbers may be wrong.
     if (text === this.#draft.text) this.#editor.mark(isStart || runLabel ? [] : [...explanation.lines, ...pitfallLines], note);
     return explanation;
@@ -350,9 +356,7 @@ export class Workspace {
     const { dialect } = this.#task;
     const [name, exercise, { runs }] = [this.#name, exerciseOf(this.#name), checkOf(this.#name)];
     const isOwnCode = !this.#draft.isLinked;
-    const remarks = Array.isArray(untrustedRemarks)
-      ? untrustedRemarks.slice(0, 5).map((remark) => (dialect?.reworded ?? String)(String(remark).slice(0, 500)))
-      : [];
+    const remarks = Array.isArray(untrustedRemarks) ? untrustedRemarks.slice(0, 5).map((remark) => String(remark).slice(0, 500)) : [];
     const codeFor = (/** @type {string} */ number) =>
       this.#context.codeFor(listedNameOf(name), number, (name === PYTHON ? PYTHON_MARK : "") + text);
     this.#setRunning(false, "");

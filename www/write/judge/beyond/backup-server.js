@@ -3,6 +3,7 @@ import { tr } from "../../../language/tr.js";
 import { Violation } from "../violation.js";
 import { Server } from "../server.js";
 /** @import { FinishedCall } from "../types.js" */
+/** @import { FailureKind } from "../../kinds.js" */
 /** @import { TopicCluster } from "./ledger-cluster.js" */
 
 /** A leader may use one round trip for each conflicting term, and these: one for a log that is too short, and one to spare. */
@@ -46,7 +47,8 @@ export class BackupServer extends Server {
       call,
       tr(`S${this.me} needs ${calls.length} round trips to find its place in S${call.peer}'s log`),
       {
-        kind: call === calls[0] ? "Slow Short" : "Slow Conflict",
+        kind: "Slow",
+        reason: call === calls[0] ? "Short" : "Conflict",
         detail: tr(`${reason}, so ${terms + 1} would be enough. Until then, S${call.peer} can't help to commit anything.`),
         variable: "nextIndex",
         section: "§5.3",
@@ -65,8 +67,9 @@ export class BackupServer extends Server {
       [before, after].map((serverState) => /** @type {number} */ (serverState?.[name]?.[peer])),
     );
     const [tried, sets] = [Number(args?.prevLogIndex), tr(`S${this.me} sets \`nextIndex[${peer}]\` to ${next}`)];
-    /** @type {(kind: string, headline: string, detail: string) => Violation} */
-    const violation = (kind, headline, detail) => new Violation(headline, { kind, detail, variable: "nextIndex", section: "§5.3" });
+    /** @type {(kind: FailureKind, headline: string, detail: string, entries?: number[]) => Violation} */
+    const violation = (kind, headline, detail, entries) =>
+      new Violation(headline, { kind, detail, servers: [this.me, peer], entries, variable: "nextIndex", section: "§5.3" });
     if (match !== oldMatch)
       throw violation("MatchChanged", tr(`S${this.me} changes \`matchIndex[${peer}]\` after a refusal`), tr("A no confirms nothing."));
     if (!Number.isInteger(next))
@@ -82,12 +85,14 @@ export class BackupServer extends Server {
         "BelowMatch",
         tr(`${sets}, although S${peer} has confirmed entry ${match}`),
         tr("It will send entries again that the follower has."),
+        [match],
       );
     if (old === tried + 1 && match < tried && tried < next)
       throw violation(
         "NoStep",
         tr(`${sets} after S${peer} has refused what follows entry ${tried}`),
         tr("So its next request is refused, too."),
+        [tried],
       );
     // The leader may go back as far as the first entry of the follower's last term.
     const floor = Math.min(common, Math.max(followerLog.indexOf(Number(followerLog.at(-1))), 0)) + 1;
@@ -95,6 +100,6 @@ export class BackupServer extends Server {
     if (next === floor - 1)
       return this.cluster.remark("jump", tr("The leader goes back one entry further than it needs to. That is only wasteful."));
     const detail = tr("It sends entries again that the follower has. In a long log, that takes more time than the jump has saved.");
-    throw violation("PastMatch", tr(`${sets}, although S${peer}'s log matches up to entry ${common}`), detail);
+    throw violation("PastMatch", tr(`${sets}, although S${peer}'s log matches up to entry ${common}`), detail, [common]);
   }
 }

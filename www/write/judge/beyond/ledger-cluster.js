@@ -3,7 +3,7 @@ import { Cluster } from "../cluster.js";
 import { Violation } from "../violation.js";
 import { Ledger } from "./ledger.js";
 import { StoreServer } from "./store-server.js";
-/** @import { ServerFactory, RecordedCall } from "../types.js" */
+/** @import { ServerFactory, RecordedCall, ViolationDetails } from "../types.js" */
 /** @import { Path } from "./state.js" */
 /** @import { Note, Topic } from "./types.js" */
 
@@ -44,7 +44,7 @@ export class TopicCluster extends Cluster {
   /**
    * @param {RecordedCall} call
    * @param {string} headline
-   * @param {ConstructorParameters<typeof Violation>[1]} details
+   * @param {ViolationDetails} details
    */
   note(call, headline, details) {
     this.notes.push({ violation: new Violation(headline, details), call });

@@ -3,6 +3,7 @@ import { tr } from "../../../language/tr.js";
 import { MIN_TIMEOUT_US } from "../rules.js";
 import { isUpToDate, Server } from "../server.js";
 /** @import { FinishedCall } from "../types.js" */
+/** @import { FailureKind } from "../../kinds.js" */
 /** @import { TopicCluster } from "./ledger-cluster.js" */
 
 /** Allows for code that reads `Date.now()`, which rounds to milliseconds. */
@@ -71,7 +72,7 @@ export class PreVoteServer extends Server {
     }
   }
 
-  /** @param {string} kind @param {string} headline @param {string} detail */
+  /** @param {FailureKind} kind @param {string} headline @param {string} detail */
   #note(kind, headline, detail) {
     /** @type {TopicCluster} */ (this.cluster).note(this.call, headline, {
       kind,

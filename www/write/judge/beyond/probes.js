@@ -17,7 +17,10 @@ export function probeSnapshot({ me, code, offset, cluster: { ledger } }, { sent 
   const { term } = ledger.entries[offset];
   if (code.log[0]?.term !== term) {
     const headline = tr(`S${me} has lost the term of entry ${offset}: \`log[0].term\` is ${quoted(code.log[0]?.term)}, and not ${term}`);
-    throw snapshotViolation("LostTerm", headline, tr("The consistency check of the next entry needs it, and so does an election."), "log");
+    throw snapshotViolation("LostTerm", headline, tr("The consistency check of the next entry needs it, and so does an election."), {
+      variable: "log",
+      entries: [offset],
+    });
   }
   if (code.commitIndex < offset) {
     const headline = tr(`S${me}'s snapshot goes up to entry ${offset}, but its \`commitIndex\` is ${code.commitIndex}`);
@@ -25,10 +28,10 @@ export function probeSnapshot({ me, code, offset, cluster: { ledger } }, { sent 
       "CommitBehind",
       headline,
       tr("All entries in a snapshot are committed. As a leader, it would look for them in its log."),
-      "commitIndex",
+      { variable: "commitIndex", entries: [offset] },
     );
   }
-  /** @type {(name: string, data: Anything, index: number) => void} */
+  /** @type {(name: "snapshot" | "data", data: Anything, index: number) => void} */
   const compare = (name, data, index) => {
     if (ledger.isAmbiguous || (data?.sessions && isSame(ledger.states[index], data.values))) return;
     const headline = data?.sessions
@@ -36,7 +39,11 @@ export function probeSnapshot({ me, code, offset, cluster: { ledger } }, { sent 
       : tr(`S${me}'s \`${name}\` is ${quoted(data)}, and not what \`saveState()\` returns`);
     const detail = tr(`The snapshot ends with entry ${index}, after which the values are ${quoted(ledger.states[index])}.`);
     const isAhead = ledger.states.slice(index + 1).some((values) => isSame(values, data?.values));
-    throw snapshotViolation(`Wrong ${name}${isAhead ? " Ahead" : ""}`, headline, detail, "snapshot");
+    throw snapshotViolation(name === "data" ? "WrongData" : "WrongSnapshot", headline, detail, {
+      reason: isAhead ? "Ahead" : undefined,
+      variable: "snapshot",
+      entries: [index],
+    });
   };
   if (offset) compare("snapshot", code.snapshot, offset);
   for (const { name, args } of sent)
@@ -53,40 +60,39 @@ export function probeAccess({ me, code, offset }, { before, after }) {
   if (before?.log === after.log) return;
   const { log } = code;
   const last = offset + log.length - 1;
-  /** @type {(name: string, finding: string, offBy: number) => Violation} */
-  const accessViolation = (name, finding, offBy) => {
+  /** @type {(finding: string, offBy: number, returned?: Anything) => Violation} */
+  const accessViolation = (finding, offBy, returned) => {
     const range = offset < last ? tr(`The log ends with entry ${last}`) : tr("The log has no entry");
     const detail = tr(
       `The check itself calls this function whenever the log has changed. ${range}, and \`log[0]\` stands for entry ${offset}.`,
     );
-    return snapshotViolation(`Access ${name}${Math.abs(offBy) === 1 ? " OffByOne" : ""}`, tr(`On S${me}, ${finding}`), detail);
+    const entries = [offset, last, ...(log.includes(returned) ? [offset + log.indexOf(returned)] : [])];
+    return snapshotViolation("Access", tr(`On S${me}, ${finding}`), detail, {
+      reason: Math.abs(offBy) === 1 ? "OffByOne" : undefined,
+      entries,
+    });
   };
   const missing = ["lastIndex", "entryAt", "entriesFrom", "deleteFrom"].find((name) => typeof code[name] !== "function");
   if (missing) throw new Violation(tr(`There is no function \`${missing}\`.`));
   const nameOf = (/** @type {Anything} */ entry) => (log.includes(entry) ? tr(`entry ${offset + log.indexOf(entry)}`) : quoted(entry));
   if (code.lastIndex() !== last)
-    throw accessViolation("lastIndex", tr(`\`lastIndex()\` returns ${quoted(code.lastIndex())}, and not ${last}`), code.lastIndex() - last);
+    throw accessViolation(tr(`\`lastIndex()\` returns ${quoted(code.lastIndex())}, and not ${last}`), code.lastIndex() - last);
   for (let index = offset; index <= last + 1; index += 1) {
     const [entry, expected] = [code.entryAt(index), log[index - offset]];
     const isRight = expected ? entry?.term === expected.term && isSame(expected.command, entry.command) : !entry;
-    if (!isRight)
-      throw accessViolation("entryAt", tr(`\`entryAt(${index})\` returns ${nameOf(entry)}`), log.indexOf(entry) + offset - index);
+    if (!isRight) throw accessViolation(tr(`\`entryAt(${index})\` returns ${nameOf(entry)}`), log.indexOf(entry) + offset - index, entry);
     if (index === offset) continue;
     const entries = code.entriesFrom(index);
     if (!isSame(log.slice(index - offset), entries ?? 0)) {
       const count = entries?.length === 1 ? tr("1 entry") : tr(`${entries?.length} entries`);
       const result = entries?.length ? tr(`${count}, from ${nameOf(entries[0])} on`) : quoted(entries);
-      throw accessViolation("entriesFrom", tr(`\`entriesFrom(${index})\` returns ${result}`), entries?.length - (last + 1 - index));
+      throw accessViolation(tr(`\`entriesFrom(${index})\` returns ${result}`), entries?.length - (last + 1 - index), entries?.[0]);
     }
     code.log = [...log];
     code.deleteFrom(index);
     const end = offset + code.log.length - 1;
     code.log = log;
     if (end !== index - 1)
-      throw accessViolation(
-        "deleteFrom",
-        tr(`\`deleteFrom(${index})\` leaves a log that ends at ${end}, and not at ${index - 1}`),
-        end + 1 - index,
-      );
+      throw accessViolation(tr(`\`deleteFrom(${index})\` leaves a log that ends at ${end}, and not at ${index - 1}`), end + 1 - index);
   }
 }

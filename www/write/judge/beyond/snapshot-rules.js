@@ -1,7 +1,8 @@
 // The rules of §7 and Figure 13. Each function throws if a call breaks one.
 import { tr } from "../../../language/tr.js";
 import { Violation } from "../violation.js";
-/** @import { Anything, FinishedCall, Message, RecordedCall } from "../types.js" */
+/** @import { Anything, FinishedCall, Message, RecordedCall, ViolationDetails } from "../types.js" */
+/** @import { FailureKind } from "../../kinds.js" */
 /** @import { ServerState } from "../../types.js" */
 /** @import { SnapshotServer } from "./snapshot-server.js" */
 /** @import { SnapshotServerState } from "./types.js" */
@@ -9,8 +10,8 @@ import { Violation } from "../violation.js";
 /** A log is full with this many applied entries. The limit is low, so that the picture can show whole logs. */
 export const MAX_APPLIED = 6;
 
-/** @type {(kind: string, headline: string, detail: string, variable?: string) => Violation} */
-export const snapshotViolation = (kind, headline, detail, variable) => new Violation(headline, { kind, detail, variable, section: "§7" });
+/** @type {(kind: FailureKind, headline: string, detail: string, subject?: ViolationDetails) => Violation} */
+export const snapshotViolation = (kind, headline, detail, subject) => new Violation(headline, { kind, detail, section: "§7", ...subject });
 
 /** Whether a call handles an InstallSnapshot from the current leader. @param {RecordedCall} call */
 const installs = ({ name, args, before }) => name === "InstallSnapshot" && Number(before?.currentTerm) <= Number(args?.term);
@@ -23,12 +24,10 @@ const installs = ({ name, args, before }) => name === "InstallSnapshot" && Numbe
 export function checkRestart({ me, loadedIndex, offset }) {
   if (loadedIndex <= offset) return;
   const headline = tr(`S${me} restarts with \`lastIncludedIndex\` ${offset}, but its snapshot went up to entry ${loadedIndex}`);
-  throw snapshotViolation(
-    "ForgotSnapshot",
-    headline,
-    tr("The snapshot replaces entries, so it must survive a crash as they do."),
-    "onDisk",
-  );
+  throw snapshotViolation("ForgotSnapshot", headline, tr("The snapshot replaces entries, so it must survive a crash as they do."), {
+    variable: "onDisk",
+    entries: [loadedIndex],
+  });
 }
 
 /**
@@ -46,18 +45,23 @@ export function checkIndexes({ me, loadedIndex, cluster }, call, after) {
     const isChecked = name !== "commitIndex" || call.name === "InstallSnapshot";
     if (!before || !isChecked || before[name] <= Math.max(after[name], name === "commitIndex" ? lastIncludedIndex : 0)) continue;
     const detail = tr("What is committed and applied stays so. Clients have got their answers from it.");
-    throw snapshotViolation("RolledBack", tr(`S${me} takes \`${name}\` back from ${before[name]} to ${after[name]}`), detail, name);
+    throw snapshotViolation("RolledBack", tr(`S${me} takes \`${name}\` back from ${before[name]} to ${after[name]}`), detail, {
+      variable: name,
+    });
   }
   if (old < lastIncludedIndex && lastIncludedIndex !== offered) {
     if (offered !== false) {
       const headline = tr(`S${me} gets a snapshot up to entry ${offered}, but sets \`lastIncludedIndex\` to ${lastIncludedIndex}`);
-      throw snapshotViolation("OtherIndex", headline, tr("It is the index of the last entry in the snapshot."), "lastIncludedIndex");
+      throw snapshotViolation("OtherIndex", headline, tr("It is the index of the last entry in the snapshot."), {
+        variable: "lastIncludedIndex",
+        entries: [offered],
+      });
     }
     const committed = before ? Math.min(commitIndex, cluster.ledger.lastIndex) : cluster.ledger.lastIndex;
     if (committed < lastIncludedIndex) {
       const headline = tr(`S${me} takes a snapshot up to entry ${lastIncludedIndex}, but has committed only ${committed}`);
       const detail = tr("An entry that isn't committed isn't in the state machine, and may still be replaced.");
-      throw snapshotViolation("SnapshotUncommitted", headline, detail, "lastIncludedIndex");
+      throw snapshotViolation("SnapshotUncommitted", headline, detail, { variable: "lastIncludedIndex", entries: [lastIncludedIndex] });
     }
   }
   if (lastApplied < lastIncludedIndex) {
@@ -71,14 +75,16 @@ export function checkIndexes({ me, loadedIndex, cluster }, call, after) {
         : tr(
             `${detail} After a restart, \`onStart\` must load the snapshot. Do both \`onLogFull\` and \`InstallSnapshot\` save it in a variable of \`onDisk\`?`,
           ),
-      "lastApplied",
+      { variable: "lastApplied", entries: [lastIncludedIndex, lastApplied + 1] },
     );
   }
   if (Math.max(commitIndex, lastIncludedIndex) < lastApplied) {
     const headline = tr(
       `S${me}'s \`lastApplied\` is ${lastApplied}, but it has committed only ${Math.max(commitIndex, lastIncludedIndex)}`,
     );
-    throw snapshotViolation("AppliedUncommitted", headline, tr("It would skip that entry, or has applied it too early."), "lastApplied");
+    throw snapshotViolation("AppliedUncommitted", headline, tr("It would skip that entry, or has applied it too early."), {
+      variable: "lastApplied",
+    });
   }
 }
 
@@ -113,13 +119,17 @@ export function checkCompaction(server, { me, lastIncludedIndex, lastApplied }, 
     const detail = tr(
       `\`log[0]\` stands for entry ${lastIncludedIndex}, the snapshot's last one, so \`log[1]\` must be entry ${lastIncludedIndex + 1}.`,
     );
-    throw snapshotViolation(has < had ? "EntriesLost" : had < has ? "EntriesMoved" : "OtherEntries", headline, detail, "log");
+    const kind = has < had ? "EntriesLost" : had < has ? "EntriesMoved" : "OtherEntries";
+    throw snapshotViolation(kind, headline, detail, {
+      variable: "log",
+      entries: [lastIncludedIndex, lastIncludedIndex + 1, ...(had === has ? [] : [had])],
+    });
   }
   if (MAX_APPLIED <= lastApplied - lastIncludedIndex) {
     const detail = tr(
       `It has room for ${MAX_APPLIED} applied entries, and \`onLogFull\` has deleted none. A real log has room for more, but it fills its disk, too.`,
     );
-    throw snapshotViolation("LogFull", tr(`S${me}'s log is full`), detail, "lastIncludedIndex");
+    throw snapshotViolation("LogFull", tr(`S${me}'s log is full`), detail, { variable: "lastIncludedIndex" });
   }
 }
 
@@ -137,9 +147,14 @@ export function checkEntryIndexes(server, { message, before }, entries) {
   const command = cluster.commandIn(entries[index]?.command);
   const hasCommand = (/** @type {Anything} */ entry) => command && cluster.commandIn(entry?.command) === command;
   if (!sent.some(hasCommand) || hasCommand(sent[index - prevLogIndex - 1])) return;
-  const headline = tr(`S${me} puts the leader's entry ${prevLogIndex + 1 + sent.findIndex(hasCommand)} at index ${index}`);
+  const rightIndex = prevLogIndex + 1 + sent.findIndex(hasCommand);
+  const headline = tr(`S${me} puts the leader's entry ${rightIndex} at index ${index}`);
   const detail = tr(`The entries in this message follow entry ${prevLogIndex}, and \`log[0]\` stands for entry ${offset}.`);
-  throw snapshotViolation(prevLogIndex < Number(before?.lastIncludedIndex) ? "Misplaced Overlap" : "Misplaced", headline, detail, "log");
+  throw snapshotViolation("Misplaced", headline, detail, {
+    reason: prevLogIndex < Number(before?.lastIncludedIndex) ? "Overlap" : undefined,
+    variable: "log",
+    entries: [rightIndex, index, prevLogIndex, offset],
+  });
 }
 
 /**
@@ -154,8 +169,9 @@ export function checkInstall(server, call, after, entries) {
   const { me, entries: old } = server;
   const { lastIncludedIndex: index, lastIncludedTerm: term, leaderId } = /** @type {Message} */ (call.message).args;
   const changed = firstChange(server, old, entries);
-  /** @type {(kind: string, headline: string, detail: string) => Violation} */
-  const violation = (kind, headline, detail) => new Violation(headline, { kind, detail, variable: "log", section: tr("Figure 13") });
+  /** @type {(kind: FailureKind, headline: string, detail: string, subject?: ViolationDetails) => Violation} */
+  const violation = (kind, headline, detail, subject) =>
+    new Violation(headline, { kind, detail, variable: "log", section: tr("Figure 13"), ...subject });
   if (!installs(call)) {
     if (!changed && after.lastIncludedIndex === call.before?.lastIncludedIndex) return;
     throw violation("StaleSnapshot", tr(`S${me} installs the snapshot of a deposed leader`), "Reply immediately if term < currentTerm.");
@@ -169,18 +185,23 @@ export function checkInstall(server, call, after, entries) {
     const headline = isLost
       ? tr(`S${me} throws away entry ${old.length - 1} when it installs a snapshot`)
       : tr(`S${me} moves its entries to other indexes when it installs a snapshot`);
-    throw violation(isLost ? "SuffixLost" : "EntriesMoved", headline, detail);
+    throw violation(isLost ? "SuffixLost" : "EntriesMoved", headline, detail, { entries: isLost ? [index, old.length - 1] : [index] });
   }
   const has = old[index]
     ? tr(`its entry ${index} is from term ${old[index].term}, and not ${term}`)
     : tr(`its log ends at ${old.length - 1}`);
   if (after.lastIncludedIndex < index) {
     const detail = tr(`It needs the snapshot, because ${has}. Its reply lets S${leaderId} believe that it has the entries now.`);
-    throw violation("NotInstalled", tr(`S${me} doesn't install a snapshot up to entry ${index}`), detail);
+    throw violation("NotInstalled", tr(`S${me} doesn't install a snapshot up to entry ${index}`), detail, {
+      servers: [me, leaderId],
+      entries: [index],
+    });
   }
   if (index + 1 < entries.length) {
     const detail = tr(`Its log doesn't fit the snapshot, because ${has}. So no entry of it can stay.`);
-    throw violation("SuffixKept", tr(`S${me} keeps entries after a snapshot that replaces its whole log`), detail);
+    throw violation("SuffixKept", tr(`S${me} keeps entries after a snapshot that replaces its whole log`), detail, {
+      entries: old[index] ? [index] : [],
+    });
   }
 }
 
@@ -202,7 +223,11 @@ export function checkSent({ cluster: { ledger } }, { args }, { me, state, curren
   for (const [field, value] of Object.entries({ term: currentTerm, leaderId: me, lastIncludedTerm: ledger.entries[index].term })) {
     if (args[field] === value) continue;
     const truth = field === "lastIncludedTerm" ? tr(`entry ${index} has term ${value}`) : tr(`this server's is ${value}`);
-    throw new Violation(tr(`InstallSnapshot is sent with \`${field}: ${args[field]}\`, but ${truth}.`), { kind: `Untrue ${field}` });
+    throw new Violation(tr(`InstallSnapshot is sent with \`${field}: ${args[field]}\`, but ${truth}.`), {
+      kind: "Untrue",
+      field,
+      ...(field === "lastIncludedTerm" && { servers: [], entries: [index] }),
+    });
   }
 }
 
@@ -219,12 +244,11 @@ export function checkInstalled({ server, peer = 0, args, reply, before, after })
     const headline = tr(
       `S${server}'s \`nextIndex[${peer}]\` is ${next}, although S${peer} has installed the snapshot up to entry ${confirmed}`,
     );
-    throw snapshotViolation(
-      "SentAgain",
-      headline,
-      tr(`So S${peer} gets that snapshot again and again, and never the entries after it.`),
-      "nextIndex",
-    );
+    throw snapshotViolation("SentAgain", headline, tr(`So S${peer} gets that snapshot again and again, and never the entries after it.`), {
+      variable: "nextIndex",
+      servers: [server, peer],
+      entries: [confirmed],
+    });
   }
   if (!(Math.max(old, confirmed) < matched)) return;
   const detail = reply?.success
@@ -233,6 +257,8 @@ export function checkInstalled({ server, peer = 0, args, reply, before, after })
   throw new Violation(tr(`S${server} sets \`matchIndex[${peer}]\` to ${matched}, which S${peer} hasn't confirmed`), {
     kind: reply?.success ? "MatchTooHigh" : "MatchFromRefusal",
     detail,
+    servers: [server, peer],
+    entries: reply?.success ? [confirmed] : [],
     variable: "matchIndex",
     section: tr("Figure 13"),
   });

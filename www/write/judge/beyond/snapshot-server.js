@@ -60,6 +60,9 @@ export class SnapshotServer extends Server {
     if (name === "AppendEntries" && args?.prevLogIndex < this.offset && 0 <= args.prevLogIndex && !isHeartbeat) {
       throw new Violation(tr(`S${this.me} tries to send entry ${args.prevLogIndex + 1} to S${to}, but has deleted it`), {
         kind: "EntriesGone",
+        servers: [this.me, to],
+        entries: [args.prevLogIndex + 1],
+        variable: "log",
         detail: tr(
           `Its snapshot has replaced the entries up to ${this.offset}. A follower that needs one of them gets the snapshot instead.`,
         ),

@@ -4,7 +4,8 @@ import { tr } from "../../../language/tr.js";
 import { Violation } from "../violation.js";
 import { quoted } from "../values.js";
 import { KEYS, nameOf, operationOf } from "./ledger.js";
-/** @import { Anything, FinishedCall } from "../types.js" */
+/** @import { Anything, FinishedCall, ViolationDetails } from "../types.js" */
+/** @import { Reason } from "../../kinds.js" */
 /** @import { Values } from "./ledger.js" */
 /** @import { StoreServer } from "./store-server.js" */
 /** @import { Note } from "./types.js" */
@@ -105,12 +106,12 @@ export class StateCheck {
     );
     /** @type {string[]} */
     const namedOperations = [];
-    /** @type {(kind: string, headline: string, more?: string, section?: string) => Violation} */
-    const violation = (kind, headline, more, section) =>
+    /** @type {(headline: string, details: ViolationDetails, more?: string) => Violation} */
+    const violation = (headline, { entries = [], ...details }, more) =>
       new Violation(headline, {
-        kind,
+        ...details,
         detail: more ? tr(`${values} ${more}`) : values,
-        section,
+        entries: [lastApplied, ...entries],
         namedOperations,
         variable: path === PEEK ? "values" : path[0],
       });
@@ -118,34 +119,39 @@ export class StateCheck {
       const headline = before ? tr(`S${me} has the wrong values after InstallSnapshot`) : tr(`S${me} restarts with the wrong values`);
       const index = hasValues(code, path, {}) ? 0 : ledger.states.findLastIndex((values) => hasValues(code, path, values));
       return violation(
-        isAhead ? "WrongState Ahead" : "WrongState",
         headline,
+        { kind: "WrongState", reason: isAhead ? "Ahead" : undefined, section: "§7", entries: 0 < index ? [index] : [] },
         0 < index ? tr(`Its values are those after entry ${index}.`) : "",
-        "§7",
       );
     }
     const index = ledger.firstMisappliedIndex(Number(before.lastApplied), lastApplied, (values) => hasValues(code, path, values));
     const command = ledger.commands[index];
-    if (!command) return violation("WrongState", tr(`S${me}'s state machine has the wrong values`));
+    if (!command) return violation(tr(`S${me}'s state machine has the wrong values`), { kind: "WrongState" });
     namedOperations.push(operationOf(command));
     const first = /** @type {{ index: number, result?: number }} */ (ledger.executed.get(command));
     if (first.index === index)
-      return violation(loadedIndex ? "Skipped Loaded" : "Skipped", tr(`S${me} doesn't execute ${nameOf(command)}`));
-    const twice = tr(`S${me} executes ${nameOf(command)} twice`);
+      return violation(tr(`S${me} doesn't execute ${nameOf(command)}`), { kind: "Skipped", reason: loadedIndex ? "Loaded" : undefined });
+    /** @type {(reason: Reason | undefined, more: string) => Violation} */
+    const twice = (reason, more) =>
+      violation(
+        tr(`S${me} executes ${nameOf(command)} twice`),
+        { kind: "AppliedTwice", reason, section: "§8", entries: [index, first.index] },
+        more,
+      );
     if (first.index <= loadedIndex) {
       const source = isInstalled
         ? tr(`Entry ${index} repeats entry ${first.index}, which is in the snapshot that it has got from a leader.`)
         : tr(`Entry ${index} repeats entry ${first.index}, which is in the snapshot that it has restarted with.`);
-      return violation("AppliedTwice AfterSnapshot", twice, source, "§8");
+      return twice("AfterSnapshot", source);
     }
     const proposal = cluster.calls.findLast((call) => call.command === command && call.after?.log.length === index);
-    const variants = {
-      Older: ledger.repeats.get(index)?.isOlder,
-      NoResult: first.result === undefined,
-      Set: command.type === "set",
-      Pending: Number(proposal?.before?.lastApplied) < first.index,
-    };
-    const [variant = ""] = Object.entries(variants).find(([, holds]) => holds) ?? [];
-    return violation(`AppliedTwice ${variant}`.trim(), twice, tr(`Entry ${index} repeats entry ${first.index}.`), "§8");
+    /** @type {[Reason, boolean | undefined][]} */
+    const reasons = [
+      ["Older", ledger.repeats.get(index)?.isOlder],
+      ["NoResult", first.result === undefined],
+      ["Set", command.type === "set"],
+      ["Pending", Number(proposal?.before?.lastApplied) < first.index],
+    ];
+    return twice(reasons.find(([, holds]) => holds)?.[0], tr(`Entry ${index} repeats entry ${first.index}.`));
   }
 }

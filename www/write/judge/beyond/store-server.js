@@ -7,7 +7,7 @@ import { quoted } from "../values.js";
 import { KEYS, nameOf, operationOf } from "./ledger.js";
 import { SnapshotServer } from "./snapshot-server.js";
 import { StateCheck } from "./state.js";
-/** @import { Anything, Command, FinishedCall } from "../types.js" */
+/** @import { Anything, Command, FinishedCall, ViolationDetails } from "../types.js" */
 
 /** @type {Record<string, string>} */
 const TYPES = { read: "get", write: "set", add: "add" };
@@ -79,8 +79,8 @@ export class StoreServer extends SnapshotServer {
   afterCall(lines) {
     for (const pending of this.#pendingAnswers.splice(0)) {
       const operation = operationOf(pending.command);
-      const [kind, headline, detail] = this.#violationIn(pending) ?? [];
-      if (headline) this.cluster.note(this.call, headline, { kind, detail, section: "§8", namedOperations: [operation] });
+      const [headline, details] = this.#violationIn(pending) ?? [];
+      if (headline) this.cluster.note(this.call, headline, { ...details, section: "§8", namedOperations: [operation] });
       this.cluster.answers.set(operation, this.call);
       this.cluster.allAnswers.push({ operation, call: this.call });
       lines.push(answer(pending.request, { type: "read_ok", value: pending.result }));
@@ -88,10 +88,10 @@ export class StoreServer extends SnapshotServer {
   }
 
   /**
-   * Returns the kind, the headline and the detail if an answer breaks a rule.
+   * Returns the headline and the details if an answer breaks a rule.
    *
    * @param {PendingAnswer} pending
-   * @returns {[string, string, string] | undefined}
+   * @returns {[string, ViolationDetails] | undefined}
    */
   #violationIn(pending) {
     const { command, result, mayRead, index, lastApplied } = pending;
@@ -103,13 +103,16 @@ export class StoreServer extends SnapshotServer {
     const isReplaced = Number(this.call.before?.lastApplied) < index && index <= lastApplied && ledger.commands[index] !== command;
     if (!executed) {
       const detail = tr("So it hasn't taken effect, and perhaps it never will.");
-      return [isReplaced ? "Uncommitted Replaced" : "Uncommitted", tr(`${answers}, which no committed entry has`), detail];
+      return [tr(`${answers}, which no committed entry has`), { kind: "Uncommitted", reason: isReplaced ? "Replaced" : undefined, detail }];
     }
     if (command.type === "get" || ledger.isAmbiguous || result === executed.result) return undefined;
     const isRepeat = [...ledger.repeats.values()].some((repeat) => repeat.command === command);
     const detail = tr(`It was executed in entry ${executed.index}, with the result ${executed.result}.`);
-    const kind = isReplaced ? "WrongAnswer Replaced" : isRepeat ? "WrongAnswer Repeat" : "WrongAnswer";
-    return [kind, tr(`S${this.me} answers ${nameOf(command)} with ${result}`), detail];
+    const reason = isReplaced ? "Replaced" : isRepeat ? "Repeat" : undefined;
+    return [
+      tr(`S${this.me} answers ${nameOf(command)} with ${result}`),
+      { kind: "WrongAnswer", reason, detail, entries: [executed.index] },
+    ];
   }
 
   /**
@@ -117,7 +120,7 @@ export class StoreServer extends SnapshotServer {
    *
    * @param {PendingAnswer} pending
    * @param {string} answers
-   * @returns {[string, string, string] | undefined}
+   * @returns {[string, ViolationDetails] | undefined}
    */
   #violationInRead({ arrivedInCall, committed, lastApplied }, answers) {
     const { log = [], commitIndex = 0, currentTerm } = this.serverState ?? {};
@@ -126,12 +129,15 @@ export class StoreServer extends SnapshotServer {
       const detail = others
         ? tr("Only one other server has answered a message that was sent after the read arrived.")
         : tr("No other server has answered a message that was sent after the read arrived.");
-      return [others ? "Unconfirmed Minority" : "Unconfirmed", tr(`${answers} without knowing that it still leads`), detail];
+      return [
+        tr(`${answers} without knowing that it still leads`),
+        { kind: "Unconfirmed", reason: others ? "Minority" : undefined, detail },
+      ];
     }
     if (committed <= lastApplied) return undefined;
     const detail = tr(`Entry ${committed} was committed when the read arrived, and this server has applied only ${lastApplied}.`);
     return log[commitIndex - 1] === currentTerm
-      ? ["ReadBeforeApply", tr(`${answers} before its state machine has caught up`), detail]
-      : ["ReadBeforeCommit", tr(`${answers} before it has committed an entry of its term`), detail];
+      ? [tr(`${answers} before its state machine has caught up`), { kind: "ReadBeforeApply", detail, entries: [committed] }]
+      : [tr(`${answers} before it has committed an entry of its term`), { kind: "ReadBeforeCommit", detail, entries: [committed] }];
   }
 }

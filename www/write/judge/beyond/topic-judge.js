@@ -8,7 +8,7 @@ import { TopicCluster } from "./ledger-cluster.js";
 import { Director } from "./director.js";
 import { answeredAt, withOperations, withSnapshots } from "./store-replay.js";
 import { STAGE_SCENES, TOPICS } from "./topics.js";
-/** @import { ServerFactory, Outcome, RecordedCall, Run, Simulation, Verdict } from "../types.js" */
+/** @import { ServerFactory, Outcome, RecordedCall, Run, Simulation, Verdict, ViolationDetails } from "../types.js" */
 /** @import { Check, SceneName, Replay, ServerState, Failure } from "../../types.js" */
 /** @import { Note, Scene } from "./types.js" */
 
@@ -81,8 +81,16 @@ export class TopicJudge extends Judge {
       ? tr(`C${client} asks again and again, and gets no answer to its request ${serial} (${command.type} ${command.key})`)
       : tr(`C${client} asks again and again, and gets no answer to its request ${serial}`);
     const running = this.cluster.servers.flatMap((server) => server?.serverState ?? []);
-    const suffix = !isRepeated ? " Ever" : running.some((serverState) => serverState.lastIncludedIndex) ? " Compacted" : "";
-    return { kind: `NoAnswer${suffix}`, headline, detail, running: running.length, namedOperations: [String(unfinished)] };
+    const reason = !isRepeated ? "Ever" : running.some((serverState) => serverState.lastIncludedIndex) ? "Compacted" : undefined;
+    return {
+      kind: "NoAnswer",
+      reason,
+      headline,
+      detail,
+      entries: index ? [index] : [],
+      running: running.length,
+      namedOperations: [String(unfinished)],
+    };
   }
 
   /**
@@ -94,7 +102,8 @@ export class TopicJudge extends Judge {
    */
   #notApplied({ me, lastApplied = 0 }, run) {
     const detail = tr(`It has committed the entry, but its \`lastApplied\` stays ${lastApplied}.`);
-    const details = { kind: "NotApplied", detail, section: tr("Figure 2"), variable: "lastApplied" };
+    /** @type {ViolationDetails} */
+    const details = { kind: "NotApplied", detail, entries: [lastApplied + 1], section: tr("Figure 2"), variable: "lastApplied" };
     const call = /** @type {RecordedCall} */ (
       this.cluster.calls.findLast(({ server, before }) => server === me && (before?.commitIndex ?? 0) <= lastApplied)
     );

@@ -7,12 +7,14 @@ import { Cluster } from "../../judge/cluster.js";
 import { Violation } from "../../judge/violation.js";
 import { Server } from "../../judge/server.js";
 import { printer, isIndex, quoted } from "../../judge/values.js";
+import { wording } from "../../judge/wording.js";
+import { PYTHON_DETAILS, PYTHON_WORDING } from "./python-wording.js";
 /** @import { Anything, ServerFactory, Run, Simulation, Verdict } from "../../judge/types.js" */
 /** @import { Fact, Replay, Failure } from "../../types.js" */
 
 /** @typedef {(text: string) => string | undefined} Call `call` in bridge.py */
 
-const ON_DISK = tr('It lists the variables that survive a crash by their names in quotes, such as `["commitIndex"]`.');
+const ON_DISK = tr('It lists the variables that survive a crash by their names in quotes, such as `["commit_index"]`.');
 const CONSTANTS = new Map([
   [undefined, "None"],
   [null, "None"],
@@ -29,21 +31,24 @@ const quotedRepr = (/** @type {string} */ text) => quoted({ $text: text });
 const MISUSES = {
   class: () => new Violation(tr("The file needs a class `Raft(Server)`.")),
   variable: (name) => new Violation(tr(`\`__init__\` must set \`self.${name}\`.`), { variable: inCamelCase(name) }),
-  log: (value) => new Violation(tr(`\`log\` must be a list, but it is ${quotedRepr(value)}.`), { variable: "log" }),
-  entry: (name, value) => new Violation(tr(`\`${name}\` must be \`Entry(term, command)\`, but it is ${value}.`), { variable: "log" }),
+  log: (value) => new Violation(tr(`\`log\` must be a list, but it is ${quotedRepr(value)}.`), { variable: "log", value }),
+  entry: (name, value) =>
+    new Violation(tr(`\`${name}\` must be \`Entry(term, command)\`, but it is ${value}.`), { variable: "log", value }),
   onDisk: (value) =>
-    new Violation(tr(`\`onDisk\` must be a list, but it is ${quotedRepr(value)}.`), { detail: ON_DISK, variable: "onDisk" }),
+    new Violation(tr(`\`on_disk\` must be a list, but it is ${quotedRepr(value)}.`), { detail: ON_DISK, variable: "onDisk", value }),
   onDiskName: (value) =>
-    new Violation(tr(`\`onDisk\` has ${quotedRepr(value)}, which names no attribute of the server.`), {
+    new Violation(tr(`\`on_disk\` has ${quotedRepr(value)}, which names no attribute of the server.`), {
       detail: ON_DISK,
       variable: "onDisk",
+      value,
     }),
   early: () => new Violation(tr("`send` works only after the start, not in `__init__`.")),
-  peer: (value) => new Violation(tr(`\`send\` needs one of \`self.peers\` first, but got ${quotedRepr(value)}.`)),
+  peer: (value) => new Violation(tr(`\`send\` needs one of \`self.peers\` first, but got ${quotedRepr(value)}.`), { value }),
   reply: () => new Violation(tr("`send` is only for requests. To reply to one, `return` the reply.")),
   request: (value, method) =>
     new Violation(tr(`\`send\` needs a request such as \`RequestVote(…)\` second, but got ${quotedRepr(value)}.`), {
       detail: tr(`If that is a request of your own, write the method \`${method}\`.`),
+      value,
     }),
   sleep: () => new Violation(tr("`time.sleep` can't work here, because time is simulated.")),
 };
@@ -78,7 +83,7 @@ class Bridge {
     if (errors.length) throw errors[0];
     if (!error) return result;
     const { misuse: [kind, ...values] = [], message, lines, facts } = error;
-    throw Object.assign(kind ? MISUSES[kind](...values) : new Error(`⟪${message}⟫`), { lines, facts });
+    throw Object.assign(kind ? MISUSES[kind](...values) : new Error(message), { lines, facts });
   }
 
   /** Formats a value of the judge as Python's `repr` would. @param {Anything} value @returns {string} */
@@ -216,6 +221,7 @@ export class PythonJudge extends Judge {
     super(simulation, new PythonCluster(bridge));
     this.#bridge = bridge;
     printer.format = (value) => bridge.format(value);
+    Object.assign(wording, PYTHON_WORDING);
   }
 
   /** Compiles another file, and returns its syntax error, if any. @param {string} text @returns {Failure | undefined} */
@@ -233,7 +239,9 @@ export class PythonJudge extends Judge {
   /** @param {Verdict} verdict @param {Run} run @param {boolean} isStrict */
   failureIn(verdict, run, isStrict) {
     const failure = super.failureIn(verdict, run, isStrict);
-    return failure?.stack === undefined ? failure : { ...failure, stack: "", lines: Object(this.cluster.exception?.error).lines };
+    if (!failure) return undefined;
+    if (failure.stack === undefined) return { ...failure, detail: PYTHON_DETAILS[failure.kind] ?? failure.detail };
+    return { ...failure, stack: "", lines: Object(this.cluster.exception?.error).lines };
   }
 
   /** @param {Replay} replay @param {boolean} isStrict */
