@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { isSameCode, joined } from "../../www/write/tasks/raft-file.js";
 import { bundle } from "../../xtask/esbuild.mjs";
 import { extract, textsInRust } from "../../xtask/language/extract.mjs";
-import { entriesOf, TRANSLATED, translatorFor } from "../../xtask/language/po.mjs";
+import { entriesOf, TRANSLATED } from "../../xtask/language/po.mjs";
 import { problemsOf } from "../../xtask/language/rules.mjs";
 import { callsIn, translateScript } from "../../xtask/language/scripts.mjs";
 

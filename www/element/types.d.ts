@@ -46,7 +46,14 @@ export interface Playground {
   open(fragment: string): Promise<unknown>;
   go(path: string): void;
   share(): void;
-  show_guests: Function;
+  show_guests(
+    log: string,
+    servers: number[],
+    entries: number[],
+    atUs: number | undefined,
+    plays: boolean,
+    act: (now: number, statements: string, plays: boolean) => void,
+  ): Promise<unknown>;
   play(byMessage?: boolean): void;
   pause(byMessage?: boolean): void;
   step(byMessage?: boolean): void;
