@@ -60,7 +60,8 @@ test("updating the file lists a changed text, and keeps its old translation to s
   const cwd = mkdtempSync(join(tmpdir(), "translate-"));
   t.after(() => rmSync(cwd, { recursive: true }));
   // Without `.cargo`, cargo would compile xtask/texts again, with another linker.
-  for (const name of [".cargo", "crates", "index.html", "player", "scenarios", "src", "www"]) symlinkSync(resolve(name), join(cwd, name));
+  for (const name of [".cargo", "crates", "index.html", "player", "scenarios", "src", "www", "xtask"])
+    symlinkSync(resolve(name), join(cwd, name));
   mkdirSync(join(cwd, "po"));
   const file = join(cwd, "po/zh-Hans.po");
   writeFileSync(file, readFileSync("po/zh-Hans.po", "utf8").replace('msgid "Menu"', 'msgid "Old menu"'));
