@@ -44,7 +44,7 @@ impl Simulation {
 
 #[wasm_bindgen]
 impl JudgedRun {
-    /// What went wrong as JSON: `Verdict` in `www/write/judge/types.d.ts`.
+    /// What went wrong as JSON: `Verdict` in `www/write/judge/types.ts`.
     pub fn verdict(&self) -> String {
         self.0.verdict()
     }

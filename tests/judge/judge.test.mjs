@@ -258,7 +258,7 @@ test("the kinds of failure that Rust finds are exactly those in the types of the
     const [source] = readFileSync(new URL(`../../${file}`, import.meta.url), "utf8").match(part);
     return [...source.matchAll(/"(.*?)"/g)].map(([, text]) => text);
   };
-  const union = (name) => new Set(textsIn("www/write/kinds.d.ts", RegExp(`type ${name} =[^;]*`)));
+  const union = (name) => new Set(textsIn("www/write/kinds.ts", RegExp(`type ${name} =[^;]*`)));
   const codes = textsIn("crates/sim/src/mistake.rs", /fn code\([^]*?\n {4}\}/).map((code) => code.split(" "));
   assert.deepEqual(union("DecisionKind"), new Set(codes.map(([kind]) => kind)));
   assert.deepEqual(union("DecisionReason"), new Set(codes.flatMap(([, ...reasons]) => reasons)));

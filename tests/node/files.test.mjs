@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { test } from "node:test";
 
 /** These mean the same in every folder. */
-const IN_ANY_FOLDER = ["tsconfig.json", "types.d.ts"];
+const IN_ANY_FOLDER = ["tsconfig.json", "types.ts"];
 
 test("no two files of www have the same name", () => {
   const files = readdirSync("www", { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());

@@ -1,6 +1,6 @@
 // Shows the first picture, which is part of the page (src/prerender/picture.rs), as soon as its element exists. In old
 // browsers it shows a message instead. This is an inline script, so it can't import code. The build defines the constants
-// that types.d.ts declares.
+// that types.ts declares.
 /** @import { Early } from "./types.js" */
 {
   // In a frame the author sets the size. In a window the page may scroll (www/styles/page.css).

@@ -169,7 +169,7 @@ impl Judged for Attempt {
     }
 }
 
-/// `Finding` in `www/write/judge/types.d.ts`.
+/// `Finding` in `www/write/judge/types.ts`.
 fn finding(wrong: &Wrong, log: &str) -> Value {
     let Wrong { at, line, headline, detail, rule, section, decision, guarantee } = wrong;
     let code = decision.map_or(*rule, |(_, mistake)| mistake.code());

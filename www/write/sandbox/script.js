@@ -23,7 +23,7 @@ return { initSync, open_simulation: () => open_simulation(${JSON.stringify(catal
 export const enclosingFunction = (file, index) => file[index - 1]?.text.match(/^function (\w+)\(.*(\n .*)*$(?![^])/m)?.[1];
 
 /**
- * Wraps a file in an expression of the type `ServerFactory` (judge/types.d.ts), and keeps the order of its lines. Each start of a server
+ * Wraps a file in an expression of the type `ServerFactory` (judge/types.ts), and keeps the order of its lines. Each start of a server
  * calls it, and so gets new variables.
  *
  * @param {Piece[]} file
