@@ -23,6 +23,10 @@ impl Clock {
 
     /// The first moment at which the clock shows `reading` or more.
     pub(crate) fn when(self, reading: Time) -> Time {
+        // Most clocks are true, and the division is slow.
+        if self.rate == ClockRate::TRUE {
+            return self.since + reading.since(self.shown);
+        }
         let ahead = reading.since(self.shown).as_micros() * 1_000;
         self.since + Duration::from_micros(ahead.div_ceil(u64::from(self.rate.get())))
     }

@@ -112,18 +112,17 @@ impl World {
 
     /// Delivers the message, regardless of its link.
     pub(super) fn deliver(&mut self, id: MessageId, out: &mut Vec<Event>) {
-        if let Some(&Flight { packet: Packet::Raft(Message { from, to, .. }), cluster, .. }) = self.flight(id)
-        {
+        let Some(Flight { packet, cluster, .. }) = self.network.take(id) else {
+            return;
+        };
+        if let Packet::Raft(Message { from, to, .. }) = packet {
             if !self.accepts(to, cluster) {
                 self.note_refusal(to, from, out);
-                return self.lose(id, LossCause::OtherCluster, out);
+                return self.record(EventKind::Lost { id, packet, cause: LossCause::OtherCluster }, out);
             }
             let host = self.host_mut(to);
             host.cluster = host.cluster.or(cluster);
         }
-        let Some(Flight { packet, .. }) = self.network.take(id) else {
-            return;
-        };
         self.record(EventKind::Arrived { id, packet: packet.clone() }, out);
         match packet {
             Packet::Raft(message) => self.input(message.to, Input::Receive(message), out),

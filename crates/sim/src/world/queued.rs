@@ -1,0 +1,52 @@
+//! The events in the world's queue, and their order.
+
+use std::cmp::Ordering;
+
+use raft::{ClientId, Mark, ServerId, Time};
+
+use crate::MessageId;
+
+/// An event in the queue. It becomes void if its cause goes away, and is then skipped.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Scheduled {
+    Arrival(MessageId),
+    Wake { server: ServerId },
+    Sync { server: ServerId, boot: u64, mark: Mark },
+    Retry { client: ClientId, serial: u64, attempts: u32 },
+    Load { plan: u32 },
+    Report,
+    Apply { server: ServerId },
+}
+
+/// An event with its place in the queue. The earliest is the greatest, because a `BinaryHeap` yields that first.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct Queued {
+    pub(super) at: Time,
+    /// Unique. Events at the same time happen in the order in which they were scheduled.
+    pub(super) order: u64,
+    pub(super) event: Scheduled,
+}
+
+impl Queued {
+    /// One number, which compares without a branch.
+    fn key(&self) -> u128 {
+        u128::from(self.at.as_micros()) << 64 | u128::from(self.order)
+    }
+}
+
+impl Ord for Queued {
+    fn cmp(&self, other: &Queued) -> Ordering {
+        other.key().cmp(&self.key())
+    }
+}
+
+impl PartialOrd for Queued {
+    fn partial_cmp(&self, other: &Queued) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+
+    /// `BinaryHeap` calls this most, and it is slower by way of an `Ordering`.
+    fn le(&self, other: &Queued) -> bool {
+        other.key() <= self.key()
+    }
+}
