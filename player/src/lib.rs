@@ -88,6 +88,7 @@ pub use playback::Speed;
 pub use progress::{LearningProgress, ReviewItem, Reviews, TestRecord};
 pub use reading::{
     ANSWER_FIRST, ANSWER_SEPARATOR, Named, Prompt, Quiz, QuizStage, Reading, TaskLine, TaskState,
+    link_reasons,
 };
 pub use refusal::{LOCKED, Unavailable};
 pub use request::NextRequest;

@@ -25,7 +25,7 @@ pub use completion::ANSWER_SEPARATOR;
 pub(crate) use completion::SHOWN;
 pub use named::Named;
 pub use position::Prompt;
-pub use questions::ANSWER_FIRST;
+pub use questions::{ANSWER_FIRST, link_reasons};
 pub use task::{TaskLine, TaskState};
 
 /// The open scenario, and the position in it.

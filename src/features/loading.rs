@@ -19,6 +19,8 @@ pub struct State {
     pub(super) failure: Option<DownloadFailure>,
     /// Whether the visitor has tried again, and so needs to see that it has failed again.
     pub(super) has_retried: bool,
+    /// Whether a question has started the download for its answer. If that fails, the answer tries again.
+    pub(super) has_fetched_early: bool,
 }
 
 /// Who has sent a command.

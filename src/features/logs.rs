@@ -2,7 +2,6 @@
 
 mod command;
 mod copies;
-mod entry;
 pub(crate) mod panel;
 mod table;
 
@@ -43,6 +42,7 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     control: crate::control::button("open-logs", "Logs", "Logs").help("Show the logs of all servers"),
     pane: Pane::new(Follows::Events, |cx, on| {
         let table = Rc::new(Table::new(&cx.for_feature(), cx.extent));
-        html! { <Logs {table} entry={entry::entry(cx.player, on)} {on} /> }.into()
+        let entry = LazyFeature::of_cell(cx.player).map(|card| cx.feature_view(card, on)).unwrap_or_default();
+        html! { <Logs {table} {entry} {on} /> }.into()
     }),
 };

@@ -9,12 +9,13 @@
 //! `cargo xtask serve` and the native tests, everything is in one file.
 //!
 //! A command whose part or lesson is missing waits in `features::loading`, and a view shows a placeholder. The playground's
-//! own page prefetches likely parts when it is idle.
+//! own page prefetches likely parts when it is idle, and a question fetches the part for its answer.
 //!
 //! The player and the crates keep tools out of the first file in two ways:
 //!
 //! - A value brings its own code, as `sim::Trace` and the player's `BranchComparison` and `InProgress` do.
-//! - A part links the code when it arrives: the log reader in `Scenario::parse`, the texts of all lessons, and homework.
+//! - A part links the code when it arrives: the log reader in `Scenario::parse`, the texts of all lessons, homework, and the
+//!   reason for an answer. `scenario::replayed` links the sentences about the mistakes in a trace.
 //!
 //! # Invariants
 //!

@@ -7,6 +7,7 @@ use crate::features::lesson::review::due;
 use crate::features::lesson::step::{self, OFF_COURSE, StepText, flaws, has_words, is_led, live, said};
 use crate::features::lesson::{class, question, task};
 use crate::features::prelude::*;
+use crate::features::shared::context::Slot;
 use crate::features::stage::{plain, state, toolbar};
 use crate::ui::{aloud, memo};
 use crate::words::Looks;
@@ -81,7 +82,7 @@ pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 </div>
                 <div class="after" aria-live={live(player)}>
                     if let Some(quiz) = quiz.filter(|_| is_led(player)) {
-                        { question::rule(player, &quiz).filter(|_| !is_plain) }
+                        { (!is_plain).then(|| reason(cx, &quiz, on)) }
                         { question::try_it(cx, &quiz, on).filter(|_| !player.is_presenting) }
                     }
                     { turn::up_next(cx) }
@@ -91,6 +92,14 @@ pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
             { way }
         </div>
     }
+}
+
+/// The reason for the answer, or a placeholder until its code has arrived.
+fn reason(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> Html {
+    if cx.player.is_at_decision() && Need::REASONS.is_missing() {
+        return cx.slot(Slot::Loading, on);
+    }
+    question::rule(cx.player, quiz).unwrap_or_default()
 }
 
 /// Whether the reader works on a task, which then has the card to itself.

@@ -216,6 +216,7 @@ export function installRuler(least) {
       before = playground.state.now_us;
       await window.testClock.pass(17);
     }
+    while (root.querySelector(".coming")) await new Promise((resolve) => setTimeout(resolve));
   }
 
   async function open(name) {

@@ -5,7 +5,7 @@ import { after } from "node:test";
 import { HELD } from "../../www/element/held-events.js";
 import { PROGRAM } from "./serve.mjs";
 import { test } from "./test.mjs";
-import { aLeader, axeFindings, control, elapse, holds, look, newPage, pass, ready, start, state, until } from "./visit.mjs";
+import { aLeader, appears, axeFindings, control, elapse, holds, look, named, newPage, pass, ready, start, state, until } from "./visit.mjs";
 
 const { site, browser, open, openPage, stop } = await start();
 after(stop);
@@ -126,6 +126,28 @@ test("the keyboard goes on in the evidence of a search, also if the cards arrive
   await page.getByText("Loading the details").waitFor();
   release();
   await until(page, () => document.querySelector("raft-playground").shadowRoot.activeElement?.closest(".evidence"));
+});
+
+test("a question fetches the reason for its answer, which appears also if it arrives late", async () => {
+  const { page, downloads, errors } = await embed("paused");
+  await ready(page);
+  const release = await hold(page, fileOf("cards"));
+  const asked = page.waitForRequest(fileOf("cards"));
+  const text = "servers 3\nelect S1\nask Does S1 lead after a crash?\ncrash S1\ndecide S1 leads";
+  await page.evaluate((text) => document.querySelector("raft-playground").open(text), text);
+  await page.keyboard.press("PageDown");
+  await appears(page, named(page, "Yes"));
+  await asked;
+  await named(page, "Yes").click();
+  await appears(page, page.getByText("Not quite."));
+  await page.getByText("Loading the details").waitFor();
+  release();
+  await page.getByText("Along the way: S1 has crashed.").waitFor();
+  assert.deepEqual(
+    downloads.filter((name) => !["tools", "chunk"].includes(name)),
+    ["cards"],
+  );
+  assert.deepEqual(errors, []);
 });
 
 test("after a failed download the visitor can try again with the keyboard, and the run stays", async () => {

@@ -108,6 +108,8 @@ const OF_PARTS = [
   "swarm",
   "guests",
   "catch",
+  "scenario::why_not",
+  "scenario::narrate::mistakes",
   "sim::trace",
   "sim::world::replay::mistakes",
   "lessons::practice",
@@ -118,7 +120,7 @@ const OF_PARTS = [
 ];
 /** What the first file needs of a part: to declare, copy, compare and drop its commands and values, and to ask for it. */
 const DECLARATIONS =
-  /drop_in_place|Command::(control|group)\b| as core::(clone::Clone|cmp::PartialEq)|Trace::has_decisions|__wasm_split|::(functions|work|runs|show_guests)::\{\{closure/;
+  /drop_in_place|Command::(control|group)\b| as core::(clone::Clone|cmp::PartialEq)|Trace::has_decisions|::narrate_mistake::|__wasm_split|::(functions|work|runs|show_guests)::\{\{closure/;
 /** The linker merges equal functions under any of their names, and only very short ones are equal. */
 const MAX_MERGED_BYTES = 100;
 

@@ -6,11 +6,11 @@ use sim::{
     Action, Answer, Ask, Endpoint, Event, EventKind, MessageAction, MessageId, Packet, Refused, World,
 };
 
+use crate::holders::counted_holders;
 use crate::narrate::words::{
     client_name, client_subject, held_by, in_votes, list, millis, still_needed, tally,
 };
 use crate::narrate::{Sentence, narrate, narrate_reason, narrate_refusal, plain};
-use crate::why_not::counted_holders;
 
 /// What a message in flight would do if it arrived now, or what keeps it from arriving. None if it is not
 /// in flight. `world` does not change.

@@ -53,6 +53,7 @@ mod instruction;
 mod narrate;
 
 mod foresee;
+mod holders;
 mod why_not;
 
 pub use complete::{Completion, complete};
@@ -63,6 +64,7 @@ pub use file::{is_text, text_of};
 pub use foresee::foresee;
 pub use goal::{Failure, Goal};
 pub use history::scenario_of;
+pub use holders::{Holders, holders};
 pub use narrate::{
     Sentence, Source, Topic, Weight, client_name, entry_range, flaw_does, narrate, narrate_change_refusal,
     narrate_contradiction, narrate_exchange, narrate_excuse, narrate_failure, narrate_line,
@@ -80,4 +82,4 @@ pub use syntax::{
     Pick, Quantity, QuizAnswer, QuizLine, Route, Scenario, Selection, ServerFact, ServerRole, Servers,
     Statement, Subject, Symbol, Text, Traits, Who,
 };
-pub use why_not::{Holders, Prediction, Question, holders, why_not, why_not_after};
+pub use why_not::{Prediction, Question, why_not, why_not_after};

@@ -4,10 +4,12 @@ use sim::{EventKind, Setup, Trace, World};
 use trace::Run;
 
 use crate::Statement;
+use crate::narrate::link_mistakes;
 
 /// The setup of a world that replays a run from a log, with the faults around its servers.
 #[must_use]
 pub fn replayed(run: &Run) -> Setup {
+    link_mistakes();
     let setup = run.setup();
     let (Some(trace), Ok(world)) = (&setup.trace, World::new(Setup { trace: None, ..setup.clone() })) else {
         return setup;

@@ -1,5 +1,7 @@
 //! The questions of the open scenario, and what the reader has answered.
 
+use std::sync::OnceLock;
+
 use experiment::{MarkKind, News};
 use language::{lesson_line, translatable, words};
 use scenario::{
@@ -14,6 +16,20 @@ use crate::{Player, text};
 
 /// Why time does not go on.
 pub const ANSWER_FIRST: &str = translatable("Answer first, or choose Show answer");
+
+/// The type of [`Player::find_reason`], which reaches all the code of *why not?*.
+type FindReason = fn(&Player, u32) -> Option<Sentence>;
+
+static LINKED: OnceLock<FindReason> = OnceLock::new();
+
+/// Lets players find the reason for an answer. Only a program with the feature `split` has to call this.
+pub fn link_reasons() {
+    LINKED.get_or_init(|| Player::find_reason);
+}
+
+fn reason_finder() -> Option<FindReason> {
+    if cfg!(feature = "split") { LINKED.get().copied() } else { Some(Player::find_reason) }
+}
 
 impl Player {
     /// How many first answers of this lesson were right, and the number of its questions.
@@ -70,7 +86,7 @@ impl Player {
     }
 
     /// Whether the reader is at the answer to a question.
-    pub(crate) fn is_at_decision(&self) -> bool {
+    pub fn is_at_decision(&self) -> bool {
         self.current_line().is_some_and(is_decision)
     }
 
@@ -134,7 +150,7 @@ impl Player {
         quiz.question.reply_to(quiz.given?).map(|reply| lesson_line(reply.as_str()))
     }
 
-    /// The decision of Raft behind the answer that is shown, if there is one.
+    /// The decision of Raft behind the answer that is shown, if there is one. See [`link_reasons`].
     pub fn reason_of_answer(&self) -> Option<&Sentence> {
         self.reading.answers.shown.as_ref()?.1.as_ref()
     }
@@ -146,10 +162,13 @@ impl Player {
 
     /// Finds the reason for the answer once it is shown. Later, the feed may have forgotten it.
     pub(crate) fn sync_answer(&mut self) {
+        let Some(find_reason) = reason_finder() else {
+            return;
+        };
         let decided = self.current_line().filter(|line| is_decision(line)).map(|line| line.number);
         let shown = decided.map(|line| (self.run.branch().id(), line));
         if shown != self.reading.answers.shown.as_ref().map(|(known, _)| *known) {
-            let reason = decided.and_then(|line| self.find_reason(line));
+            let reason = decided.and_then(|line| find_reason(self, line));
             self.reading.answers.shown = shown.map(|shown| (shown, reason));
         }
     }

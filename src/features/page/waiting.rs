@@ -27,9 +27,15 @@ impl Page {
 
     /// The downloads to start now. Each one must end with [`loading::Command::Ended`](crate::features::loading::Command::Ended).
     pub fn start_downloads(&mut self) -> Vec<Need> {
+        // The reader of a question soon needs the reason for its answer. Nothing waits for that yet.
+        let is_early = !self.features.loading.has_fetched_early && self.player.waits_for_answer();
+        let early = self.reason_need().filter(|need| is_early && need.is_missing());
         let loading = &mut self.features.loading;
+        loading.has_fetched_early |= early.is_some();
+        let wanted =
+            loading.missing.iter().copied().chain(early.filter(|need| !loading.missing.contains(need)));
         let is_new = |need: &Need| loading.failure.is_none() && !loading.requested.contains(need);
-        let new: Vec<Need> = loading.missing.iter().copied().filter(is_new).collect();
+        let new: Vec<Need> = wanted.filter(is_new).collect();
         loading.requested.extend(&new);
         new
     }
@@ -117,6 +123,13 @@ impl Page {
         }
     }
 
+    /// What the reason for an answer needs, if it matters. Beginners don't read it, but auto-play gives them its time.
+    fn reason_need(&self) -> Option<Need> {
+        let is_read = self.screen.detail(&self.player) != Detail::Values;
+        let matters = self.player.shows.steps && (is_read || self.player.reading().is_auto_playing());
+        matters.then_some(Need::REASONS)
+    }
+
     /// Recomputes the downloads that the waiting commands and the visible views need.
     pub(super) fn update_missing(&mut self) {
         let (screen, mut missing) = (&self.screen, Vec::new());
@@ -124,15 +137,18 @@ impl Page {
             Some(screen.open_panel()).filter(|tab| screen.visible(&self.player).shows(Panel::Tab(*tab)));
         let card =
             LazyFeature::of_card(&self.player).filter(|_| screen.visible(&self.player).shows(Panel::Card));
+        let has_logs = screen.visible(&self.player).shows(Panel::Tab(Tab::Logs));
         let views = [
             LazyFeature::of_scene(self.player.scene),
             card,
+            LazyFeature::of_cell(&self.player).filter(|_| has_logs),
             self.player.shows_trace().then_some(LazyFeature::Traces),
         ];
         let mut needs: Vec<Need> =
             self.features.loading.held.iter().flat_map(|(command, _)| command.needs(self)).collect();
         needs.extend(views.into_iter().flatten().map(LazyFeature::need));
         needs.extend(panel.map_or_else(Vec::new, |tab| screen.needs_for(tab)));
+        needs.extend(self.reason_need().filter(|_| self.player.is_at_decision()));
         for need in needs {
             if need.is_missing() && !missing.contains(&need) {
                 missing.push(need);

@@ -1,4 +1,6 @@
-//! The cards of a message and of a broken guarantee.
+//! The cards of an entry, of a message and of a broken guarantee. This part also finds the reason for the answer to a
+//! question, which shares most of its code with the card of an entry.
 
+pub mod entry_card;
 pub mod evidence_card;
 pub mod message_card;

@@ -15,6 +15,9 @@ pub enum Need {
 }
 
 impl Need {
+    /// What finding the reason for an answer needs.
+    pub(crate) const REASONS: Need = Need::Part(Part::Cards);
+
     /// What parsing a scenario or a session needs.
     pub(crate) fn of_text(text: &str) -> Option<Need> {
         Scenario::has_log(text).then_some(Need::Part(Part::Traces))

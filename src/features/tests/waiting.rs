@@ -1,12 +1,13 @@
 use std::pin::pin;
 use std::task::{Context, Waker};
 
+use player::LogCell;
 use sim::ServerAction;
 
 use crate::features::loading::{self, DownloadFailure};
 use crate::features::prelude::*;
 use crate::features::shared::options::Options;
-use crate::features::{ARRIVED, Page, all, console, help, look, plan, server};
+use crate::features::{ARRIVED, Page, all, console, help, lesson, look, plan, server, time};
 
 /// A page that has only its first file.
 fn first_file(query: &str) -> Page {
@@ -45,6 +46,62 @@ fn download(page: &mut Page, result: Result<(), DownloadFailure>) -> Vec<Part> {
 fn a_lesson_and_free_play_need_no_part() {
     for query in ["", "scenario=log-figure-8", "scenario=basics-1-crash"] {
         assert_eq!(first_file(query).start_downloads(), [], "{query}");
+    }
+}
+
+#[test]
+fn no_lesson_needs_a_part_for_its_first_step() {
+    for lesson in lessons::LESSONS {
+        assert_eq!(first_file(&format!("scenario={}", lesson.name)).start_downloads(), [], "{}", lesson.name);
+    }
+}
+
+/// Goes on in a lesson until the player is in this state.
+fn play_until(page: &mut Page, is_there: fn(&Player) -> bool) {
+    while !is_there(&page.player) {
+        assert!(page.player.has_next_step());
+        update(page, lesson::Command::Next);
+        update(page, time::Command::Pass(16_667));
+    }
+}
+
+#[test]
+fn a_question_fetches_the_part_for_its_answer_without_waiting_for_it() {
+    let mut page = first_file("scenario=log-figure-8");
+    play_until(&mut page, Player::waits_for_answer);
+    assert!(!page.is_loading());
+    assert_eq!(download(&mut page, Ok(())), [Part::Cards]);
+}
+
+#[test]
+fn if_a_question_cannot_fetch_that_part_the_answer_is_shown_and_tries_again() {
+    let mut page = first_file("scenario=log-figure-8");
+    play_until(&mut page, Player::waits_for_answer);
+    assert_eq!(download(&mut page, Err(DownloadFailure::Network)), [Part::Cards]);
+    assert!(!page.has_failed_to_load());
+    update(&mut page, lesson::Command::ShowMe);
+    play_until(&mut page, Player::is_at_decision);
+    assert!(page.is_loading());
+    assert_eq!(download(&mut page, Ok(())), [Part::Cards]);
+}
+
+#[test]
+fn a_question_for_beginners_needs_no_part() {
+    let mut page = first_file("scenario=basics-1-crash");
+    play_until(&mut page, Player::waits_for_answer);
+    assert_eq!(page.start_downloads(), []);
+    update(&mut page, lesson::Command::ShowMe);
+    play_until(&mut page, Player::is_at_decision);
+    assert_eq!(page.start_downloads(), []);
+}
+
+#[test]
+fn a_selected_entry_needs_the_cards_unless_the_logs_are_hidden() {
+    for (query, parts) in [("", &[Part::Cards][..]), ("panels=-logs", &[])] {
+        let mut page = first_file(query);
+        let cell = LogCell { server: ServerId::new(1), index: None };
+        page.change(|player| player.select_cell(Some(cell)));
+        assert_eq!(download(&mut page, Ok(())), parts, "{query}");
     }
 }
 
@@ -112,7 +169,7 @@ fn a_command_whose_download_has_failed_runs_when_another_playground_gets_the_par
     update(&mut page, look::Command::Open(Tab::World));
     download(&mut page, Err(DownloadFailure::Network));
     end(&mut Page::new(&Options::default(), 1, Vec::new()), Part::Panels, Ok(()));
-    update(&mut page, crate::features::time::Command::Pass(16_667));
+    update(&mut page, time::Command::Pass(16_667));
     assert!(!page.has_failed_to_load() && page.screen.tab == Tab::World);
 }
 

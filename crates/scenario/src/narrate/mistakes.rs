@@ -1,5 +1,7 @@
 //! Text about mistakes in a trace: what the server did, and what Raft does in the same state.
 
+use std::sync::OnceLock;
+
 use language::tr;
 use raft::{Refusal, ServerId};
 use sim::Mistake;
@@ -7,11 +9,23 @@ use sim::Mistake;
 use super::words::{list, range};
 use super::{Sentence, Source, Weight};
 
+/// Makes the headline and the detail.
+type Wording = fn(ServerId, Mistake) -> (String, String);
+
+static LINKED: OnceLock<Wording> = OnceLock::new();
+
+/// Links the texts. Only a replayed trace has mistakes, so with the feature `split`, only code that replays one has them.
+pub(crate) fn link_mistakes() {
+    LINKED.get_or_init(|| text);
+}
+
 /// The sentence for a server's mistake in a replayed trace.
 #[must_use]
 pub fn narrate_mistake(server: ServerId, mistake: Mistake) -> Sentence {
-    let (headline, detail) = text(server, mistake);
+    let wording = if cfg!(feature = "split") { LINKED.get().copied() } else { Some(text as Wording) };
     let rule = mistake.rule();
+    let (headline, detail) =
+        wording.map_or_else(|| (rule.name().to_owned(), String::new()), |text| text(server, mistake));
     Sentence {
         headline,
         detail,

@@ -31,6 +31,7 @@ use crate::servers::{OTHER_CLUSTER, describe_fault};
 pub use contradiction::{narrate_contradiction, narrate_exchange};
 pub use flaws::{flaw_does, rule_broken_by};
 pub use lines::{narrate_failure, narrate_line};
+pub(crate) use mistakes::link_mistakes;
 pub use mistakes::narrate_mistake;
 pub(crate) use reasons::narrate_reason;
 pub use refusals::{narrate_change_refusal, narrate_refusal, narrate_transfer_refusal};

@@ -1,4 +1,4 @@
-//! Why an entry is not committed, and which servers have it.
+//! Why an entry is not committed.
 
 use check::Judges;
 use language::{gap, tr, translated};
@@ -14,51 +14,9 @@ use super::elections::could_lead;
 use super::facts::{
     Clause, Rpc, awaited, first_in_flight, join_clauses, per_server, predictions, reach, silence,
 };
+use crate::holders::{Holders, counted_holders, holders, holds};
 use crate::narrate::Sentence;
 use crate::narrate::words::{held_by, list, still_needed, tally};
-
-/// The servers that have an entry.
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub struct Holders {
-    /// Servers that have it on disk.
-    pub on_disk: ServerSet,
-    /// Servers that have it in memory while their disk is still writing it.
-    pub in_memory: ServerSet,
-}
-
-/// The servers that have the entry with this index and term, regardless of what the leader knows.
-#[must_use]
-pub fn holders(world: &World, index: LogIndex, term: Term) -> Holders {
-    let mut holders = Holders::default();
-    for host in world.hosts() {
-        let is_durable = host.server().is_none_or(|server| index <= server.state().log().durable_index());
-        if holds(host, index, term) {
-            let list = if is_durable { &mut holders.on_disk } else { &mut holders.in_memory };
-            list.insert(host.id());
-        }
-    }
-    holders
-}
-
-fn holds(host: &Host, index: LogIndex, term: Term) -> bool {
-    let log = host.log();
-    index <= log.last_index() && (index < log.base_index() || log.term_at(index) == Some(term))
-}
-
-/// The voters that a leader counts for an entry: those that acknowledged it, and itself if the entry is on
-/// its own disk.
-pub(crate) fn counted_holders(state: &State, leader: &Leader, index: LogIndex) -> ServerSet {
-    let mut holders: ServerSet = leader
-        .followers()
-        .filter(|(_, progress)| index <= progress.match_index)
-        .map(|(follower, _)| follower)
-        .collect();
-    if index <= state.log().durable_index() {
-        holders.insert(state.id());
-    }
-    let membership = state.membership();
-    holders.intersection(membership.voters.union(membership.outgoing))
-}
 
 pub(super) fn why_not_committed(
     world: &World,

@@ -15,8 +15,6 @@ use language::{tr, translated};
 use raft::{ClientId, LogIndex, Rule, ServerId};
 use sim::World;
 
-pub(crate) use commits::counted_holders;
-pub use commits::{Holders, holders};
 pub use prediction::Prediction;
 
 use crate::narrate::{Sentence, Source, client_name, plain};

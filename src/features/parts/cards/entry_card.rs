@@ -9,13 +9,25 @@ use scenario::Question;
 
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
-use crate::features::{logs, look, why};
+use crate::features::{Command as AnyCommand, logs, look, why};
 use crate::ui::{CardFact, facts, source};
 
-/// The card, if a cell is selected and no question waits for an answer.
-pub(crate) fn entry(player: &Player, on: &Callback<Command>) -> Html {
-    let cell = player.cell.filter(|_| !player.waits_for_answer());
-    let Some((host, index)) = cell.and_then(|cell| Some((player.world().host(cell.server)?, cell.index)))
+/// The entry card. It has no state: the player has the selection.
+#[derive(Default)]
+pub struct State;
+
+commands! {}
+
+impl Feature for State {
+    fn view(&self, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html {
+        entry(cx.player, on)
+    }
+}
+
+/// The card, if a cell is selected.
+fn entry(player: &Player, on: &Callback<AnyCommand>) -> Html {
+    let Some((host, index)) =
+        player.cell.and_then(|cell| Some((player.world().host(cell.server)?, cell.index)))
     else {
         return Html::default();
     };
@@ -105,7 +117,7 @@ fn origin(
     run: &Experiment,
     server: ServerId,
     entry: (LogIndex, Term),
-    on: &Callback<Command>,
+    on: &Callback<AnyCommand>,
 ) -> Option<Html> {
     let (item, is_created, leader) = run.feed().latest(true).find_map(|item| {
         let News::Explained(_, decided, reason) = &item.news else { return None };
