@@ -84,7 +84,7 @@ test("the style of a lesson's figures waits until its text is in sight, except w
   for (const javaScriptEnabled of [true, false]) {
     const { page, close } = await newPage(browser, { firstVisit: true, realFrames: true, javaScriptEnabled });
     let isRequested = false;
-    const requested = page.waitForRequest("**/site/figure.css").then(() => (isRequested = true));
+    const requested = page.waitForRequest("**/site/figure.css*").then(() => (isRequested = true));
     await page.goto(`${site.url}learn/story-1-one-server/`);
     if (javaScriptEnabled) {
       await ready(page);
