@@ -300,7 +300,7 @@ async fn element_module() -> JsValue {
         "return URL.createObjectURL(new Blob([source], { type: 'text/javascript' }))",
     );
     let mut addresses: Vec<(&str, String)> = Vec::new();
-    for (name, source) in MODULES {
+    for &(name, source) in MODULES {
         let link = |line: &str| {
             let (import, path) = line.split_once(" from \".").filter(|_| line.starts_with("import "))?;
             let known = addresses.iter().find(|(name, _)| path.ends_with(&format!("/{name}\";")));
