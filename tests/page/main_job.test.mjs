@@ -54,7 +54,7 @@ test("a host page embeds a playground, crashes its leader, and hears of the next
   assert.deepEqual(errors, []);
 });
 
-test("the editor for Python opens, which `cargo xtask serve` loads as single modules", async () => {
+test("the editor for Python opens, which shares CodeMirror with the view", async () => {
   const { page } = await newPage(browser);
   await page.route("**/python.wasm", () => {});
   await page.goto(`${site.url}?write=all-python`);
