@@ -1,9 +1,8 @@
-// The scripts of a built page: the module of www/ that each is made of, and its address. Each script gets the addresses of the others
-// through generated modules.
+// The scripts that load each other: the module of www/ that each is made of, and its address. Each script gets the addresses of the
+// others through generated modules.
 import { posix } from "node:path";
-import { asScript, bundle } from "../esbuild.mjs";
+import { bundle } from "../esbuild.mjs";
 import { LANGUAGE_TAGS } from "../language/po.mjs";
-import { SOURCES } from "../python.mjs";
 import { moduleOf, objectOf, translatedModule, urlOf } from "./generated.mjs";
 
 /**
@@ -39,12 +38,6 @@ const OF_LANGUAGE = {
   "write/tasks/lazy-tasks.js": "later.js",
   "write/python/dialect.js": "python.js",
 };
-/** The judges in that folder. The sandbox runs each as a classic script. */
-const JUDGES = {
-  "judge.js": "write/judge/judge-worker.js",
-  "judge-beyond.js": "write/judge/beyond/topic-worker.js",
-  "judge-python.js": "write/python/runtime/python-worker.js",
-};
 /** The sandbox's frame stays where hosts allow frames (docs/hosting.md). */
 export const FRAME = "write/frame.html";
 /** CodeMirror works only with one copy of itself, so the script for Python imports these from the view. */
@@ -62,20 +55,8 @@ export const WITHOUT_PARSER_LOG = { pure: ["console.log"], define: { process: "u
 /** @param {string} language */
 export const writeFolderOf = (language) => (language === "en" ? "write" : `write-${language}`);
 
-/** The judges of all languages, by their paths in the folder of the version. They contain no address. */
-export async function judges() {
-  const modules = { "write/python/runtime/sources.js": moduleOf({ SOURCES: JSON.stringify(SOURCES) }) };
-  const all = LANGUAGE_TAGS.flatMap((language) =>
-    Object.entries(JUDGES).map(async ([name, module]) => {
-      const code = await bundle(module, { language, modules, options: asScript("judge") });
-      return /** @type {const} */ ([`${writeFolderOf(language)}/${name}`, code]);
-    }),
-  );
-  return Object.fromEntries(await Promise.all(all));
-}
-
 /**
- * All other scripts, by their paths in the site.
+ * All these scripts, by their paths in the site.
  *
  * @param {Layout} layout
  * @param {import("esbuild").BuildOptions} [options]

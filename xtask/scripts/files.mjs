@@ -1,10 +1,30 @@
 // The files that every built page has besides the program, its pages and the scripts that contain addresses.
-import { bundleStyle } from "../esbuild.mjs";
+import { asScript, bundle, bundleStyle } from "../esbuild.mjs";
 import { catalogOf, ofProgram } from "../language/catalog.mjs";
-import { entriesOf, TRANSLATED } from "../language/po.mjs";
-import { pyodideFiles } from "../python.mjs";
+import { entriesOf, LANGUAGE_TAGS, TRANSLATED } from "../language/po.mjs";
+import { pyodideFiles, SOURCES } from "../python.mjs";
 import { read } from "../site/html.mjs";
-import { FRAME, judges } from "./bundles.mjs";
+import { FRAME, writeFolderOf } from "./bundles.mjs";
+import { moduleOf } from "./generated.mjs";
+
+/** The judges of Write Raft, by their files. The sandbox runs each as a classic script. */
+const JUDGES = {
+  "judge.js": "write/judge/judge-worker.js",
+  "judge-beyond.js": "write/judge/beyond/topic-worker.js",
+  "judge-python.js": "write/python/runtime/python-worker.js",
+};
+
+/** The judges of all languages, by their paths in the folder of the version. */
+async function judges() {
+  const modules = { "write/python/runtime/sources.js": moduleOf({ SOURCES: JSON.stringify(SOURCES) }) };
+  const all = LANGUAGE_TAGS.flatMap((language) =>
+    Object.entries(JUDGES).map(async ([name, module]) => {
+      const code = await bundle(module, { language, modules, options: asScript("judge") });
+      return /** @type {const} */ ([`${writeFolderOf(language)}/${name}`, code]);
+    }),
+  );
+  return Object.fromEntries(await Promise.all(all));
+}
 
 /** The files whose addresses never change, by their paths in the site. */
 export const publicFiles = () => ({

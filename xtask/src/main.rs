@@ -171,7 +171,7 @@ fn ensure_page(tools: &mut Toolbox) -> Result<()> {
     if env::var_os(dist::BUILT_PAGE).is_some() { Ok(()) } else { dist::build(tools, None, None) }
 }
 
-/// Trunk runs this after each build. `dist` writes the pages itself, when the page is packed.
+/// Trunk runs this after each build. `dist` builds without trunk.
 fn after_build() -> Result<()> {
     let folder =
         env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from).ok_or("only trunk runs `after-build`.")?;
