@@ -6,6 +6,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before } from "node:test";
 import { fileURLToPath } from "node:url";
+import { scripts } from "../../xtask/scripts/bundles.mjs";
+import { read, writeAll } from "../../xtask/site/html.mjs";
+import { LAYOUT_FILE, versionOf } from "../../xtask/version.mjs";
 import { LESSONS } from "../sweep.mjs";
 import { DIST, launch, serveDist, serveFolder } from "./serve.mjs";
 import { test } from "./test.mjs";
@@ -23,7 +26,8 @@ before(async () => {
   await cp(DIST, folder, { recursive: true, filter: (path) => !/\/(npm|learn|zh)$/.test(path) });
   // As `cargo xtask dist --url` does.
   const run = (script, ...options) => execFileSync("node", [`xtask/${script}.mjs`, folder, ...options], { cwd: REPOSITORY });
-  run("address", PUBLISHED);
+  const layout = JSON.parse(read(join(DIST, LAYOUT_FILE)));
+  writeAll(folder, await scripts({ ...layout, version: versionOf(DIST), url: PUBLISHED }));
   run("site", "--prerendered", PRERENDERED, "--url", PUBLISHED);
   // Two lessons are enough: each takes a while to photograph.
   for (const lesson of LESSONS.filter((name) => !/^log-figure-[78]$/.test(name)))
