@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { after, before } from "node:test";
 import { fileURLToPath } from "node:url";
 import { scripts } from "../../xtask/scripts/bundles.mjs";
-import { read, writeAll } from "../../xtask/site/html.mjs";
+import { writeAll } from "../../xtask/site/html.mjs";
 import { LAYOUT_FILE, versionOf } from "../../xtask/version.mjs";
 import { LESSONS } from "../sweep.mjs";
 import { DIST, launch, serveDist, serveFolder } from "./serve.mjs";
@@ -26,7 +26,7 @@ before(async () => {
   await cp(DIST, folder, { recursive: true, filter: (path) => !/\/(npm|learn|zh)$/.test(path) });
   // As `cargo xtask dist --url` does.
   const run = (script, ...options) => execFileSync("node", [`xtask/${script}.mjs`, folder, ...options], { cwd: REPOSITORY });
-  const layout = JSON.parse(read(join(DIST, LAYOUT_FILE)));
+  const layout = JSON.parse(await readFile(join(DIST, LAYOUT_FILE), "utf8"));
   writeAll(folder, await scripts({ ...layout, version: versionOf(DIST), url: PUBLISHED }));
   run("site", "--prerendered", PRERENDERED, "--url", PUBLISHED);
   // Two lessons are enough: each takes a while to photograph.
