@@ -60,7 +60,7 @@ pub fn spawn_silently(mut command: Command) -> Option<Child> {
     command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).spawn().ok()
 }
 
-/// The same program with the same arguments and variables, for the cores that others leave idle.
+/// Copies a command with its arguments and variables, to run it only on the cores that others leave idle.
 pub fn with_low_priority(command: Command) -> Command {
     if on_path("nice").is_none() {
         return command;
