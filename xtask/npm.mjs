@@ -48,6 +48,7 @@ async function createPackage() {
   // Bundlers wouldn't find the file of each lesson, so the program takes the part with all of them (www/element/program/addresses.js).
   rmSync(join(folder, "lessons"), { recursive: true });
   // The package has no folder for each place of the site.
+  rmSync(join(folder, "write/index.html"));
   const site = { url, hasFolders: false };
   writeAll(folder, { "index.html": render(site, startPage()), "package.json": manifest() });
   addTeachersPages(folder, site);

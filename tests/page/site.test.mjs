@@ -33,6 +33,24 @@ test("every place has a page with its title", () => {
   }
 });
 
+test("write/ opens Write Raft in each language, and course/ the example course", async () => {
+  for (const [path, title] of [
+    ["write/", /Write Raft/],
+    ["zh/write/", /\p{sc=Han}/u],
+  ]) {
+    const { page, errors, close } = await newPage(browser, { firstVisit: true, realFrames: true });
+    await page.goto(site.url + path);
+    await page.locator(".servers.loaded").waitFor();
+    assert.match(await page.title(), title);
+    assert.deepEqual(errors, []);
+    await close();
+  }
+  const { page, errors } = await open("course/", FIRST);
+  await page.getByRole("link", { name: "Elections", exact: true }).click();
+  await page.waitForURL(`${site.url}course/elections.html`);
+  assert.deepEqual(errors, []);
+});
+
 test("every page has the same header, which marks where you are and leads home", async () => {
   const { page, errors } = await newPage(browser, FIRST);
   for (const [path, section] of [

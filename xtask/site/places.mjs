@@ -18,6 +18,7 @@ const FOR_TEACHERS = {
   "homework.html": "homework/homework.html",
   "check.html": "homework/check.html",
   "course.html": "course/overview.html",
+  "course/index.html": "course/overview.html",
   "course/elections.html": "course/elections.html",
   "course/replication.html": "course/replication.html",
   "course/recipes.html": "course/recipes.html",
@@ -63,6 +64,8 @@ export function addPlaces(dist, site, language, drawn) {
     // www/site/texts.js asks for it, also where nothing is prerendered.
     if (/^((learn|chapter)\/.|recap\/|paper\/)/.test(path)) write(join(top, path, "text.html"), place?.text ?? "");
   }
+  const writeRaft = `${language.translationOf("Write Raft") ?? "Write Raft"} · Raft Playground`;
+  write(join(top, "write/index.html"), render(site, { ...start, path: "write/", title: writeRaft, picture: "", isWriteRaft: true }));
   const figures = rulesFor(drawn?.places.map(({ text }) => text).join("") ?? "");
   write(join(top, "site/figure.css"), styleOf("playground") + panels + styleOf("figure") + figures);
 }

@@ -42,6 +42,7 @@ import { previewOf } from "./previews.mjs";
  * @property {string[]} [styles] inline, instead of the header's style and script
  * @property {string} [content] HTML: below the playground, or instead of it
  * @property {boolean} [playground]
+ * @property {boolean} [isWriteRaft] whether its element shows Write Raft
  * @property {string} [picture] HTML that the playground shows until the program has loaded
  * @property {string} [moreStyle] for a picture other than the start page's
  * @property {{ width: number, height: number, html: string }[]} [shapes] of the cluster in that picture
