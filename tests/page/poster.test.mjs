@@ -197,6 +197,22 @@ test("with a platform's parameters in the address, a newcomer is welcomed at onc
   assert.deepEqual([await page.getByRole("link", { name: "Learn Raft" }).count(), await page.locator(".notice").count()], [1, 0]);
 });
 
+test("a tap before the program has arrived is marked as heard until it takes effect", async () => {
+  for (const [path, name] of [
+    ["", "Learn Raft"],
+    ["learn/story-1-one-server/", /^Next/],
+  ]) {
+    const { page, release } = await openHeld(path);
+    const control = page.locator("raft-playground").getByRole("link", { name }).or(page.getByRole("button", { name })).first();
+    await control.click();
+    assert.equal(await control.getAttribute("aria-busy"), "true");
+    assert.equal(await control.evaluate((element) => getComputedStyle(element).outlineStyle), "solid");
+    release();
+    await ready(page);
+    assert.equal(await page.locator("[aria-busy=true]").count(), 0);
+  }
+});
+
 test("the page loads each byte once", async () => {
   const { page } = await newPage(browser, { realFrames: true, firstVisit: true, prefetches: true });
   const asked = [];

@@ -82,6 +82,8 @@
       if (isLink && (event.ctrlKey || event.metaKey || event.shiftKey || target.closest(".all-lessons"))) return;
       // Leaving the page would restart the download.
       if (isLink) event.preventDefault();
+      // The visitor sees that the tap was heard (www/styles/playground/loading.css).
+      if (event.type === "click") target.closest("a, button, [role=button]")?.setAttribute("aria-busy", "true");
       early.events.push({ event, target, value: target.value });
     };
     const options = { capture: true, signal: early.over.signal };
