@@ -12,7 +12,7 @@ use crate::caption::describe_last_step;
 use crate::changed::Changed;
 use crate::event::{Dropped, PlayerEvent};
 use crate::refusal::Unavailable;
-use crate::servers::{all_servers, has_quorum, membership, sides};
+use crate::servers::{all_servers, has_quorum, is_unresponsive, membership, sides};
 
 impl Player {
     /// Whether an action on the world is possible at the moment.
@@ -62,8 +62,18 @@ impl Player {
         }
     }
 
-    /// Sends the visitor's request to a server, or to the one that the client believes to be the leader.
+    /// The leader, if the visitor's client has no better guess: no server has answered it yet, or that one has stopped. A real
+    /// client would wait for its timeout (§8), during which the visitor would see nothing happen.
+    fn leader_for_request(&self) -> Option<ServerId> {
+        let world = self.world();
+        let client = world.clients().iter().find(|client| client.id() == self.request.client);
+        let needs_leader = client.is_none_or(|client| is_unresponsive(world, client.asks()));
+        world.leader().filter(|_| needs_leader && self.is_free())
+    }
+
+    /// Sends the visitor's request to a server, or else to the one that has answered last.
     pub fn send(&mut self, via: Option<ServerId>) {
+        let via = via.or_else(|| self.leader_for_request());
         if self.act_if_possible(self.request.ask(via))
             && let Ok(Operation::Set { key, value }) = self.request.operation()
         {

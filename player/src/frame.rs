@@ -1,6 +1,7 @@
 //! The update for each frame, and the one after each change.
 
 mod fast_forward;
+mod pace;
 
 use experiment::{Experiment, Landmark, Ran};
 use raft::Duration;
@@ -43,7 +44,7 @@ impl Player {
             return;
         }
         let elapsed_us = self.fast_forwarded_us(elapsed_us);
-        let (virtual_us, remainder) = self.speed().virtual_us(elapsed_us, self.playback.remainder);
+        let (virtual_us, remainder) = self.current_speed().virtual_us(elapsed_us, self.playback.remainder);
         self.playback.remainder = remainder;
         let (until, last_sentence) =
             (self.world().now() + Duration::from_micros(virtual_us), self.run.last(Landmark::Sentence));
@@ -74,7 +75,7 @@ impl Player {
     /// Whether it plays so slowly that single messages are visible.
     pub fn is_steady(&self) -> bool {
         let plays = matches!(self.playback.motion, Motion::Playing) && self.is_moving() && !self.is_opening();
-        plays && self.speed().is_readable() && !self.is_fast_forwarding()
+        plays && self.current_speed().is_readable() && !self.is_fast_forwarding()
     }
 
     /// Brings everything up to date that depends on the run, and continues the host requests. Call it after each change.

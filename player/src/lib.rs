@@ -33,6 +33,7 @@
 //! | `act`, `branches`, `selection`, `spotlight` | acting on the world; other branches; what is selected, and explained |
 //! | `reading` | where the reader is in the open scenario, and what was answered |
 //! | `playback` | playing, jumping, and statements that take time |
+//! | `traffic` | which messages are routine, and which will arrive |
 //! | `names` | clients and values by the names that a scenario gives them |
 //! | `host_requests`, `undo`, `caption`, `notices`, `progress`, `request`, `run` | state that the other modules change |
 //!
@@ -69,6 +70,7 @@ pub mod servers;
 mod session;
 mod spotlight;
 pub mod text;
+pub mod traffic;
 mod undo;
 
 use experiment::Experiment;
@@ -91,7 +93,7 @@ pub use reading::{
     link_reasons,
 };
 pub use refusal::{LOCKED, Unavailable};
-pub use request::NextRequest;
+pub use request::{NextRequest, RequestStatus};
 pub use run::fresh;
 pub use scene::{Audience, Scene};
 pub use seek::{Pin, Place, StartPosition};

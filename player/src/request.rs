@@ -1,9 +1,14 @@
-//! The request that the visitor sends next.
+//! The request that the visitor sends next, and what becomes of it.
+
+mod status;
+mod words;
 
 use raft::{ClientId, ServerId};
 use sim::{ClusterAction, Operation, OperationError, World};
 
 use crate::refusal::Unavailable;
+
+pub use status::RequestStatus;
 
 /// The visitor's next request.
 pub struct NextRequest {

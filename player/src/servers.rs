@@ -45,7 +45,7 @@ pub fn sides(world: &World) -> Vec<ServerSet> {
 }
 
 /// All servers that are connected with this one, directly or through others.
-fn reached_from(world: &World, first: ServerId) -> ServerSet {
+pub(crate) fn reached_from(world: &World, first: ServerId) -> ServerSet {
     let mut reached: ServerSet = [first].into_iter().collect();
     loop {
         let linked = |server: &ServerId| {
@@ -71,6 +71,16 @@ pub fn available(world: &World, servers: ServerSet) -> ServerSet {
 pub fn has_quorum(world: &World, servers: ServerSet) -> bool {
     let available = available(world, servers);
     world.hosts().iter().any(|host| available.contains(host.id()) && host.membership().is_quorum(available))
+}
+
+/// Whether a majority of the servers runs and can reach each other.
+pub(crate) fn can_elect(world: &World) -> bool {
+    all_servers(world).iter().any(|server| has_quorum(world, reached_from(world, server)))
+}
+
+/// Whether a server is crashed or paused.
+pub(crate) fn is_unresponsive(world: &World, server: ServerId) -> bool {
+    available(world, [server].into_iter().collect()).is_empty()
 }
 
 /// Whether an election is due: there is no leader, or the latest one is on a side without a majority.

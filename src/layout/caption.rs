@@ -37,7 +37,7 @@ fn number(number: u64) -> String {
     WORDS.get(number as usize - 2).map_or_else(|| text::thousands(number), |word| translated(word).to_owned())
 }
 
-/// The latest event. If the list of events has it already, how things stand instead.
+/// The visitor's request, or else the latest event. If the list of events has that already, how things stand instead.
 pub(super) fn latest(cx: &ViewContext) -> Html {
     let (headline, detail) = match cx.player.headline() {
         // The reason stands beside the learner's code.
@@ -45,6 +45,7 @@ pub(super) fn latest(cx: &ViewContext) -> Html {
             Some((server, mistake)) => (scenario::narrate_mistake(server, mistake).headline, String::new()),
             None => (status(&cx.player.run).0, String::new()),
         },
+        _ if let Some(request) = cx.player.request_status() => (request.headline(), request.detail()),
         Some(_) if cx.screen.lists_events(cx.player) => status(&cx.player.run),
         Some(sentence) => (sentence.headline.clone(), sentence.detail.clone()),
         None => beginning(cx.player.world().hosts().len()),

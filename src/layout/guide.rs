@@ -1,6 +1,6 @@
 //! The guide: the card beside the cluster that says what happens, and has the main button.
 
-use player::{Prompt, Quiz, QuizStage};
+use player::{Prompt, Quiz, QuizStage, RequestStatus};
 
 use super::{caption, playing, turn};
 use crate::features::lesson::review::due;
@@ -113,7 +113,9 @@ fn quiz(player: &Player) -> Option<Quiz> {
 
 /// The sentence. It is the name of its group, so that a screen reader reads it if the focus goes there.
 fn sentence(cx: &ViewContext, is_plain: bool) -> Html {
-    let (player, text, looks) = (cx.player, words(cx.player, is_plain), Looks::of(cx.player.world()));
+    let (player, looks) = (cx.player, Looks::of(cx.player.world()));
+    let request = player.request_status().filter(|_| !is_plain);
+    let text = request.map_or_else(|| words(player, is_plain), |request| tr!("{}.", request.headline()));
     // At the end, the last sentence returns, which was read before.
     let is_new = prompt(player) == Prompt::Step && (player.is_at_step() || player.sentence().is_none());
     html! {
@@ -126,7 +128,7 @@ fn sentence(cx: &ViewContext, is_plain: bool) -> Html {
                 }
             </div>
             if !is_plain && !is_led(player) {
-                <p class="detail">{ happened(player) }</p>
+                <p class="detail">{ request.map_or_else(|| happened(player), RequestStatus::detail) }</p>
             }
             // Beginners don't know Raft yet, so their lesson says in its own words what the servers do.
             { (!is_plain).then(|| flaws(cx)) }

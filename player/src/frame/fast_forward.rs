@@ -1,10 +1,10 @@
 //! Quiet stretches pass quickly, so that readers don't wait for the next event.
 
-use raft::{AppendOutcome, Body, Message};
-use sim::{Flight, Host, Packet, World};
+use sim::World;
 
 use crate::Player;
 use crate::servers::needs_leader;
+use crate::traffic::is_routine;
 
 /// How long nothing may happen, in wall-clock time, before time passes faster.
 const FAST_FORWARD_DELAY_US: u64 = 1_500_000;
@@ -29,21 +29,5 @@ impl Player {
 
 /// Whether there is nothing to see but heartbeats and timers.
 fn is_quiet(world: &World) -> bool {
-    let is_known = |message: &Message, match_index| {
-        let leader = world.host(message.to).and_then(Host::leading);
-        let mut followers = leader.into_iter().flat_map(|(_, leader)| leader.followers());
-        followers.any(|(follower, progress)| follower == message.from && match_index <= progress.match_index)
-    };
-    let is_routine = |flight: &Flight| match &flight.packet {
-        Packet::Raft(message) => match &message.body {
-            Body::AppendEntries(request) => request.entries.is_empty(),
-            Body::AppendEntriesReply(reply) => match reply.outcome {
-                AppendOutcome::Matches { match_index } => is_known(message, match_index),
-                AppendOutcome::Mismatch { .. } | AppendOutcome::StaleTerm => false,
-            },
-            _ => false,
-        },
-        _ => false,
-    };
-    world.flights().all(|(_, flight)| is_routine(flight))
+    world.flights().all(|(_, flight)| is_routine(&flight.packet, world))
 }

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use language::tr;
+
 /// A playback speed: the ratio of virtual time to wall-clock time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Speed {
@@ -9,10 +11,15 @@ pub struct Speed {
     times: u64,
     /// How many times slower it runs. Either this or `times` is 1.
     divisor: u64,
+    /// Whether waits for a timer pass faster than this.
+    is_auto: bool,
 }
 
 impl Speed {
-    /// All speeds, fastest first.
+    /// Slow enough to follow a message: 15 ms take three quarters of a second. Waits for a timer pass faster.
+    pub const AUTO: Speed = Speed { is_auto: true, ..Speed::over(50) };
+
+    /// The fixed speeds, fastest first.
     pub const ALL: [Speed; 13] = [
         Speed::times(10),
         Speed::times(5),
@@ -30,11 +37,38 @@ impl Speed {
     ];
 
     const fn times(times: u64) -> Speed {
-        Speed { times, divisor: 1 }
+        Speed { times, divisor: 1, is_auto: false }
     }
 
     const fn over(divisor: u64) -> Speed {
-        Speed { times: 1, divisor }
+        Speed { times: 1, divisor, is_auto: false }
+    }
+
+    /// The speeds to choose from.
+    pub fn choices() -> impl Iterator<Item = Speed> {
+        [Speed::AUTO].into_iter().chain(Speed::ALL)
+    }
+
+    /// The slowest speed at which this much virtual time takes at most this much wall-clock time.
+    pub(crate) fn showing(virtual_us: u64, wall_us: u64) -> Speed {
+        match wall_us / virtual_us.max(1) {
+            0 => Speed::times(virtual_us.div_ceil(wall_us)),
+            divisor => Speed::over(divisor),
+        }
+    }
+
+    /// The faster one of two speeds.
+    pub(crate) fn at_least(self, other: Speed) -> Speed {
+        if self.times * other.divisor < other.times * self.divisor { other } else { self }
+    }
+
+    pub(crate) fn is_auto(self) -> bool {
+        self.is_auto
+    }
+
+    /// Its name in a menu: *1/50×*.
+    pub fn label(self) -> String {
+        if self.is_auto { tr!("auto") } else { format!("{self}×") }
     }
 
     /// Whether the eye can follow a single message. Above 1/5 it is gone within a few frames.
@@ -54,8 +88,11 @@ impl Speed {
         virtual_us * self.divisor / self.times
     }
 
-    /// Parses what [`Speed`] prints: `1`, `10` or `1/50`, with or without the `×`.
+    /// Parses what [`Speed`] prints: `auto`, or `1`, `10` or `1/50`, with or without the `×`.
     pub fn parse(text: &str) -> Option<Speed> {
+        if text.trim() == "auto" {
+            return Some(Speed::AUTO);
+        }
         let text = text.trim().trim_end_matches(['x', '×']).trim_end();
         let number = |text: &str| text.trim().parse::<u64>().ok();
         let speed = match text.split_once('/') {
@@ -77,20 +114,20 @@ impl Speed {
     }
 
     fn index(self) -> usize {
-        Speed::ALL.iter().position(|speed| *speed == self).unwrap_or_default()
+        Speed::ALL.iter().position(|speed| *speed == Speed { is_auto: false, ..self }).unwrap_or_default()
     }
 }
 
 impl Default for Speed {
-    /// Slow enough to follow a message: 15 ms take three quarters of a second.
     fn default() -> Speed {
-        Speed::over(50)
+        Speed::AUTO
     }
 }
 
 impl fmt::Display for Speed {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.divisor {
+            _ if self.is_auto => write!(f, "auto"),
             1 => write!(f, "{}", self.times),
             divisor => write!(f, "1/{divisor}"),
         }
@@ -103,7 +140,7 @@ mod tests {
 
     #[test]
     fn every_speed_survives_printing_and_parsing() {
-        for speed in Speed::ALL {
+        for speed in Speed::choices() {
             assert_eq!(Speed::parse(&speed.to_string()), Some(speed));
         }
         assert_eq!(Speed::parse(" 1 / 20 × "), Some(Speed::over(20)));
@@ -119,6 +156,10 @@ mod tests {
             assert_eq!((pair[0].slower(), pair[1].faster()), (Some(pair[1]), Some(pair[0])));
         }
         assert_eq!((Speed::times(10).faster(), Speed::over(1000).slower()), (None, None));
+        assert_eq!(
+            (Speed::AUTO.faster(), Speed::AUTO.slower()),
+            (Some(Speed::over(20)), Some(Speed::over(100)))
+        );
     }
 
     #[test]

@@ -201,9 +201,9 @@ pub const ATTRIBUTES: [Attribute; 20] = [
         .describe("Whether it starts as a presentation for a projector. After the last step of a lesson, it opens the next one. If \
              `play-lesson` is locked, your page opens another one at the event `next`.")
         .read(|options, value| set(&mut options.present, read_switch(value, "present"))),
-    attribute("speed", "ratio", "1/50")
-        .allowed("one of 10, 5, 2, 1, 1/2, 1/5, 1/10, 1/20, 1/50, 1/100, 1/200, 1/500, 1/1000")
-        .describe("The playback speed: virtual time relative to wall-clock time.")
+    attribute("speed", "ratio", "auto")
+        .allowed("one of auto, 10, 5, 2, 1, 1/2, 1/5, 1/10, 1/20, 1/50, 1/100, 1/200, 1/500, 1/1000")
+        .describe("The playback speed: virtual time relative to wall-clock time. `auto` is 1/50, but in free play a wait for a timer takes at most 1.5 s.")
         .read(|options, value| set(&mut options.speed, Speed::parse(value).ok_or(None))),
     attribute("seed", "number", "random")
         .allowed("a whole number from 0 to 18446744073709551615")
@@ -528,7 +528,7 @@ mod tests {
         check(
             "speed=3",
             &[
-                "speed=3: choose one of 10, 5, 2, 1, 1/2, 1/5, 1/10, 1/20, 1/50, 1/100, 1/200, 1/500, 1/1000; using 1/50",
+                "speed=3: choose one of auto, 10, 5, 2, 1, 1/2, 1/5, 1/10, 1/20, 1/50, 1/100, 1/200, 1/500, 1/1000; using auto",
             ],
         );
         check("seed=-1", &["seed=-1: choose a whole number from 0 to 18446744073709551615; using random"]);
@@ -608,7 +608,7 @@ mod tests {
     #[test]
     fn the_table_matches_the_parser() {
         let of = |name| ATTRIBUTES.iter().find(|setting| setting.name == name).expect(name);
-        let speeds = Speed::ALL.map(|speed| speed.to_string()).join(", ");
+        let speeds = Speed::choices().map(|speed| speed.to_string()).collect::<Vec<_>>().join(", ");
         assert_eq!(of("speed").allowed, format!("one of {speeds}"));
         assert_eq!(of("speed").default, Speed::default().to_string());
         assert_eq!(of("seed").allowed, format!("a whole number from 0 to {}", u64::MAX));

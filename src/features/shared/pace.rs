@@ -36,7 +36,7 @@ impl SteadyPace {
     ) -> Option<SteadyPace> {
         /// A smaller difference is a rounding error. It is invisible, but would restart all animations.
         const TOLERANCE_MS: f64 = 2.0;
-        let speed = player.speed();
+        let speed = player.current_speed();
         let now_ms = now_ms.filter(|_| player.is_steady() && player.time_passes() == Some(true));
         now_ms.map(|now_ms| {
             let zero_ms = now_ms - speed.wall_us(player.world().now().as_micros()) as f64 / 1_000.0;
@@ -52,8 +52,9 @@ impl SteadyPace {
         let is_known = |passes: &bool| pace.is_some() || !passes;
         let passes = player.time_passes().filter(is_known).filter(|_| player.is_steady())?;
         let next = player.run.next_at().filter(|_| passes);
-        let until_next = next.map(|at| player.speed().wall_us(at.since(player.world().now()).as_micros()));
-        let shortest = player.speed().wall_us(SHARED_US).clamp(MIN_REST_US, MAX_REST_US);
+        let speed = player.current_speed();
+        let until_next = next.map(|at| speed.wall_us(at.since(player.world().now()).as_micros()));
+        let shortest = speed.wall_us(SHARED_US).clamp(MIN_REST_US, MAX_REST_US);
         Some(until_next.map_or(MAX_REST_US, |until| until.clamp(shortest, MAX_REST_US)))
     }
 }

@@ -1,11 +1,12 @@
 //! Where the messages are drawn. A message slides along its link to the nearest free place, never over a server. Without
 //! room for its words, it is a dot.
 
+use player::traffic::is_heartbeat;
 use raft::{Body, Message};
 use sim::{Endpoint, Flight, MessageId, Packet};
 
 use super::focus::StepFocus;
-use super::inputs::{LOST_AFTER, StageInputs, progress, visible};
+use super::inputs::{LOST_AFTER, StageInputs, is_background, progress, visible};
 use super::message::{self, MessageView};
 use super::plate::Plate;
 use super::ring::{PLATE, Trajectory, are_apart, translate, turn};
@@ -145,6 +146,8 @@ pub(super) fn place(
         if client.is_some() && has_clients {
             continue;
         }
+        // A heartbeat is a quiet dot, so that the eye finds the entries and the votes.
+        let is_dot = is_heartbeat(&flight.packet) && !flight.waits && is_background(id, flight, inputs);
         let second = match &client {
             _ if flight.held.is_some() => Some(tr!("held")),
             _ if flight.waits => Some(tr!("waiting")),
@@ -156,7 +159,7 @@ pub(super) fn place(
         let plates = texts
             .into_iter()
             .flatten()
-            .filter(|_| worded < MAX_WORDED)
+            .filter(|_| worded < MAX_WORDED && !is_dot)
             .map(|lines| Some(Plate::new(lines, ring)));
         let glides_on = !is_arranged && !flight.waits && flight.held.is_none();
         let mut fit = |plate: Option<Plate>, beside: Option<ServerId>| {
@@ -203,8 +206,9 @@ pub(super) fn place(
         let crowded = || Placement::still(way, bare.along(way, DOT, wanted).unwrap_or(wanted));
         let (plate, placement) = found.unwrap_or_else(|| (None, crowded()));
         worded += usize::from(plate.is_some());
-        let message = message::view(id, flight, wording, plate, focus.has(&flight.packet), inputs);
-        // In the order of sending, which is that of the Tab key.
+        let mut message = message::view(id, flight, wording, plate, focus.has(&flight.packet), inputs);
+        message.is_faint = is_dot;
+        // In the order of sending.
         placed.insert(
             placed.partition_point(|(other, _): &(MessageView, _)| other.id < id),
             (message, placement),

@@ -1,6 +1,7 @@
 //! Everything that the stage depends on, and what its parts share.
 
 use player::servers::needs_leader;
+use player::traffic::is_routine_reply;
 use player::{Changed, Dropped, Highlight};
 use scenario::Symbol;
 use sim::{Flight, MessageId};
@@ -99,7 +100,8 @@ impl<'a> StageInputs<'a> {
     /// The player's world as the visitor sees it, with the tool and the highlights.
     pub(crate) fn of(cx: &FeatureContext<'a, State>) -> StageInputs<'a> {
         let (state, player, screen) = (cx.state, cx.player, cx.screen);
-        let is_fast = player.is_playing() && (!player.speed().is_readable() || player.is_fast_forwarding());
+        let is_fast =
+            player.is_playing() && (!player.current_speed().is_readable() || player.is_fast_forwarding());
         let (is_plain, has_tools) =
             (screen.detail(player) == Detail::Values, screen.detail(player) == Detail::Tools);
         StageInputs {
@@ -144,6 +146,14 @@ impl<'a> StageInputs<'a> {
 /// Messages that wait at a paused server form a row of this length. Thousands come while the page stays open.
 const MAX_ROW_LENGTH: usize = 4;
 
+/// Whether a message in free play may stay in the background: the visitor hasn't selected, held or traced it.
+pub(super) fn is_background(id: MessageId, flight: &Flight, inputs: StageInputs<'_>) -> bool {
+    let is_subject = inputs.selection == Some(Selected::Message(id))
+        || inputs.highlight.number(id).is_some()
+        || flight.held.is_some();
+    !inputs.player.has_scenario() && !inputs.player.has_guests() && !is_subject
+}
+
 /// The visible messages in the order of sending: all of them, or at high speeds only those that do not move.
 pub(super) fn visible(inputs: StageInputs<'_>) -> Vec<(MessageId, &Flight)> {
     // A beginner's first picture has no messages: they are left from setting the lesson up.
@@ -161,6 +171,8 @@ pub(super) fn visible(inputs: StageInputs<'_>) -> Vec<(MessageId, &Flight)> {
                 visible.iter().filter(|(_, other)| row(other) == row(flight)).count() < MAX_ROW_LENGTH
                     || inputs.highlight.number(id).is_some()
             }
+            // What one sees of a heartbeat is the timer that it resets.
+            () if is_background(id, flight, inputs) && is_routine_reply(&flight.packet, world) => false,
             () => inputs.traffic.is_none() || flight.held.is_some(),
         };
         visible.extend(is_shown.then_some((id, flight)));

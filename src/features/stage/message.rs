@@ -20,6 +20,8 @@ pub(super) struct MessageView {
     /// Its words, if there is room for them.
     pub(super) plate: Option<Plate>,
     pub(super) is_bright: bool,
+    /// Whether it is a grey dot without a trail.
+    pub(super) is_faint: bool,
     is_selected: bool,
     /// Whether a copy of the message is in flight, too.
     is_twice: bool,
@@ -52,6 +54,7 @@ pub(super) fn view(
         class,
         plate,
         is_bright,
+        is_faint: false,
         is_selected: inputs.selection == Some(Selected::Message(id)),
         is_twice: flights.any(|(other, copy)| other != id && copy.packet == flight.packet),
         number: inputs.highlight.number(id),
@@ -61,21 +64,22 @@ pub(super) fn view(
 
 /// A message. A click opens its card, which has its name in the paper.
 pub(super) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Html {
-    let MessageView { id, flight, plate, is_selected, is_plain, .. } = view;
+    let MessageView { id, flight, plate, is_selected, .. } = view;
     let class = classes!(
         "msg",
         "plate",
         view.class,
         is_selected.then_some("selected"),
         (!view.is_bright).then_some("quiet"),
+        view.is_faint.then_some("faint"),
         flight.held.is_some().then_some("held"),
         flight.waits.then_some("waits"),
     );
     let (onclick, onkeydown) = press_handlers(on, look::Command::SelectMessage(*id).into(), *is_selected);
     let top = plate.as_ref().map_or(6.0, |plate| plate.half.y);
     html! {
-        // Beginners reach the servers and the main button without passing every message; the key `m` selects one.
-        <g {class} tabindex={if *is_plain { "-1" } else { "0" }} role="button" aria-label={label(view)}
+        // A message is no tab stop, because the focus would be lost when it arrives. The key `m` selects one.
+        <g {class} tabindex="-1" role="button" aria-label={label(view)}
             aria-pressed={is_selected.to_string()} data-message={id.0.to_string()}
             data-kind={text::kind(&flight.packet)} {onclick} {onkeydown}>
             <circle class="hit" r="22" />

@@ -192,7 +192,7 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
             <svg viewBox={view_box} font-size={px(ring.letters)} role="group" aria-label={translated("Cluster")} aria-owns={is_main.then_some(LINKS)}>
                 { memo(below, (background.clone(), is_main, on.clone())) }
                 <path class="flow" d={view.flows.clone()} />
-                <g>{ for view.messages.iter().map(|(message, at)| keyed(message.id.0, draw_way, (at.clone(), message.is_bright))) }</g>
+                <g>{ for view.messages.iter().filter(|(message, _)| !message.is_faint).map(|(message, at)| keyed(message.id.0, draw_way, (at.clone(), message.is_bright))) }</g>
                 { traces::draw_losses(&view.losses, true) }
                 <g>{ view.replies.clone() }</g>
                 <g>{ for view.timers.iter().map(timer) }</g>

@@ -70,9 +70,11 @@ fn steps(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
 }
 
 fn speeds(chosen: Speed, on: &Callback<Command>) -> Html {
-    let names: Vec<String> = Speed::ALL.iter().map(|speed| format!("{speed}×")).collect();
-    let index = Speed::ALL.iter().position(|speed| *speed == chosen);
-    let choose = on.reform(|index: usize| time::Command::SetSpeed(Speed::ALL[index]).into());
+    let names: Vec<String> = Speed::choices().map(Speed::label).collect();
+    let index = Speed::choices().position(|speed| speed == chosen);
+    let choose = on.reform(|index: usize| {
+        time::Command::SetSpeed(Speed::choices().nth(index).unwrap_or_default()).into()
+    });
     html! {
         <Select id="speed" label={translatable("Speed")} help={translatable("Playback speed: virtual time relative to wall-clock time")} {names} chosen={index.unwrap_or(0)}
             on={choose} />

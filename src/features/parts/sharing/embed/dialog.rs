@@ -65,7 +65,7 @@ fn start(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
         ("Another moment or line", StartChoice::At(other.to_owned())),
     ];
     let starts = starts.map(|(name, start)| (name, EmbedSettings { start, ..settings.clone() }));
-    let speeds = Speed::ALL.map(|speed| (format!("{speed}×"), EmbedSettings { speed, ..settings.clone() }));
+    let speeds = Speed::choices().map(|speed| (speed.label(), EmbedSettings { speed, ..settings.clone() }));
     html! {
         <fieldset>
             <legend>{ "Start" }</legend>

@@ -245,7 +245,7 @@ fn the_chosen_settings_are_used() {
         let own = snippet.settings.iter().filter(|(name, _)| *name != "pin");
         own.map(|(name, value)| format!("{name}={value}")).collect()
     };
-    assert_eq!(set(&page), ["autoplay=false", "speed=1/50"]);
+    assert_eq!(set(&page), ["autoplay=false", "speed=auto"]);
     change_settings(&mut page, |settings| {
         (settings.autoplay, settings.theme, settings.panels) =
             (true, Theme::Dark, vec!["caption", "why", "transport"]);
@@ -255,7 +255,7 @@ fn the_chosen_settings_are_used() {
     });
     assert_eq!(
         set(&page),
-        ["panels=why caption transport", "controls=-share", "autoplay=", "speed=1/50", "theme=dark"]
+        ["panels=why caption transport", "controls=-share", "autoplay=", "speed=auto", "theme=dark"]
     );
     change_settings(&mut page, |settings| settings.panels = Vec::new());
     assert_eq!(set(&page)[0], "panels=none");

@@ -1,0 +1,147 @@
+//! The speed *auto*: slow while there are messages to follow, and fast while the cluster only waits for a timer.
+
+use sim::World;
+
+use crate::servers::{can_elect, is_unresponsive, needs_leader};
+use crate::traffic::{is_routine, will_arrive};
+use crate::{Player, Speed};
+
+/// The longest wait for a timer takes this much wall-clock time: long enough to see the rings drain.
+const WAIT_US: u64 = 1_500_000;
+
+impl Player {
+    /// How fast virtual time passes at the moment. With *auto* that varies, but it never changes the run.
+    pub fn current_speed(&self) -> Speed {
+        let (speed, world) = (self.speed(), self.world());
+        // A lesson has its own way to skip quiet stretches, which leaves time to read.
+        if !speed.is_auto() || self.has_scenario() || !self.waits_for_timer() {
+            return speed;
+        }
+        let longest = world.setup().config.election_timeout_max.max(world.setup().client_patience);
+        speed.at_least(Speed::showing(longest.as_micros(), WAIT_US))
+    }
+
+    /// Whether nothing will happen until a timer expires: an election timer, or that of the visitor's client.
+    fn waits_for_timer(&self) -> bool {
+        let world = self.world();
+        let has_no_leader =
+            || needs_leader(world) || world.leader().is_some_and(|leader| is_unresponsive(world, leader));
+        let asks_in_vain = || {
+            let client = world.clients().iter().find(|client| client.id() == self.request.client);
+            client.is_some_and(|client| client.call().is_some() && world.leader() != Some(client.asks()))
+        };
+        // Without a majority, waiting leads nowhere.
+        is_idle(world) && (has_no_leader() || asks_in_vain()) && can_elect(world)
+    }
+}
+
+/// Whether no message is worth following, nor waits for a disk to be sent.
+fn is_idle(world: &World) -> bool {
+    let mut flights = world.flights().map(|(_, flight)| flight);
+    flights.all(|flight| is_routine(&flight.packet, world) || !will_arrive(flight, world))
+        && world.hosts().iter().all(|host| host.is_paused() || host.unsent().next().is_none())
+}
+
+#[cfg(test)]
+mod tests {
+    use raft::{Duration, ServerId};
+    use sim::{Action, ServerAction, Setup};
+
+    use super::*;
+
+    const FRAME_US: u64 = 16_667;
+    const LIMIT_US: u64 = 6_000_000;
+    const SEEDS: u64 = 100;
+
+    /// Plays until something holds, and returns the wall-clock time that this took.
+    fn play_until(player: &mut Player, holds: impl Fn(&Player) -> bool) -> u64 {
+        player.set_playing(true);
+        let mut frames = 0;
+        while !holds(player) {
+            player.frame(FRAME_US, &mut |_| {});
+            player.settle();
+            frames += 1;
+            assert!(frames < 100_000, "it never happens");
+        }
+        frames * FRAME_US
+    }
+
+    fn with_leader(seed: u64) -> (Player, ServerId) {
+        let mut player = Player::new(Setup { seed, ..Setup::default() });
+        play_until(&mut player, |player| player.world().leader().is_some());
+        let leader = player.world().leader().unwrap();
+        (player, leader)
+    }
+
+    fn time_to_answer(player: &mut Player) -> u64 {
+        let answered = player.run.operations().answered();
+        player.send(None);
+        play_until(player, |player| answered < player.run.operations().answered())
+    }
+
+    fn time_to_next_leader(player: &mut Player, leader: ServerId) -> u64 {
+        player.act(Action::Server(leader, ServerAction::Crash));
+        play_until(player, |player| player.world().leader().is_some())
+    }
+
+    #[test]
+    fn a_request_is_answered_within_six_seconds_also_right_after_a_new_leader_has_taken_over() {
+        let mut longest = 0;
+        for seed in 1..=SEEDS {
+            let (mut player, _) = with_leader(seed);
+            longest = longest.max(time_to_answer(&mut player));
+            let leader = player.world().leader().unwrap();
+            time_to_next_leader(&mut player, leader);
+            longest = longest.max(time_to_answer(&mut player));
+            assert!(longest <= LIMIT_US, "seed {seed}: {longest} µs");
+        }
+        println!("the longest wait for an answer: {longest} µs");
+    }
+
+    #[test]
+    fn a_crashed_leader_is_replaced_within_six_seconds_unless_the_vote_splits() {
+        let mut times = Vec::new();
+        for seed in 1..=SEEDS {
+            let (mut player, leader) = with_leader(seed);
+            time_to_answer(&mut player);
+            let term = player.world().highest_term();
+            let time = time_to_next_leader(&mut player, leader);
+            times.extend((player.world().highest_term().0 == term.0 + 1).then_some(time));
+        }
+        let longest = times.iter().max().unwrap();
+        println!("the longest wait for a leader: {longest} µs, in {} runs", times.len());
+        assert!(SEEDS as usize / 2 < times.len() && *longest <= LIMIT_US, "{times:?}");
+    }
+
+    #[test]
+    fn a_speed_that_is_set_stays_as_it_is() {
+        let (mut player, leader) = with_leader(1);
+        let set = Speed::parse("1/50").unwrap();
+        player.set_speed(set);
+        let start = player.world().now();
+        let wall_us = time_to_next_leader(&mut player, leader);
+        assert_eq!(player.world().now().since(start), Duration::from_micros(set.virtual_us(wall_us, 0).0));
+    }
+
+    #[test]
+    fn the_pace_never_changes_the_run() {
+        for seed in 1..=10 {
+            let mut player = Player::new(Setup { seed, ..Setup::default() });
+            play_until(&mut player, |player| 200 < player.world().events());
+            let mut unwatched = crate::fresh(Setup { seed, ..Setup::default() });
+            unwatched.run_until(player.world().now(), u64::MAX);
+            assert_eq!(player.world().digest(), unwatched.world().digest());
+        }
+    }
+
+    #[test]
+    fn without_a_majority_time_does_not_race() {
+        let (mut player, leader) = with_leader(1);
+        let others = player.world().hosts().iter().map(sim::Host::id).filter(|id| *id != leader);
+        for server in others.take(2).chain([leader]).collect::<Vec<_>>() {
+            player.act(Action::Server(server, ServerAction::Crash));
+        }
+        play_until(&mut player, |player| is_idle(player.world()));
+        assert_eq!(player.current_speed(), Speed::AUTO);
+    }
+}

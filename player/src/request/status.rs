@@ -1,0 +1,148 @@
+//! What has become of the visitor's request, and what it waits for. Each status is read from the run, so it is the same
+//! however the visitor has reached the moment.
+
+use experiment::{Asked, End, Experiment, Landmark};
+use raft::{Command, Duration, Entry, ServerId, ServerSet};
+use sim::{Answer, Host, Operation, Packet, World};
+
+use crate::Player;
+use crate::servers::{available, can_elect, has_quorum, is_unresponsive, membership, reached_from};
+use crate::traffic::will_arrive;
+
+/// For how long an answered request remains the subject: three seconds at the default speed.
+const LINGERS: Duration = Duration::from_millis(60);
+
+/// How a client's operation stands.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct RequestStatus {
+    pub(super) operation: Operation,
+    pub(super) progress: Progress,
+    pub(super) client: ClientState,
+}
+
+/// How far the operation has come in the cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Progress {
+    /// No log has it. A read never gets into one.
+    NotStored,
+    /// So many logs have it. `needed` is the size of a majority, if they are fewer, and counting them is all that it takes.
+    Stored {
+        copies: u32,
+        needed: Option<u32>,
+    },
+    Committed,
+}
+
+/// What the client has got, or why it still waits.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum ClientState {
+    Answered(Answer),
+    GaveUp,
+    /// The request is on its way to this server.
+    Sending(ServerId),
+    /// The answer is on its way from this server.
+    Receiving(ServerId),
+    /// This server's refusal is on its way, with the leader that it knows.
+    Redirected(ServerId, Option<ServerId>),
+    /// No majority of the servers can reach each other.
+    NoMajority,
+    /// The server that it has asked is crashed or paused.
+    Unresponsive(ServerId),
+    /// The leader that it has asked can reach only so many servers, itself included, which are no majority.
+    Outnumbered(ServerId, u32),
+    /// The server that it has asked leads, and can reach a majority.
+    AtLeader(ServerId),
+    /// The server that it has asked doesn't lead, and neither does any other.
+    NoLeader,
+    /// The server that it has asked doesn't lead, but another one does.
+    AtFollower(ServerId),
+}
+
+impl Player {
+    /// In free play, the visitor's request while it is open, and for a moment after. A broken guarantee, or an event that the
+    /// visitor has chosen, is more important.
+    pub fn request_status(&self) -> Option<RequestStatus> {
+        let run = &self.run;
+        let has_other_subject = !run.judges().violations().is_empty()
+            || self.spotlight.story().is_some_and(|story| story.moment == run.moment());
+        if self.has_scenario() || self.has_guests() || has_other_subject {
+            return None;
+        }
+        let asked = run.operations().latest(self.request.client)?;
+        let is_recent = asked.end.is_none_or(|(end, _)| {
+            let has_acted_since = run.last(Landmark::Action).is_some_and(|action| end.events < action.events);
+            run.world().now() < end.at + LINGERS && !has_acted_since
+        });
+        is_recent.then(|| RequestStatus::of(asked, run))?
+    }
+}
+
+impl RequestStatus {
+    fn of(asked: &Asked, run: &Experiment) -> Option<RequestStatus> {
+        let client = match asked.end {
+            Some((_, End::Answered(answer))) => ClientState::Answered(answer),
+            Some((_, End::GaveUp)) => ClientState::GaveUp,
+            None => why_waiting(asked, asked.attempts.last()?.server, run.world()),
+        };
+        Some(RequestStatus { operation: asked.operation, progress: progress(asked, run), client })
+    }
+}
+
+fn progress(asked: &Asked, run: &Experiment) -> Progress {
+    let world = run.world();
+    // A client that asks again can get a second entry.
+    let is_ours = |entry: &&Entry| matches!(&entry.command, Command::Client(command) if (command.client, command.serial) == (asked.client, asked.serial));
+    let is_committed = |entry: &Entry| run.judges().is_committed(entry.index, entry.term);
+    let was_applied = asked.effects.iter().any(|effect| effect.index.is_some());
+    if was_applied
+        || world.hosts().iter().flat_map(|host| host.log().iter()).filter(is_ours).any(is_committed)
+    {
+        return Progress::Committed;
+    }
+    let holders = world.hosts().iter().filter(|host| host.log().iter().rev().any(|entry| is_ours(&entry)));
+    let holders: ServerSet = holders.map(Host::id).collect();
+    if holders.is_empty() {
+        return Progress::NotStored;
+    }
+    let members = membership(world);
+    let only_counts = members.all() == members.voters
+        && holders.difference(members.voters).is_empty()
+        && world.setup().flaws().iter().next().is_none();
+    let needed = (only_counts && !members.is_quorum(holders)).then(|| members.voters.len() / 2 + 1);
+    Progress::Stored { copies: holders.len(), needed }
+}
+
+/// `server` is the one that the client has asked last.
+fn why_waiting(asked: &Asked, server: ServerId, world: &World) -> ClientState {
+    let arriving = world.flights().map(|(_, flight)| flight).filter(|flight| will_arrive(flight, world));
+    let under_way = arriving.filter_map(|flight| match flight.packet {
+        Packet::Request { client, serial, to, .. } if (client, serial) == (asked.client, asked.serial) => {
+            Some(ClientState::Sending(to))
+        }
+        Packet::Answer { client, serial, from, answer }
+            if (client, serial) == (asked.client, asked.serial) =>
+        {
+            Some(match answer {
+                Answer::NotLeader { leader } => {
+                    ClientState::Redirected(from, leader.filter(|leader| *leader != from))
+                }
+                _ => ClientState::Receiving(from),
+            })
+        }
+        _ => None,
+    });
+    let leads = world.host(server).is_some_and(|host| host.leading().is_some());
+    let reached = available(world, reached_from(world, server));
+    match under_way.last() {
+        Some(state) => state,
+        None if !can_elect(world) => ClientState::NoMajority,
+        None if is_unresponsive(world, server) => ClientState::Unresponsive(server),
+        None if leads && !has_quorum(world, reached) => ClientState::Outnumbered(server, reached.len()),
+        None if leads => ClientState::AtLeader(server),
+        None if world.leader().is_none() => ClientState::NoLeader,
+        None => ClientState::AtFollower(server),
+    }
+}
+
+#[cfg(test)]
+mod tests;
