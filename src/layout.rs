@@ -28,7 +28,8 @@ pub(crate) fn classes(page: &Page) -> Classes {
     let (cx, player) = (&page.view_context(), &page.player);
     let has_frame = LazyFeature::of_scene(player.scene).is_none();
     let states = [
-        (guide::is_cockpit(cx), "in-cockpit"),
+        (playing::is_calm(cx), "in-calm"),
+        (playing::is_free_play(cx) && !playing::is_calm(cx), "in-details"),
         (is_led(player) && !guide::is_brief(cx), "in-lesson"),
         (player.is_presenting, "in-class"),
         (player.spotlight.evidence().is_some(), "with-evidence"),
@@ -88,7 +89,8 @@ fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html 
         (detail == Detail::Values).then_some("for-beginners"),
         player.names().are_given().then_some("with-names"),
         guide::is_brief(cx).then_some("brief"),
-        guide::is_cockpit(cx).then_some("cockpit"),
+        playing::is_free_play(cx).then_some("playing"),
+        (guide::is_caption(player) && !guide::is_brief(cx)).then_some("captioned-stage"),
         player.waits_for_answer().then_some("asking"),
         asks_for_number(player).then_some("asks-number"),
         (player.has_entry() && cx.screen.visible(player).shows(Panel::Tab(Tab::Logs)))
@@ -97,7 +99,6 @@ fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html 
         (!tabs.is_empty()).then_some("with-drawer"),
         (has_card && cx.screen.visible(player).shows(Panel::Card)).then_some("with-card"),
         (detail == Detail::Tools).then_some("with-tools"),
-        (detail == Detail::Tools && drawer::is_wide(cx.screen.open_panel())).then_some("wide-tool"),
     );
     html! {
         <div {class} data-wrong={player.mistaken_guest().map(|(server, _)| server.number().to_string())}>
@@ -118,7 +119,7 @@ fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html 
                                 <div class={classes!("popup", place.is_some().then_some("beside-server"))} ~style={style(place.clone().unwrap_or_default())}>{ card.clone() }</div>
                             }
                         </div>
-                        { (player.scene == Scene::Welcome).then(|| turn::narration(player)) }
+                        { (player.scene == Scene::Welcome).then(|| turn::narration(player, on)) }
                     </div>
                     if detail == Detail::Tools && tabs.is_empty() {
                         { card.clone() }
@@ -159,7 +160,7 @@ fn bottom(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html
                 { drawings.show(PaneSlot::Timeline, cx) }
                 if shows(Panel::Transport) {
                     { drawn("transport", transport::state(&cx.for_feature()), transport::transport(&cx.for_feature(), on)) }
-                    { transport::now(cx.player) }
+                    { (!playing::is_calm(cx)).then(|| transport::now(cx.player)) }
                 }
             </div>
         }

@@ -161,9 +161,9 @@ fn explanation(word: &GlossaryWord) -> Html {
 /// How the logs show whether a server knows that an entry is committed.
 pub(crate) fn entry_symbol(committed: bool) -> Html {
     let (class, name) = if committed {
-        ("done", translated("knows it's committed"))
+        ("done", translated("known to be committed"))
     } else {
-        ("open", translated("not known yet"))
+        ("open", translated("stored"))
     };
     html! { <><i class={classes!("swatch", class)} />{ name }</> }
 }

@@ -5,7 +5,7 @@
 use language::translatable;
 use raft::{Change, ChangeRefusal, Leader, ServerId, State, TransferRefusal};
 use scenario::Instruction;
-use sim::{ClusterAction, Host, Operation, Refused, World};
+use sim::{ClusterAction, Host, Refused, World};
 
 use crate::Player;
 use crate::caption::describe_last_step;
@@ -64,7 +64,7 @@ impl Player {
 
     /// The leader, if the visitor's client has no better guess: no server has answered it yet, or that one has stopped. A real
     /// client would wait for its timeout (§8), during which the visitor would see nothing happen.
-    fn leader_for_request(&self) -> Option<ServerId> {
+    pub(crate) fn leader_for_request(&self) -> Option<ServerId> {
         let world = self.world();
         let client = world.clients().iter().find(|client| client.id() == self.request.client);
         let needs_leader = client.is_none_or(|client| is_unresponsive(world, client.asks()));
@@ -74,11 +74,8 @@ impl Player {
     /// Sends the visitor's request to a server, or else to the one that has answered last.
     pub fn send(&mut self, via: Option<ServerId>) {
         let via = via.or_else(|| self.leader_for_request());
-        if self.act_if_possible(self.request.ask(via))
-            && let Ok(Operation::Set { key, value }) = self.request.operation()
-        {
-            // So that both can be told apart in the logs.
-            self.request.text = Operation::Set { key, value: value.saturating_add(1) }.to_string();
+        if self.act_if_possible(self.request.ask(via)) {
+            self.request.count_up();
         }
     }
 

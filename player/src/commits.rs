@@ -2,7 +2,7 @@
 
 use check::Judges;
 use experiment::Experiment;
-use raft::{Entry, LogIndex};
+use raft::{LogIndex, Term};
 use sim::{Host, World};
 
 /// The committed entries at a moment.
@@ -20,7 +20,8 @@ impl<'a> Commits<'a> {
 
     /// The last entry that any server has known to be committed.
     pub fn last(self) -> LogIndex {
-        self.world.highest_commit().max(self.judges.last_committed())
+        let known = self.world.hosts().iter().map(|host| self.known_at(host));
+        known.fold(self.world.highest_commit().max(self.judges.last_committed()), LogIndex::max)
     }
 
     /// A server's commit index; in the log of another implementation, at most the one that it has logged.
@@ -29,20 +30,15 @@ impl<'a> Commits<'a> {
         self.world.logged_commit(server.state().id()).map_or(own, |logged| logged.min(own))
     }
 
-    /// A predicate for the entries in a server's log: whether one is committed, as far as the server knows. A crashed server
-    /// knows nothing, so what any other has known counts.
-    pub fn in_log_of(self, host: &'a Host) -> impl Fn(&Entry) -> bool + 'a {
-        let own = host.server().map(|server| self.known_to(server));
-        let others = self.world.hosts().iter().filter_map(Host::server).filter(|_| own.is_none());
-        let others: Vec<_> = others.map(|other| (other.state().log(), self.known_to(other))).collect();
-        move |entry| match own {
-            Some(known) => entry.index <= known,
-            None => {
-                self.judges.is_committed(entry.index, entry.term)
-                    || others
-                        .iter()
-                        .any(|(log, known)| entry.index <= *known && log.holds(entry.index, entry.term))
-            }
-        }
+    /// How much of its log a server knows to be committed. A crash doesn't change that, but a restart does.
+    pub fn known_at(self, host: &Host) -> LogIndex {
+        let own = host.last_commit_index().min(host.log().last_index());
+        self.world.logged_commit(host.id()).map_or(own, |logged| logged.min(own))
+    }
+
+    /// Whether the commit index of any server has reached an entry. The number of its copies doesn't decide that (Figure 8).
+    pub fn has(self, index: LogIndex, term: Term) -> bool {
+        let knows = |host: &Host| index <= self.known_at(host) && host.log().term_at(index) == Some(term);
+        self.judges.is_committed(index, term) || self.world.hosts().iter().any(knows)
     }
 }

@@ -2,6 +2,7 @@
 
 mod fast_forward;
 mod pace;
+mod writes;
 
 use experiment::{Experiment, Landmark, Ran};
 use raft::Duration;
@@ -48,6 +49,7 @@ impl Player {
         self.playback.remainder = remainder;
         let (until, last_sentence) =
             (self.world().now() + Duration::from_micros(virtual_us), self.run.last(Landmark::Sentence));
+        let until = self.next_write().map_or(until, |due| due.min(until));
         // What doesn't fit into this frame follows in the next one.
         let ran = self.run.run(until, MAX_EVENTS_PER_FRAME, |run| {
             on_step(run);
@@ -56,6 +58,7 @@ impl Player {
         if ran == Ran::Stopped {
             self.on_step_reached();
         } else {
+            self.write_if_due();
             self.playback.time_passes = Some(true);
         }
         self.changed = Changed::default();

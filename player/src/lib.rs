@@ -36,6 +36,7 @@
 //! | `traffic` | which messages are routine, and which will arrive |
 //! | `names` | clients and values by the names that a scenario gives them |
 //! | `host_requests`, `undo`, `caption`, `notices`, `progress`, `request`, `run` | state that the other modules change |
+//! | `request_status`, `situation` | the headline of free play |
 //!
 //! # Invariants
 //!
@@ -62,12 +63,14 @@ mod progress;
 mod reading;
 mod refusal;
 mod request;
+mod request_status;
 mod run;
 mod scene;
 mod seek;
 mod selection;
 pub mod servers;
 mod session;
+mod situation;
 mod spotlight;
 pub mod text;
 pub mod traffic;
@@ -93,12 +96,14 @@ pub use reading::{
     link_reasons,
 };
 pub use refusal::{LOCKED, Unavailable};
-pub use request::{NextRequest, RequestStatus};
+pub use request::NextRequest;
+pub use request_status::RequestStatus;
 pub use run::fresh;
 pub use scene::{Audience, Scene};
 pub use seek::{Pin, Place, StartPosition};
 pub use selection::{LogCell, Selected};
 pub use session::MAX_NOTE_LENGTH;
+pub use situation::Situation;
 pub use spotlight::{Cause, Highlight, Spotlight, Story, broken, broken_later, moment_of};
 
 /// A run, its time, and what the visitor does with it.

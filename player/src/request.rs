@@ -1,14 +1,9 @@
-//! The request that the visitor sends next, and what becomes of it.
-
-mod status;
-mod words;
+//! The request that the visitor sends next.
 
 use raft::{ClientId, ServerId};
 use sim::{ClusterAction, Operation, OperationError, World};
 
 use crate::refusal::Unavailable;
-
-pub use status::RequestStatus;
 
 /// The visitor's next request.
 pub struct NextRequest {
@@ -25,6 +20,13 @@ impl Default for NextRequest {
 }
 
 impl NextRequest {
+    /// After a write, the next one has the next value, so that both can be told apart in the logs.
+    pub(crate) fn count_up(&mut self) {
+        if let Ok(Operation::Set { key, value }) = self.operation() {
+            self.text = Operation::Set { key, value: value.saturating_add(1) }.to_string();
+        }
+    }
+
     /// What is wrong with it, if anything.
     pub fn error(&self) -> Option<OperationError> {
         Operation::parse(&self.text).err()

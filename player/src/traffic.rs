@@ -22,7 +22,7 @@ pub fn is_routine_reply(packet: &Packet, world: &World) -> bool {
 }
 
 /// Whether a message is a heartbeat, or the routine reply to one.
-pub(crate) fn is_routine(packet: &Packet, world: &World) -> bool {
+pub fn is_routine(packet: &Packet, world: &World) -> bool {
     is_heartbeat(packet) || is_routine_reply(packet, world)
 }
 

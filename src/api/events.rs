@@ -256,7 +256,7 @@ impl HostSnapshot {
         let detail = object! {
             seed: page.player.seed(),
             playing: page.player.is_playing(),
-            speed: page.player.speed().to_string(),
+            speed: page.player.speed().ratio().to_string(),
             now_us: now_us(page),
             events: page.player.world().events(),
             branch: u64::from(page.player.run.branch().id().0),

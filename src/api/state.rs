@@ -25,7 +25,7 @@ pub fn to_json(page: &Page) -> String {
         events: world.events(),
         digest: format!("{:016x}", world.digest()),
         playing: page.player.is_playing(),
-        speed: page.player.speed().to_string(),
+        speed: page.player.speed().ratio().to_string(),
         leader: world.leader().map(number),
         servers: list(world.hosts().iter().map(|host| server(host, world))),
         // The links that are cut: from one server to another.

@@ -64,7 +64,9 @@ pub const WHOLE: &[Named<Page>] = &[
         broken(page.player.run.judges().violations()).len().to_string()
     }),
     named("seed", "the seed of the run", |page| page.player.seed().to_string()),
-    named("speed", "the playback speed: `auto` or `1/50`", |page| page.player.speed().to_string()),
+    named("speed", "the playback speed: `1/50`, also for `auto`", |page| {
+        page.player.speed().ratio().to_string()
+    }),
     named("branch", "the name of the current branch", |page| {
         page.player.branch_name(page.player.run.branch().id()).to_owned()
     }),
@@ -212,7 +214,7 @@ mod tests {
             ("answered", "1"),
             ("violations", "0"),
             ("seed", "8"),
-            ("speed", "auto"),
+            ("speed", "1/50"),
             ("branch", "the first run"),
             ("scenario", "none"),
             ("line", "none"),

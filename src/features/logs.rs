@@ -1,5 +1,7 @@
 //! The table of logs.
 
+mod cells;
+mod columns;
 mod command;
 mod copies;
 pub(crate) mod panel;
@@ -12,27 +14,27 @@ use table::Table;
 
 pub use command::Command;
 
-/// The state of this feature: only the visible range.
+/// The state of this feature.
 pub type State = LogView;
 
-/// The visible part of the logs.
+/// How the logs stand in their box.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LogView {
-    /// The first visible index; `None` while the view stays at the end.
-    pub from: Option<u64>,
-    /// The number of columns that fit.
-    pub capacity: u64,
+    /// Whether the visitor has scrolled away from the end.
+    pub is_scrolled_back: bool,
+    /// The number of narrow columns that fit.
+    pub room: u64,
 }
 
 impl Default for LogView {
     fn default() -> LogView {
-        LogView { from: None, capacity: 8 }
+        LogView { is_scrolled_back: false, room: 15 }
     }
 }
 
 impl Feature for State {
     fn begin_run(&mut self) {
-        *self = State::default();
+        self.is_scrolled_back = false;
     }
 }
 
@@ -41,7 +43,7 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     shows: "log and state machine of each server",
     control: crate::control::button("open-logs", "Logs", "Logs").help("Show the logs of all servers"),
     pane: Pane::new(Follows::Events, |cx, on| {
-        let table = Rc::new(Table::new(&cx.for_feature(), cx.extent));
+        let table = Rc::new(Table::new(&cx.for_feature()));
         let entry = LazyFeature::of_cell(cx.player).map(|card| cx.feature_view(card, on)).unwrap_or_default();
         html! { <Logs {table} {entry} {on} /> }.into()
     }),

@@ -9,10 +9,11 @@
 //! | the host page's options and locks | [`options`], [`panels`], [`allowed`], `lists`, `session` |
 //! | loading on first use | [`part`], [`need`] |
 //! | when to redraw | `pane`, `pace` |
-//! | views and inputs | `draw`, `card`, `classes`, `editor`, `request`, `local`, [`filter`] |
+//! | views and inputs | `draw`, `art`, `card`, `classes`, `editor`, `request`, `local`, [`filter`] |
 //! | settings of the simulated world | [`dial`], [`quantity`], `typed` |
 
 pub mod allowed;
+pub(crate) mod art;
 pub mod availability;
 pub(crate) mod card;
 pub(crate) mod classes;

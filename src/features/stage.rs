@@ -1,6 +1,6 @@
-//! The picture of the cluster: servers, links and messages, with tools for partitions and links.
+//! The picture of the cluster: clients, servers, links and messages, with tools for partitions and links.
 //!
-//! `picture` composes the stage from `inputs`, and `ring` has its geometry. A step's `focus` is bright, and the rest is quiet.
+//! `picture` composes the stage from `inputs`, and `ring` has its geometry. Only messages in a step's `focus` have words.
 //! All words stand on a `plate`, which takes the first free place in the `space`. There is no other drawing of a cluster.
 
 mod arc;
@@ -16,8 +16,8 @@ mod legend;
 mod links;
 mod menu;
 mod message;
+mod offers;
 mod pad;
-mod people;
 mod picture;
 pub(crate) mod plain;
 mod plate;
@@ -31,6 +31,8 @@ pub(crate) mod timers;
 mod tools;
 mod traces;
 mod traffic;
+mod trails;
+mod trajectory;
 mod wording;
 
 use player::Dropped;
@@ -42,10 +44,10 @@ use traffic::Traffic;
 
 pub(crate) use bar::toolbar;
 pub(crate) use beside::{beside, name_of_shown};
+pub(crate) use clients::people;
 pub use command::Command;
 pub(crate) use legend::symbols;
 pub(crate) use menu::beside_server;
-pub(crate) use people::people;
 pub(crate) use picture::PANE;
 
 /// The state of the stage: the tool, the chosen link and the recent traffic.

@@ -1,8 +1,7 @@
-//! The list of events, and the causes and effects of one of them.
+//! The commands of the list of events, and the causes and effects of one event. The list itself is in a part.
 
 pub(super) mod causes;
 mod command;
-mod panel;
 
 use crate::features::prelude::*;
 
@@ -13,21 +12,11 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     shows: "events and their reasons",
     control: crate::control::button("open-why", "What happened", "What happened, and why")
         .help("Explain what happened"),
-    pane: Pane::new(Follows::Events, |cx, on| panel::why(&cx.for_feature(), on).into())
-        .unless(Player::waits_for_answer),
+    pane: Pane::lazy(Follows::Events, LazyFeature::EventList).unless(Player::waits_for_answer),
 };
 
-/// The state of the list of events.
+/// It has no state: the screen has the filter, and the player has the causes.
 #[derive(Default)]
-pub struct State {
-    /// How many times the visitor has clicked on the timeline or dragged it.
-    drags: u32,
-}
+pub struct State;
 
-impl Feature for State {
-    fn on_event(&mut self, event: &PlayerEvent, _: &mut Player, _: &mut Screen) {
-        if let PlayerEvent::Dragged = event {
-            self.drags = self.drags.wrapping_add(1);
-        }
-    }
-}
+impl Feature for State {}

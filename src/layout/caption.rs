@@ -1,9 +1,8 @@
 //! The caption: the latest important event, or how things stand.
 
-use player::Commits;
-use player::servers::{is_any_cut, sides};
-use sim::Status;
+use player::{Commits, Situation};
 
+use super::playing::is_calm;
 use crate::features::prelude::*;
 use crate::ui::memo;
 use crate::words::{Explained, Looks, marked};
@@ -37,51 +36,28 @@ fn number(number: u64) -> String {
     WORDS.get(number as usize - 2).map_or_else(|| text::thousands(number), |word| translated(word).to_owned())
 }
 
-/// The visitor's request, or else the latest event. If the list of events has that already, how things stand instead.
+/// The visitor's request, or else how things stand. Only the tools and a class get each event, unless the list of events has it.
 pub(super) fn latest(cx: &ViewContext) -> Html {
-    let (headline, detail) = match cx.player.headline() {
+    let (player, is_calm) = (cx.player, is_calm(cx));
+    let situation = || {
+        let situation = Situation::of(player.world());
+        (situation.headline(), situation.detail())
+    };
+    let violation =
+        player.run.judges().violations().first().filter(|_| is_calm).map(scenario::narrate_verdict);
+    let (headline, detail) = match violation.as_ref().or(player.headline()) {
         // The reason stands beside the learner's code.
-        _ if cx.player.has_guests() => match cx.player.mistaken_guest() {
+        _ if player.has_guests() => match player.mistaken_guest() {
             Some((server, mistake)) => (scenario::narrate_mistake(server, mistake).headline, String::new()),
-            None => (status(&cx.player.run).0, String::new()),
+            None => (situation().0, String::new()),
         },
-        _ if let Some(request) = cx.player.request_status() => (request.headline(), request.detail()),
-        Some(_) if cx.screen.lists_events(cx.player) => status(&cx.player.run),
+        _ if let Some(request) = player.request_status() => (request.headline(), request.detail()),
+        _ if is_calm && violation.is_none() => situation(),
+        Some(_) if cx.screen.lists_events(player) => situation(),
         Some(sentence) => (sentence.headline.clone(), sentence.detail.clone()),
-        None => beginning(cx.player.world().hosts().len()),
+        None => beginning(player.world().hosts().len()),
     };
-    memo(draw, (headline, detail, Looks::of(cx.player.world())))
-}
-
-/// Who leads; and what is down, and what is committed.
-fn status(run: &Experiment) -> (String, String) {
-    let world = run.world();
-    let those = |is: fn(&Host) -> bool| {
-        let servers: ServerSet = world.hosts().iter().filter(|host| is(host)).map(Host::id).collect();
-        (servers.len(), text::servers(servers))
-    };
-    let leaders = world.hosts().iter().filter(|host| host.status() == Status::Leader);
-    let leaders: Vec<String> = leaders.map(|host| tr!("{} leads term {}", host.id(), host.term())).collect();
-    let headline = match those(|host| host.status() == Status::Candidate) {
-        _ if !leaders.is_empty() => language::list(&leaders),
-        (0, _) => tr!("There is no leader"),
-        (1, server) => tr!("There is no leader, and {server} asks for votes"),
-        (_, servers) => tr!("There is no leader, and {servers} ask for votes"),
-    };
-    let crashed = match those(|host| host.status() == Status::Crashed) {
-        (0, _) => None,
-        (1, server) => Some(tr!("{server} has crashed.")),
-        (_, servers) => Some(tr!("{servers} have crashed.")),
-    };
-    let paused = match those(Host::is_paused) {
-        (0, _) => None,
-        (1, server) => Some(tr!("{server} is paused.")),
-        (_, servers) => Some(tr!("{servers} are paused.")),
-    };
-    let cut =
-        || if sides(world).is_empty() { tr!("Not all links work.") } else { tr!("The network is split.") };
-    let facts = [crashed, paused, is_any_cut(world).then(cut), Some(committed(run))];
-    (headline, facts.into_iter().flatten().collect::<Vec<_>>().join(language::gap()))
+    memo(draw, (if is_calm { tr!("{}.", headline) } else { headline }, detail, Looks::of(player.world())))
 }
 
 fn committed(run: &Experiment) -> String {
@@ -124,16 +100,6 @@ mod tests {
     use super::*;
     use crate::features::shared::options::Options;
     use crate::features::{Page, stage, time};
-
-    #[test]
-    fn the_first_words_with_the_tools_are_about_the_cluster() {
-        let mut page = Page::new(&Options::default(), 198, Vec::new());
-        page.welcome();
-        let text = |page: &Page| <[String; 2]>::from(status(&page.player.run)).join(". ");
-        assert_eq!(text(&page), "S1 leads term 1. One entry is committed.");
-        page.act(sim::Action::Server(ServerId::new(1), sim::ServerAction::Crash));
-        assert_eq!(text(&page), "There is no leader. S1 has crashed. One entry is committed.");
-    }
 
     #[test]
     fn the_summary_has_the_leader_and_the_number_of_committed_entries() {

@@ -26,11 +26,6 @@ const GROUPS: [(&str, &[Option<Tab>]); 5] = [
     (translatable("Lab"), &[Some(Tab::Scenario), Some(Tab::Experiments), Some(Tab::Compare)]),
 ];
 
-/// Whether a panel needs more room than the card of free play has. It then takes the place of the logs.
-pub(super) fn is_wide(tab: Tab) -> bool {
-    !matches!(tab, Tab::Why | Tab::WhyNot | Tab::World | Tab::Cluster)
-}
-
 /// A tab, with the commands that open its panels.
 type Group = (&'static str, Vec<Command>);
 

@@ -1,7 +1,8 @@
 //! The guide: the card beside the cluster that says what happens, and has the main button.
 
-use player::{Prompt, Quiz, QuizStage, RequestStatus};
+use player::{Prompt, Quiz, QuizStage};
 
+use super::playing::is_free_play;
 use super::{caption, playing, turn};
 use crate::features::lesson::review::due;
 use crate::features::lesson::step::{self, OFF_COURSE, StepText, flaws, has_words, is_led, live, said};
@@ -19,21 +20,20 @@ const RAFT: &str = translatable(
 /// Whether it is at most a headline, and so stands above the cluster. Then the tools or the keys do the rest.
 pub(super) fn is_brief(cx: &ViewContext) -> bool {
     let has_other_controls = cx.screen.detail(cx.player) == Detail::Tools || cx.player.is_presenting;
-    !cx.screen.visible(cx.player).shows(Panel::Caption) || has_other_controls && !has_words(cx.player)
+    !cx.screen.visible(cx.player).shows(Panel::Caption)
+        || has_other_controls && !has_words(cx.player)
+        || is_free_play(cx)
 }
 
-/// Whether this is free play with the tools. A wide window then has them in the guide's card.
-pub(super) fn is_cockpit(cx: &ViewContext) -> bool {
-    let (player, visible) = (cx.player, cx.screen.visible(cx.player));
-    // A host page that hides the card doesn't want buttons for the actions on a server.
-    let has_panels =
-        [Panel::Caption, Panel::Card, Panel::Tab(Tab::Logs)].into_iter().all(|panel| visible.shows(panel))
-            && cx.screen.open_panel() != Tab::Logs;
-    is_brief(cx)
-        && cx.screen.detail(player) == Detail::Tools
-        && has_panels
-        && !player.has_guests()
-        && !player.shows_trace()
+/// Whether the guide only has a sentence to read, and so can be the caption of the stage.
+pub(super) fn is_caption(player: &Player) -> bool {
+    let is_at_moral =
+        step::is_at_end(player) && (player.current_lesson().is_some() || player.practice().is_some());
+    is_led(player)
+        && player.quiz().is_none()
+        && !player.is_hands_on_task()
+        && !player.has_diverged()
+        && !is_at_moral
 }
 
 /// The guide.
@@ -41,7 +41,7 @@ pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let player = cx.player;
     let trace = player.shows_trace().then(|| cx.feature_view(LazyFeature::Traces, on));
     let tools =
-        (cx.screen.detail(player) == Detail::Tools).then(|| toolbar(&cx.for_feature(), is_cockpit(cx), on));
+        (cx.screen.detail(player) == Detail::Tools).then(|| toolbar(&cx.for_feature(), is_free_play(cx), on));
     if is_brief(cx) {
         let has_caption = cx.screen.visible(player).shows(Panel::Caption);
         return html! {
@@ -51,7 +51,7 @@ pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
                     { has_caption.then(|| caption::latest(cx)) }
                     { (!player.has_guests()).then(|| caption::spoken(player)) }
                 </div>
-                { is_cockpit(cx).then(|| playing::actions(cx, on)) }
+                { is_free_play(cx).then(|| playing::actions(cx, on)) }
                 { tools }
             </div>
         };
@@ -60,10 +60,8 @@ pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (acts, way) = turn::turn(cx, on);
     let stage = quiz.as_ref().map(|quiz| if quiz.stage == QuizStage::Open { "asks" } else { "answered" });
     html! {
-        <div class={classes!("guide", stage, (!player.has_scenario()).then_some("free"), has_task(player).then_some("tasked"))}>
+        <div class={classes!("guide", stage, (!player.has_scenario()).then_some("free"), has_task(player).then_some("tasked"), words(player, is_plain).is_empty().then_some("wordless"))}>
             if is_led(player) {
-                // The bar has it for screen readers, and on narrow screens.
-                <p class="lesson-title" aria-hidden="true">{ player.scenario_title().map(lesson_line) }</p>
                 { step::position(cx, on) }
                 { step::earlier(player, usize::from(is_before_answer(player))) }
             }
@@ -114,12 +112,14 @@ fn quiz(player: &Player) -> Option<Quiz> {
 /// The sentence. It is the name of its group, so that a screen reader reads it if the focus goes there.
 fn sentence(cx: &ViewContext, is_plain: bool) -> Html {
     let (player, looks) = (cx.player, Looks::of(cx.player.world()));
-    let request = player.request_status().filter(|_| !is_plain);
-    let text = request.map_or_else(|| words(player, is_plain), |request| tr!("{}.", request.headline()));
+    let text = words(player, is_plain);
     // At the end, the last sentence returns, which was read before.
     let is_new = prompt(player) == Prompt::Step && (player.is_at_step() || player.sentence().is_none());
     html! {
         <div class="lesson" role="group" aria-labelledby="sentence" tabindex="-1">
+            if player.scene == Scene::Welcome {
+                <p class="motto"><span>{ translated("Servers crash.") }</span>{ language::gap() }<span>{ translated("Raft keeps the data.") }</span></p>
+            }
             <div id="sentence" aria-live={if is_new { live(player) } else { "off" }}>
                 if is_plain {
                     <p class="sentence" data-sentence="" aria-atomic="true">{ looks.text(&text) }</p>
@@ -128,7 +128,7 @@ fn sentence(cx: &ViewContext, is_plain: bool) -> Html {
                 }
             </div>
             if !is_plain && !is_led(player) {
-                <p class="detail">{ request.map_or_else(|| happened(player), RequestStatus::detail) }</p>
+                <p class="detail">{ happened(player) }</p>
             }
             // Beginners don't know Raft yet, so their lesson says in its own words what the servers do.
             { (!is_plain).then(|| flaws(cx)) }

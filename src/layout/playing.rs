@@ -1,23 +1,50 @@
 //! Free play: a request, a timeout, a crash and a split are one click each.
 
-use player::servers::{all_servers, is_any_cut};
+use player::servers::{all_servers, has_quorum, is_any_cut};
 use sim::Status;
 
 use crate::control::icon;
+use crate::features::lesson::step::has_words;
 use crate::features::prelude::*;
 use crate::features::shared::draw;
 use crate::features::{server, stage};
 
+/// Whether the frame is that of free play: a headline, the stage, the logs and the four actions.
+pub(super) fn is_free_play(cx: &ViewContext) -> bool {
+    let (player, visible) = (cx.player, cx.screen.visible(cx.player));
+    let is_own_run = player.scene == Scene::Frame
+        && !player.is_presenting
+        && !player.has_guests()
+        && !player.shows_trace();
+    // A host page that hides the card doesn't want buttons for the actions on a server.
+    let has_panels = || {
+        visible.shows(Panel::Card)
+            && visible.shows(Panel::Tab(Tab::Logs))
+            && cx.screen.open_panel() != Tab::Logs
+    };
+    let has_tools = cx.screen.detail(player) == Detail::Tools;
+    is_own_run
+        && visible.shows(Panel::Caption)
+        && !has_words(player)
+        && !player.is_trying()
+        && (!has_tools || has_panels())
+}
+
+/// Whether this is free play with the drawer closed.
+pub(super) fn is_calm(cx: &ViewContext) -> bool {
+    is_free_play(cx) && cx.screen.detail(cx.player) != Detail::Tools
+}
+
 /// The four buttons, except those that the host page has locked.
 pub(super) fn actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let send = (stage::Command::Send.into(), icon::REQUEST, tr!("Send a request"));
+    let send = (stage::Command::Send.into(), icon::REQUEST, tr!("Send a request"), tr!("Send"));
     let all = [Some(send), Some(time_out(cx.player)), crash(cx.player), network(cx.player.world())];
-    let button = |(command, icon, label): Action| {
+    let button = |(command, icon, label, short): Action| {
         let (command, refusal) = cx.checked(command);
         html! {
             if refusal != Some(Unavailable::Locked) {
                 <button type="button" data-control={command.id()} aria-disabled={refusal.map(|_| "true")} onclick={click(command, on)}>
-                    { draw::icon(icon) }{ label }
+                    { draw::icon(icon) }<span data-short={short}><span>{ label }</span></span>
                 </button>
             }
         }
@@ -25,8 +52,8 @@ pub(super) fn actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! { <div class="actions">{ for all.into_iter().flatten().map(button) }</div> }
 }
 
-/// A command with its icon and its label.
-type Action = (Command, &'static str, String);
+/// A command with its icon, its label, and the label for a narrow button.
+type Action = (Command, &'static str, String, String);
 
 fn time_out(player: &Player) -> Action {
     let waits =
@@ -34,22 +61,32 @@ fn time_out(player: &Player) -> Action {
     let chosen = player.selected_server().and_then(|server| player.world().host(server));
     let server =
         chosen.into_iter().chain(player.world().hosts()).find(waits).map_or(ServerId::new(1), Host::id);
-    (server::Command::TimeOutOne(server).into(), icon::TIMEOUT, tr!("Time out {server}"))
+    (
+        server::Command::TimeOutOne(server).into(),
+        icon::TIMEOUT,
+        tr!("Time out {server}"),
+        tr!("Time out {server}"),
+    )
 }
 
-/// Crashes the leader. After a crash, the same button brings that server back.
+/// Crashes the leader, or another server while there is none. *Restart* stands at the crashed server, unless all have crashed.
 fn crash(player: &Player) -> Option<Action> {
     let world = player.world();
-    Some(match (world.hosts().iter().find(|host| host.server().is_none()), world.leader()) {
-        (Some(host), _) => {
-            (server::Command::RestartOne(host.id()).into(), icon::RESTART, tr!("Restart {}", host.id()))
+    let running = world.hosts().iter().filter(|host| host.server().is_some()).map(Host::id);
+    Some(match world.leader().into_iter().chain(running).next() {
+        Some(server) => {
+            let label =
+                if world.leader().is_some() { tr!("Crash the leader") } else { tr!("Crash {server}") };
+            (server::Command::CrashOne(server).into(), icon::CRASH, label, tr!("Crash {server}"))
         }
-        (None, Some(leader)) => {
-            (server::Command::CrashOne(leader).into(), icon::CRASH, tr!("Crash the leader"))
-        }
-        (None, None) => {
-            let server = world.hosts().first()?.id();
-            (server::Command::CrashOne(server).into(), icon::CRASH, tr!("Crash {server}"))
+        None => {
+            let first = world.hosts().first()?.id();
+            (
+                server::Command::RestartOne(first).into(),
+                icon::RESTART,
+                tr!("Restart {}", first),
+                tr!("Restart {}", first),
+            )
         }
     })
 }
@@ -57,13 +94,19 @@ fn crash(player: &Player) -> Option<Action> {
 /// Splits the network, with the leader on the smaller side, or heals it.
 fn network(world: &World) -> Option<Action> {
     if is_any_cut(world) {
-        return Some((stage::Command::HealAll.into(), icon::HEAL, tr!("Heal all")));
+        return Some((stage::Command::HealAll.into(), icon::HEAL, tr!("Heal all"), tr!("Heal")));
     }
-    let smaller = (world.hosts().len().saturating_sub(1) / 2).max(1);
-    // Its neighbors in the ring, so that one line divides the picture.
+    // Its neighbors in the ring, so that one line divides the picture. The other side keeps a majority, if it can.
     let all = all_servers(world);
-    let ring = all.iter().skip_while(|server| Some(*server) < world.leader()).chain(all.iter());
-    let group: ServerSet = ring.take(smaller).collect();
-    (1 < world.hosts().len())
-        .then(|| (stage::Command::Split(group).into(), icon::PARTITION, tr!("Split the network")))
+    let ring = || all.iter().skip_while(|server| Some(*server) < world.leader()).chain(all.iter());
+    let groups = (1..=(world.hosts().len().saturating_sub(1) / 2).max(1))
+        .rev()
+        .map(|size| ring().take(size).collect::<ServerSet>());
+    let group = groups
+        .clone()
+        .find(|group| has_quorum(world, all.difference(*group)))
+        .or(groups.min_by_key(|group| group.len()))?;
+    (1 < world.hosts().len()).then(|| {
+        (stage::Command::Split(group).into(), icon::PARTITION, tr!("Split the network"), tr!("Split"))
+    })
 }

@@ -44,8 +44,8 @@ const OPPOSITES: [(&[&str], &[&str]); 11] = [
     (&["Nothing has happened yet."], &[" servers. S"]),
     (&["No client has sent a request yet."], &["asks to set", "Linearizable so far"]),
     (&["Client answers are no longer checked."], &["✓ Linearizability"]),
-    (&["It can't go on alone.", "nothing new can be stored"], &[" is safe"]),
-    (&["All servers have crashed."], &[", leader,"]),
+    (&[", nothing new is"], &["The others are still a"]),
+    (&["No server is running"], &[", leader,"]),
     (&["is broken"], &["will be broken at"]),
 ];
 

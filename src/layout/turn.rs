@@ -55,7 +55,7 @@ fn welcome(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <>
             { choice(next, learn, &about) }
-            { choice(Route::Playground, translated("Let me play"), translated("crash a server and watch")) }
+            { choice(Route::Playground, translated("Let me play"), translated("go on with this cluster")) }
             <p class="audiences">{ for Audience::ALL.map(audience) }</p>
             { cx.translation() }
         </>
@@ -205,7 +205,7 @@ fn play_or_pause(player: &Player, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Free play without the tools, and a question that a beginner tries.
+/// A question that a beginner tries, and a log without the tools.
 fn play(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
     let hint = html! { <p class="hint">{ translated("Or click a server or a message in the picture.") }</p> };
     let back = cx.player.is_trying().then(|| {
@@ -221,15 +221,20 @@ fn play(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
     (acts, back.unwrap_or_default())
 }
 
-/// Below the cluster of the start page: what a tap does, and then what follows from it.
-pub(super) fn narration(player: &Player) -> Html {
-    let words = match player.can_undo() {
-        true => state::sentence(player.world()),
-        false => tr!("Tap a server to crash it. Tap it again to restart it."),
+/// Below the cluster of the start page: what goes on, and then what follows from the visitor's tap.
+pub(super) fn narration(player: &Player, on: &Callback<Command>) -> Html {
+    let words = match player.world().leader() {
+        Some(leader) if !player.can_undo() => {
+            tr!("{leader} copies each write to the others. What if it crashes?")
+        }
+        _ => state::sentence(player.world()),
     };
     html! {
         <>
-            <p class="narration" aria-hidden={player.can_undo().then_some("true")}>{ Looks::of(player.world()).text(&words) }</p>
+            <div class="narration">
+                <p aria-hidden={player.can_undo().then_some("true")}>{ Looks::of(player.world()).text(&words) }</p>
+                { button(if player.is_playing() { time::Command::Pause } else { time::Command::Play }, None, on) }
+            </div>
             <div class="unseen" aria-live={live(player)}>
                 { player.can_undo().then(|| aloud(words, player.caption.announcement_count())) }
             </div>

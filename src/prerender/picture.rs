@@ -40,7 +40,13 @@ pub fn start_page() -> String {
     // These links work in every copy of the page, also before the program is there.
     page.screen.location.site = Some("?at=".to_owned());
     page.welcome();
-    first_picture(&page, Some(SEED))
+    let template =
+        |Shape { width, height, html }| format!("<template data-size=\"{width} {height}\">{html}</template>");
+    let picture = first_picture(&page, Some(SEED));
+    shapes_for(&mut page, &[(600, 440), (440, 340), (350, 290), (350, 220)])
+        .into_iter()
+        .map(template)
+        .fold(picture, |all, next| all + &next)
 }
 
 /// The playground as a first visit to a place finds it.
@@ -74,15 +80,17 @@ pub struct Shape {
 /// The ring gets flatter on a low stage, whose size only the browser knows. So the page has some shapes to choose from, and
 /// the program keeps the chosen one until the size changes.
 pub(super) fn shapes(page: &mut Page) -> Vec<Shape> {
-    const ROUND: (u32, u32) = (420, 440);
-    const PHONE_WIDTH: u32 = 374;
-    let on_phone = |height| (PHONE_WIDTH, height);
-    let (high, low) = ([520, 470, 420], [370, 330, 290, 260, 230, 200, 175, stage::LOWEST_SHAPE]);
-    let shape = |(width, height)| {
+    let on_phone =
+        [520, 470, 420, 370, 330, 290, 260, 230, 200, 175, stage::LOWEST_SHAPE].map(|height| (374, height));
+    shapes_for(page, &[&[(740, 520), (600, 380), (420, 440)][..], &on_phone].concat())
+}
+
+fn shapes_for(page: &mut Page, sizes: &[(u32, u32)]) -> Vec<Shape> {
+    let shape = |&(width, height)| {
         page.update(stage::Command::Resize(width, height), &mut Vec::new());
         Shape { width, height, html: render(drawings(page).show(PaneSlot::Stage, &page.view_context())) }
     };
-    [ROUND].into_iter().chain(high.into_iter().chain(low).map(on_phone)).map(shape).collect()
+    sizes.iter().map(shape).collect()
 }
 
 /// The cluster and the logs at this moment. They have a shadow root, which keeps the playground's style away from the text.

@@ -6,14 +6,9 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::{Animation, Node};
 use yew::prelude::*;
 
-/// A movement from place to place.
+/// A movement from place to place: when it reaches each, in milliseconds of the page's timeline, and the place as a CSS transform.
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Movement {
-    /// When it reaches each place, in milliseconds of the page's timeline.
-    pub(crate) times: [f64; 4],
-    /// The places, as CSS transforms.
-    pub(crate) transforms: [AttrValue; 4],
-}
+pub(crate) struct Movement(pub(crate) Vec<(f64, AttrValue)>);
 
 /// Moves an element.
 #[hook]
@@ -38,17 +33,25 @@ extern "C" {
     fn animate(this: &Animated, keyframes: &Object, duration_ms: f64) -> Animation;
 }
 
-fn start(Movement { times, transforms }: &Movement, element: &Animated) -> Animation {
-    let [start, .., end] = *times;
+fn start(Movement(places): &Movement, element: &Animated) -> Animation {
+    let [start, end] = [places.first(), places.last()].map(|place| place.map_or(0.0, |(at, _)| *at));
     let keyframes = Object::new();
-    put(&keyframes, "transform", transforms.each_ref().map(|transform| transform.as_str().into()));
-    put(&keyframes, "offset", times.map(|at| ((at - start) / (end - start)).into()));
+    put(
+        &keyframes,
+        "transform",
+        places.iter().map(|(_, transform)| JsValue::from(transform.as_str())).collect(),
+    );
+    put(
+        &keyframes,
+        "offset",
+        places.iter().map(|(at, _)| JsValue::from((at - start) / (end - start))).collect(),
+    );
     let animation = element.animate(&keyframes, end - start);
     animation.set_start_time(Some(start));
     animation
 }
 
-fn put(keyframes: &Object, name: &str, values: [JsValue; 4]) {
+fn put(keyframes: &Object, name: &str, values: Array) {
     // This only fails for frozen objects.
-    let _ = Reflect::set(keyframes, &name.into(), &Array::from_iter(values));
+    let _ = Reflect::set(keyframes, &name.into(), &values);
 }

@@ -99,3 +99,14 @@ pub(crate) fn draw_arrow(path: &mut String, [from, to]: [Vector; 2], head: Optio
         go('L', neck.plus(aside, half));
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::px;
+
+    #[test]
+    fn coordinates_have_one_decimal() {
+        let texts = [0.0, 1.0, -0.04, -0.06, 12.34, -200.96].map(|value| px(value).to_string());
+        assert_eq!(texts, ["0", "1", "0", "-0.1", "12.3", "-201"]);
+    }
+}

@@ -14,11 +14,12 @@ const sourceOf = async (sheet) =>
     )
   ).join("\n");
 
-test("a sheet in a folder of www/styles is named after a feature, and only the parts are in the folder tools", () => {
-  const folders = { playground: "src/features", panels: "src/features", tools: "src/features/parts" };
+test("a sheet in a folder of www/styles is named after a feature or a layout, and only the parts are in the folder tools", () => {
+  const folders = { playground: ["src/features", "src/layout"], panels: ["src/features", "src/layout"], tools: ["src/features/parts"] };
   for (const entry of readdirSync("www/styles", { withFileTypes: true }).filter((entry) => entry.isDirectory())) {
     assert.ok(entry.name in folders, `the build doesn't read www/styles/${entry.name}`);
-    for (const file of featureSheets(entry.name)) assert.ok(existsSync(`${folders[entry.name]}/${file.replace(/css$/, "rs")}`), file);
+    const hasModule = (file) => folders[entry.name].some((folder) => existsSync(`${folder}/${file.replace(/css$/, "rs")}`));
+    for (const file of featureSheets(entry.name)) assert.ok(hasModule(file), file);
   }
 });
 

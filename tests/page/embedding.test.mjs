@@ -279,7 +279,7 @@ test("a playground with loading=click stays a picture until it is clicked", asyn
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await allThere(page);
-  await shows(page, (root) => root.activeElement?.className === "app");
+  await shows(page, (root) => root.activeElement?.matches(".app"));
   assert.deepEqual(errors, []);
 });
 

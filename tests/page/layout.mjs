@@ -81,7 +81,7 @@ export function installRuler(least) {
     return size(seen).every((length) => 4 < length) ? [{ x: (seen.left + seen.right) / 2, y: (seen.top + seen.bottom) / 2 }] : [];
   }
 
-  /** The blocks of the column with the words. */
+  /** The blocks of words. Those in one column have one left edge. */
   const BLOCKS = ".guide :is(.lesson-top, .sentence, .asked, .said-reply, .known, .state, .hint, .quiz, .flawed)";
 
   /** A link is long, and the tool *Cut* does the same with two servers. */
@@ -152,12 +152,18 @@ export function installRuler(least) {
     const blocks = all(BLOCKS).filter((block) => isSeen(block) && block.textContent);
     const edges = blocks.map((block) => {
       range.selectNodeContents(block);
-      return { left: (block.matches(".quiz, .flawed") ? block : range).getBoundingClientRect().left, name: nameOf(block) };
+      // In a wide window, the guide is no box, and its parts stand around the stage.
+      const isSpread = getComputedStyle(block.closest(".guide")).display === "contents";
+      const column = block.closest(isSpread ? ".lesson-top, .caption, .turn, .after" : ".guide");
+      return { left: (block.matches(".quiz, .flawed") ? block : range).getBoundingClientRect().left, name: nameOf(block), column };
     });
-    for (const { left, name } of edges) if (1.5 < Math.abs(left - edges[0].left)) faults.add(`left edge: ${name}, ${edges[0].name}`);
+    for (const { left, name, column } of edges) {
+      const first = edges.find((other) => other.column === column);
+      if (1.5 < Math.abs(left - first.left)) faults.add(`left edge: ${name}, ${first.name}`);
+    }
 
     const menu = root.querySelector(".popup")?.getBoundingClientRect();
-    for (const element of all(".server .body, .logs tbody th, .logs td.named, .whole td.cell, .forward > *")) {
+    for (const element of all(".server .body, .logs tbody th, .logs td.cell, .forward > *")) {
       const box = element.getBoundingClientRect();
       const [[width, height], [wholeWidth, wholeHeight]] = [size(common(box, now(element))), size(box)];
       if (width < wholeWidth - 2 || height < wholeHeight - 2) faults.add(`out of sight: ${nameOf(element)}`);

@@ -93,11 +93,9 @@ for (const { name, viewport, folder = "", ...least } of sampleOf(
         await (next === "lessons" ? inHeader(page, next) : control(page, next).click());
         await shows(page, () => true);
         await drawn(page);
-        // The tools of free play are denser than a lesson.
-        await page.evaluate(installRuler, next === "let-me-play" ? { ...least, target: 24, cell: 15 } : least);
-        // On a phone, its logs are below the four buttons.
-        const isWrong = (fault) => next !== "let-me-play" || !/^out of sight: (th|cell)/.test(fault);
-        assert.deepEqual((await page.evaluate(() => window.ruler.faults())).filter(isWrong), [], next);
+        // On a laptop, the cells of free play are as low as they must be.
+        await page.evaluate(installRuler, next === "let-me-play" ? { ...least, cell: 15 } : least);
+        assert.deepEqual(await page.evaluate(() => window.ruler.faults()), [], next);
       }
     }
     for (const path of ["chapter/log-replication/", "recap/log-replication/", "recap/", "paper/", "finish/"]) {

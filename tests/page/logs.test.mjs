@@ -9,72 +9,44 @@ after(stop);
 
 const indexes = (page) => page.locator(".logs thead th[aria-colindex]").allInnerTexts();
 
-test("with thousands of entries only the visible ones are rendered, and all can be scrolled to", async () => {
-  const { page } = await open("?seed=3&servers=9&load=100&speed=10");
+test("thousands of entries are a few folds, and a click opens one", async () => {
+  const { page, errors } = await open("?seed=3&servers=9&load=100&speed=10");
   const runUntil = (us) => holds(page, (state, us) => us <= state.now_us, us, LONG_FRAMES);
   // A crashed server compacts nothing, so its entries keep their columns.
   await runUntil(3_000_000);
   const { leader } = await state(page);
   await page.keyboard.press(String(leader === 1 ? 2 : 1));
   await page.keyboard.press("c");
+  await page.keyboard.press("Escape");
   await runUntil(215_000_000);
   await page.keyboard.press("Space");
-  const { servers } = await state(page);
-  const last = Math.max(...servers.map((server) => server.commit_index));
-  // A server that has just compacted its log may have no entries.
-  const first = Math.min(...servers.flatMap(({ log }) => log.slice(0, 1)).map(({ index }) => index));
-  const held = last - first + 1;
-  assert.ok(1_500 < held, `${first} to ${last}`);
+  const last = (await state(page)).servers[leader - 1].log.at(-1).index;
+  assert.ok(1_500 < last, `${last} entries`);
+  assert.ok((await page.locator(".logs *").count()) < 600);
+  assert.equal((await indexes(page)).at(-1), String(last));
 
-  const logs = page.locator(".logs");
-  const count = () => logs.evaluate((logs) => logs.querySelectorAll("*").length);
-  assert.ok((await count()) < 1_400, `${await count()} elements`);
-  const columns = await indexes(page);
-  assert.ok(columns.includes(String(last)), `the end, ${last}, is in sight: ${columns.join(" ")}`);
-  const scroller = page.locator(".scroller");
-  const width = await scroller.evaluate((scroller) => scroller.scrollWidth);
-  assert.ok(51 * held < width && width < 51 * held + 400, `${width} pixels for ${first} to ${last}`);
-
-  for (const index of [first + 1_000, first, first + 1_400]) {
-    await scroller.evaluate((scroller, left) => (scroller.scrollLeft = left), (index - first) * 51);
-    await shows(
-      page,
-      (root, index) => {
-        const scroller = root.querySelector(".scroller").getBoundingClientRect();
-        const columns = [...root.querySelectorAll(".logs thead th[aria-colindex]")];
-        const column = columns.find((column) => column.innerText === String(index))?.getBoundingClientRect();
-        return column && scroller.left < column.left && column.right < scroller.right;
-      },
-      index,
-    );
-    assert.ok((await count()) < 1_400, `${await count()} elements`);
-  }
-  await page.locator('[data-control="end-of-logs"]').click();
-  await shows(page, (root, last) => root.querySelector(".logs thead").innerText.includes(last), String(last));
-  await page.locator('[data-control="end-of-logs"]').waitFor({ state: "detached" });
+  const fold = page.locator(`[data-log="${leader}"] td.cell.folded`).last();
+  const end = await fold.getAttribute("data-index");
+  await fold.click();
+  await page.locator(".entry-card", { hasText: `Entry ${end} on S${leader}` }).waitFor();
+  assert.match(await page.locator("#chosen-cell").innerText(), /←/);
+  assert.deepEqual(errors, []);
 });
 
-test("the logs stay at the end until the visitor scrolls back", async () => {
-  const { page, errors } = await open("?seed=3&servers=3&load=100&speed=5");
-  await holds(page, (state) => 40 < state.servers[0].log.length);
-  const isInSight = (page, index) =>
-    shows(
-      page,
-      (root, index) => {
-        const columns = root.querySelectorAll(".logs thead th[aria-colindex]");
-        return index <= Number([...columns].at(-1).innerText);
-      },
-      index,
-    );
-  await isInSight(page, 40);
-  await page.locator(".scroller").evaluate((scroller) => (scroller.scrollLeft = 200));
-  await page.locator('[data-control="end-of-logs"]').waitFor();
-  const there = await indexes(page);
-  await holds(page, (state) => 80 < state.servers[0].log.length);
-  assert.deepEqual(await indexes(page), there, "the visible columns stay");
-  assert.equal(await page.locator(".scroller").evaluate((scroller) => scroller.scrollLeft), 200);
+test("logs whose differences don't fit stay at their end until the visitor scrolls back", async () => {
+  const { page, errors } = await open("?seed=3&servers=3&load=0&paused");
+  const terms = Array.from({ length: 40 }, (_, index) => index + 1).join(" ");
+  await page.evaluate((line) => document.querySelector("raft-playground").run(line), `state S1 term 40 log ${terms}`);
+  const isAtEnd = () =>
+    shows(page, (root) => {
+      const { scrollLeft, scrollWidth, clientWidth } = root.querySelector(".scroller");
+      return 0 < scrollLeft && scrollWidth - clientWidth - scrollLeft < 2;
+    });
+  await isAtEnd();
+  await page.locator(".scroller").evaluate((scroller) => (scroller.scrollLeft = 0));
   await page.locator('[data-control="end-of-logs"]').click();
-  await isInSight(page, 80);
+  await isAtEnd();
+  await page.locator('[data-control="end-of-logs"]').waitFor({ state: "detached" });
   assert.deepEqual(errors, []);
 });
 
@@ -127,20 +99,6 @@ test("a ring shows that keys move within the grid, but not after a click", async
   assert.deepEqual(errors, []);
 });
 
-test("while the cluster is paused, the logs can be scrolled back and to the end again", async () => {
-  const { page, errors } = await open("?seed=3&servers=3&load=100&speed=5");
-  await holds(page, ({ servers }) => 40 < servers[0].log.length);
-  await page.keyboard.press("Space");
-  const scroller = page.locator(".scroller");
-  const scrollTo = (left) => scroller.evaluate((scroller, left) => (scroller.scrollLeft = left), left);
-  await scrollTo(0);
-  await page.locator('[data-control="end-of-logs"]').waitFor();
-  assert.ok((await indexes(page)).includes("1"));
-  await scrollTo(1_000_000);
-  await page.locator('[data-control="end-of-logs"]').waitFor({ state: "detached" });
-  assert.deepEqual(errors, []);
-});
-
 test("the rows keep their names in sight when all servers have a snapshot", async () => {
   const { page } = await open("?seed=1&load=0ms", { viewport: { width: 1366, height: 650 } });
   await aLeader(page);
@@ -149,6 +107,6 @@ test("the rows keep their names in sight when all servers have a snapshot", asyn
   }
   await shows(page, (root) => {
     const left = (selector) => root.querySelector(selector)?.getBoundingClientRect().left;
-    return left(".logs .scroller") <= left(".logs tbody th") && left(".logs tbody th") < left(".logs td.base");
+    return left(".logs .scroller") <= left(".logs tbody th") && left(".logs tbody th") < left(".logs td.snapshot");
   });
 });

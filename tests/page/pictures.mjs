@@ -22,12 +22,11 @@ const LOGS = "crates/incident/tests/logs/etcd-json-quorum-lost";
 const PICTURES = [
   ["playground", "playground/?seed=1", LAPTOP, async (page) => {
     await withoutTimerLabel(page);
-    await run(page, "partition S1 S2 S3 | S4 S5; request C1 S1 set x 8; until S2 commit 2");
-    await run(page, "campaign S5; until S4 vote S5; wait 30ms");
-    await run(page, "request C1 S1 set x 9; until S1 log 3; wait 9ms");
+    await run(page, "request C1 S1 set x 8; until all commit 2; crash S1; campaign S5; until S5 leads; wait 40ms");
+    await run(page, "latency S5 -> S3 S4 30ms..30ms; request C1 S5 set x 9; until S2 log 3; wait 7ms");
     await pause(page);
   }],
-  ["welcome", "", LAPTOP, (page) => holds(page, ({ servers }) => servers.every((server) => server.commit_index > 0))],
+  ["welcome", "", LAPTOP, (page) => holds(page, ({ servers }) => servers[0].log.length === 2).then(() => pass(page, 150))],
   ["story", "learn/story-2-sold-twice/", LAPTOP, async (page) => {
     await page.keyboard.press("PageDown");
     for (const label of ["Cut off S1", "Ana buys", "Ben buys"]) {
@@ -36,14 +35,14 @@ const PICTURES = [
       await button.click();
     }
     await appears(page, page.getByText("You did it."));
-    await page.locator(".people").first().evaluate((people) => Promise.all(people.getAnimations({ subtree: true }).map((one) => one.finished)));
+    await page.locator(".picture").evaluate((picture) => Promise.all(picture.getAnimations({ subtree: true }).map((one) => one.finished)));
   }],
   ["lesson", "learn/log-partition/", LAPTOP, async (page) => {
     await toQuestion(page);
     await page.locator(".quiz").getByRole("button", { name: "0", exact: true }).click();
     await stopped(page);
   }],
-  ["space-time", "playground/?seed=1", WIDE, async (page) => {
+  ["space-time", "playground/?seed=1&panels=all", WIDE, async (page) => {
     await run(page, "wait 60ms; campaign S2; until S2 leads; wait 28ms");
     await pause(page);
     await openPanel(page, "space-time");
@@ -55,7 +54,7 @@ const PICTURES = [
     await page.keyboard.press("X");
     await appears(page, page.locator(".evidence"));
   }],
-  ["why", "playground/?seed=1", DESKTOP, async (page) => {
+  ["why", "playground/?seed=1&panels=all", DESKTOP, async (page) => {
     await withoutTimerLabel(page);
     await run(page, "request C1 S1 set x 8; until S1 commit 2; wait 30ms");
     await pause(page);
@@ -64,7 +63,7 @@ const PICTURES = [
     await commit.click();
     await appears(page, page.locator(".story"));
   }],
-  ["compare", "playground/?seed=1", WIDE, async (page) => {
+  ["compare", "playground/?seed=1&panels=all", WIDE, async (page) => {
     await run(page, "wait 100ms");
     await pause(page);
     await run(page, "request C1 S1 set x 8; wait 600ms");

@@ -272,3 +272,26 @@ test("without JavaScript the page says what it needs, and shows no dead picture"
   assert.match(await page.locator("noscript p").innerText(), /needs JavaScript/);
   assert.equal(await page.locator("[data-server]").count(), 0);
 });
+
+for (const [how, path, act] of [
+  ["from a link with ?scenario=", "?scenario=story-1-one-server", () => {}],
+  ["after Learn Raft", "", (page) => page.getByText("Learn Raft", { exact: true }).click()],
+]) {
+  test(`${how}, the lesson's first step can be read before the program has arrived, and a tap on Next is kept`, async () => {
+    const viewport = { width: 390, height: 844 };
+    const own = await openHeld("learn/story-1-one-server/", { viewport });
+    const next = await own.page.locator('[data-control="next-sentence"]').boundingBox();
+    const expected = await own.page.screenshot();
+    await own.close();
+
+    const { page, errors, release } = await openHeld(path, { viewport });
+    await act(page);
+    await page.locator(".cover").waitFor();
+    assert.ok((await difference(page, expected, await page.screenshot())) < 0.002);
+    await page.mouse.click(next.x + next.width / 2, next.y + next.height / 2);
+    release();
+    await page.locator(".cover").waitFor({ state: "detached" });
+    await page.locator(".tasked").waitFor();
+    assert.deepEqual(errors, []);
+  });
+}

@@ -24,7 +24,7 @@ test("the page follows a pointer along an hour of events, and returns to the sam
   await move(0.5);
   await page.mouse.down();
   const seen = [];
-  for (const part of [0.5, 0.1, 0.101, 0.6, 0.02, 0.35, 0.349, 0.348]) {
+  for (const part of [0.5, 0.1, 0.102, 0.6, 0.02, 0.35, 0.348, 0.346]) {
     await move(part);
     await drawn(page);
     const { now_us, end_us, digest } = await state(page);

@@ -243,7 +243,7 @@ test("the tag for an unchanged lesson only names it, and is in sight at once", a
   const { page } = await open("learn/basics-1-crash/", { ...FIRST, viewport: { width: 1366, height: 650 } });
   await page.keyboard.press("<");
   const tag = page.locator('[data-snippet="copy-tag"]');
-  assert.match(await tag.inputValue(), /<raft-playground scenario="basics-1-crash" autoplay="false" speed="1\/50" style=/);
+  assert.match(await tag.inputValue(), /<raft-playground scenario="basics-1-crash" autoplay="false" speed="auto" style=/);
   assert.ok((await tag.boundingBox()).y < 400);
 });
 

@@ -61,8 +61,9 @@ test("five tabs have all the tools, and opening one or a server's card doesn't m
 });
 
 test("the headline doesn't repeat the list of events, and one control sets the size", async () => {
-  const { page } = await open("", { firstVisit: true });
-  await control(page, "let-me-play").click();
+  const { page } = await open("playground/", { firstVisit: true });
+  await control(page, "all-tools").click();
+  await shows(page, (root) => !root.querySelector(".headline").textContent.startsWith("Your"));
   assert.equal(await page.locator(".headline").textContent(), "S1 leads term 1");
   await page.locator('[data-menu="servers"]').selectOption("9 servers");
   assert.equal((await state(page)).servers.length, 9);
@@ -86,7 +87,6 @@ test("a lesson is presented with one button, and the votes stand beside their an
 test("a beginner shares a moment with a line of their own, and the reader sees both", async () => {
   const { page, errors, close } = await open("", { firstVisit: true });
   await control(page, "let-me-play").click();
-  await control(page, "all-tools").click();
   await onServer(page, 1, "crash");
   await control(page, "share").click();
   const link = page.locator("dialog input[readonly]");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { axeFindings, control, holds, named, newPage, pass, ready, saved, shows, start } from "./visit.mjs";
+import { appears, axeFindings, control, holds, named, newPage, pass, ready, saved, shows, start, state } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -33,8 +33,8 @@ for (const viewport of [
       assert.ok(box.y + box.height <= viewport.height && box.height >= 44, `${name} is in sight`);
     }
     assert.equal(await page.locator("[data-server]").count(), 5);
-    // The leader's heartbeats.
-    await shows(page, (root) => root.querySelectorAll("[data-message]").length === 4);
+    // The next write, on its way to the followers.
+    await shows(page, (root) => root.querySelectorAll(".msg.entry").length === 4);
     assert.deepEqual(await axeFindings(page), []);
     assert.deepEqual(errors, []);
   });
@@ -43,17 +43,34 @@ for (const viewport of [
 test("on the start page, a tap crashes a server right there, and the next one restarts it", async () => {
   const { page, errors } = await firstVisit();
   await page.locator('[data-server="4"]').click();
-  await page.locator(".narration", { hasText: "S4 has crashed. The other four still have x=7." }).waitFor();
+  await appears(page, page.locator(".narration", { hasText: /S4 has crashed. The other four still have x=\d/ }));
   await page.locator('[data-server="4"]').click();
   await holds(page, ({ servers }) => servers[3].running);
   assert.equal(await page.locator(".frame.welcome").count(), 1);
   assert.deepEqual(errors, []);
 });
 
-test("in free play, a request, a timeout, a crash and a split are one click each, beside the events and the timeline", async () => {
+test("writes flow on the start page, also after the leader has crashed, until it is paused; free play goes on with that cluster", async () => {
+  const { page, errors, button } = await firstVisit();
+  const hasCommitted = (entries) =>
+    holds(page, ({ servers }, entries) => servers.some((server) => entries <= server.commit_index), entries);
+  await hasCommitted(2);
+  await button("Crash the leader").click();
+  await hasCommitted(4);
+  await control(page, "pause").click();
+  const paused = await state(page);
+  await pass(page, 2_000);
+  assert.equal((await state(page)).now_us, paused.now_us);
+  await button("Let me play").click();
+  assert.deepEqual((await state(page)).servers, paused.servers);
+  assert.deepEqual(errors, []);
+});
+
+test("in free play, a request, a timeout, a crash and a split are one click each, and the tools wait in their drawer", async () => {
   const { page, errors, button } = await firstVisit();
   await button("Let me play").click();
-  for (const part of [".tape", '[data-menu="speed"]', ".sentences"]) await page.locator(part).waitFor();
+  for (const part of [".tape", ".speeds", ".logs"]) await page.locator(part).waitFor();
+  assert.equal(await page.locator(".drawer").count(), 0);
   await button("Send a request").click();
   await holds(page, ({ servers }) => servers.every(({ log }) => log.length > 1));
   await button("Time out S2").click();
@@ -65,8 +82,9 @@ test("in free play, a request, a timeout, a crash and a split are one click each
   await button("Split the network").click();
   await page.locator(".island").first().waitFor();
   await button("Heal all").click();
-  await button("Tools").click();
-  assert.equal(await page.locator(".drawer, .tape, .island").count(), 0);
+  await button("Details").click();
+  await page.locator(".drawer .sentences").waitFor();
+  assert.equal(await page.locator(".island").count(), 0);
   assert.deepEqual(errors, []);
 });
 
@@ -105,7 +123,7 @@ test("with the keyboard alone, a lesson leads to the next one, and the progress 
 
 for (const viewport of [
   { width: 1366, height: 650 },
-  { width: 390, height: 844 },
+  { width: 390, height: 664 },
 ]) {
   test(`two clicks time out a server, and two send a request, at ${viewport.width} px`, async () => {
     for (const [name, happened] of [

@@ -156,7 +156,7 @@ async function handInEarly(homework) {
   const unfinished = homework.lessons[codes.length];
   if (!unfinished) return showWork(homework);
   const [{ unfinished_code }, { name, text = "", problem }] = await Promise.all([loadProgram(), readLesson(unfinished)]);
-  if (problem) throw new Error("this link is damaged");
+  if (problem) return showError("state", `This link is damaged: ${problem}. Ask for it again.`);
   // A task of Write Raft has no code until it is solved.
   const partialCodes = name?.startsWith(WRITE_PREFIX) ? [] : [await unfinished_code(name ?? text, homework.number ?? "", answers)];
   if (codes.length + partialCodes.length === 0) return showError("state", "There is nothing to hand in yet: solve this exercise first.");

@@ -113,6 +113,7 @@ export function followRoutes(app, site) {
     // After the address has changed.
     queueMicrotask(showText);
     document.title = app.dataset.title ?? "";
+    document.querySelector("main > h1")?.replaceChildren(document.title.split(" · ")[0]);
     markSection(path);
     header()?.toggleAttribute("hidden", "presenting" in app.dataset);
   };

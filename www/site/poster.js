@@ -14,26 +14,48 @@
   const isRevisit = () =>
     ["reload", "back_forward"].includes(/** @type {PerformanceNavigationTiming} */ (performance.getEntriesByType("navigation")[0])?.type);
 
+  const hasProgress = () => {
+    try {
+      return "raft-playground progress" in localStorage;
+    } catch {
+      // The storage is blocked.
+      return false;
+    }
+  };
+
   /**
-   * Fills the element's shadow root from the template.
+   * Gives a shadow root the styles of a template, and returns the template's other elements, the picture first.
    *
-   * @param {Element} element
-   * @param {HTMLTemplateElement} template
+   * @param {ShadowRoot} root
+   * @param {DocumentFragment} content
    */
-  const showPoster = (element, { content }) => {
-    /** @type {ShadowRoot & { early?: Early }} */
-    const root = element.attachShadow({ mode: "open" });
+  const adoptStyles = (root, content) => {
     // A style element would be blocked by a strict Content Security Policy.
     root.adoptedStyleSheets = [...content.querySelectorAll("style")].map((style) => {
       const sheet = new CSSStyleSheet();
       sheet.replaceSync(/** @type {string} */ (style.textContent));
       return sheet;
     });
-    const [picture, ...rest] = [...content.children].filter((child) => !child.matches("style, template"));
+    return [...content.children].filter((child) => !child.matches("style, template"));
+  };
+
+  /**
+   * Fills the element's shadow root from the template.
+   *
+   * @param {HTMLElement} element
+   * @param {HTMLTemplateElement} template
+   */
+  const showPoster = (element, { content }) => {
+    /** @type {ShadowRoot & { early?: Early }} */
+    const root = element.attachShadow({ mode: "open" });
+    const [picture, ...rest] = adoptStyles(root, content);
     root.append(...rest);
-    // With settings, with a shared link or after a reload, the program starts with a different picture.
-    const hasSettings = SETTINGS.some((name) => new URLSearchParams(location.search).has(name));
-    if (hasSettings || /^#r\d/.test(location.hash) || isRevisit() || window !== parent) return;
+    // With a shared link, after a reload or with settings, the program starts with a different picture.
+    if (/^#r\d/.test(location.hash) || isRevisit() || window !== parent) return;
+    const query = new URLSearchParams(location.search);
+    const settings = SETTINGS.filter((name) => query.has(name));
+    if (String(settings) === "scenario") coverWithLesson(element, `learn/${query.get("scenario")}/`);
+    if (settings.length) return;
     root.prepend(picture);
     root.early = recordEvents(root, picture);
     root.early.painted = new Promise((resolve) => {
@@ -41,23 +63,67 @@
       // A tab in the background paints nothing.
       setTimeout(resolve, 500);
     });
-    root.early.size = fitCluster(/** @type {Element} */ (picture.querySelector(".picture")), [...content.querySelectorAll("template")]);
+    root.early.size = fitCluster(picture, content);
   };
 
   /**
-   * Shows the roundest cluster that the stage is high enough for (src/prerender/picture.rs), and returns its size.
+   * Covers the element with the first picture of a lesson until the program has opened it, so that its first step can be read
+   * meanwhile. Going to the lesson's page would restart the download of the program.
    *
-   * @param {Element} stage
-   * @param {HTMLTemplateElement[]} shapes the cluster in several sizes, the roundest first
+   * @param {HTMLElement & { state?: { scenario: unknown } | null }} element
+   * @param {string} path
    */
-  const fitCluster = (stage, shapes) => {
+  const coverWithLesson = async (element, path) => {
+    /** The program has the lesson's text by then, or says why not. */
+    const LONGEST_MS = 2_000;
+    const top = element.dataset.root;
+    if (top === undefined || !/^learn\/[a-z\d-]+\/$/.test(path)) return;
+    const page = document.createElement("template");
+    const cover = Object.assign(document.createElement("div"), { className: "cover" });
+    let [tapped, isOver] = ["", false];
+    const uncover = () => {
+      if (cover.isConnected && tapped) /** @type {HTMLElement | null | undefined} */ (element.shadowRoot?.querySelector(tapped))?.click();
+      cover.remove();
+      isOver = true;
+    };
+    for (const type of ["ready", "change"]) element.addEventListener(type, () => element.state?.scenario && setTimeout(uncover));
+    element.addEventListener("ready", () => setTimeout(uncover, LONGEST_MS));
+    element.addEventListener("error", uncover);
+    page.innerHTML = await fetch(top + path).then(
+      (answer) => answer.text(),
+      () => "",
+    );
+    const content = /** @type {HTMLTemplateElement | null} */ (page.content.getElementById("poster"))?.content;
+    if (!content || isOver || element.state) return;
+    const root = cover.attachShadow({ mode: "closed" });
+    const [picture] = adoptStyles(root, content);
+    root.append(picture);
+    element.after(cover);
+    document.getElementById("site")?.setAttribute("data-place", path);
+    fitCluster(picture, content);
+    root.addEventListener("click", (event) => {
+      event.preventDefault();
+      const control = /** @type {Element} */ (event.target).closest("button[data-control]");
+      control?.setAttribute("aria-busy", "true");
+      if (control) tapped = `[data-control="${control.getAttribute("data-control")}"]`;
+    });
+  };
+
+  /**
+   * Shows the largest cluster that fits the stage (src/prerender/picture.rs), and returns its size.
+   *
+   * @param {Element} picture
+   * @param {DocumentFragment} content has a template for each size of the cluster, the largest first
+   */
+  const fitCluster = (picture, content) => {
+    const [stage, shapes] = [/** @type {Element} */ (picture.querySelector(".picture")), [...content.querySelectorAll("template")]];
     if (!shapes.length) return;
     // Otherwise the browser would lay out the default cluster, only to measure the stage.
     stage.replaceChildren();
     /** @param {HTMLElement} shape */
     const sizeOf = (shape) => /** @type {string} */ (shape.dataset.size).split(" ").map(Number);
-    /** A phone's stage is narrower than the first shape, and gets a tall one instead. @param {number[]} size */
-    const fits = ([width, height]) => height <= stage.clientHeight && (height < 400 || width < 420 === stage.clientWidth < 420);
+    /** The shapes for phones are the narrowest. @param {number[]} size */
+    const fits = ([width, height]) => height <= stage.clientHeight && width <= Math.max(stage.clientWidth, 374);
     const shape = shapes.find((shape) => fits(sizeOf(shape))) ?? /** @type {HTMLTemplateElement} */ (shapes.at(-1));
     stage.replaceWith(shape.content);
     return sizeOf(shape);
@@ -84,6 +150,9 @@
       if (isLink) event.preventDefault();
       // The visitor sees that the tap was heard (www/styles/playground/loading.css).
       if (event.type === "click") target.closest("a, button, [role=button]")?.setAttribute("aria-busy", "true");
+      // For a visitor with progress, the same link leads elsewhere.
+      const lesson = isLink && isLink.matches(".choice a") && !hasProgress() && isLink.getAttribute("href")?.split("=")[1];
+      if (lesson) coverWithLesson(/** @type {HTMLElement} */ (root.host), lesson);
       early.events.push({ event, target, value: target.value });
     };
     const options = { capture: true, signal: early.over.signal };

@@ -86,16 +86,14 @@ mod tests {
 
     #[test]
     fn a_request_is_answered_within_six_seconds_also_right_after_a_new_leader_has_taken_over() {
-        let mut longest = 0;
         for seed in 1..=SEEDS {
             let (mut player, _) = with_leader(seed);
-            longest = longest.max(time_to_answer(&mut player));
+            let first = time_to_answer(&mut player);
             let leader = player.world().leader().unwrap();
             time_to_next_leader(&mut player, leader);
-            longest = longest.max(time_to_answer(&mut player));
+            let longest = first.max(time_to_answer(&mut player));
             assert!(longest <= LIMIT_US, "seed {seed}: {longest} µs");
         }
-        println!("the longest wait for an answer: {longest} µs");
     }
 
     #[test]
@@ -109,7 +107,6 @@ mod tests {
             times.extend((player.world().highest_term().0 == term.0 + 1).then_some(time));
         }
         let longest = times.iter().max().unwrap();
-        println!("the longest wait for a leader: {longest} µs, in {} runs", times.len());
         assert!(SEEDS as usize / 2 < times.len() && *longest <= LIMIT_US, "{times:?}");
     }
 

@@ -19,6 +19,11 @@ impl Speed {
     /// Slow enough to follow a message: 15 ms take three quarters of a second. Waits for a timer pass faster.
     pub const AUTO: Speed = Speed { is_auto: true, ..Speed::over(50) };
 
+    /// Half as fast as *auto*, and no wait is shortened.
+    pub const SLOW: Speed = Speed::over(100);
+    /// As fast as a real cluster.
+    pub const REAL: Speed = Speed::times(1);
+
     /// The fixed speeds, fastest first.
     pub const ALL: [Speed; 13] = [
         Speed::times(10),
@@ -64,6 +69,11 @@ impl Speed {
 
     pub(crate) fn is_auto(self) -> bool {
         self.is_auto
+    }
+
+    /// The fixed speed that it mostly has. Host pages get this, because they expect a ratio.
+    pub fn ratio(self) -> Speed {
+        Speed { is_auto: false, ..self }
     }
 
     /// Its name in a menu: *1/50×*.
@@ -114,7 +124,7 @@ impl Speed {
     }
 
     fn index(self) -> usize {
-        Speed::ALL.iter().position(|speed| *speed == Speed { is_auto: false, ..self }).unwrap_or_default()
+        Speed::ALL.iter().position(|speed| *speed == self.ratio()).unwrap_or_default()
     }
 }
 

@@ -16,6 +16,8 @@ pub struct Named {
     pub servers: ServerSet,
     /// The entries, as in *entry 10* or *entries 2 to 4*: in the logs of the servers that the same text names, or else in all.
     pub entries: Vec<(ServerSet, u64)>,
+    /// Whether it speaks of heartbeats.
+    pub has_heartbeats: bool,
 }
 
 /// A range in a text marks no more entries than this, however long it is.
@@ -42,6 +44,8 @@ impl Named {
             }
             is_range = word == "to";
         }
+        self.has_heartbeats |=
+            ["heartbeat", "Heartbeat", "AppendEntries"].iter().any(|word| text.contains(word));
         self.servers = self.servers.union(named);
         let holders = if named.is_empty() { servers } else { named };
         self.entries.extend(indexes.into_iter().map(|index| (holders, index)));
@@ -71,9 +75,9 @@ impl Player {
             named.read(text.as_str(), all_servers(self.world()));
         }
         // What is expected after a question would answer it.
-        if let Some((line, _)) =
-            step.filter(|_| named == Named::default() && asked.is_none() && !self.is_free())
-        {
+        if let Some((line, _)) = step.filter(|_| {
+            named.servers.is_empty() && named.entries.is_empty() && asked.is_none() && !self.is_free()
+        }) {
             named.servers = self.expected_of(line);
         }
         named
@@ -94,8 +98,8 @@ impl Player {
         named.servers
     }
 
-    /// Whether the servers that the step doesn't name are drawn quietly: not if the reader has to choose among all.
-    pub fn dims_the_rest(&self) -> bool {
+    /// Whether only the messages of the named servers have words: not if the reader has to choose among all.
+    pub fn narrows_focus(&self) -> bool {
         let is_choice = |kind| matches!(kind, AnswerKind::Server | AnswerKind::Servers);
         !self.is_hands_on_task() && !self.open_question().is_some_and(|question| is_choice(question.kind))
     }
@@ -112,7 +116,7 @@ mod tests {
             named.read(text, ServerSet::first(7));
             let servers = servers.iter().copied().map(ServerId::new).collect();
             let entries = indexes.iter().map(|index| (servers, *index)).collect();
-            assert_eq!(named, Named { servers, entries }, "{text}");
+            assert_eq!(named, Named { servers, entries, has_heartbeats: false }, "{text}");
         };
         check("S7's entry 10 is from term 3.", &[7], &[10]);
         check("Entries 2 and 4 reach S1, but not S9 or S0.", &[1], &[2, 4]);

@@ -13,7 +13,7 @@ commands! {
         CloseEntry = button("close-entry", "", "Close the entry").icon(icon::CLOSE).always();
         /// Select a cell.
         Choose(LogCell);
-        /// Scroll.
+        /// The logs were scrolled, or their width has changed.
         Scroll(LogView) = IDLE;
     }
 }
@@ -21,7 +21,10 @@ commands! {
 impl CommandHandler<State> for Command {
     fn run(self, state: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
-            Command::End => state.from = None,
+            Command::End => {
+                state.is_scrolled_back = false;
+                player.select_cell(None);
+            }
             Command::CloseEntry => player.select_cell(None),
             Command::Choose(cell) => player.select_cell(Some(cell)),
             Command::Scroll(view) => *state = view,

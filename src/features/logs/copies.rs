@@ -1,6 +1,7 @@
 //! The entry in focus, with the number of its copies.
 
 use player::Commits;
+use player::servers::{all_servers, membership};
 use raft::{LogIndex, Term};
 use scenario::Symbol;
 
@@ -16,9 +17,22 @@ pub(crate) struct Copies {
     has_rival: bool,
     /// The servers that have it, and all servers.
     pub(crate) share: (u32, u32),
-    /// Whether a commit index has reached it; `None` before the lesson has explained that. The count doesn't decide it
-    /// (Figure 8).
-    pub(crate) is_committed: Option<bool>,
+    /// `None` before the lesson has explained commits.
+    pub(crate) verdict: Option<Verdict>,
+}
+
+/// Whether an entry is committed, or what it lacks.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Verdict {
+    /// A commit index has reached it. The count doesn't decide that (Figure 8).
+    Committed,
+    /// It has fewer copies than this majority.
+    Needs(u32),
+    /// It has enough copies, but its term is older than the leader's (§5.4.2).
+    OldTerm,
+    /// It has enough copies, and this leader is yet to hear that.
+    Unheard(ServerId),
+    Unknown,
 }
 
 /// The last entry that the step names. When the visitor plays, it is the latest one.
@@ -36,17 +50,27 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
     let holders = world.hosts().iter().filter(|host| term_in(host).is_some());
     let term = term_in(holders.min_by_key(|host| (!named.contains(host.id()), host.leading().is_none()))?)?;
     let holders = scenario::holders(world, index, term);
-    let commits = Commits::of(&player.run);
-    let knows = |host: &Host| {
-        host.log().entry(index).is_some_and(|entry| entry.term == term && commits.in_log_of(host)(entry))
+    let (holders, members) = (holders.on_disk.union(holders.in_memory), membership(world));
+    let leader =
+        world.leader().and_then(|leader| world.host(leader)).filter(|leader| holders.contains(leader.id()));
+    // With other members or a flaw, a count says too little.
+    let only_counts = members.voters == all_servers(world)
+        && !members.is_joint()
+        && world.setup().flaws().iter().next().is_none();
+    let verdict = match leader {
+        _ if Commits::of(&player.run).has(index, term) => Verdict::Committed,
+        _ if !only_counts => Verdict::Unknown,
+        _ if !members.is_quorum(holders) => Verdict::Needs(raft::majority(members.voters)),
+        Some(leader) if term < leader.term() => Verdict::OldTerm,
+        Some(leader) => Verdict::Unheard(leader.id()),
+        None => Verdict::Unknown,
     };
-    let is_committed = player.run.judges().is_committed(index, term) || world.hosts().iter().any(knows);
     Some(Copies {
         index,
         term,
         has_rival: world.hosts().iter().filter_map(term_in).any(|other| other != term),
-        share: (holders.on_disk.union(holders.in_memory).len(), world.hosts().len() as u32),
-        is_committed: screen.draws(Symbol::Commits, player).then_some(is_committed),
+        share: (holders.len(), world.hosts().len() as u32),
+        verdict: screen.draws(Symbol::Commits, player).then_some(verdict),
     })
     // A count can answer a question.
     .filter(|_| !player.waits_for_answer())
@@ -55,16 +79,20 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
 impl Copies {
     pub(crate) fn draw(&self) -> Html {
         let Copies { index, term, share: (some, all), .. } = *self;
-        let count = match self.has_rival {
-            true => tr!("Entry {index} of term {term} is on {some} of {all}"),
-            false => tr!("Entry {index} is on {some} of {all}"),
+        let entry = if self.has_rival { tr!("Entry {index} of term {term}") } else { tr!("Entry {index}") };
+        let count = match self.verdict {
+            None => tr!("{} of {}", some, all),
+            Some(Verdict::Committed) => tr!("{some} of {all}, committed"),
+            Some(Verdict::Needs(majority)) => tr!("{some} of {all}, needs {majority}"),
+            Some(Verdict::OldTerm) => tr!("{some} of {all}, but from term {term}"),
+            Some(Verdict::Unheard(leader)) => tr!("{some} of {all}, {leader} hasn't heard yet"),
+            Some(Verdict::Unknown) => tr!("{some} of {all}, not marked committed"),
         };
-        let verdict =
-            self.is_committed.map(|is| if is { tr!("committed") } else { tr!("not marked committed") });
+        let pip = |pip| html! { <i class={classes!((pip < some).then_some("yes"), (pip == all / 2 + 1).then_some("beyond"))} /> };
         html! {
             <p class={classes!("copies", term_class(term))}>
-                <span aria-hidden="true">{ for (0..all).map(|pip| html! { <i class={(pip < some).then_some("yes")} /> }) }</span>
-                <span>{ count }{ verdict.map(|verdict| html! { <>{ translated(": ") }<b>{ verdict }</b></> }) }</span>
+                <span aria-hidden="true">{ for (0..all).map(pip) }</span>
+                <span>{ entry }{ translated(": ") }<b>{ count }</b></span>
             </p>
         }
     }
@@ -91,14 +119,33 @@ mod tests {
 
     const STORED: &str = "servers 3\noption max-in-flight 16\nelect S1\nwait 100ms\ncut S2 S3 -> S1\nrequest C1 S1 set x 1\nuntil all log 1\n";
 
+    fn counted(text: &str) -> Option<((u32, u32), Verdict)> {
+        at_step(text).and_then(|copies| Some((copies.share, copies.verdict?)))
+    }
+
     #[test]
-    fn an_entry_on_all_servers_is_not_marked_committed_until_a_commit_index_says_so() {
-        let counted = |text: String| at_step(&text).map(|copies| (copies.share, copies.is_committed));
-        assert_eq!(counted(format!("{STORED}say Entry 1.")), Some(((3, 3), Some(false))));
+    fn an_entry_on_all_servers_is_not_committed_until_a_commit_index_says_so() {
         assert_eq!(
-            counted(format!("{STORED}heal\nuntil S1 commit 1\nsay Entry 1.")),
-            Some(((3, 3), Some(true)))
+            counted(&format!("{STORED}say Entry 1.")),
+            Some(((3, 3), Verdict::Unheard(ServerId::new(1))))
         );
+        assert_eq!(
+            counted(&format!("{STORED}heal\nuntil S1 commit 1\nsay Entry 1.")),
+            Some(((3, 3), Verdict::Committed))
+        );
+    }
+
+    #[test]
+    fn an_entry_stays_committed_when_the_only_server_that_knew_has_crashed() {
+        let text = "servers 3\nstate S1 term 1 log 1 commit 1\nstate S2 term 1 log 1\ncrash S1\nsay Entry 1.";
+        assert_eq!(counted(text), Some(((2, 3), Verdict::Committed)));
+    }
+
+    #[test]
+    fn an_entry_that_is_not_committed_says_what_it_lacks() {
+        let given = |holders| format!("servers 3\nstate {holders} term 1 log 1\nelect S1\nsay Entry 1.");
+        assert_eq!(counted(&given("S1")), Some(((1, 3), Verdict::Needs(2))));
+        assert_eq!(counted(&given("S1 S2")), Some(((2, 3), Verdict::OldTerm)));
     }
 
     #[test]

@@ -39,10 +39,10 @@ commands! {
         /// Show a cluster without a lesson, and a panel.
         PlayWith(Tab) = button("play-with", "", "Play with the cluster and a tool").always();
         /// Open the drawer with the tools.
-        ShowTools = button("all-tools", "Tools", "Show the tools")
+        ShowTools = button("all-tools", "Details", "Show the tools")
             .help("Show the events, the timeline, the settings and all other tools").always();
         /// Close the drawer.
-        HideTools = button("all-tools", "Tools", "Hide the tools").always();
+        HideTools = button("all-tools", "Details", "Hide the tools").always();
         /// Open a server's card.
         Select(ServerId) = one_of(&["choose-server"]);
         /// Open a server's card by keyboard. The focus follows if the card is a menu.
@@ -200,7 +200,6 @@ impl CommandHandler<State> for Command {
             Command::Play => {
                 player.play_freely();
                 screen.shows_tools = player.shows.host_panels;
-                screen.enter_free_play(player);
             }
             Command::PlayWith(tab) => {
                 player.play_freely();

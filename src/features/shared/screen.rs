@@ -75,7 +75,7 @@ pub enum Detail {
     Values,
     /// Servers with their terms, and the logs.
     Logs,
-    /// Also the drawer, the timeline and the playback.
+    /// Also the drawer, and all of the playback.
     Tools,
 }
 
@@ -196,20 +196,26 @@ impl Screen {
             }
     }
 
-    /// Shows the tools if this is free play on our own site. A host page chooses its panels itself.
-    pub(crate) fn enter_free_play(&mut self, player: &Player) {
-        let is_free = player.scene == Scene::Frame && !player.has_scenario();
-        self.shows_tools |= is_free && self.location.site.is_some();
-    }
-
     /// The panels that are visible now.
     pub fn visible(&self, player: &Player) -> Panels {
-        let all = [Panel::Caption, Panel::Header, Panel::Card, Panel::Tab(Tab::Logs)];
+        let all = [
+            Panel::Caption,
+            Panel::Header,
+            Panel::Card,
+            Panel::Tab(Tab::Logs),
+            Panel::Transport,
+            Panel::Timeline,
+        ];
+        let is_free_play = !player.has_scenario()
+            && !player.is_presenting
+            && !player.has_guests()
+            && self.panels.shows(Panel::Caption);
         self.panels.only(match self.detail(player) {
             Detail::Tools => return self.panels,
             _ if player.scene != Scene::Frame => &all[..1],
             Detail::Values if !player.shows_logs() => &all[..3],
-            Detail::Values | Detail::Logs => &all,
+            Detail::Logs if is_free_play => &all,
+            Detail::Values | Detail::Logs => &all[..4],
         })
     }
 

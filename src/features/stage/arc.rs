@@ -63,10 +63,10 @@ pub(super) fn arc(class: &'static str, at: Vector, r: f64, left: Left, key: u8) 
     let half = |degrees: f64, turned: [&'static str; 3]| {
         let movement = match left {
             Left::Part(_) => None,
-            Left::Runs([start, end]) => Some(Movement {
-                times: [start, start, f64::midpoint(start, end), end],
-                transforms: [0, 0, 1, 2].map(|index| AttrValue::Static(turned[index])),
-            }),
+            Left::Runs([start, end]) => {
+                let times = [start, f64::midpoint(start, end), end];
+                Some(Movement(times.into_iter().zip(turned.map(AttrValue::Static)).collect()))
+            }
         };
         moving(0, format!("rotate({})", px(degrees)), movement, html! { <path d={way.clone()} /> })
     };

@@ -1,53 +1,157 @@
-//! The clients as beginners see them: what each one asks for, and whether it was told that it's done.
+//! The clients: a figure for each, with a wire to the server that it asks, and with its answer.
 
-use experiment::{Asked, End, Operations};
+use experiment::{Asked, End};
+use player::names::{Names, is_refused};
+use raft::{ClientId, Command as Request};
+use scenario::{Instruction, Statement, Subject};
 use sim::{Answer, Operation};
 
-use super::plate::Plate;
-use super::ring::{PLATE, translate};
-use super::space::Space;
-use super::wording;
+use super::inputs::StageInputs;
+use super::plate::{Plate, fitted_line};
+use super::ring::{Ring, translate};
 use crate::features::prelude::*;
+use crate::features::shared::classes::term_class;
+use crate::ui::point::{Vector, px};
 
-/// The latest request of each client, but only one for each server: there is no room for more.
-pub(super) fn draw_clients(operations: &Operations, space: &mut Space) -> Vec<Html> {
-    let mut latest: Vec<(&Asked, ServerId)> = Vec::new();
-    let by_hand = operations.iter().filter(|asked| asked.client != World::LOAD);
-    let all = by_hand.filter_map(|asked| Some((&**asked, asked.attempts.last()?.server)));
-    let is_new = |latest: &[(&Asked, ServerId)], &(asked, server): &(&Asked, ServerId)| {
-        latest.iter().all(|(known, at)| *at != server && known.client != asked.client)
-    };
-    while let Some(one) = all.clone().filter(|one| is_new(&latest, one)).max_by_key(|one| one.0.number) {
-        latest.push(one);
-    }
-    latest.into_iter().map(|(asked, server)| client(asked, server, space)).collect()
+/// The clients that have asked or will ask. They have their places from the beginning, so that no server moves for them. Where
+/// some have names, the others only set the scene up.
+pub(super) fn present(inputs: StageInputs<'_>) -> impl Iterator<Item = ClientId> {
+    let (player, world) = (inputs.player, inputs.run.world());
+    let scripted = inputs.run.scenario().lines.iter().filter_map(|line| match line.statement {
+        Statement::Do(Instruction::Request { client, .. }) => Some(client),
+        _ => None,
+    });
+    let visitor =
+        (player.is_free() && !player.has_guests() && !world.is_replaying()).then_some(player.request.client);
+    let load = world.setup().load_interval.map(|_| World::LOAD);
+    let all = world.clients().iter().map(sim::Client::id).chain(scripted).chain(visitor).chain(load);
+    let has_names = named(player.names()).next().is_some();
+    all.filter(move |_| !has_names).chain(named(player.names()))
 }
 
-/// A client beside the server that it talks to.
-fn client(asked: &Asked, server: ServerId, space: &mut Space) -> Html {
-    let asks = wording::asked(asked.operation);
-    let reads = matches!(asked.operation, Operation::Get { .. });
-    let (answer, is_done) = match asked.end {
-        None => (tr!("waiting"), false),
-        Some((_, End::GaveUp)) => (tr!("no answer"), false),
-        Some((_, End::Answered(Answer::Done { value: Some(value) }))) if reads => (value.to_string(), true),
-        Some((_, End::Answered(Answer::Refused))) => (tr!("no effect"), false),
-        Some(_) => (tr!("done ✓"), true),
+fn named(names: Names<'_>) -> impl Iterator<Item = ClientId> {
+    names
+        .0
+        .names()
+        .filter_map(|(subject, _)| if let Subject::Client(client) = subject { Some(client) } else { None })
+}
+
+/// The clients with names, for screen readers. `live` says whether their results are announced.
+pub(crate) fn people(player: &Player, live: &'static str) -> Html {
+    let names = player.names();
+    let person = |client| {
+        let (class, words) = status(player.run.operations().latest(client), names, true);
+        html! { <li {class} aria-atomic="true"><b>{ names.client(client) }</b>{ " " }<span>{ words }</span></li> }
     };
-    let label = tr!("A client asks {server}: {asks}. {answer}");
-    let (ring, center) = (space.ring, space.ring.position(server));
-    // It keeps its place when the answer comes.
-    let plate = |answer: String| Plate::new(vec![asks.clone(), tr!("client: {answer}")], ring);
-    let (half, mut whole) = (plate(tr!("no answer")).half, plate(answer.clone()));
-    whole.half = half;
-    let mut plates = [whole, Plate::line(tr!("client: {answer}"), ring)].into_iter();
-    let placed = plates.find_map(|plate| Some((space.beside(server, plate.half, 8.0)?, plate)));
     html! {
-        <g class={classes!("plate", "asker", is_done.then_some("told"))} role="img" aria-label={label}>
-            if let Some((at, plate)) = placed {
-                <path class="pointer" d={format!("M{}L{at}", center.plus(at.minus(center).unit(), PLATE - 8.0))} />
-                <g transform={translate(at)}>{ plate.draw() }</g>
-            }
-        </g>
+        if named(names).next().is_some() {
+            <ul class="people unseen" aria-live={live}>{ for named(names).map(person) }</ul>
+        }
     }
+}
+
+/// How a request stands: its class, and its words, which are longer if there is room.
+fn status(asked: Option<&Asked>, names: Names<'_>, has_room: bool) -> (&'static str, String) {
+    let Some((asked, server)) = asked.and_then(|asked| Some((asked, asked.attempts.last()?.server))) else {
+        return ("idle", if names.are_given() && has_room { tr!("hasn't asked") } else { String::new() });
+    };
+    let Some((_, end)) = asked.end else {
+        return ("waiting-for", if has_room { tr!("waiting for {server}") } else { tr!("waiting") });
+    };
+    match (end, asked.operation) {
+        (End::GaveUp, _) => ("unanswered", tr!("no answer")),
+        (End::Answered(answer), operation) if is_refused(operation, answer) => ("refused", tr!("✕ refused")),
+        (End::Answered(answer), _) if let Some(what) = names.answer(answer) => ("ticket", what),
+        (End::Answered(Answer::Done { value: Some(value) }), Operation::Get { key }) => {
+            ("served", names.state(key, Some(value)))
+        }
+        (_, operation) if names.are_given() => (
+            "served",
+            names.request(operation).filter(|_| has_room).map_or_else(|| tr!("done ✓"), |what| what + " ✓"),
+        ),
+        (_, operation) => ("served", text::operation(operation) + " ✓"),
+    }
+}
+
+fn name(client: ClientId, ring: Ring, player: &Player) -> String {
+    let plays = player.scene == Scene::Frame
+        && (player.is_free() || player.is_hands_on_task())
+        && !player.has_guests();
+    match player.names().client(client) {
+        Some(name) => name,
+        None if client == player.request.client && plays => tr!("You"),
+        None if ring.clients().count() == 1 => tr!("A client"),
+        None if client == World::LOAD => tr!("Others"),
+        None => tr!("Client {}", client.0),
+    }
+}
+
+/// The wires of the open requests. One takes the color of a term when its server has stored the request.
+pub(super) fn wires(ring: Ring, inputs: StageInputs<'_>) -> Html {
+    let wire = |client| {
+        let asked = inputs.run.operations().latest(client).filter(|asked| asked.end.is_none())?;
+        let host = inputs.run.world().host(asked.attempts.last()?.server)?;
+        let stored = host.log().iter().rev().find(|entry| {
+            matches!(&entry.command, Request::Client(command) if (command.client, command.serial) == (client, asked.serial))
+        });
+        let term = stored
+            .filter(|_| host.leading().is_some())
+            .map(|entry| classes!("stored", term_class(entry.term)));
+        Some(html! { <path class={classes!("client-wire", term)} d={ring.wire(client, host.id()).path()} /> })
+    };
+    ring.clients().filter_map(wire).collect()
+}
+
+/// The figures.
+pub(super) fn figures(ring: Ring, inputs: StageInputs<'_>) -> Html {
+    let (names, (face, words)) = (inputs.player.names(), ring.client_size());
+    let figure = |client: ClientId| {
+        let (asked, name) = (inputs.run.operations().latest(client), name(client, ring, inputs.player));
+        let (class, result) = status(asked, names, ring.is_large());
+        // Those with names are in the list of `people`.
+        let label = names.client(client).is_none().then(|| tr!("{name}: {}", status(asked, names, true).1));
+        let below = |line: f64| face + line * ring.letters;
+        html! {
+            <g class={classes!("client", class)} transform={translate(ring.client(client))} data-client={client.0.to_string()}
+                role={label.is_some().then_some("img")} aria-hidden={label.is_none().then_some("true")} aria-label={label}>
+                <circle class="face" r={px(face)} />
+                if words == 0.0 {
+                    { fitted_line("name", names.client(client).unwrap_or_else(|| client.0.to_string()), 0.35 * ring.letters, ring.letters, 1.7 * face) }
+                } else {
+                    { portrait(named(names).position(|other| other == client)) }
+                    { fitted_line("name", name, below(1.15), ring.letters, ring.column() - 4.0) }
+                    if class == "ticket" {
+                        { ticket(result, below(2.15), ring) }
+                    } else {
+                        { fitted_line("outcome", result, below(2.4), ring.letters, ring.column() - 4.0) }
+                    }
+                }
+            </g>
+        }
+    };
+    ring.clients().map(figure).collect()
+}
+
+/// A head and shoulders. The first two clients with names can be told apart by their heads.
+fn portrait(place: Option<usize>) -> Html {
+    const SHOULDERS: &str = "M-14.5 17a14.5 12 0 0 1 29 0z";
+    let (behind, front) = match place {
+        Some(0) => (
+            "M-10 6q-3-23 10-23t10 23q-3 1-5-2h-10q-2 3-5 2z",
+            "M-8-6.5q7-1 9.5-5.5q2.5 5 6.5 5.5q0-9-8-9t-8 9z",
+        ),
+        Some(1) => ("", "M-8-8q0-9 8-9t8 7.5l6.5 .8q1 2.4-1.5 2.4z"),
+        _ => ("", "M0-14.5a8 8 0 1 0 .1 0z"),
+    };
+    html! { <><path d={format!("{SHOULDERS}{behind}")} /><circle class="head" cy="-6" r="7" /><path d={front} /></> }
+}
+
+/// A ticket with a notch on either side.
+fn ticket(words: String, y: f64, ring: Ring) -> Html {
+    let (half_width, half_height) = (Plate::line(&words, ring).half.x + 4.0, 0.7 * ring.letters);
+    let [x, top, notch] = [half_width, half_height, 0.3 * half_height].map(px);
+    let outline = format!(
+        "M-{x} -{top}H{x}V-{notch}A1 1 0 0 0 {x} {notch}V{top}H-{x}V{notch}A1 1 0 0 0 -{x} -{notch}z"
+    );
+    html! { <g transform={translate(Vector { x: 0.0, y })}><g class="stub"><path d={outline} /><text y=".35em">{ words }</text></g></g> }
 }

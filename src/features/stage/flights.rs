@@ -1,43 +1,51 @@
 //! Where the messages are drawn. A message slides along its link to the nearest free place, never over a server. Without
 //! room for its words, it is a dot.
 
-use player::traffic::is_heartbeat;
+use player::traffic::{is_heartbeat, is_routine};
 use raft::{Body, Message};
-use sim::{Endpoint, Flight, MessageId, Packet};
+use sim::{Flight, MessageId, Packet};
 
 use super::focus::StepFocus;
-use super::inputs::{LOST_AFTER, StageInputs, is_background, progress, visible};
+use super::inputs::{LOST_AFTER, StageInputs, is_singled_out, progress, visible};
 use super::message::{self, MessageView};
 use super::plate::Plate;
-use super::ring::{PLATE, Trajectory, are_apart, translate, turn};
+use super::ring::are_apart;
 use super::space::Space;
+use super::trajectory::Trajectory;
 use super::wording::{self, Wording};
 use crate::features::prelude::*;
 use crate::features::shared::pace::SteadyPace;
 use crate::ui::Movement;
-use crate::ui::point::{Vector, px};
+use crate::ui::point::Vector;
 
 /// More words can't be read at a glance.
 const MAX_WORDED: usize = 4;
 /// Words keep to this part of their way, in thousandths, because the ends are crowded.
-const MIDDLE: [u64; 2] = [350, 750];
+const MIDDLE: [u64; 2] = [300, 800];
 /// Half the size of a dot, with its margin.
 const DOT: Vector = Vector { x: 8.0, y: 8.0 };
 
 /// Where a message is.
 #[derive(Clone, PartialEq)]
 pub(super) struct Placement {
-    way: Trajectory,
+    pub(super) way: Trajectory,
     /// Its position, or where it starts if the browser moves it.
     pub(super) position: Vector,
-    pub(super) movement: Option<Movement>,
-    /// How much of its way lies behind it, in thousandths.
-    behind: u64,
+    /// How much of its way lies behind it there, in thousandths.
+    pub(super) behind: u64,
+    /// If the browser moves it: some times of the document timeline, each with the part of the way that lies behind it then.
+    schedule: Vec<(f64, u64)>,
 }
 
 impl Placement {
     fn still(way: Trajectory, behind: u64) -> Placement {
-        Placement { way, position: way.at(behind), movement: None, behind }
+        Placement { way, position: way.at(behind), behind, schedule: Vec::new() }
+    }
+
+    /// The movement of a drawing that has this transform after each part of the way.
+    pub(super) fn movement(&self, transform: impl Fn(u64) -> String) -> Option<Movement> {
+        let places = self.schedule.iter().map(|(at, part)| (*at, transform(*part).into()));
+        (!self.schedule.is_empty()).then(|| Movement(places.collect()))
     }
 }
 
@@ -80,11 +88,13 @@ impl Glide<'_> {
         let [from, to] = self.stretch;
         let time =
             |part| pace.moment_ms(self.flight.sent.as_micros() + self.duration_us() * part / self.reach());
+        let pieces = if self.way.is_straight() { 1 } else { 8 };
+        let moves =
+            (0..=pieces).map(|piece| from + (to - from) * piece / pieces).map(|part| (time(part), part));
         // At its end it stays until the program notices. An animation that began later would cost a frame.
-        let times = [time(0), time(from), time(to), time(self.reach().max(to)) + 1_000.0];
-        let moved = |at: Vector| format!("translate({}px,{}px)", px(at.x), px(at.y)).into();
-        let transforms = [from, from, to, to].map(|part| moved(self.way.at(part)));
-        Placement { movement: Some(Movement { times, transforms }), ..Placement::still(self.way, from) }
+        let end = (time(self.reach().max(to)) + 1_000.0, to);
+        let schedule = [(time(0), from)].into_iter().chain(moves).chain([end]).collect();
+        Placement { schedule, ..Placement::still(self.way, from) }
     }
 }
 
@@ -116,71 +126,75 @@ fn by_rank<'a>(
     ranked.into_iter().map(|(_, message)| message).collect()
 }
 
-/// Places the visible messages. `has_clients` says that the clients stand in the picture, instead of their messages.
+/// Whether a message is a gray dot, so that the eye finds the entries and the votes: a heartbeat, whatever goes to a crashed
+/// server, and what the step isn't about.
+fn is_quiet(id: MessageId, flight: &Flight, focus: &StepFocus, inputs: StageInputs<'_>) -> bool {
+    let (world, packet) = (inputs.run.world(), &flight.packet);
+    let is_in_vain = matches!(packet, Packet::Raft(message) if world.server(message.to).is_none());
+    let is_routine = is_routine(packet, world) && !focus.has_heartbeats;
+    (is_routine || is_in_vain || !focus.has(packet)) && !flight.waits && !is_singled_out(id, flight, inputs)
+}
+
+/// The texts that a message can have, the longest first.
+fn texts(flight: &Flight, wording: &Wording, focus: &StepFocus, inputs: StageInputs<'_>) -> Vec<Vec<String>> {
+    let second = match &wording.entry {
+        _ if flight.held.is_some() => Some(tr!("held")),
+        _ if flight.waits => Some(tr!("waiting")),
+        Some((_, term)) => (!inputs.is_plain).then(|| tr!("term {term}")),
+        None => wording::check(&flight.packet, &focus.entries),
+    };
+    let first = || wording.entry.as_ref().map_or(&wording.words, |(label, _)| label).clone();
+    let whole = second.map(|second| vec![first(), second]);
+    whole.into_iter().chain([vec![first()]]).chain(wording.short.clone().map(|short| vec![short])).collect()
+}
+
+/// Places the visible messages.
 pub(super) fn place(
     space: &mut Space,
     focus: &StepFocus,
-    has_clients: bool,
     inputs: StageInputs<'_>,
 ) -> Vec<(MessageView, Placement)> {
     let (world, ring, bare) = (inputs.run.world(), space.ring, Space::new(space.ring));
     // At a step of a lesson, messages make room for each other. Otherwise they keep their course, so that nothing jumps,
     // not even when time stops.
     let is_arranged = inputs.reduced_motion || inputs.player.is_at_step() && !inputs.player.is_free();
-    let names = inputs.player.names();
     let (mut placed, mut glides, mut worded) = (Vec::new(), Vec::<Glide<'_>>::new(), 0);
     for (id, flight, wording) in by_rank(focus, is_arranged, inputs) {
         let (from, to) = (flight.packet.from(), flight.packet.to());
-        let (way, wanted) = (ring.way(from, to), progress(world.now(), inputs, id, flight));
-        let client = match (from, to) {
-            (Endpoint::Client(client), Endpoint::Server(server)) => Some((
-                server,
-                names.client(client).map_or_else(|| tr!("from a client"), |name| tr!("from {name}")),
-            )),
-            (Endpoint::Server(server), Endpoint::Client(client)) => Some((
-                server,
-                names.client(client).map_or_else(|| tr!("to the client"), |name| tr!("to {name}")),
-            )),
-            _ => None,
-        };
-        if client.is_some() && has_clients {
+        if !ring.has(from) || !ring.has(to) {
             continue;
         }
-        // A heartbeat is a quiet dot, so that the eye finds the entries and the votes.
-        let is_dot = is_heartbeat(&flight.packet) && !flight.waits && is_background(id, flight, inputs);
-        let second = match &client {
-            _ if flight.held.is_some() => Some(tr!("held")),
-            _ if flight.waits => Some(tr!("waiting")),
-            Some((_, whose)) => Some(whose.clone()),
-            None => wording::check(&flight.packet, &focus.entries),
+        let (way, wanted) = (ring.way(from, to), progress(world.now(), inputs, id, flight));
+        let is_quiet = is_quiet(id, flight, focus, inputs);
+        let texts = if worded < MAX_WORDED && !is_quiet {
+            texts(flight, &wording, focus, inputs)
+        } else {
+            Vec::new()
         };
-        let first = || wording.words.clone();
-        let texts = [second.map(|second| vec![first(), second]), Some(vec![first()])];
-        let plates = texts
-            .into_iter()
-            .flatten()
-            .filter(|_| worded < MAX_WORDED && !is_dot)
-            .map(|lines| Some(Plate::new(lines, ring)));
         let glides_on = !is_arranged && !flight.waits && flight.held.is_none();
         let mut fit = |plate: Option<Plate>, beside: Option<ServerId>| {
             let half = plate.as_ref().map_or(DOT, |plate| plate.half.plus(DOT, 0.25));
             let [first, last] = if plate.is_some() && !flight.waits { MIDDLE } else { [0, 1_000] };
             let placement = match (beside, glides_on) {
-                (Some(server), _) => beside_server(server, from, half, space)?,
+                (Some(server), _) => {
+                    Placement { position: space.beside(server, half, 4.0)?, ..Placement::still(way, 1_000) }
+                }
                 (None, true) => {
                     // A dot passes over labels.
                     let [start, end] = if plate.is_some() { &*space } else { &bare }.stretch(way, half)?;
                     let last = if flight.doomed { last.min(LOST_AFTER) } else { last };
-                    let glide = Glide {
+                    // Where several leave one server, some begin further along.
+                    let glide = |first: u64| Glide {
                         flight,
                         way,
-                        stretch: [first, last].map(|part| part.clamp(start, end)),
+                        stretch: [first.min(last), last].map(|part| part.clamp(start, end)),
                         half,
                     };
+                    let is_alone = |glide: &Glide<'_>| {
+                        plate.is_none() || !glides.iter().any(|other| glide.meets(other, world.now()))
+                    };
+                    let glide = [first, 500, 700].map(glide).into_iter().find(is_alone)?;
                     let placement = glide.placement(inputs.pace, world.now());
-                    if plate.is_some() && glides.iter().any(|other| glide.meets(other, world.now())) {
-                        return None;
-                    }
                     glides.extend(plate.is_some().then_some(glide));
                     placement
                 }
@@ -190,61 +204,30 @@ pub(super) fn place(
             };
             Some((plate, placement))
         };
-        let beside = client.map(|(server, _)| server);
         // The links of a learner's servers are short, and as a dot their snapshot would look like any message.
         let snapshot = match &flight.packet {
             Packet::Raft(Message { from: name, to, body: Body::InstallSnapshot(_), .. })
                 if inputs.player.has_guests() =>
             {
-                Some((Some(Plate::new(vec![first(), tr!("from {name}")], ring)), Some(*to)))
+                Some((Some(Plate::new(vec![wording.words.clone(), tr!("from {name}")], ring)), Some(*to)))
             }
             _ => None,
         };
-        let mut tries = plates.map(|plate| (plate, beside)).chain(snapshot).chain([(None, beside)]);
-        let found = tries.find_map(|(plate, beside)| fit(plate, beside));
+        let plates = texts.into_iter().map(|lines| (Some(Plate::new(lines, ring)), None));
+        let found =
+            plates.chain(snapshot).chain([(None, None)]).find_map(|(plate, beside)| fit(plate, beside));
+        if found.is_none() && !is_singled_out(id, flight, inputs) && bare.along(way, DOT, wanted).is_none() {
+            continue;
+        }
         // A link is so crowded that dots lie on each other.
-        let crowded = || Placement::still(way, bare.along(way, DOT, wanted).unwrap_or(wanted));
+        let crowded = || Placement::still(way, bare.along(way, DOT, wanted).unwrap_or(500));
         let (plate, placement) = found.unwrap_or_else(|| (None, crowded()));
         worded += usize::from(plate.is_some());
-        let mut message = message::view(id, flight, wording, plate, focus.has(&flight.packet), inputs);
-        message.is_faint = is_dot;
-        // In the order of sending.
-        placed.insert(
-            placed.partition_point(|(other, _): &(MessageView, _)| other.id < id),
-            (message, placement),
-        );
+        let message = message::view(id, flight, wording, plate, is_quiet, inputs);
+        // In the order of sending, but heartbeats pass below the others.
+        let order = |message: &MessageView| (!is_heartbeat(&message.flight.packet), message.id);
+        let place = placed.partition_point(|(other, _): &(MessageView, _)| order(other) < order(&message));
+        placed.insert(place, (message, placement));
     }
     placed
-}
-
-/// A message beside a server, with an arrow to it or from it. That is for clients, which have no place in the ring.
-fn beside_server(server: ServerId, from: Endpoint, half: Vector, space: &mut Space) -> Option<Placement> {
-    let (position, center) = (space.beside(server, half, 22.0)?, space.ring.position(server));
-    let heading = position.minus(center).unit();
-    let inside = (half.x / heading.x.abs().max(0.001)).min(half.y / heading.y.abs().max(0.001));
-    let (near, far) = (center.plus(heading, PLATE), position.plus(heading, -inside));
-    let (start, end) = if from == Endpoint::Server(server) { (near, far) } else { (far, near) };
-    let way = Trajectory { start, end, heading: end.minus(start).unit() };
-    Some(Placement { position, ..Placement::still(way, 1_000) })
-}
-
-/// An arrow along a path, which is solid up to `behind` and dotted ahead.
-pub(super) fn arrow(class: Classes, way: Trajectory, behind: Html) -> Html {
-    let length = px(way.start.distance(way.end));
-    html! {
-        <g {class} transform={format!("{} {}", translate(way.start), turn(way.heading))}>
-            <path class="rest" d={format!("M0 0H{length}")} />
-            <path d={format!("M{length} 0m-9 -5.5l9 5.5l-9 5.5")} />
-            { behind }
-        </g>
-    }
-}
-
-/// The link of a message.
-pub(super) fn draw_way((placement, is_bright): &(Placement, bool)) -> Html {
-    let Placement { way, movement, behind, .. } = placement;
-    let solid = html! { <path d={format!("M0 0H{}", px(way.start.distance(way.at(*behind))))} /> };
-    // Only what the eye follows moves, because each animation costs time in every frame.
-    let class = classes!("trail", movement.is_some().then_some("gliding"), (!is_bright).then_some("quiet"));
-    arrow(class, *way, solid)
 }

@@ -1,4 +1,4 @@
-//! What a step is about: the servers and entries that it names, and their messages. All else is drawn quietly.
+//! What a step is about: the servers and entries that it names, and their messages. Other messages are dots.
 
 use player::servers::all_servers;
 use sim::{Endpoint, Packet};
@@ -13,22 +13,30 @@ pub(super) struct StepFocus {
     pub(super) named: ServerSet,
     pub(super) entries: Vec<(ServerSet, u64)>,
     /// The named servers, and those at the other end of their messages.
-    pub(super) bright: ServerSet,
+    pub(super) involved: ServerSet,
+    /// Whether it speaks of heartbeats, which are dots otherwise.
+    pub(super) has_heartbeats: bool,
     /// How many ends of a message in focus are named.
     named_ends: usize,
 }
 
 impl StepFocus {
     pub(super) fn of(inputs: StageInputs<'_>) -> StepFocus {
-        let player::Named { servers: named, entries } = inputs.player.named();
-        let mut focus = StepFocus { named, entries, bright: all_servers(inputs.run.world()), named_ends: 0 };
-        if !named.is_empty() && inputs.player.dims_the_rest() {
+        let player::Named { servers: named, entries, has_heartbeats } = inputs.player.named();
+        let mut focus = StepFocus {
+            named,
+            entries,
+            has_heartbeats,
+            involved: all_servers(inputs.run.world()),
+            named_ends: 0,
+        };
+        if !named.is_empty() && inputs.player.narrows_focus() {
             let flights = visible(inputs);
             // *S1 asks the others* names only one end.
             let most = flights.iter().map(|(_, flight)| focus.ends(&flight.packet)).max();
             focus.named_ends = most.unwrap_or(0).max(1);
             let packets = flights.iter().map(|(_, flight)| &flight.packet).filter(|packet| focus.has(packet));
-            focus.bright = packets.flat_map(servers).chain(named.iter()).collect();
+            focus.involved = packets.flat_map(servers).chain(named.iter()).collect();
         }
         focus
     }

@@ -37,6 +37,8 @@ pub(crate) struct StageInputs<'a> {
     /// Whether beginners see the servers.
     pub(crate) is_plain: bool,
     pub(crate) has_tools: bool,
+    /// Whether each crashed server has a button that restarts it.
+    pub(crate) offers_restart: bool,
     pub(crate) links: LinkUse,
     pub(crate) has_timers: bool,
     /// Whether the reader is yet to meet a timer.
@@ -88,6 +90,7 @@ impl<'a> StageInputs<'a> {
             changed: None,
             is_plain: false,
             has_tools: false,
+            offers_restart: false,
             links: LinkUse::None,
             has_timers: true,
             explains_timers: false,
@@ -114,6 +117,12 @@ impl<'a> StageInputs<'a> {
             changed: Some(player.changed()),
             is_plain,
             has_tools,
+            offers_restart: player.is_free()
+                && !player.has_guests()
+                && !player.shows_trace()
+                && !player.is_presenting
+                && screen.visible(player).shows(Panel::Caption)
+                && screen.allowed.allows("restart"),
             links: match state.tool {
                 Some(Tool::Cut(_)) => LinkUse::Offered,
                 _ if cx.view.is_task_with(super::Command::Cut) => LinkUse::Offered,
@@ -124,8 +133,7 @@ impl<'a> StageInputs<'a> {
             explains_timers: state.timers_seen_us < super::TIMER_LABEL_US,
             has_delays: screen.draws(Symbol::Delays, player),
             sites: &screen.tools.sites,
-            // The start page must look like the first picture.
-            size: state.size.filter(|_| player.scene != Scene::Welcome),
+            size: state.size,
             ..StageInputs::at(player)
         }
     }
@@ -146,12 +154,12 @@ impl<'a> StageInputs<'a> {
 /// Messages that wait at a paused server form a row of this length. Thousands come while the page stays open.
 const MAX_ROW_LENGTH: usize = 4;
 
-/// Whether a message in free play may stay in the background: the visitor hasn't selected, held or traced it.
-pub(super) fn is_background(id: MessageId, flight: &Flight, inputs: StageInputs<'_>) -> bool {
-    let is_subject = inputs.selection == Some(Selected::Message(id))
+/// Whether a message stands out although it may be routine: the visitor has selected, held or traced it, or has written its sender.
+pub(super) fn is_singled_out(id: MessageId, flight: &Flight, inputs: StageInputs<'_>) -> bool {
+    inputs.selection == Some(Selected::Message(id))
         || inputs.highlight.number(id).is_some()
-        || flight.held.is_some();
-    !inputs.player.has_scenario() && !inputs.player.has_guests() && !is_subject
+        || flight.held.is_some()
+        || inputs.player.has_guests()
 }
 
 /// The visible messages in the order of sending: all of them, or at high speeds only those that do not move.
@@ -172,7 +180,13 @@ pub(super) fn visible(inputs: StageInputs<'_>) -> Vec<(MessageId, &Flight)> {
                     || inputs.highlight.number(id).is_some()
             }
             // What one sees of a heartbeat is the timer that it resets.
-            () if is_background(id, flight, inputs) && is_routine_reply(&flight.packet, world) => false,
+            () if !inputs.player.has_scenario()
+                && !inputs.has_tools
+                && !is_singled_out(id, flight, inputs)
+                && is_routine_reply(&flight.packet, world) =>
+            {
+                false
+            }
             () => inputs.traffic.is_none() || flight.held.is_some(),
         };
         visible.extend(is_shown.then_some((id, flight)));

@@ -6,8 +6,7 @@ use raft::Flaw;
 use sim::Status;
 
 use super::inputs::press_handlers;
-use super::plate::Plate;
-use super::ring::{BODY, LARGE_LETTERS, Ring, TAG_HALF, are_apart, covers, translate};
+use super::ring::{BODY, Ring, are_apart, covers, is_within, translate};
 use crate::features::prelude::*;
 use crate::features::stage;
 use crate::ui::point::{ORIGIN, Vector, px};
@@ -123,7 +122,8 @@ pub(super) struct Bridge {
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Gap {
     group: ServerSet,
-    path: String,
+    /// The corners of its jagged line.
+    corners: Vec<Vector>,
     heal: Vector,
 }
 
@@ -169,7 +169,7 @@ const LONG_NAME: Vector = Vector { x: 75.0, ..NAME };
 const BUTTON: Vector = Vector { x: 46.0, y: 21.0 };
 
 /// The positions of the labels: next to their islands and outside the ring, where no messages fly. If there is no room,
-/// first a label may touch its island or a client, and then it may stand inside the ring.
+/// first a label may touch its island, and then it may stand inside the ring.
 pub(super) fn names(ring: Ring, groups: &[NetworkSide]) -> Vec<Vector> {
     let (mut names, mut taken) = (Vec::new(), buttons(ring, groups));
     for group @ NetworkSide { servers, .. } in groups {
@@ -185,8 +185,7 @@ pub(super) fn names(ring: Ring, groups: &[NetworkSide]) -> Vec<Vector> {
         let is_beside = |at, by: f64| {
             away(at, *servers) + by < away(at, ring.servers.difference(*servers)) && is_free(at)
         };
-        let is_best =
-            |at| is_outside(ring, groups, at, half) && is_beside(at, 12.0) && leaves_clients(ring, at, half);
+        let is_best = |at| is_outside(ring, groups, at, half) && is_beside(at, 12.0);
         let is_good = |at| is_outside(ring, &[], at, half) && is_beside(at, -12.0);
         let criteria: [&dyn Fn(Vector) -> bool; 3] = [&is_best, &is_good, &is_free];
         let found = criteria.into_iter().find_map(|accepts| nearest(ring, middle, half, accepts));
@@ -217,40 +216,29 @@ fn is_outside(ring: Ring, groups: &[NetworkSide], at: Vector, half: Vector) -> b
     }) && edges().all(|(one, other)| keeps(one, other, space(one, other)) && keeps(one, one, space(one, one)))
 }
 
-/// Whether a rectangle of this size leaves room beside each server for a client and its messages.
-fn leaves_clients(ring: Ring, at: Vector, half: Vector) -> bool {
-    let middle = |server| ring.position(server).towards(ring.client(server), 0.75);
-    ring.servers.iter().all(|server| are_apart(at, middle(server), half, Vector { x: 70.0, y: 25.0 }))
-}
-
 /// A free position close to a point, for a rectangle of this size within the picture.
 fn nearest(ring: Ring, to: Vector, half: Vector, is_free: impl Fn(Vector) -> bool) -> Option<Vector> {
     const STEP: f64 = 8.0;
     /// Further than from the center of the largest picture to its edge.
     const STEPS: i32 = 60;
-    let [left, top, width, height] = ring.view_box();
-    let is_visible = |at: &Vector| {
-        at.x.abs() + half.x <= left + width && top <= at.y - half.y && at.y + half.y <= top + height
-    };
+    let view_box = ring.view_box();
     // In growing squares, so that the search ends early.
     (0..=STEPS).find_map(|size| {
         let square =
             (-size..=size).flat_map(|along| [(along, -size), (along, size), (-size, along), (size, along)]);
         let positions = square.map(|(x, y)| to.plus(Vector { x: x.into(), y: y.into() }, STEP));
         positions
-            .filter(|at| is_visible(at) && is_free(*at))
+            .filter(|at| is_within(view_box, *at, half) && is_free(*at))
             .min_by(|one, other| one.distance(to).total_cmp(&other.distance(to)))
     })
 }
 
-/// Whether a rectangle of this size covers no server and no label.
+/// Whether a rectangle of this size covers no server, no label and no client.
 fn is_clear(ring: Ring, at: Vector, half: Vector) -> bool {
     ring.servers.iter().all(|server| {
         let (label, label_half) = ring.label(server);
-        !covers(at, half, ring.position(server))
-            && are_apart(at, label, half, label_half)
-            && are_apart(at, ring.tag(server), half, TAG_HALF)
-    })
+        !covers(at, half, ring.position(server)) && are_apart(at, label, half, label_half)
+    }) && ring.client_areas().all(|(client, size)| are_apart(at, client, half, size))
 }
 
 /// What the labels of a partition take up: the center of each, and half its size.
@@ -308,11 +296,28 @@ fn gap_around(ring: Ring, group: ServerSet, taken: &[Vector]) -> Option<Gap> {
     let between = near.towards(far, 0.5);
     let bend = between.plus(middle, (inner + outer) / 2.0 - between.dot(middle));
     let control = ORIGIN.plus(bend, 2.0).plus(near, -0.5).plus(far, -0.5);
-    let path = format!("M{start}L{near}Q{control} {far}L{end}");
+    let curve = (0..=24)
+        .map(|step| f64::from(step) / 24.0)
+        .map(|part| near.towards(control, part).towards(control.towards(far, part), part));
+    let corners = jagged([start].into_iter().chain(curve).chain([end]));
     let half = BUTTON;
     let is_free =
         |at| is_clear(ring, at, half) && taken.iter().all(|other| are_apart(at, *other, half, half));
-    Some(Gap { group, path, heal: nearest(ring, bend, half, is_free).unwrap_or(bend) })
+    Some(Gap { group, corners, heal: nearest(ring, bend, half, is_free).unwrap_or(bend) })
+}
+
+/// A zigzag along a line.
+fn jagged(mut line: impl Iterator<Item = Vector>) -> Vec<Vector> {
+    const STEP: f64 = 15.0;
+    let (mut at, mut corners) = (line.next().unwrap_or(ORIGIN), Vec::new());
+    for next in line {
+        while STEP <= at.distance(next) {
+            let heading = next.minus(at).unit();
+            corners.push(at.plus(heading.turned(), if corners.len() % 2 == 0 { 4.5 } else { -4.5 }));
+            at = at.plus(heading, STEP);
+        }
+    }
+    corners
 }
 
 // ── Drawing ──
@@ -357,27 +362,25 @@ fn ground(class: &'static str, island: &Island, more: f64) -> Html {
     }
 }
 
-/// The gaps between the islands, and the labels. Beginners reconnect the network below the stage.
+/// The gaps between the islands, and the labels. With a callback, each gap has a button that heals it.
 pub(super) fn draw_gaps(
-    (groups, ring, is_plain, on): &(Vec<NetworkSide>, Ring, bool, Callback<Command>),
+    (groups, ring, is_plain, on): &(Vec<NetworkSide>, Ring, bool, Option<Callback<Command>>),
 ) -> Html {
-    let is_short = LARGE_LETTERS < ring.letters;
+    let is_short = ring.lines() < 3;
     html! {
         <g>
             for (group, name) in groups.iter().zip(names(*ring, groups)) {
                 <text class="island-name" aria-hidden="true" transform={translate(name)}>
                     <tspan class="share" x="0" y={if is_short { "6" } else { "-3" }}>{ group.share() }</tspan>
                     if !is_short {
-                        <tspan x="0" y="16">{ if *is_plain { tr!("servers") } else { group.quorum() } }</tspan>
+                        <tspan x="0" y="1em">{ if *is_plain { tr!("servers") } else { group.quorum() } }</tspan>
                     }
                 </text>
             }
             for gap in gaps(*ring, groups) {
                 <g class="tear">
-                    <path d={gap.path.clone()} />
-                    if *is_plain {
-                        { Plate::line(tr!("split"), *ring).label("said", gap.heal) }
-                    } else {
+                    <polyline points={gap.corners.iter().map(Vector::to_string).collect::<Vec<_>>().join(" ")} />
+                    if let Some(on) = on {
                         { heal(&gap, on) }
                     }
                 </g>

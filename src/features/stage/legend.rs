@@ -17,7 +17,7 @@ use crate::ui::point::ORIGIN;
 /// The meaning of a symbol, and how to find it in a cluster.
 type Symbol = (&'static str, fn(&Player) -> Option<Html>);
 
-const SYMBOLS: [Symbol; 6] = [
+const SYMBOLS: [Symbol; 7] = [
     (translatable("Leader. The color stands for its term."), |player| draw_host(player, Status::Leader)),
     (translatable("Follower. The ring is its timer: how long it will still wait for a leader."), |player| {
         player.world().leader().and_then(|_| draw_host(player, Status::Follower))
@@ -26,8 +26,11 @@ const SYMBOLS: [Symbol; 6] = [
         draw_host(player, Status::Candidate)
     }),
     (translatable("Crashed server."), |player| draw_host(player, Status::Crashed)),
+    (translatable("An entry travels as the cell that it will become."), |player| {
+        draw_flight(player, "entry")
+    }),
     (translatable("Requests are dark. Click one for its name and its fields in the paper."), |player| {
-        draw_flight(player, "ask heartbeat")
+        draw_flight(player, "ask")
     }),
     (translatable("Replies are light. Without room for its words, a message is a dot."), |player| {
         draw_flight(player, "yes")
@@ -93,8 +96,9 @@ fn draw_flight(player: &Player, class: &str) -> Option<Html> {
     let worded =
         world.flights().map(|(id, flight)| (id, flight, wording::of(&flight.packet, &player.run, false)));
     let (id, flight, wording) = worded.into_iter().find(|(.., wording)| wording.class == class)?;
-    let plate = Plate::line(&wording.words, Ring::new(ServerSet::EMPTY));
-    let view = message::view(id, flight, wording, Some(plate), true, StageInputs::at(player));
+    let words = wording.entry.as_ref().map_or(&wording.words, |(label, _)| label);
+    let plate = Plate::line(words, Ring::new(ServerSet::EMPTY));
+    let view = message::view(id, flight, wording, Some(plate), false, StageInputs::at(player));
     Some(drawing(draw_message(&(view, Callback::noop()))))
 }
 

@@ -1,21 +1,22 @@
-//! The links between the servers. One is drawn only if it is cut, has a fault, or can be tapped.
+//! The links between the servers. In a large cluster, one is drawn only if it is cut, has a fault, or can be tapped.
 
 use raft::Pace;
 use sim::Endpoint;
 
-use super::flights::arrow;
 use super::inputs::{LinkUse, StageInputs, press_handlers};
 use super::islands::NetworkSide;
 use super::plate::Plate;
-use super::ring::{PLATE, Ring, Trajectory};
+use super::ring::{BODY, Ring};
 use super::space::Space;
+use super::trails::arrow;
+use super::trajectory::Trajectory;
 use crate::features::prelude::*;
 use crate::features::shared::dial;
 use crate::features::stage;
 use crate::ui::point::{Vector, px};
 
-/// With more servers, or in a narrower picture, only the leader's links have room for their round trips.
-const MAX_WITH_ALL_ROUND_TRIPS: usize = 5;
+/// With more servers, idle links would fill the picture, and only the leader's have room for their round trips.
+const MAX_WITH_ALL_LINKS: usize = 5;
 const NARROW_PX: u32 = 400;
 
 /// All links.
@@ -73,8 +74,7 @@ pub(super) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView
 /// The label of a link in the run of a plan.
 fn round_trip(inputs: StageInputs<'_>, a: ServerId, b: ServerId) -> Option<String> {
     let world = inputs.run.world();
-    let max =
-        if inputs.size.is_some_and(|(width, _)| width < NARROW_PX) { 3 } else { MAX_WITH_ALL_ROUND_TRIPS };
+    let max = if inputs.size.is_some_and(|(width, _)| width < NARROW_PX) { 3 } else { MAX_WITH_ALL_LINKS };
     if inputs.sites.is_empty() || max < world.hosts().len() && ![Some(a), Some(b)].contains(&world.leader()) {
         return None;
     }
@@ -164,7 +164,7 @@ impl LinkView {
 pub(super) fn draw_links((view, ring, on): &(LinksView, Ring, Callback<Command>)) -> Html {
     let are_buttons = view.usage != LinkUse::None;
     html! {
-        <g role={are_buttons.then_some("group")} aria-label={are_buttons.then_some(translated("Links"))}>
+        <g class={(ring.servers.len() as usize <= MAX_WITH_ALL_LINKS).then_some("few-links")} role={are_buttons.then_some("group")} aria-label={are_buttons.then_some(translated("Links"))}>
             for link in view.links.iter() {
                 { draw(link, *ring, view, on) }
             }
@@ -201,9 +201,7 @@ fn draw(link: &LinkView, ring: Ring, view: &LinksView, on: &Callback<Command>) -
 
 /// The line between the middles of two servers, from edge to edge.
 fn middle(ring: Ring, one: ServerId, other: ServerId) -> Trajectory {
-    let (from, to) = (ring.position(one), ring.position(other));
-    let heading = to.minus(from).unit();
-    Trajectory { start: from.plus(heading, PLATE), end: to.plus(heading, -PLATE), heading }
+    Trajectory::between(ring.position(one), ring.position(other), BODY)
 }
 
 /// The labels of cuts and faults, each where there is room. A screen reader gets them with the link.
@@ -219,14 +217,14 @@ pub(super) fn labels(view: &LinksView, space: &mut Space) -> Html {
             plates.into_iter().find_map(|plate| Some(plate.label(class, space.on(way, plate.half)?))),
         );
     };
-    let own = |way: &DirectionView| ring.way(Endpoint::Server(way.from), Endpoint::Server(way.to));
+    let own = |way: &DirectionView| ring.way(Endpoint::Server(way.from), Endpoint::Server(way.to)).lane();
     for link in view.links.iter().filter(|link| !link.crosses_partition) {
         let [forward, back] = &link.directions;
         let both = middle(ring, forward.from, forward.to);
         if forward.cut && back.cut {
             put("fault", both, &tr!("✕ cut"), "✕");
         } else if let Some(way) = link.directions.iter().find(|way| way.cut) {
-            arrows.push(arrow(classes!("trail", "one-way"), own(way), Html::default()));
+            arrows.push(arrow("one-way", own(way)));
             put("fault", own(way), &tr!("✕ cut"), "✕");
         }
         if forward.faults == back.faults {

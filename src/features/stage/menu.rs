@@ -18,10 +18,12 @@ pub(crate) fn beside_server(cx: &FeatureContext<State>, server: ServerId) -> Str
         return String::new();
     };
     let ring = ring(StageInputs::of(cx));
-    let ([_, top, whole_width, whole_height], at) = (ring.view_box(), ring.position(server));
+    let ([left, top, whole_width, whole_height], at) = (ring.view_box(), ring.position(server));
     let scale = (width / whole_width).min(height / whole_height);
-    let (x, y) =
-        (width / 2.0 + at.x * scale, 0.5 + (at.y - top - whole_height / 2.0) * scale / height.max(1.0));
+    let (x, y) = (
+        width / 2.0 + (at.x - left - whole_width / 2.0) * scale,
+        0.5 + (at.y - top - whole_height / 2.0) * scale / height.max(1.0),
+    );
     let left = if at.x < 1.0 { x + PLATE * scale } else { x - PLATE * scale - WIDTH };
     let within = left.min(width - WIDTH).max(0.0);
     let y = if within == left { y } else { 1.0 - y.round() };

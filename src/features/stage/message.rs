@@ -1,5 +1,6 @@
-//! A message on the stage, drawn around the origin: its words, or a dot.
+//! A message on the stage, drawn around the origin: its words, the cell that it brings, or a dot.
 
+use raft::Term;
 use sim::{Endpoint, Flight, MessageId};
 
 use super::inputs::{StageInputs, press_handlers};
@@ -8,6 +9,7 @@ use super::ring::translate;
 use super::wording::Wording;
 use crate::features::look;
 use crate::features::prelude::*;
+use crate::features::shared::classes::term_class;
 use crate::ui::point::Vector;
 
 /// A message in flight, except where it is.
@@ -19,9 +21,10 @@ pub(super) struct MessageView {
     class: &'static str,
     /// Its words, if there is room for them.
     pub(super) plate: Option<Plate>,
-    pub(super) is_bright: bool,
-    /// Whether it is a grey dot without a trail.
-    pub(super) is_faint: bool,
+    /// Whether it is a gray dot without a trail.
+    pub(super) is_quiet: bool,
+    /// The term of the entry that it brings.
+    term: Option<Term>,
     is_selected: bool,
     /// Whether a copy of the message is in flight, too.
     is_twice: bool,
@@ -36,9 +39,9 @@ pub(super) struct MessageView {
 pub(super) fn view(
     id: MessageId,
     flight: &Flight,
-    Wording { words, class }: Wording,
+    Wording { words, class, entry, .. }: Wording,
     plate: Option<Plate>,
-    is_bright: bool,
+    is_quiet: bool,
     inputs: StageInputs<'_>,
 ) -> MessageView {
     let mut flights = inputs.run.world().flights();
@@ -53,12 +56,20 @@ pub(super) fn view(
         words,
         class,
         plate,
-        is_bright,
-        is_faint: false,
+        is_quiet,
+        term: entry.map(|(_, term)| term),
         is_selected: inputs.selection == Some(Selected::Message(id)),
         is_twice: flights.any(|(other, copy)| other != id && copy.packet == flight.packet),
         number: inputs.highlight.number(id),
         is_plain: inputs.is_plain,
+    }
+}
+
+impl MessageView {
+    /// The class of its trail. A client's message has none, because it moves on the wire.
+    pub(super) fn trail(&self) -> Option<Classes> {
+        let has_trail = !self.is_quiet && matches!(self.flight.packet, sim::Packet::Raft(_));
+        has_trail.then(|| self.term.map_or_else(Classes::new, |term| classes!("entry", term_class(term))))
     }
 }
 
@@ -70,8 +81,8 @@ pub(super) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Htm
         "plate",
         view.class,
         is_selected.then_some("selected"),
-        (!view.is_bright).then_some("quiet"),
-        view.is_faint.then_some("faint"),
+        view.term.map(term_class),
+        view.is_quiet.then_some("quiet"),
         flight.held.is_some().then_some("held"),
         flight.waits.then_some("waits"),
     );
@@ -84,9 +95,9 @@ pub(super) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Htm
             data-kind={text::kind(&flight.packet)} {onclick} {onkeydown}>
             <circle class="hit" r="22" />
             if let Some(plate) = plate {
-                { plate.draw() }
+                { if view.term.is_some() { plate.draw_as_cell() } else { plate.draw() } }
             } else {
-                <circle class="box" r="6" />
+                <circle class="box" r={if view.is_quiet { "4.5" } else { "7" }} />
             }
             { view.number.map(|number| badge(Vector { x: 0.0, y: -top - 10.0 }, number)) }
         </g>

@@ -117,7 +117,7 @@ mod tests {
     use crate::ui::point::ORIGIN;
 
     fn ring(servers: u8) -> Ring {
-        Ring::new(ServerSet::first(servers))
+        Ring::new(ServerSet::first(servers)).fitted(800.0, 800.0)
     }
 
     /// The links between some and all the others.

@@ -1,25 +1,26 @@
-//! The stage: the servers in a ring, and the messages between them.
+//! The stage: the clients, the servers in a ring, and the messages between them.
 
 use player::Named;
 use player::servers::all_servers;
 
 use super::arc::{Left, Remaining, arc};
-use super::clients::draw_clients;
-use super::flights::{Placement, draw_way};
+use super::flights::Placement;
 use super::focus::StepFocus;
 use super::inputs::StageInputs;
 use super::islands::{Labels, NetworkSide};
 use super::links::LinksView;
 use super::message::{MessageView, draw_message};
+use super::offers::Offer;
 use super::pad::Pad;
-use super::ring::{BODY, LARGE_LETTERS, Ring, translate};
+use super::ring::{BODY, LARGE_BODY, Ring, translate};
 use super::server::ServerView;
 use super::space::Space;
 use super::traces::LossView;
-use super::{flights, islands, links, replies, server, tally, timers, traces};
+use super::trails::trail;
+use super::{clients, flights, islands, links, offers, replies, server, tally, timers, traces};
 use crate::features::prelude::*;
 use crate::features::shared::pane::{Backdrop, Drawing};
-use crate::ui::point::px;
+use crate::ui::point::{Vector, px};
 use crate::ui::{keyed, memo, moving, use_size};
 
 /// The parts of the stage that only change when something happens.
@@ -41,7 +42,11 @@ pub(crate) struct Background {
     labels: Html,
     /// The server whose timer is explained.
     taught: Option<ServerId>,
-    has_clients: bool,
+    /// The wires of the clients.
+    wires: Html,
+    offers: Vec<Offer>,
+    /// Whether each gap of a partition has a button that heals it.
+    offers_healing: bool,
     /// The room that all this leaves for the messages.
     space: Space,
 }
@@ -66,23 +71,25 @@ pub(crate) struct PictureView {
     replies: Html,
 }
 
+/// The size of a picture that isn't measured. Its words can be read on a phone.
+const UNMEASURED: (u32, u32) = (374, 300);
+
 /// The layout for the size of the picture.
 pub(super) fn ring(inputs: StageInputs<'_>) -> Ring {
     let world = inputs.run.world();
-    let ring = Ring::new(all_servers(world));
+    let ring = Ring::new(all_servers(world)).with_clients(clients::present(inputs));
     // A lease comes and goes, and the servers must not move each time.
-    let has_labels = inputs.is_plain
+    let has_labels = inputs.is_plain && inputs.player.scene != Scene::Welcome
         || world.setup().config.lease_reads
         || world.hosts().iter().any(|host| !server::remarks(host, inputs).is_empty());
-    let ring = if has_labels { ring.with_labels() } else { ring };
-    // Beginners see clients between the servers, which need the room.
-    let readable = if inputs.is_plain { 0.55 } else { 0.8 };
-    let mut ring =
-        inputs.size.map_or(ring, |(width, height)| ring.fitted(width.into(), height.into(), readable));
-    if inputs.player.is_presenting {
-        ring.letters = ring.letters.max(LARGE_LETTERS);
-    }
-    ring
+    let (width, height) = inputs.size.unwrap_or(UNMEASURED);
+    let (width, height) = (f64::from(width), f64::from(height));
+    // For a projector or a very large screen, a smaller picture is enlarged with its words.
+    let zoom = match inputs.player.is_presenting {
+        true => (width / 374.0).min(height / 250.0).clamp(1.0, 1.7),
+        false => (width / 850.0).min(height / 560.0).max(1.0),
+    };
+    if has_labels { ring.with_labels() } else { ring }.fitted(width / zoom, height / zoom)
 }
 
 /// In a small picture, more tallies would leave no room for the messages.
@@ -97,17 +104,15 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
     let mut servers: Vec<_> = world.hosts().iter().map(|host| server(host, None)).collect();
     let mut space = Space::new(ring);
     servers.iter().flat_map(|server| &server.areas).for_each(|(at, half)| space.take(*at, *half));
+    // Otherwise *Heal* is one of the four actions, or a lesson does it.
+    let offers_healing = inputs.has_tools || inputs.player.is_hands_on_task() && !inputs.is_plain;
     if !groups.is_empty() {
-        let buttons = islands::buttons(ring, &groups);
+        let buttons = if offers_healing { islands::buttons(ring, &groups) } else { Vec::new() };
         islands::areas(ring, &groups).chain(buttons).for_each(|(at, half)| space.take(at, half));
     }
     // What stays longest is placed first, so that it doesn't jump.
     let faults = links::labels(&links, &mut space);
-    // Clients with names stand above the picture.
-    let has_clients =
-        inputs.is_plain && inputs.player.scene != Scene::Welcome && !inputs.player.names().are_given();
-    let clients = if has_clients { draw_clients(inputs.run.operations(), &mut space) } else { Vec::new() };
-    let has_clients = !clients.is_empty();
+    let offers = offers::place(&mut space, inputs);
     let (counted, mut tallies) = (tally::tallies(inputs), Vec::new());
     for one in &counted {
         let drawn =
@@ -129,9 +134,11 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
         links,
         servers,
         focus,
-        labels: html! { <>{ faults }<g>{ for clients }</g><g>{ for tallies }</g><g>{ explanation }</g></> },
+        labels: html! { <>{ faults }<g>{ clients::figures(ring, inputs) }</g><g>{ for tallies }</g><g>{ explanation }</g></> },
         taught,
-        has_clients,
+        wires: clients::wires(ring, inputs),
+        offers,
+        offers_healing,
         space,
         seen: match inputs.is_plain {
             _ if inputs.player.waits_for_answer() => Labels::Servers,
@@ -152,12 +159,16 @@ pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> Pictu
     PictureView {
         timers: timers::running(inputs).map(left).collect(),
         leases: leases.map(left).collect(),
-        messages: flights::place(&mut space, &background.focus, background.has_clients, inputs),
+        messages: flights::place(&mut space, &background.focus, inputs),
         replies: replies::arrived(&background.focus, inputs)
             .iter()
             .map(|one| replies::draw(one, &mut space))
             .collect(),
-        losses: if inputs.traffic.is_none() { traces::losses(inputs, &mut space) } else { Vec::new() },
+        losses: if inputs.traffic.is_none() {
+            traces::losses(&background.focus, inputs, &mut space)
+        } else {
+            Vec::new()
+        },
         flows: match inputs.traffic {
             Some(traffic) if !inputs.is_plain => traces::flows(traffic, ring),
             _ => String::new(),
@@ -175,15 +186,20 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
     let is_main = *is_main;
     let view_box = ring.view_box().map(|number| px(number).to_string()).join(" ");
     let timer = |&(id, left): &(ServerId, Left)| {
-        let class = match () {
-            () if background.taught == Some(id) => "deadline taught",
-            () if background.focus.bright.contains(id) => "deadline",
-            () => "deadline quiet",
-        };
-        arc(class, ring.position(id), BODY + 7.0, left, id.number())
+        let class = if background.taught == Some(id) { "deadline taught" } else { "deadline" };
+        let is_follower =
+            background.servers.iter().any(|server| server.id == id && server.status == sim::Status::Follower);
+        arc(
+            class,
+            ring.position(id),
+            if is_follower { BODY + 6.0 } else { LARGE_BODY + 4.0 },
+            left,
+            id.number(),
+        )
     };
+    let moved = |to: Vector| format!("translate({}px,{}px)", px(to.x), px(to.y));
     let lease =
-        |&(id, left): &(ServerId, Left)| arc("lease", ring.position(id), BODY - 3.0, left, id.number());
+        |&(id, left): &(ServerId, Left)| arc("lease", ring.position(id), LARGE_BODY - 3.0, left, id.number());
     html! {
         <div class={classes!("picture", background.cuts.then_some("cutting"))}>
             if !background.links.everywhere.is_empty() {
@@ -192,7 +208,7 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
             <svg viewBox={view_box} font-size={px(ring.letters)} role="group" aria-label={translated("Cluster")} aria-owns={is_main.then_some(LINKS)}>
                 { memo(below, (background.clone(), is_main, on.clone())) }
                 <path class="flow" d={view.flows.clone()} />
-                <g>{ for view.messages.iter().filter(|(message, _)| !message.is_faint).map(|(message, at)| keyed(message.id.0, draw_way, (at.clone(), message.is_bright))) }</g>
+                <g>{ for view.messages.iter().filter_map(|(message, at)| Some(keyed(message.id.0, trail, (at.clone(), message.trail()?)))) }</g>
                 { traces::draw_losses(&view.losses, true) }
                 <g>{ view.replies.clone() }</g>
                 <g>{ for view.timers.iter().map(timer) }</g>
@@ -203,7 +219,7 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
                 { traces::draw_losses(&view.losses, false) }
                 <g>
                     for (message, at) in view.messages.iter() {
-                        { moving(message.id.0, translate(at.position), at.movement.clone(), memo(draw_message, (message.clone(), on.clone()))) }
+                        { moving(message.id.0, translate(at.position), at.movement(|part| moved(at.way.at(part))), memo(draw_message, (message.clone(), on.clone()))) }
                     }
                 </g>
             </svg>
@@ -247,6 +263,7 @@ fn below((background, is_main, on): &(Rc<Background>, bool, Callback<Command>)) 
             <g id={is_main.then_some(LINKS)}>
                 { memo(links::draw_links, (background.links.clone(), ring, on.clone())) }
             </g>
+            <g>{ background.wires.clone() }</g>
             if background.cuts {
                 <Pad {ring} {on} />
             }
@@ -264,15 +281,16 @@ fn servers((background, on): &(Rc<Background>, Callback<Command>)) -> Html {
     }
 }
 
-/// The parts between servers and messages: labels, and buttons to heal links.
+/// The parts between servers and messages: labels, clients and buttons.
 fn above((background, on): &(Rc<Background>, Callback<Command>)) -> Html {
     let ring = background.ring;
     html! {
         <g>
             if !background.groups.is_empty() {
-                { memo(islands::draw_gaps, (background.groups.clone(), ring, background.is_plain, on.clone())) }
+                { memo(islands::draw_gaps, (background.groups.clone(), ring, background.is_plain, background.offers_healing.then(|| on.clone()))) }
             }
             { background.labels.clone() }
+            <g>{ for background.offers.iter().map(|offer| offers::draw(offer, ring.letters, on)) }</g>
         </g>
     }
 }

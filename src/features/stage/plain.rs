@@ -2,21 +2,23 @@
 //! that explain them.
 
 use player::names::{Names, operation_in};
-use raft::{Entry, Term};
+use raft::{Entry, LogIndex, Term};
 use scenario::Symbol;
 use sim::{Key, Operation, Status};
 
 use super::arc::timeout;
-use super::ring::{BODY, Ring};
+use super::plate::Plate;
+use super::ring::{Ring, translate};
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
-use crate::ui::point::px;
+use crate::ui::point::Vector;
 
 /// A value in the log of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct StoredValue {
     /// As in *x=7*.
     pub(crate) text: String,
+    index: LogIndex,
     pub(super) term: Term,
     /// How many servers have it.
     pub(super) copies: u32,
@@ -29,12 +31,7 @@ impl StoredValue {
         let has = |host: &&Host| host.log().term_at(entry.index) == Some(entry.term);
         let copies = world.hosts().iter().filter(has).count() as u32;
         let safe = (!hides_commits).then_some(world.hosts().len() < 2 * copies as usize);
-        StoredValue { text, term: entry.term, copies, safe }
-    }
-
-    /// Its classes: color by term, and solid if it is safe.
-    pub(crate) fn class(&self) -> Classes {
-        classes!("value", term_class(self.term), committed_class(self.safe))
+        StoredValue { text, index: entry.index, term: entry.term, copies, safe }
     }
 }
 
@@ -78,7 +75,7 @@ pub(super) fn stored(world: &World, host: &Host, names: Names<'_>, hides_commits
     let text = names.state(key, latest.map(|(_, value)| value));
     vec![match latest {
         Some((entry, _)) => StoredValue::of(entry, text, world, hides_commits),
-        None => StoredValue { text, term: Term::ZERO, copies: 0, safe: None },
+        None => StoredValue { text, index: LogIndex::ZERO, term: Term::ZERO, copies: 0, safe: None },
     }]
 }
 
@@ -123,26 +120,25 @@ fn shown(values: &[StoredValue]) -> Vec<&StoredValue> {
     safe.or(earlier.last()).into_iter().chain([latest]).collect()
 }
 
-/// The latest values of a server, above or below it.
-pub(super) fn cells(server: ServerId, values: &[StoredValue], ring: Ring) -> Html {
-    const CHAR_WIDTH: f64 = 12.6;
-    const GAP: f64 = 5.0;
-    let shown = shown(values);
-    let width = |text: &str| language::width(text) as f64 * CHAR_WIDTH + 10.0;
-    let all = shown.iter().map(|value| width(&value.text) + GAP).sum::<f64>() - GAP;
-    let y = if ring.label_above(server) { -BODY - 36.0 } else { BODY + 36.0 };
-    let mut left = ring.shift_of(server, all / 2.0) - all / 2.0;
-    let cell = |value: &StoredValue| {
-        let (at, width) = (left, width(&value.text));
-        left += width + GAP;
+/// The latest values of a server as cells, above or below it. `known` is its commit index, unless a question asks about that.
+pub(super) fn cells(server: ServerId, values: &[StoredValue], known: Option<LogIndex>, ring: Ring) -> Html {
+    const GAP: f64 = 4.0;
+    let plates: Vec<_> =
+        shown(values).into_iter().map(|value| (value, Plate::line(&value.text, ring))).collect();
+    let all = plates.iter().map(|(_, plate)| 2.0 * plate.half.x + GAP).sum::<f64>() - GAP;
+    let (mut left, y) =
+        (ring.shift_of(server, all / 2.0) - all / 2.0, ring.label(server).0.y - ring.position(server).y);
+    let cell = |(value, plate): &(&StoredValue, Plate)| {
+        let at = Vector { x: left + plate.half.x, y };
+        left += 2.0 * plate.half.x + GAP;
+        let is_known = known.filter(|_| value.index != LogIndex::ZERO).map(|known| value.index <= known);
         html! {
-            <g class={value.class()}>
-                <rect class={classes!("cell", committed_class(value.safe))} x={px(at)} y={px(y - 12.0)} width={px(width)} height="25" rx="6" />
-                <text x={px(at + width / 2.0)} y={px(y + 6.0)}>{ &value.text }</text>
+            <g class={classes!("plate", "value", term_class(value.term), committed_class(is_known))} transform={translate(at)}>
+                { plate.draw_as_cell() }
             </g>
         }
     };
-    html! { <g class="values">{ for shown.into_iter().map(cell) }</g> }
+    html! { <g class="values">{ for plates.iter().map(cell) }</g> }
 }
 
 #[cfg(test)]

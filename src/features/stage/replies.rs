@@ -1,31 +1,45 @@
-//! The replies that have arrived since the previous step. They stay as gray lines, because they explain the count that the
-//! step is about.
+//! The replies that have arrived since the previous step, and the messages that still wait for a disk. They are gray arrows,
+//! because the step speaks of them although they aren't in flight.
 
 use experiment::{Landmark, News};
-use raft::{LogIndex, Reason};
+use raft::{Body, LogIndex, Reason};
 use sim::Endpoint;
 
-use super::flights::arrow;
 use super::focus::StepFocus;
 use super::inputs::{StageInputs, visible};
 use super::plate::Plate;
 use super::space::Space;
+use super::trails::arrow;
 use crate::features::prelude::*;
 
 /// Who has said what to whom.
 pub(super) fn arrived(focus: &StepFocus, inputs: StageInputs<'_>) -> Vec<(ServerId, ServerId, String)> {
     let (player, run, world) = (inputs.player, inputs.run, inputs.run.world());
     let mut replies = Vec::new();
-    // Before the first step, the lesson was only set up.
     let since = || run.last_before_here(Landmark::Sentence);
     let is_read = player.is_at_step() && !player.waits_for_answer() && !player.is_hands_on_task();
-    let Some(since) = is_read.then(since).flatten() else { return replies };
+    if !is_read {
+        return replies;
+    }
+    let since = since();
+    // Once a log is repaired, its refusal would contradict the picture.
+    let lacks_entries =
+        |host: &Host, leader| world.host(leader).is_some_and(|leader| host.log().end() != leader.log().end());
     let mut add = |from: ServerId, to: ServerId, words: String| {
-        if from != to && focus.bright.contains(to) && replies.iter().all(|(other, ..)| *other != from) {
+        if from != to
+            && [from, to].iter().any(|end| focus.involved.contains(*end))
+            && replies.iter().all(|(one, other, _)| (*one, *other) != (from, to))
+        {
             replies.push((from, to, words));
         }
     };
-    for item in run.feed().latest(true).take_while(|item| since < item.moment()) {
+    for message in world.hosts().iter().flat_map(Host::unsent) {
+        if matches!(message.body, Body::RequestVote(_)) {
+            add(message.from, message.to, tr!("Vote for me?"));
+        }
+    }
+    // Before the first step, the lesson was only set up.
+    for item in run.feed().latest(true).take_while(|item| since.is_some_and(|since| since < item.moment())) {
         let News::Explained(_, server, reason) = &item.news else { continue };
         let Some(host) = world.host(*server).filter(|host| host.server().is_some()) else { continue };
         match *reason {
@@ -34,6 +48,16 @@ pub(super) fn arrived(focus: &StepFocus, inputs: StageInputs<'_>) -> Vec<(Server
             }
             Reason::BecameLeader { term, voters, .. } if term == host.term() => {
                 voters.iter().for_each(|voter| add(voter, *server, tr!("voted Yes")))
+            }
+            Reason::RefusedVote { candidate, term, .. }
+                if focus.named.contains(*server) && term == host.term() =>
+            {
+                add(*server, candidate, tr!("voted No"))
+            }
+            Reason::RefusedMismatch { leader, .. }
+                if focus.named.contains(*server) && lacks_entries(host, leader) =>
+            {
+                add(*server, leader, tr!("No match"))
             }
             Reason::Committed { index, .. } if is_named(focus, index) => {
                 let followers = host.leading().into_iter().flat_map(|(_, leader)| leader.followers());
@@ -59,8 +83,8 @@ fn is_named(focus: &StepFocus, index: LogIndex) -> bool {
 
 /// A reply, with its words if the messages have left room for them.
 pub(super) fn draw((from, to, words): &(ServerId, ServerId, String), space: &mut Space) -> Html {
-    let way = space.ring.way(Endpoint::Server(*from), Endpoint::Server(*to));
+    let way = space.ring.way(Endpoint::Server(*from), Endpoint::Server(*to)).lane();
     let plate = Plate::line(words, space.ring);
     let label = space.on(way, plate.half).map(|at| plate.label("said", at));
-    html! { <>{ arrow(classes!("trail", "past"), way, Html::default()) }{ label }</> }
+    html! { <>{ arrow("past", way) }{ label }</> }
 }

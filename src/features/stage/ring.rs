@@ -1,9 +1,9 @@
-//! The layout of the stage.
+//! Where the servers and the clients stand. Lengths are in the units of the picture, in which a server always has one size.
 
-use raft::{ServerId, ServerSet};
+use raft::{ClientId, ServerId, ServerSet};
 use sim::Endpoint;
 
-use crate::text::thousandths;
+use super::trajectory::Trajectory;
 use crate::ui::point::{ORIGIN, Vector};
 
 /// Cosine and sine of the angle between neighbours on a ring of 1 to 9.
@@ -21,155 +21,152 @@ const TURNS: [(f64, f64); 9] = [
     (0.766_044_4, 0.642_787_6),
 ];
 
-/// The positions of the servers: clockwise on a ring, starting at the top.
+/// The servers stand clockwise on a ring around the origin, starting at the top. The clients stand in a column left of it.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) struct Ring {
+pub(super) struct Ring {
     pub(super) servers: ServerSet,
+    /// A bit for each client, by its number.
+    clients: u16,
     /// Half its width and height.
     radius: Vector,
-    /// How far a label extends beyond its server.
-    label: f64,
-    /// The width of the picture, which may have room beside the servers.
-    width: f64,
+    /// Whether each server has room for a label on its outer side.
+    has_labels: bool,
+    /// The distance between the ring and the column, where the picture has room to spare.
+    gap: f64,
+    /// The width and the height of the picture.
+    size: Vector,
     /// The size of its words. In a small picture they are larger, so that they stay readable.
     pub(super) letters: f64,
 }
 
-/// The radius of a server, and of the plate around it with the arc of its timer.
+/// The radius of a follower, of a server with another role, and of the plate around either.
 pub(super) const BODY: f64 = 40.0;
+pub(super) const LARGE_BODY: f64 = 50.0;
 pub(super) const PLATE: f64 = 51.0;
-/// How far the middle of the tag with a server's role is from that of the server.
-const TAG: f64 = BODY + 5.0;
-/// Half the size of such a tag.
-pub(super) const TAG_HALF: Vector = Vector { x: 56.0, y: 15.0 };
-/// The height of the tag and a label, with values or notes.
-const LABEL: f64 = 52.0;
-/// The size of words, and that in a small picture or on a projector.
-const LETTERS: f64 = 15.0;
-pub(super) const LARGE_LETTERS: f64 = 18.0;
-/// A narrower picture is that of a phone, whose height is worth using. `www/site/poster.js` has the same limit.
-const NARROW_PX: f64 = 420.0;
+/// The radius of a client.
+const FACE: f64 = 29.0;
 /// Half the width of a label.
 const LABEL_HALF_WIDTH: f64 = 60.0;
+/// Pixels for a unit: in a large picture, and on a phone. A follower's radius is then 50 and 26 pixels.
+const LARGE_SCALE: f64 = 1.25;
+const SMALL_SCALE: f64 = 0.65;
 
 impl Ring {
-    /// A round ring without labels.
-    pub(crate) fn new(servers: ServerSet) -> Ring {
-        let radius = match servers.len() {
-            0 | 1 => 0.0,
-            2 => 150.0,
-            3 => 200.0,
-            4 | 5 => 190.0,
-            6 | 7 => 215.0,
-            _ => 270.0,
-        };
-        Ring { servers, radius: Vector { x: radius, y: radius }, label: 0.0, width: 0.0, letters: LETTERS }
+    /// A ring that is yet to be fitted to a picture.
+    pub(super) fn new(servers: ServerSet) -> Ring {
+        Ring { servers, clients: 0, radius: ORIGIN, has_labels: false, gap: 0.0, size: ORIGIN, letters: 15.0 }
     }
 
-    /// This ring with room for a label beside each server. It is drawn smaller, so its letters are larger.
+    /// This ring with room for a label beside each server.
     pub(super) fn with_labels(self) -> Ring {
-        Ring { label: LABEL, letters: LARGE_LETTERS, ..self }
+        Ring { has_labels: true, ..self }
     }
 
-    /// This ring in a picture of this many pixels. Before it is drawn with fewer pixels for a unit than `readable`, it gets
-    /// flatter or narrower. On a phone it gets higher.
-    pub(super) fn fitted(self, width: f64, height: f64, readable: f64) -> Ring {
-        const MAX_STRETCH: f64 = 1.6;
-        const MIN_STRETCH: f64 = 0.42;
-        let [_, _, whole_width, whole_height] = self.view_box();
-        let round = (width / whole_width).min(height / whole_height);
-        let margin = Ring { radius: ORIGIN, ..self }.extent();
-        let span = self.extent().minus(margin);
-        let stretch = |room: f64, span: f64, max: f64| (room / span.max(1.0)).max(MIN_STRETCH).min(max);
-        let at = |scale: f64| {
-            let x = stretch(width / scale - margin.x, span.x, MAX_STRETCH);
-            let y = stretch(height / scale - margin.y, span.y, if width < NARROW_PX { 1.35 } else { 1.0 });
-            Ring { radius: Vector { x: (self.radius.x * x).floor(), y: (self.radius.y * y).floor() }, ..self }
+    /// This ring with a place for each of these clients.
+    pub(super) fn with_clients(self, clients: impl Iterator<Item = ClientId>) -> Ring {
+        let bits = clients.filter_map(|client| 1_u16.checked_shl(client.0));
+        Ring { clients: bits.fold(0, |all, bit| all | bit), ..self }
+    }
+
+    /// This ring in a picture of this many pixels. The servers are as large as they can be while a message fits between
+    /// them. In a smaller picture the ring gets flat or narrow, and only then do they shrink, and at last the clients leave.
+    pub(super) fn fitted(self, width: f64, height: f64) -> Ring {
+        let scales = |from: f64, until: f64| {
+            (0..)
+                .map(move |step| from - 0.025 * f64::from(step))
+                .take_while(move |scale| until - 0.01 < *scale)
         };
-        let scales = (0..40).map(|step| readable - 0.02 * f64::from(step)).take_while(|scale| round < *scale);
-        let round = (width < NARROW_PX).then_some(round);
-        let ring = scales.chain(round).map(at).find(|ring| ring.has_room()).unwrap_or(self);
-        let scale = (width / ring.view_box()[2]).min(height / ring.extent().y);
-        let width = (ring.extent().y * width / height.max(1.0)).floor().min(3.0 * whole_width);
-        let letters = (11.5 / scale).ceil().min(34.0).max(if scale < 0.85 { LARGE_LETTERS } else { LETTERS });
-        Ring { width, letters, ..ring }
+        let link = if self.servers.len() <= 5 { 76.0 } else { 48.0 };
+        let roomy = scales(LARGE_SCALE, SMALL_SCALE).filter(|scale| *scale < (width / 520.0).max(0.66));
+        let tries = roomy.map(|scale| (self, scale, 1.3, link));
+        let crowded = |ring, until| scales(SMALL_SCALE, until).map(move |scale| (ring, scale, 4.0, 4.0));
+        let alone = Ring { clients: 0, ..self };
+        let at = |ring: Ring, scale, stretch| {
+            ring.filling(Vector { x: width / scale, y: height / scale }, scale, stretch)
+        };
+        let found = tries.chain(crowded(self, 0.45)).chain(crowded(alone, 0.2)).find_map(
+            |(ring, scale, stretch, link)| Some(at(ring, scale, stretch)).filter(|ring| ring.has_room(link)),
+        );
+        found.unwrap_or_else(|| alone.filling(Vector { x: 800.0, y: 700.0 }, 0.2, 1.3))
     }
 
-    pub(super) fn is_large(self) -> bool {
-        self.letters == LETTERS && NARROW_PX < self.width
+    /// This ring as large as a picture of this size allows, but no flatter or narrower than `max_stretch`.
+    fn filling(self, size: Vector, scale: f64, max_stretch: f64) -> Ring {
+        const MAX_RADIUS: f64 = 300.0;
+        let letters = ((7.5 + 6.5 * scale).max(12.0) / scale * 10.0).ceil().min(340.0) / 10.0;
+        let point = Ring { radius: ORIGIN, gap: 0.0, size, letters, ..self };
+        let room = size.minus(point.extent());
+        let span = Ring { radius: Vector { x: 1.0, y: 1.0 }, ..point }.extent().minus(point.extent());
+        let [x, y] = [(room.x, span.x), (room.y, span.y)]
+            .map(|(room, span)| (room / span.max(0.01)).clamp(0.0, MAX_RADIUS));
+        let radius = Vector { x: x.min(y * max_stretch).floor(), y: y.min(x * max_stretch).floor() };
+        let gap =
+            if self.clients == 0 { 0.0 } else { (room.x - radius.x * span.x).clamp(0.0, 150.0).floor() };
+        Ring { radius, gap, ..point }
     }
 
-    /// Whether the picture is so small that its servers have room only for their names.
-    pub(super) fn is_tiny(self) -> bool {
-        20.0 < self.letters
-    }
-
-    /// Whether no server and no label touches another.
-    fn has_room(self) -> bool {
+    /// Whether all is visible, no label touches another, and the servers are at least `link` apart.
+    fn has_room(self, link: f64) -> bool {
         let are_clear = |one, other| {
             let ((label, half), (beside, _)) = (self.label(one), self.label(other));
             let is_free = !covers(label, half, self.position(other)) && are_apart(label, beside, half, half);
-            2.0 * PLATE + 4.0 <= self.position(one).distance(self.position(other))
-                && !covers(self.tag(one), TAG_HALF, self.position(other))
-                && (self.label == 0.0 || is_free)
+            2.0 * PLATE + link <= self.position(one).distance(self.position(other))
+                && (!self.has_labels || is_free)
         };
-        self.servers.iter().all(|one| self.servers.without(one).iter().all(|other| are_clear(one, other)))
+        let spare = self.size.minus(self.extent());
+        -0.1 < spare.x.min(spare.y)
+            && self
+                .servers
+                .iter()
+                .all(|one| self.servers.without(one).iter().all(|other| are_clear(one, other)))
+    }
+
+    /// Whether there is room for longer words.
+    pub(super) fn is_large(self) -> bool {
+        self.letters < 15.5
+    }
+
+    /// How many lines of text fit into a server.
+    pub(super) fn lines(self) -> usize {
+        1 + usize::from(self.letters < 27.0) + usize::from(self.letters < 20.5)
     }
 
     /// The position of a server.
-    pub(crate) fn position(self, server: ServerId) -> Vector {
+    pub(super) fn position(self, server: ServerId) -> Vector {
         let (cos, sin) = TURNS[(self.servers.len().clamp(1, 9) - 1) as usize];
-        let mut unit = Vector { x: 0.0, y: -1.0 };
+        let mut unit = Vector { x: 0.0, y: if self.servers.len() == 1 { 0.0 } else { -1.0 } };
         for _ in self.servers.iter().take_while(|other| *other < server) {
             unit = Vector { x: unit.x * cos - unit.y * sin, y: unit.x * sin + unit.y * cos };
         }
         Vector { x: self.radius.x * unit.x, y: self.radius.y * unit.y }
     }
 
+    fn positions(self) -> impl Iterator<Item = Vector> {
+        self.servers.iter().map(move |server| self.position(server))
+    }
+
     /// How far a label of half this width moves to the right of its server, so that it stays visible.
     pub(super) fn shift_of(self, server: ServerId, half_width: f64) -> f64 {
-        let ([left, ..], x) = (self.view_box(), self.position(server).x);
-        let max = (-left - half_width).max(0.0);
-        x.max(-max).min(max) - x
+        let ([left, _, width, _], x) = (self.view_box(), self.position(server).x);
+        x.min(left + width - half_width).max(left + half_width) - x
     }
 
-    /// Whether the label of a server is above it, away from the center.
-    pub(crate) fn label_above(self, server: ServerId) -> bool {
-        self.position(server).y < 1.0
-    }
-
-    /// The center of the tag with a server's role.
-    pub(super) fn tag(self, server: ServerId) -> Vector {
-        self.position(server)
-            .plus(Vector { x: 0.0, y: TAG }, if self.label_above(server) { -1.0 } else { 1.0 })
+    /// The direction from a server to its label, which is away from the center: -1 for up, 1 for down.
+    pub(super) fn outward(self, server: ServerId) -> f64 {
+        if self.position(server).y < 1.0 { -1.0 } else { 1.0 }
     }
 
     /// The center of a server's label, with half its width and height.
     pub(super) fn label(self, server: ServerId) -> (Vector, Vector) {
-        if self.label == 0.0 {
+        if !self.has_labels {
             return (self.position(server), ORIGIN);
         }
-        let half = Vector { x: LABEL_HALF_WIDTH, y: 15.0 };
-        let away = (BODY + self.label - half.y - 2.0) * if self.label_above(server) { -1.0 } else { 1.0 };
-        (self.position(server).plus(Vector { x: 0.0, y: away }, 1.0), half)
+        let half = Vector { x: LABEL_HALF_WIDTH, y: self.label_height() / 2.0 };
+        (self.position(server).plus(Vector { x: 0.0, y: PLATE + 1.0 + half.y }, self.outward(server)), half)
     }
 
-    /// Where messages between clients and this server start and end: beside it, because its label is above
-    /// or below.
-    pub(crate) fn client(self, server: ServerId) -> Vector {
-        self.position(server).plus(Vector { x: self.side(server), y: 0.0 }, BODY + 92.0)
-    }
-
-    /// The path of a message, from edge to edge.
-    pub(super) fn way(self, from: Endpoint, to: Endpoint) -> Trajectory {
-        let end = |end, other| match (end, other) {
-            (Endpoint::Server(server), _) => (self.position(server), PLATE),
-            (_, Endpoint::Server(server)) => (self.client(server), 0.0),
-            // Clients do not send messages to each other.
-            _ => (ORIGIN, 0.0),
-        };
-        let ((from, leave_from), (to, leave_to)) = (end(from, to), end(to, from));
-        Trajectory::new(from, to, leave_from, leave_to)
+    fn label_height(self) -> f64 {
+        if self.has_labels { 1.2 * self.letters + 8.0 } else { 0.0 }
     }
 
     /// The side of a server that is away from the center: -1 for left, 1 for right.
@@ -177,24 +174,114 @@ impl Ring {
         if self.position(server).x < -1.0 { -1.0 } else { 1.0 }
     }
 
-    /// The visible area: left, top, width, height. A few servers don't get huge.
-    pub(crate) fn view_box(self) -> [f64; 4] {
-        const MIN_WIDTH: f64 = 340.0;
-        let Vector { x: width, y: height } = self.extent();
-        let width = width.max(self.width).max(if self.servers.len() < 3 { MIN_WIDTH } else { 0.0 });
-        [-width / 2.0, -self.radius.y - self.edge(true), width, height]
+    // ── Clients ──
+
+    /// The clients that have a place, from the top.
+    pub(super) fn clients(self) -> impl Iterator<Item = ClientId> {
+        (0..u16::BITS).filter(move |number| self.clients & 1 << number != 0).map(ClientId)
     }
 
-    /// The width and the height of the servers with their labels.
-    fn extent(self) -> Vector {
-        let positions = || self.servers.iter().map(|server| self.position(server));
-        let [right, bottom] =
-            [|at: Vector| at.x, |at: Vector| at.y].map(|of| positions().map(of).fold(0.0, f64::max));
-        let side = if self.label == 0.0 { TAG_HALF.x + 2.0 } else { LABEL_HALF_WIDTH + 4.0 };
-        Vector {
-            x: 2.0 * (right + side),
-            y: self.radius.y + bottom + self.edge(true) + self.edge(1 < self.servers.len()),
+    /// The width of a client's name and status.
+    pub(super) fn column(self) -> f64 {
+        if self.clients == 0 { 0.0 } else { (6.3 * self.letters).max(125.0) }
+    }
+
+    /// The radius of each client, and the height of the words below it. In a crowd there is no room for any.
+    pub(super) fn client_size(self) -> (f64, f64) {
+        let (each, words) =
+            ((self.view_box()[3] - 4.0) / f64::from(self.clients.count_ones().max(1)), 2.9 * self.letters);
+        if 2.0 * FACE + words <= each { (FACE, words) } else { (FACE.min(each / 2.0 - 2.0), 0.0) }
+    }
+
+    /// The position of a client. The column is centered on the leftmost server, as far as the picture allows.
+    pub(super) fn client(self, client: ClientId) -> Vector {
+        let ([_, top, _, height], (face, words)) = (self.view_box(), self.client_size());
+        let leftmost = self.positions().reduce(|one, other| if other.x < one.x - 1.0 { other } else { one });
+        let others = f64::from(self.clients.count_ones().max(1) - 1);
+        let step =
+            (2.0 * face + words + self.letters).min((height - 2.0 * face - words - 4.0) / others.max(1.0));
+        let first = (leftmost.map_or(0.0, |at| at.y) - others * step / 2.0)
+            .min(top + height - face - words - others * step - 2.0)
+            .max(top + face + 2.0);
+        let above = self.clients().take_while(|other| *other < client).count() as f64;
+        Vector { x: -self.half_width() - self.gap - self.column() / 2.0, y: first + above * step }
+    }
+
+    /// What the clients take up: the center of each face and of the words below it, with half the size.
+    pub(super) fn client_areas(self) -> impl Iterator<Item = (Vector, Vector)> {
+        let (face, words) = self.client_size();
+        self.clients().map(move |client| self.client(client)).flat_map(move |at| {
+            let below = Vector { x: at.x, y: at.y + face + words / 2.0 };
+            [
+                (at, Vector { x: face, y: face }),
+                (below, Vector { x: self.column() / 2.0 - 8.0, y: words / 2.0 }),
+            ]
+        })
+    }
+
+    // ── Ways ──
+
+    /// Whether a server or a client has a place.
+    pub(super) fn has(self, end: Endpoint) -> bool {
+        match end {
+            Endpoint::Server(server) => self.servers.contains(server),
+            Endpoint::Client(client) => self.clients().any(|other| other == client),
         }
+    }
+
+    /// The path of a message.
+    pub(super) fn way(self, from: Endpoint, to: Endpoint) -> Trajectory {
+        match (from, to) {
+            (Endpoint::Server(from), Endpoint::Server(to)) => {
+                Trajectory::between(self.position(from), self.position(to), BODY)
+            }
+            (Endpoint::Client(client), Endpoint::Server(server)) => self.wire(client, server),
+            (Endpoint::Server(server), Endpoint::Client(client)) => self.wire(client, server).reversed(),
+            // Clients do not send messages to each other.
+            (Endpoint::Client(_), Endpoint::Client(_)) => Trajectory::between(ORIGIN, ORIGIN, 0.0),
+        }
+    }
+
+    /// From a client to a server, past the other servers and within the picture.
+    pub(super) fn wire(self, client: ClientId, server: ServerId) -> Trajectory {
+        let others: Vec<Vector> = self.servers.without(server).iter().map(|id| self.position(id)).collect();
+        let [_, top, _, height] = self.view_box();
+        Trajectory::around(self.client(client), self.position(server), |at| {
+            let inside = (at.y - top).min(top + height - at.y);
+            others.iter().map(|other| at.distance(*other) - PLATE).fold(inside, f64::min)
+        })
+    }
+
+    // ── The picture ──
+
+    /// The visible area: left, top, width, height.
+    pub(super) fn view_box(self) -> [f64; 4] {
+        let (extent, top) = (self.extent(), self.positions().next().map_or(0.0, |first| first.y));
+        let spare = self.size.minus(extent);
+        let [x, y] = [spare.x, spare.y].map(|spare| spare.max(0.0));
+        [self.half_width() - extent.x - x / 2.0, top - self.edge() - y / 2.0, extent.x + x, extent.y + y]
+    }
+
+    /// Half the width of the servers with their labels.
+    fn half_width(self) -> f64 {
+        self.positions().map(|at| at.x).fold(0.0, f64::max)
+            + if self.has_labels { LABEL_HALF_WIDTH + 4.0 } else { PLATE + 7.0 }
+    }
+
+    /// The width and the height of all that has a place.
+    fn extent(self) -> Vector {
+        let (top, bottom) =
+            self.positions().fold((0.0, 0.0), |(top, bottom), at| (at.y.min(top), at.y.max(bottom)));
+        let below = if 1 < self.servers.len() { self.edge() } else { PLATE + 3.0 };
+        Vector {
+            x: self.column() + self.gap + 2.0 * self.half_width(),
+            y: bottom - top + self.edge() + below,
+        }
+    }
+
+    /// From the middle of the topmost server to the edge.
+    fn edge(self) -> f64 {
+        PLATE + 3.0 + self.label_height()
     }
 
     /// An area larger than what can be visible.
@@ -202,10 +289,14 @@ impl Ring {
         let [left, top, width, height] = self.view_box();
         [left - width, top - height, 3.0 * width, 3.0 * height]
     }
+}
 
-    fn edge(self, has_label: bool) -> f64 {
-        if has_label { (TAG + TAG_HALF.y + 2.0).max(BODY + self.label) } else { PLATE + 2.0 }
-    }
+/// Whether a rectangle with this center and half this size lies within an area.
+pub(super) fn is_within([left, top, width, height]: [f64; 4], at: Vector, half: Vector) -> bool {
+    left <= at.x - half.x
+        && at.x + half.x <= left + width
+        && top <= at.y - half.y
+        && at.y + half.y <= top + height
 }
 
 /// Whether a rectangle with this center and half this size covers a part of a server.
@@ -221,140 +312,10 @@ pub(super) fn are_apart(one: Vector, other: Vector, half: Vector, other_half: Ve
     half.x + other_half.x <= away.x.abs() || half.y + other_half.y <= away.y.abs()
 }
 
-/// The path of a message between two points.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub(crate) struct Trajectory {
-    pub(super) start: Vector,
-    pub(super) end: Vector,
-    /// The direction as a unit vector.
-    pub(crate) heading: Vector,
-}
-
-impl Trajectory {
-    /// The path between two points, shortened at both ends, and a little to the right so that messages in
-    /// both directions can pass.
-    pub(crate) fn new(from: Vector, to: Vector, leave_from: f64, leave_to: f64) -> Trajectory {
-        let heading = to.minus(from).unit();
-        let aside = heading.turned();
-        let start = from.plus(heading, leave_from).plus(aside, ASIDE);
-        let end = to.plus(heading, -leave_to).plus(aside, ASIDE);
-        Trajectory { start, end, heading }
-    }
-
-    /// The point after this part of the path, in thousandths.
-    pub(crate) fn at(self, thousandths: u64) -> Vector {
-        self.start.towards(self.end, thousandths as f64 / 1_000.0)
-    }
-}
-
-const ASIDE: f64 = 8.0;
-
 /// Moves a drawing from the origin to a point.
-pub(crate) fn translate(point: Vector) -> String {
+pub(super) fn translate(point: Vector) -> String {
     format!("translate({point})")
 }
 
-/// Turns a drawing that points to the right towards a direction of length 1.
-pub(crate) fn turn(heading: Vector) -> String {
-    let (cos, sin) = (thousandths(heading.x), thousandths(heading.y));
-    format!("matrix({cos} {sin} {} {cos} 0 0)", thousandths(-heading.y))
-}
-
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::ui::point::px;
-
-    fn ring(servers: u8) -> Ring {
-        Ring::new(ServerSet::first(servers))
-    }
-
-    fn distance(a: Vector, b: Vector) -> f64 {
-        a.distance(b)
-    }
-
-    #[test]
-    fn coordinates_have_one_decimal() {
-        let texts = [0.0, 1.0, -0.04, -0.06, 12.34, -200.96].map(|value| px(value).to_string());
-        assert_eq!(texts, ["0", "1", "0", "-0.1", "12.3", "-201"]);
-        assert_eq!(turn(Vector { x: 0.0, y: -1.0 }), "matrix(0.000 -1.000 1.000 0.000 0 0)");
-    }
-
-    #[test]
-    fn the_ring_closes() {
-        for servers in 1..=9 {
-            let (ring, id) = (ring(servers), ServerId::new);
-            let gap = distance(ring.position(id(servers)), ring.position(id(1)));
-            let first = distance(ring.position(id(1)), ring.position(id(if servers == 1 { 1 } else { 2 })));
-            assert!((gap - first).abs() < 0.1, "{servers}: {gap} and {first}");
-        }
-    }
-
-    /// The rectangles that a server and its label take up.
-    fn boxes(ring: Ring, server: ServerId) -> [[f64; 4]; 2] {
-        let (position, r) = (ring.position(server), 0.7 * PLATE);
-        let (middle, half) = ring.label(server);
-        let label = [middle.x - half.x, middle.y - half.y, middle.x + half.x, middle.y + half.y];
-        [[position.x - r, position.y - r, position.x + r, position.y + r], label]
-    }
-
-    #[test]
-    fn everything_is_visible_and_nothing_overlaps() {
-        let apart = |a: [f64; 4], b: [f64; 4]| a[2] < b[0] || b[2] < a[0] || a[3] < b[1] || b[3] < a[1];
-        let sizes = [(900.0, 700.0), (350.0, 130.0), (380.0, 240.0), (200.0, 500.0)];
-        let rings = (1..=9).flat_map(|servers| [ring(servers), ring(servers).with_labels()]);
-        for ring in rings.flat_map(|ring| sizes.map(|(width, height)| ring.fitted(width, height, 0.8))) {
-            let servers = ring.servers.len() as u8;
-            let [left, top, width, height] = ring.view_box();
-            for one in 1..=servers {
-                for [x1, y1, x2, y2] in boxes(ring, ServerId::new(one)) {
-                    assert!(left <= x1 && x2 <= left + width && top <= y1 && y2 <= top + height);
-                }
-                for other in one + 1..=servers {
-                    for a in boxes(ring, ServerId::new(one)) {
-                        for b in boxes(ring, ServerId::new(other)) {
-                            assert!(apart(a, b), "S{one} and S{other} of {servers}");
-                        }
-                    }
-                }
-            }
-        }
-    }
-
-    #[test]
-    fn with_three_or_five_servers_no_message_flies_through_a_label() {
-        for ring in [3, 5].map(|servers| ring(servers).with_labels()) {
-            let pairs = || ring.servers.iter().flat_map(|from| ring.servers.iter().map(move |to| (from, to)));
-            for (from, to) in pairs().filter(|(from, to)| from != to) {
-                let way = Trajectory::new(ring.position(from), ring.position(to), BODY + 14.0, BODY + 14.0);
-                for (middle, half) in ring.servers.iter().map(|server| ring.label(server)) {
-                    let mut positions = (0..=20).map(|part| way.at(50 * part).minus(middle));
-                    let is_clear = positions.all(|at| half.x < at.x.abs() || half.y < at.y.abs());
-                    assert!(is_clear, "{from} to {to} of {}", ring.servers.len());
-                }
-            }
-        }
-    }
-
-    #[test]
-    fn in_a_low_picture_the_ring_gets_flat_before_its_letters_get_small() {
-        let scale = |ring: Ring| 200.0 / ring.view_box()[3];
-        assert!(scale(ring(5)) < 0.5 && 0.7 < scale(ring(5).fitted(500.0, 200.0, 0.8)));
-    }
-
-    #[test]
-    fn servers_are_in_the_order_of_their_numbers() {
-        let ids = [2, 5, 9].map(ServerId::new);
-        let ring = Ring::new(ids.into_iter().collect());
-        let whole = self::ring(3);
-        assert_eq!(ids.map(|id| ring.position(id)), [1, 2, 3].map(|n| whole.position(ServerId::new(n))));
-    }
-
-    #[test]
-    fn messages_in_opposite_directions_do_not_overlap() {
-        let (a, b) = (Vector { x: 0.0, y: 0.0 }, Vector { x: 100.0, y: 0.0 });
-        let there = Trajectory::new(a, b, 40.0, 40.0).at(500);
-        let back = Trajectory::new(b, a, 40.0, 40.0).at(500);
-        assert_eq!((there, back), (Vector { x: 50.0, y: ASIDE }, Vector { x: 50.0, y: -ASIDE }));
-    }
-}
+mod tests;

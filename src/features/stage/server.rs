@@ -1,5 +1,6 @@
 //! A server on the stage: its name, its term by number and color, and its role in words.
 
+use player::Commits;
 use player::servers::{is_cut_off, membership_for};
 use raft::{Membership, Role, Term};
 use sim::{ClockRate, Status};
@@ -8,8 +9,8 @@ use super::arc::Remaining;
 use super::focus::StepFocus;
 use super::inputs::{StageInputs, press_handlers};
 use super::plain;
-use super::plate::Plate;
-use super::ring::{BODY, PLATE, Ring, translate};
+use super::plate::{Plate, fitted_line};
+use super::ring::{BODY, LARGE_BODY, PLATE, Ring, translate};
 use crate::features::look;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
@@ -19,7 +20,7 @@ use crate::ui::point::{Vector, px};
 #[derive(Clone, PartialEq)]
 pub(super) struct ServerView {
     pub(super) id: ServerId,
-    status: Status,
+    pub(super) status: Status,
     term: Term,
     is_selected: bool,
     /// A description for screen readers.
@@ -53,7 +54,6 @@ pub(super) fn view(
         inputs.highlight.servers.contains(id).then_some("lit"),
         inputs.changed.is_some_and(|changed| inputs.has_tools && changed.server(host)).then_some("changed"),
         focus.named.contains(id).then_some("named"),
-        (!focus.bright.contains(id)).then_some("quiet"),
         host.is_paused().then_some("paused"),
         is_outside.then_some("outside"),
     );
@@ -61,40 +61,45 @@ pub(super) fn view(
     let values = inputs
         .is_plain
         .then(|| plain::stored(world, host, inputs.player.names(), inputs.player.hides_commits()));
+    let radius = if status == Status::Follower { BODY } else { LARGE_BODY };
+    // The start page has one value, which stands in the place of the term.
+    let cells = values.as_ref().filter(|_| inputs.player.scene != Scene::Welcome);
+    let last_line = match &values {
+        None => Some(if term.0 < 100 { tr!("term {term}") } else { format!("t{term}") }),
+        Some(_) if cells.is_some() => None,
+        Some(values) => values.iter().rfind(|value| value.safe == Some(true)).map(|value| value.text.clone()),
+    };
     // A single server has no others to lead.
-    let has_tag = !inputs.is_plain || 1 < world.hosts().len() || status == Status::Crashed;
-    let tag = votes
-        .or_else(|| tag(host, what, inputs.is_plain))
-        .filter(|_| has_tag)
-        .map(|words| Plate::line(words, ring));
+    let has_role = !inputs.is_plain || 1 < world.hosts().len() || status == Status::Crashed;
+    let (inside, tag) = if has_role { role_words(host, what, ring, inputs.is_plain) } else { (None, None) };
+    // On the rim that faces the other servers, because the label has the other side.
+    let tag = votes.or(tag).map(|words| Plate::line(words, ring)).map(|tag| {
+        (
+            Vector { x: ring.shift_of(id, tag.half.x), y: -ring.outward(id) * (radius + 0.3 * ring.letters) },
+            tag,
+        )
+    });
     let remarks = if inputs.is_plain { String::new() } else { remarks(host, inputs) };
     let half_remarks = Plate::line(&remarks, ring).half.x;
     let (label_at, label_half) = ring.label(id);
-    let label_area = (
-        label_at.plus(Vector { x: ring.shift_of(id, half_remarks), y: 0.0 }, 1.0),
-        Vector { x: label_half.x.max(half_remarks), ..label_half },
-    );
-    let has_label = !remarks.is_empty() || values.as_ref().is_some_and(|values| !values.is_empty());
-    // A long role at the edge of the picture moves inward.
-    let tag =
-        tag.map(|tag| (ring.tag(id).plus(Vector { x: ring.shift_of(id, tag.half.x), y: 0.0 }, 1.0), tag));
-    let areas = tag.iter().map(|(at, tag)| (*at, tag.half)).chain(has_label.then_some(label_area)).collect();
+    let label_at = label_at.plus(Vector { x: ring.shift_of(id, half_remarks), y: 0.0 }, 1.0);
+    let has_label = !remarks.is_empty() || cells.is_some_and(|values| !values.is_empty());
+    let label_area =
+        has_label.then_some((label_at, Vector { x: label_half.x.max(half_remarks), ..label_half }));
+    let areas = tag.iter().map(|(at, tag)| (position.plus(*at, 1.0), tag.half)).chain(label_area).collect();
+    let known = (!inputs.player.hides_commits()).then(|| Commits::of(inputs.run).known_at(host));
     let drawing = html! {
         <>
-            <circle class="halo" r={px(PLATE)} />
-            { body(host, !is_outside && !membership.is_voter(id)) }
-            <text class="name" y={if inputs.is_plain || ring.is_tiny() { ".35em" } else { "-1" }}>{ id.to_string() }</text>
-            if let Some(values) = &values {
-                { plain::cells(id, values, ring) }
-            } else {
-                if !ring.is_tiny() {
-                    <text class="term" y="19">{ if term.0 < 100 { tr!("term {term}") } else { format!("t{term}") } }</text>
-                }
-                { outer_label(id, &remarks, ring) }
+            <circle class="halo" r={px(if status == Status::Follower { PLATE } else { LARGE_BODY + 7.0 })} />
+            { body(host, radius, !is_outside && !membership.is_voter(id)) }
+            { words(host, inside, last_line, has_role, radius, ring) }
+            { cells.map(|values| plain::cells(id, values, known, ring)) }
+            if !remarks.is_empty() {
+                <text class="notes" x={px(label_at.x - position.x)} y={px(label_at.y - position.y)} dy=".35em">{ remarks }</text>
             }
-            { tag.map(|(at, tag)| tag.label("role", at.minus(position))) }
+            { tag.map(|(at, tag)| tag.label("role", at)) }
             if !numbers.is_empty() {
-                { badge(&numbers, BODY * 1.3 * ring.side(id)) }
+                { badge(&numbers, (radius + 12.0) * ring.side(id)) }
             }
         </>
     };
@@ -105,16 +110,56 @@ pub(super) fn view(
     ServerView { id, status, term, is_selected, label: label.into(), class, position, areas, drawing }
 }
 
-/// Its role in words. Most servers are followers, which need none.
-fn tag(host: &Host, role: &'static str, is_plain: bool) -> Option<String> {
+/// Its role in words: inside it, or else on a tag. Most servers are followers, which need none, and in a small picture a sign
+/// stands for a leader or a crash.
+fn role_words(
+    host: &Host,
+    role: &'static str,
+    ring: Ring,
+    is_plain: bool,
+) -> (Option<String>, Option<String>) {
+    let has_line = 3 <= ring.lines() + usize::from(is_plain);
+    let usual = || has_line.then(|| translated(host.status().name()).to_owned());
     match host.status() {
-        Status::Leader if host.is_paused() => Some(tr!("paused leader")),
-        Status::Follower if role == Status::Follower.name() => None,
-        Status::Candidate if is_plain => Some(tr!("wants votes")),
-        Status::Crashed => Some(format!("✕ {}", translated(Status::Crashed.name()))),
-        Status::Leader => Some(format!("★ {}", translated(role))),
-        _ => Some(translated(role).to_owned()),
+        Status::Leader => (usual(), host.is_paused().then(|| translated(role).to_owned())),
+        Status::Crashed => (usual(), None),
+        Status::Follower if role == Status::Follower.name() => (None, None),
+        Status::Candidate if is_plain => (None, Some(tr!("wants votes"))),
+        Status::Candidate if role == Status::Candidate.name() && has_line => (usual(), None),
+        _ => (None, Some(translated(role).to_owned())),
     }
+}
+
+/// The lines inside a server: its name, its role, and last its term or its value.
+fn words(
+    host: &Host,
+    role: Option<String>,
+    last: Option<String>,
+    has_sign: bool,
+    radius: f64,
+    ring: Ring,
+) -> Html {
+    let (id, status) = (host.id(), host.status());
+    let name = match status {
+        Status::Leader if has_sign => format!("{} {id}", text::sign(status)),
+        Status::Crashed if role.is_none() => format!("{id} {}", text::sign(status)),
+        _ => id.to_string(),
+    };
+    // As in the style sheet.
+    let name_size = (1.25 * ring.letters).clamp(21.0, 27.0).max(ring.letters);
+    let mut lines = vec![("name", name, name_size)];
+    if let Some(role) = role {
+        lines.insert(usize::from(status != Status::Leader), ("status", role, ring.letters));
+    }
+    lines.extend(last.filter(|_| 1 < ring.lines()).map(|last| ("term", last, ring.letters)));
+    let mut top = -lines.iter().map(|(.., size)| size + 1.5).sum::<f64>() / 2.0;
+    let line = |(class, words, size): (&'static str, String, f64)| {
+        let middle = top + (size + 1.5) / 2.0;
+        top += size + 1.5;
+        let room = 2.0 * (radius * radius - (middle.abs() + 0.3 * size).powi(2)).max(100.0).sqrt() - 4.0;
+        fitted_line(class, words, middle + 0.34 * size, size, room)
+    };
+    lines.into_iter().map(line).collect()
 }
 
 /// What its tag doesn't say: the state of a crashed disk, unusual settings, its lease and its region.
@@ -126,16 +171,6 @@ pub(super) fn remarks(host: &Host, inputs: StageInputs<'_>) -> String {
     remarks.extend(notes(host, world));
     remarks.extend(lease(world, host).map(|_| tr!("lease")));
     remarks.join(translated(", "))
-}
-
-/// On the side away from the center of the ring, where no messages fly.
-fn outer_label(id: ServerId, words: &str, ring: Ring) -> Html {
-    let y = if ring.label_above(id) { -BODY - 28.0 } else { BODY + 39.0 };
-    html! {
-        if !words.is_empty() {
-            <text class="notes" x={px(ring.shift_of(id, language::width(words) as f64 * 0.3 * ring.letters))} y={px(y)}>{ words }</text>
-        }
-    }
 }
 
 fn role(host: &Host) -> Option<&Role> {
@@ -256,13 +291,13 @@ fn badge(numbers: &str, x: f64) -> Html {
 }
 
 /// A voter is round and a learner is square. A paused server is hatched.
-fn body(host: &Host, is_learner: bool) -> Html {
-    let half = BODY * 0.86;
+fn body(host: &Host, radius: f64, is_learner: bool) -> Html {
+    let half = radius * 0.86;
     let shape = |class: &'static str, fill: Option<&'static str>| match is_learner {
         true => html! {
             <rect {class} {fill} x={px(-half)} y={px(-half)} width={px(2.0 * half)} height={px(2.0 * half)} rx="7" />
         },
-        false => html! { <circle {class} {fill} r={px(BODY)} /> },
+        false => html! { <circle {class} {fill} r={px(radius)} /> },
     };
     html! {
         <>

@@ -1,6 +1,7 @@
 //! The room that is left in the picture. Nothing is placed by hand: each label takes the first free place.
 
-use super::ring::{PLATE, Ring, Trajectory, are_apart, covers};
+use super::ring::{PLATE, Ring, are_apart, covers, is_within};
+use super::trajectory::Trajectory;
 use crate::features::prelude::*;
 use crate::ui::point::Vector;
 
@@ -20,7 +21,7 @@ const STEP: u64 = 25;
 impl Space {
     pub(super) fn new(ring: Ring) -> Space {
         let servers = ring.servers.iter().map(|server| ring.position(server)).collect();
-        Space { ring, view_box: ring.view_box(), servers, taken: Vec::new() }
+        Space { ring, view_box: ring.view_box(), servers, taken: ring.client_areas().collect() }
     }
 
     pub(super) fn take(&mut self, at: Vector, half: Vector) {
@@ -29,10 +30,7 @@ impl Space {
 
     /// Whether a rectangle is within the picture, and covers nothing.
     pub(super) fn is_free(&self, at: Vector, half: Vector) -> bool {
-        let [left, top, _, height] = self.view_box;
-        let is_visible =
-            at.x.abs() + half.x <= -left && top <= at.y - half.y && at.y + half.y <= top + height;
-        is_visible
+        is_within(self.view_box, at, half)
             && self.servers.iter().all(|server| !covers(at, half, *server))
             && self.taken.iter().all(|(other, size)| are_apart(at, *other, half, *size))
     }

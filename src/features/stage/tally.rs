@@ -30,7 +30,10 @@ pub(super) fn tallies(inputs: StageInputs<'_>) -> Vec<Tally> {
     }
     let world = inputs.run.world();
     let mut tallies: Vec<Tally> = world.hosts().iter().flat_map(votes).collect();
-    tallies.extend(copies(world, inputs.player.names()).filter(|_| inputs.is_plain));
+    tallies.extend(
+        copies(world, inputs.player.names())
+            .filter(|_| inputs.is_plain && inputs.player.scene != Scene::Welcome),
+    );
     tallies
 }
 

@@ -28,10 +28,10 @@ pub(super) fn running(inputs: StageInputs<'_>) -> impl Iterator<Item = (&Host, R
 /// The label for a reader who hasn't met a timer yet, and the server that it points at.
 pub(super) fn explanation(space: &mut Space, inputs: StageInputs<'_>) -> Option<(ServerId, Html)> {
     let servers: Vec<ServerId> = running(inputs).map(|(host, _)| host.id()).collect();
-    // It would rather be short than lie on the links.
+    // It would rather be short than lie on the links. The first servers are far from the clients and their wires.
     let forms =
         [(2, Space::outside as fn(&mut Space, _, _, _) -> _), (1, Space::outside), (1, Space::beside)];
-    let mut tries = forms.into_iter().flat_map(|form| servers.iter().rev().map(move |id| (form, *id)));
+    let mut tries = forms.into_iter().flat_map(|form| servers.iter().map(move |id| (form, *id)));
     tries.find_map(|((count, place), server)| {
         let lines = [tr!("timer"), tr!("if it runs out: election")];
         let plate = Plate::new(lines.into_iter().take(count).collect(), space.ring);

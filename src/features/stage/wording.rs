@@ -1,7 +1,7 @@
 //! What each message says, in everyday words. Its card has the name and the fields of the paper.
 
 use player::names::{Names, is_refused};
-use raft::{AppendEntries, AppendOutcome, Body, Command, InstallOutcome, Message, VotePurpose};
+use raft::{AppendEntries, AppendOutcome, Body, Command, Entry, InstallOutcome, Message, Term, VotePurpose};
 use sim::{Answer, Ask, Endpoint, Operation, Packet};
 
 use crate::features::prelude::*;
@@ -11,16 +11,24 @@ pub(super) struct Wording {
     pub(super) words: String,
     /// Its classes: whether it asks, agrees or refuses.
     pub(super) class: &'static str,
+    /// Fewer words, for a short link.
+    pub(super) short: Option<String>,
+    /// The label and the term of the cell that it brings. It is drawn as that cell.
+    pub(super) entry: Option<(String, Term)>,
 }
 
 pub(super) fn of(packet: &Packet, run: &Experiment, is_plain: bool) -> Wording {
     let (world, names) = (run.world(), Names(run.scenario()));
-    let asks = |words| Wording { words, class: "ask" };
-    let answers = |agrees, words| Wording { words, class: if agrees { "yes" } else { "no" } };
+    let asks = |words| Wording { words, class: "ask", short: None, entry: None };
+    let answers = |agrees, words| Wording { class: if agrees { "yes" } else { "no" }, ..asks(words) };
     let message = match packet {
         Packet::Raft(message) => message,
         Packet::Request { ask: Ask::Operation(operation), .. } => {
-            return asks(names.request(*operation).unwrap_or_else(|| asked(*operation)));
+            let short = names.written(*operation).unwrap_or_else(|| text::operation(*operation));
+            return Wording {
+                short: Some(short),
+                ..asks(names.request(*operation).unwrap_or_else(|| asked(*operation)))
+            };
         }
         Packet::Request { ask: Ask::Session, .. } => return asks(tr!("New session")),
         Packet::Answer { answer, .. } => {
@@ -47,13 +55,17 @@ pub(super) fn of(packet: &Packet, run: &Experiment, is_plain: bool) -> Wording {
     };
     match &message.body {
         Body::RequestVote(request) if request.purpose == VotePurpose::PreVote => asks(tr!("Would you vote?")),
-        Body::RequestVote(_) => asks(tr!("Vote for me?")),
+        Body::RequestVote(_) => Wording { short: Some(tr!("Vote?")), ..asks(tr!("Vote for me?")) },
         Body::RequestVoteReply(reply) if reply.vote_granted => answers(true, tr!("Yes")),
         Body::RequestVoteReply(_) => answers(false, tr!("No")),
         Body::AppendEntries(request) if request.entries.is_empty() => {
-            Wording { words: tr!("Heartbeat"), class: "ask heartbeat" }
+            Wording { class: "ask heartbeat", ..asks(tr!("Heartbeat")) }
         }
-        Body::AppendEntries(request) => asks(entries(request, names, is_plain)),
+        Body::AppendEntries(request) => Wording {
+            class: "entry",
+            entry: cell(request, names, is_plain),
+            ..asks(entries(request, names, is_plain))
+        },
         Body::AppendEntriesReply(reply) => match reply.outcome {
             AppendOutcome::Matches { match_index } if is_news(message, match_index, world) => {
                 answers(true, tr!("Stored"))
@@ -73,12 +85,26 @@ pub(super) fn of(packet: &Packet, run: &Experiment, is_plain: bool) -> Wording {
 }
 
 /// What a client asks for.
-pub(super) fn asked(operation: Operation) -> String {
+fn asked(operation: Operation) -> String {
     match operation {
         Operation::Set { key, value } => tr!("Set {key} to {value}"),
         Operation::Get { key } => tr!("What is {key}?"),
         operation => text::operation(operation),
     }
+}
+
+/// The last entry of a request as its cell shows it, with the number of the others.
+fn cell(request: &AppendEntries, names: Names<'_>, is_plain: bool) -> Option<(String, Term)> {
+    let Entry { index, term, command } = request.entries.last()?;
+    let label = match command {
+        Command::Client(_) if !World::is_filler(command) => {
+            names.entry(command).unwrap_or_else(|| text::entry_label(command))
+        }
+        _ if is_plain => tr!("Store this"),
+        _ => tr!("entry {index}"),
+    };
+    let others = request.entries.len() - 1;
+    Some((if others == 0 { label } else { format!("{label} +{others}") }, *term))
 }
 
 fn entries(request: &AppendEntries, names: Names<'_>, is_plain: bool) -> String {

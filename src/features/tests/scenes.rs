@@ -53,11 +53,11 @@ fn on_the_start_page_a_click_crashes_a_server_and_the_next_one_restarts_it() {
 }
 
 #[test]
-fn free_play_on_the_site_has_its_tools_from_the_start() {
+fn free_play_on_the_site_opens_without_its_tools() {
     let mut page = first_visit();
     page.screen.location.site = Some("/".to_owned());
     update(&mut page, look::Command::Play);
-    assert_eq!((route(&page), page.screen.detail(&page.player)), (Route::Playground, Detail::Tools));
+    assert_eq!((route(&page), page.screen.detail(&page.player)), (Route::Playground, Detail::Logs));
 }
 
 #[test]

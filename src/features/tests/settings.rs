@@ -138,8 +138,8 @@ fn check(name: &str, value: &str) {
         ("present", "true" | "false") => {
             assert_eq!(classes(&open(&format!("{QUIZ}&{query}"))).contains("in-class"), value == "true");
         }
-        ("speed", _) => {
-            let ratio = value.trim_start_matches("one of ");
+        ("speed", "one of auto") => assert_eq!(open("speed=auto").player.speed(), open("").player.speed()),
+        ("speed", ratio) => {
             let (times, divisor) = ratio.split_once('/').unwrap_or((ratio, "1"));
             let [times, divisor] = [times, divisor].map(|number| number.parse::<u64>().expect(value));
             assert_eq!(passes_us(&format!("speed={ratio}")), 20_000 * times / divisor);

@@ -97,7 +97,7 @@ fn a_question_for_beginners_needs_no_part() {
 
 #[test]
 fn a_selected_entry_needs_the_cards_unless_the_logs_are_hidden() {
-    for (query, parts) in [("", &[Part::Cards][..]), ("panels=-logs", &[])] {
+    for (query, parts) in [("", &[Part::Cards][..]), ("panels=caption", &[])] {
         let mut page = first_file(query);
         let cell = LogCell { server: ServerId::new(1), index: None };
         page.change(|player| player.select_cell(Some(cell)));
@@ -126,8 +126,9 @@ fn the_view_that_was_chosen_last_is_open_whatever_arrives_first() {
     for tab in [Tab::World, Tab::Scenario, Tab::Why] {
         update(&mut page, look::Command::Open(tab));
     }
-    end(&mut page, Part::Library, Ok(()));
-    end(&mut page, Part::Panels, Ok(()));
+    for part in [Part::Cards, Part::Library, Part::Panels] {
+        end(&mut page, part, Ok(()));
+    }
     assert_eq!(page.screen.tab, Tab::Why);
 }
 

@@ -2,8 +2,10 @@
 //! where it splits off.
 
 mod label;
+mod mark_label;
 mod rows;
 mod scale;
+mod words;
 
 use wasm_bindgen::JsValue;
 use web_sys::Element;
@@ -15,7 +17,7 @@ use crate::text::thousandths;
 use crate::ui::{memo, style, use_width};
 
 use label::Label;
-use rows::{Band, RowView};
+use rows::{Band, MarkCategory, RowView};
 use scale::Scale;
 
 pub(crate) use rows::TimelineView;
@@ -182,10 +184,13 @@ fn marks((timeline, width): &(Rc<TimelineView>, u64)) -> Html {
             { bands(timeline, shown, *width, String::new()) }
             for mark in shown.merged(timeline.scale, *width) {
                 <i class={classes!("mark", mark.category.class())} ~style={at(timeline.scale.percent(mark.at))}>
-                    if 1 < mark.count && mark.category.is_numbered() {
+                    if 1 < mark.count && mark.category == MarkCategory::Violation {
                         <b>{ mark.count }</b>
                     }
                 </i>
+            }
+            for (percent, label) in words::labels(shown, timeline.scale, *width) {
+                <span class={classes!("mark-label", (label.rank == mark_label::Rank::Fault).then_some("yours"))} ~style={at(percent)}>{ label.words }</span>
             }
             if 1 < timeline.chances.len() {
                 { chances(timeline) }
@@ -259,6 +264,7 @@ fn bands(timeline: &TimelineView, row: &RowView, width: u64, clip: String) -> Ht
             for band in row.bands.iter() {
                 { draw_band(timeline, band, row.end, width) }
             }
+            { for row.bands.iter().zip(row.bands.iter().skip(1)).filter_map(|(before, after)| gap(timeline.scale, [before.until?, after.from], width)) }
         </div>
     }
 }
@@ -268,13 +274,18 @@ fn draw_band(timeline: &TimelineView, band: &Band, end: Time, width: u64) -> Htm
     let until = band.until.map_or(100.0, |until| timeline.scale.percent(until));
     let in_sight = band.until.unwrap_or(end).min(end);
     let pixels = (timeline.scale.percent(in_sight) - from) * width as f64 / 100.0;
-    let label = match pixels {
-        pixels if 64.0 < pixels => tr!("term {}", band.term),
-        pixels if 14.0 < pixels => band.term.to_string(),
-        _ => String::new(),
-    };
-    let css = format!("left: {}%; width: {}%", thousandths(from), thousandths(until - from));
-    html! { <b class={term_class(band.term)} ~style={style(css)}>{ label }</b> }
+    html! { <b class={term_class(band.term)} ~style={spanning(from, until)}>{ words::on_band(band, pixels) }</b> }
+}
+
+/// The words between two leaders, if they fit.
+fn gap(scale: Scale, times: [Time; 2], width: u64) -> Option<Html> {
+    let [from, until] = times.map(|at| scale.percent(at));
+    let words = words::in_gap((until - from) * width as f64 / 100.0)?;
+    Some(html! { <span ~style={spanning(from, until)}>{ words }</span> })
+}
+
+fn spanning(from: f64, until: f64) -> JsValue {
+    style(format!("left: {}%; width: {}%", thousandths(from), thousandths(until - from)))
 }
 
 /// The position of the pointer as a fraction of the width.

@@ -14,27 +14,39 @@ pub(crate) fn state(cx: &FeatureContext<State>) -> impl PartialEq + use<> {
     use time::Command::{Beginning, Redo, Undo};
     let refusals = [Beginning, time::Command::back(cx.state.step_by), Undo, Redo];
     let refusals = refusals.map(|command| cx.view.checked(command).1);
-    (cx.player.is_moving(), cx.player.speed(), cx.state.step_by, cx.player.has_scenario(), refusals)
+    (
+        cx.player.is_moving(),
+        cx.player.speed(),
+        cx.state.step_by,
+        cx.player.has_scenario(),
+        cx.screen.detail(cx.player),
+        refusals,
+    )
 }
 
-/// The playback controls.
+/// The playback controls. Without the tools they only step and play, and have three speeds.
 pub(crate) fn transport(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use time::Command::{Beginning, End, Pause, Play, Redo, Undo};
-    let step_by = cx.state.step_by;
+    let (step_by, has_tools) = (cx.state.step_by, cx.screen.detail(cx.player) == Detail::Tools);
     html! {
         <>
             <div class="transport playback" role="group" aria-label={translated("Playback")}>
-                { cx.view.buttons([Beginning, time::Command::back(step_by)], on) }
+                { cx.view.buttons(has_tools.then_some(Beginning).into_iter().chain([time::Command::back(step_by)]), on) }
                 { button(if cx.player.is_moving() { Pause } else { Play }, None, on) }
                 { button(time::Command::forward(step_by), None, on) }
-                { button(End, None, on) }
+                { has_tools.then(|| button(End, None, on)) }
             </div>
-            { steps(cx, on) }
-            <div class="transport undo" role="group" aria-label={translated("Undo and redo")}>
-                { cx.view.buttons([Undo, Redo], on) }
-            </div>
+            if has_tools {
+                { steps(cx, on) }
+                <div class="transport undo" role="group" aria-label={translated("Undo and redo")}>
+                    { cx.view.buttons([Undo, Redo], on) }
+                </div>
+            }
             if cx.screen.allowed.allows("speed") {
-                <div class="transport speed">{ speeds(cx.player.speed(), on) }</div>
+                <div class="transport speed">
+                    { speeds(cx.player.speed(), has_tools, on) }
+                    { (!has_tools).then(|| switch(cx.player.speed(), on)) }
+                </div>
             }
         </>
     }
@@ -69,11 +81,38 @@ fn steps(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     }
 }
 
-fn speeds(chosen: Speed, on: &Callback<Command>) -> Html {
-    let names: Vec<String> = Speed::choices().map(Speed::label).collect();
-    let index = Speed::choices().position(|speed| speed == chosen);
-    let choose = on.reform(|index: usize| {
-        time::Command::SetSpeed(Speed::choices().nth(index).unwrap_or_default()).into()
+/// The speeds that have names.
+const NAMED_SPEEDS: [(Speed, &str); 3] = [
+    (Speed::SLOW, translatable("slow")),
+    (Speed::AUTO, translatable("auto")),
+    (Speed::REAL, translatable("real")),
+];
+
+/// The named speeds, side by side. A phone has only room for the menu.
+fn switch(chosen: Speed, on: &Callback<Command>) -> Html {
+    html! {
+        <div class="speeds" role="group" aria-label={translated("Speed")}>
+            for (speed, name) in NAMED_SPEEDS {
+                <button type="button" aria-pressed={(speed == chosen).to_string()} onclick={click(time::Command::SetSpeed(speed), on)}>{ translated(name) }</button>
+            }
+        </div>
+    }
+}
+
+/// The menu of all speeds, or else of the named ones and the chosen one.
+fn speeds(chosen: Speed, has_all: bool, on: &Callback<Command>) -> Html {
+    let name = |speed| {
+        NAMED_SPEEDS
+            .iter()
+            .find(|(named, _)| *named == speed && !has_all)
+            .map(|(_, name)| translated(name).to_owned())
+    };
+    let all: Vec<Speed> =
+        Speed::choices().filter(|speed| has_all || *speed == chosen || name(*speed).is_some()).collect();
+    let names: Vec<String> = all.iter().map(|speed| name(*speed).unwrap_or_else(|| speed.label())).collect();
+    let index = all.iter().position(|speed| *speed == chosen);
+    let choose = on.reform(move |index: usize| {
+        time::Command::SetSpeed(all.get(index).copied().unwrap_or_default()).into()
     });
     html! {
         <Select id="speed" label={translatable("Speed")} help={translatable("Playback speed: virtual time relative to wall-clock time")} {names} chosen={index.unwrap_or(0)}

@@ -214,7 +214,7 @@ export class Judge {
   /**
    * Reports a failure at once, and then again with its replay.
    *
-   * @param {FailedOutcome} exception
+   * @param {FailedOutcome} outcome
    * @param {Check} check
    * @returns {Generator<JobUpdate>}
    */

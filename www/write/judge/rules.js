@@ -8,7 +8,7 @@ import { wording } from "./wording.js";
 
 export const [MIN_TIMEOUT_US, MAX_TIMEOUT_US] = [300_000, 600_000];
 /** Allows for code that reads `Date.now()`, which rounds to milliseconds. */
-const LEEWAY_US = 2_000;
+export const LEEWAY_US = 2_000;
 
 /**
  * Throws if a call breaks a rule.

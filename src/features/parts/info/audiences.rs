@@ -3,6 +3,7 @@
 use player::Audience;
 
 use crate::features::prelude::*;
+use crate::features::shared::art;
 use crate::features::shared::draw::labeled_button;
 use crate::features::shared::route::page_href;
 use crate::features::{Command as AnyCommand, incidents, opening};
@@ -117,7 +118,7 @@ fn page(audience: Audience, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html
     html! {
         <div key={Scene::For(audience).name()} class="audience" role="group" aria-labelledby="audience" tabindex="-1">
             <div>
-                <h2 id="audience">{ headline }</h2>
+                <div class="audience-head">{ art::for_audience(audience) }<h2 id="audience">{ headline }</h2></div>
                 for (title, entries) in sections {
                     <section>
                         <h3>{ title }</h3>

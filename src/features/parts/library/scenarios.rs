@@ -1,6 +1,5 @@
 //! The lessons and the scenario text.
 
-mod art;
 mod chapter;
 mod command;
 mod draft;

@@ -242,18 +242,18 @@ fn words(view: &PictureView) -> Vec<&str> {
 
 #[test]
 fn messages_say_what_they_are() {
-    assert_eq!(words(&at_step("log-replication", "S1 adds the command")), ["Store x←7"; 2]);
-    assert_eq!(words(&at_step("log-replication", "Both have stored it"))[2..], ["Stored"; 2]);
+    assert_eq!(words(&at_step("log-replication", "S1 adds the command")), ["x←7"; 2]);
+    assert_eq!(words(&at_step("log-replication", "Both have stored it")), ["Stored"; 2]);
     assert!(words(&at_step("election-first", "A majority voted")).contains(&"Heartbeat"));
 }
 
 #[test]
-fn what_a_step_names_is_bright_with_its_messages_and_the_rest_is_quiet() {
+fn only_the_messages_of_the_servers_that_a_step_names_have_words() {
     let view = at_step("log-heartbeat-check", "S3 still has");
-    assert_eq!(view.background.focus.bright, [1, 3].map(ServerId::new).into_iter().collect());
+    assert_eq!(view.background.focus.involved, [1, 3].map(ServerId::new).into_iter().collect());
     for (message, _) in &view.messages {
         let is_for_s3 = message.flight.packet.to() == sim::Endpoint::Server(ServerId::new(3));
-        assert_eq!(message.is_bright, is_for_s3);
+        assert_eq!(message.plate.is_some(), is_for_s3);
     }
 }
 
@@ -316,4 +316,40 @@ fn a_timer_is_drawn_once_the_lesson_says_so_and_labeled_until_the_reader_has_met
     let mut again = self::page("servers=3");
     again.restore_preferences(&saved.expect("it is remembered"));
     assert_eq!((view(&again).background.taught, view(&again).timers.len()), (None, 3));
+}
+
+#[test]
+fn a_client_has_its_place_before_it_asks_so_that_no_server_moves() {
+    let mut places = Vec::new();
+    each_step("client-retry", |page, _| {
+        let ring = view(page).background.ring;
+        places.push((ring.clients().count(), ring.position(ServerId::new(2))));
+    });
+    assert!(places[0].0 == 1 && places.iter().all(|place| *place == places[0]), "{places:?}");
+}
+
+#[test]
+fn in_free_play_heartbeats_are_dots_and_an_entry_is_a_cell_with_its_term() {
+    let mut page = page("servers=3&load=0");
+    until(&mut page, |page| page.player.world().now() > Time::from_micros(1_000_000));
+    until(&mut page, |page| view(page).messages.iter().filter(|(message, _)| message.is_quiet).count() == 2);
+    assert_eq!(words(&view(&page)), [""; 0]);
+    update(&mut page, Command::Stage(stage::Command::Send));
+    until(&mut page, |page| {
+        page.player.has_entry() && view(page).messages.iter().filter(|(message, _)| message.trail().is_some()).count() == 2
+    });
+    let lines = view(&page).messages.into_iter().filter_map(|(message, _)| Some(message.plate?.lines));
+    assert_eq!(lines.collect::<Vec<_>>(), [["x←1", "term 1"]; 2]);
+}
+
+#[test]
+fn a_step_draws_the_lost_answer_the_requests_for_votes_and_the_refusals_that_it_speaks_of() {
+    let losses = at_step("client-retry", "A client asked S1").losses;
+    assert_eq!(crate::features::tests::texts(traces::draw_losses(&losses, false)), ["✕ answer lost"]);
+    for (name, beginning, words) in
+        [("election-first", "One timer", "Vote for me?"), ("election-missing-entry", "S3 asks", "voted No")]
+    {
+        let texts = crate::features::tests::texts(at_step(name, beginning).replies);
+        assert!(texts.contains(&words.to_owned()), "{name}: {texts:?}");
+    }
 }

@@ -2,10 +2,11 @@
 
 use experiment::{MarkKind, Timeline, TimelineMark};
 use raft::Term;
-use sim::{Branch, BranchId, TimedAction, sorted_places};
+use sim::{Branch, BranchId, ClusterAction, TimedAction, sorted_places};
 use trials::Chance;
 
 use crate::features::prelude::*;
+use crate::features::time::timeline::mark_label::{self, MarkLabel};
 use crate::features::time::timeline::scale::Scale;
 
 /// The content of the timeline, except the cursor.
@@ -61,6 +62,8 @@ pub(crate) struct MarkView {
     pub(crate) count: u32,
     /// A description, if it stands for a single event.
     pub(crate) what: String,
+    /// Its label, if it stands for a single action.
+    pub(crate) label: Option<MarkLabel>,
 }
 
 /// The kind of a mark. More important kinds come later and are drawn on top.
@@ -80,7 +83,7 @@ impl MarkCategory {
             MarkCategory::Request => ("request-mark", 5, translatable("1 request")),
             MarkCategory::Commit => ("commit-mark", 5, translatable("1 commit")),
             MarkCategory::Line => ("line-mark", 6, translatable("1 line of the scenario")),
-            MarkCategory::Action => ("action-mark", 14, translatable("1 manual action")),
+            MarkCategory::Action => ("action-mark", 4, translatable("1 manual action")),
             MarkCategory::Violation => ("violation-mark", 14, translatable("1 violation")),
         }
     }
@@ -89,8 +92,8 @@ impl MarkCategory {
         self.about().0
     }
 
-    /// Whether a merged mark shows how many it stands for.
-    pub(super) fn is_numbered(self) -> bool {
+    /// Whether screen readers get each mark of this kind.
+    fn is_named(self) -> bool {
         matches!(self, MarkCategory::Action | MarkCategory::Violation)
     }
 
@@ -138,6 +141,9 @@ impl TimelineView {
 impl RowView {
     fn add_mark(&mut self, mark: &TimelineMark, actions: &[&[TimedAction]]) {
         let (at, count) = (mark.from.at.max(self.from), mark.count);
+        let action = (mark.kind == MarkKind::Action && count == 1)
+            .then(|| action_at(actions, mark.from.events))
+            .flatten();
         let (category, what) = match mark.kind {
             MarkKind::Leader(leader, term) => {
                 return self.bands.push(Band { from: at, until: mark.until, leader, term, count });
@@ -146,7 +152,7 @@ impl RowView {
             MarkKind::Term(_) => return,
             MarkKind::Commit(index) => (MarkCategory::Commit, tr!("entry {index} committed")),
             MarkKind::Request => (MarkCategory::Request, String::new()),
-            MarkKind::Action => (MarkCategory::Action, name(actions, mark.from.events)),
+            MarkKind::Action => (MarkCategory::Action, action.map(name).unwrap_or_default()),
             MarkKind::Violation(property) => {
                 (MarkCategory::Violation, tr!("{} broken", translated(property.name())))
             }
@@ -156,8 +162,17 @@ impl RowView {
         let what = if count == 1 { what } else { String::new() };
         // The last ones are drawn on top.
         let index = self.marks.partition_point(|known| known.category <= category);
-        self.marks
-            .insert(index, MarkView { category, at, until: mark.until.unwrap_or(at).max(at), count, what });
+        self.marks.insert(
+            index,
+            MarkView {
+                category,
+                at,
+                until: mark.until.unwrap_or(at).max(at),
+                count,
+                what,
+                label: action.and_then(mark_label::of_action),
+            },
+        );
     }
 
     /// The leader at a time.
@@ -184,7 +199,7 @@ impl RowView {
 
     /// The visitor's actions and the violations, each with its time.
     fn named(&self) -> Vec<String> {
-        let marks: Vec<&MarkView> = self.marks.iter().filter(|mark| mark.category.is_numbered()).collect();
+        let marks: Vec<&MarkView> = self.marks.iter().filter(|mark| mark.category.is_named()).collect();
         let order = sorted_places(marks.iter().map(|mark| mark.at.as_micros()));
         let last = order.skip(marks.len().saturating_sub(MAX_NAMED)).map(|index| marks[index]);
         last.map(|mark| tr!("{} s: {}", text::seconds(mark.at), mark.describe())).collect()
@@ -260,13 +275,20 @@ fn row(player: &Player, order: &[&Branch], index: usize, scale: Scale) -> RowVie
     row
 }
 
-/// A description of the action at this event.
-fn name(actions: &[&[TimedAction]], events: u64) -> String {
-    let found = actions.iter().find_map(|actions| {
+/// An action in the scenario language. A request is named as its cell is.
+fn name(action: &sim::Action) -> String {
+    match action {
+        sim::Action::Cluster(ClusterAction::Request { operation, .. }) => text::operation(*operation),
+        action => scenario::Instruction::from(action).to_string(),
+    }
+}
+
+/// The action at this event.
+fn action_at<'a>(actions: &[&'a [TimedAction]], events: u64) -> Option<&'a sim::Action> {
+    actions.iter().find_map(|actions| {
         let index = actions.binary_search_by_key(&(events - 1), |timed| timed.moment.events).ok()?;
-        actions.get(index)
-    });
-    found.map_or_else(String::new, |timed| scenario::Instruction::from(&timed.action).to_string())
+        Some(&actions[index].action)
+    })
 }
 
 fn summary(timeline: &Timeline) -> String {

@@ -88,7 +88,7 @@ fn marks_that_would_overlap_are_merged_with_a_number() {
     };
     let one = |count: u32, description: &str| (count, description.to_owned());
     assert_eq!(actions(1_000), [one(2, "2 manual actions"), one(1, "you: crash S4")]);
-    assert_eq!(actions(10), [one(3, "3 manual actions")]);
+    assert_eq!(actions(3), [one(3, "3 manual actions")]);
     for width in [10, 300, 1_000, 10_000] {
         let count = |marks: &[MarkView]| marks.iter().map(|mark| mark.count).sum::<u32>();
         assert_eq!(count(&row.merged(timeline.scale, width)), count(&row.marks), "{width}");
@@ -174,4 +174,33 @@ fn the_timeline_is_described_for_screen_readers() {
     let end = text::seconds(page.player.run.end().at);
     assert_eq!(description(&page.player), format!("1.500 of {end} s, term 1, {leader} leads"));
     assert!(timeline(&page).summary.starts_with("1 term, "), "{}", timeline(&page).summary);
+}
+
+#[test]
+fn your_fault_and_the_win_after_it_are_labeled_and_without_room_only_the_fault() {
+    let mut page = ran("seed=7&speed=1&load=0", 1_000);
+    let old = page.player.world().leader().unwrap();
+    crash(&mut page, old.number());
+    play(&mut page, 1_000);
+    let (new, timeline) = (page.player.world().leader().unwrap(), timeline(&page));
+    let labels = |width| {
+        words::labels(&timeline.rows[0], timeline.scale, width)
+            .into_iter()
+            .map(|(_, label)| label.words)
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(labels(2_000), [format!("You crash {old}"), format!("★ {new} wins"), format!("★ {old} wins")]);
+    assert_eq!(labels(150), [format!("You crash {old}")]);
+    let forms =
+        [200.0, 100.0, 60.0, 20.0, 10.0].map(|pixels| words::on_band(&timeline.rows[0].bands[0], pixels));
+    assert_eq!(
+        forms,
+        [
+            format!("term 1 · {old} leads"),
+            format!("term 1 · {old}"),
+            format!("1 · {old}"),
+            "1".to_owned(),
+            String::new()
+        ]
+    );
 }

@@ -1,13 +1,10 @@
 // The rules for a server that asks for pre-votes before it raises its term (thesis 9.6).
 import { tr } from "../../../language/tr.js";
-import { MIN_TIMEOUT_US } from "../rules.js";
+import { LEEWAY_US, MIN_TIMEOUT_US } from "../rules.js";
 import { isUpToDate, Server } from "../server.js";
 /** @import { FinishedCall } from "../types.js" */
 /** @import { FailureKind } from "../../kinds.js" */
 /** @import { TopicCluster } from "./ledger-cluster.js" */
-
-/** Allows for code that reads `Date.now()`, which rounds to milliseconds. */
-const LEEWAY_US = 2_000;
 
 export class PreVoteServer extends Server {
   /** @type {Set<number>} The peers that have granted a pre-vote since the last election timeout or message from a leader. */

@@ -4,8 +4,9 @@ use lessons::{Chapter, Effort, Lesson, Stop};
 use player::ReviewItem;
 
 use super::way::entry;
-use super::{art, map, way};
+use super::{map, way};
 use crate::features::prelude::*;
+use crate::features::shared::art;
 use crate::features::shared::notes;
 
 /// The problem of a chapter, and its lessons.
@@ -56,7 +57,7 @@ pub(super) fn recap(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) 
     html! {
         <div class="spread long-notes">
             // A reader who came from the start page hasn't seen the map.
-            <div class="notes">{ chapter.is_story().then(|| map::paths(cx, on)) }{ notes::recap(chapter) }</div>
+            <div class="notes">{ art::picture(chapter) }{ chapter.is_story().then(|| map::paths(cx, on)) }{ notes::recap(chapter) }</div>
             <div class="beside-notes">
                 if !missed.is_empty() {
                     <h3>{ translated("Questions that you missed") }</h3>

@@ -3,8 +3,9 @@
 use lessons::{Chapter, LESSONS, Lesson, Path, Stop, chapters};
 use player::Audience;
 
-use super::{art, way};
+use super::way;
 use crate::features::prelude::*;
+use crate::features::shared::art;
 use crate::features::shared::context::Slot;
 use crate::features::shared::draw::labeled_button;
 use crate::features::shared::route::{PAGES, page_href};
@@ -80,7 +81,7 @@ fn station(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
             <div class="bank">
                 { art::picture(chapter) }
                 if is_here {
-                    <span class="here">{ art::raft() }<span class="unseen">{ translated("You are here") }</span></span>
+                    <span class="here">{ art::raft() }<span>{ translated("You are here") }</span></span>
                 }
                 if let Some(path) = [Path::Story, progress.path].into_iter().find(|path| ends(*path)) {
                     <span class="flag">{ tr!("{} min", path.minutes()) }</span>

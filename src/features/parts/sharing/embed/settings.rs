@@ -12,7 +12,7 @@ use crate::features::shared::panels::Panels;
 pub struct EmbedSettings {
     /// The visible panels, in the order of the table.
     pub panels: Vec<&'static str>,
-    /// Whether they are there from the start. Otherwise *Tools* opens them.
+    /// Whether they are there from the start. Otherwise *Details* opens them.
     pub has_tools: bool,
     /// The locked groups and controls.
     pub locked: Vec<&'static str>,

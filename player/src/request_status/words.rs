@@ -3,7 +3,7 @@
 use language::tr;
 use sim::{Answer, Operation};
 
-use super::status::{ClientState, Progress, RequestStatus};
+use super::{ClientState, Progress, RequestStatus};
 use crate::text;
 
 impl RequestStatus {

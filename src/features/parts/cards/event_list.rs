@@ -9,17 +9,37 @@ use scenario::Topic;
 use sim::BranchId;
 use web_sys::{Element, HtmlElement};
 
-use super::State;
-use super::causes::causes;
 use crate::features::prelude::*;
 use crate::features::shared::classes::{Extent, term_class};
+use crate::features::shared::context::Slot;
 use crate::features::shared::draw::menu;
 use crate::features::shared::filter::Filter;
-use crate::features::why;
+use crate::features::{Command as AnyCommand, why};
 use crate::platform::find;
 use crate::platform::listener::Listener;
 use crate::ui::{self, keyed, use_stored};
 use crate::words::{Explained, marked};
+
+/// The state of the list of events.
+#[derive(Default)]
+pub struct State {
+    /// How many times the visitor has clicked on the timeline or dragged it.
+    drags: u32,
+}
+
+commands! {}
+
+impl Feature for State {
+    fn view(&self, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html {
+        why(&cx.for_feature(), on)
+    }
+
+    fn on_event(&mut self, event: &PlayerEvent, _: &mut Player, _: &mut Screen) {
+        if let PlayerEvent::Dragged = event {
+            self.drags = self.drags.wrapping_add(1);
+        }
+    }
+}
 
 /// The content of the list.
 #[derive(PartialEq)]
@@ -100,18 +120,18 @@ impl EventList {
 }
 
 /// The panel.
-pub(super) fn why(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+fn why(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
     html! {
         <div role="group" class="why" aria-label={translated("What happened, and why")}>
             { filters(&cx.view, on) }
-            { causes(cx.player, on) }
+            { cx.view.slot(Slot::Causes, on) }
             <Sentences listed={view(cx, cx.view.extent)} {on} />
         </div>
     }
 }
 
 /// The filters.
-fn filters(cx: &ViewContext, on: &Callback<Command>) -> Html {
+fn filters(cx: &ViewContext, on: &Callback<AnyCommand>) -> Html {
     let (filter, description) = (cx.screen.filter, why::Command::Routine.control());
     let onchange = on.reform(|_| why::Command::Routine.into());
     let about = |topic| why::Command::Filter(Filter { topic, ..filter });
@@ -142,7 +162,7 @@ fn filters(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-fn chip(filter: Filter, server: Option<ServerId>, on: &Callback<Command>) -> Html {
+fn chip(filter: Filter, server: Option<ServerId>, on: &Callback<AnyCommand>) -> Html {
     let onclick = click(why::Command::Filter(Filter { server, ..filter }), on);
     let name = server.map_or(translatable("all").to_owned(), |server| server.to_string());
     html! {
@@ -155,7 +175,7 @@ fn chip(filter: Filter, server: Option<ServerId>, on: &Callback<Command>) -> Htm
 #[derive(PartialEq, Properties)]
 struct SentencesProps {
     listed: Rc<EventList>,
-    on: Callback<Command>,
+    on: Callback<AnyCommand>,
 }
 
 /// The events. New ones are held back while the visitor reads.
@@ -291,7 +311,7 @@ struct EntryProps {
     is_focused: bool,
     /// Whether it is in the caption.
     is_headline: bool,
-    on: Callback<Command>,
+    on: Callback<AnyCommand>,
 }
 
 /// An event in words. Only the one that is read has links and explanations, because more would be hard to pass
@@ -351,12 +371,12 @@ mod tests {
 
     fn step(page: &mut Page, events: u32) {
         for _ in 0..events {
-            page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
+            page.update(AnyCommand::Time(time::Command::NextEvent), &mut Vec::new());
         }
     }
 
     fn look(page: &mut Page, filter: Filter) -> Rc<EventList> {
-        page.update(Command::Why(why::Command::Filter(filter)), &mut Vec::new());
+        page.update(AnyCommand::Why(why::Command::Filter(filter)), &mut Vec::new());
         view(&page.view_context().for_feature(), Extent::Whole)
     }
 
@@ -409,14 +429,14 @@ mod tests {
         assert!(0 < new && after.items[new] == kept.items[0], "those that are new wait");
         let first = kept.items[0].item.moment();
         page.update(
-            Command::Time(time::Command::GoTo(kept.items.last().unwrap().item.moment())),
+            AnyCommand::Time(time::Command::GoTo(kept.items.last().unwrap().item.moment())),
             &mut Vec::new(),
         );
         let back = view(&page.view_context().for_feature(), Extent::Whole);
         assert!(back.kept(&after).is_some_and(|kept| Rc::ptr_eq(&kept, &after)), "what is later stays");
         assert_eq!(back.newer_than(after.newest()), 0);
         assert!(page.player.run.moment() < first);
-        page.update(Command::Time(time::Command::Beginning), &mut Vec::new());
+        page.update(AnyCommand::Time(time::Command::Beginning), &mut Vec::new());
         assert!(
             view(&page.view_context().for_feature(), Extent::Whole).kept(&after).is_some(),
             "also at the beginning, where nothing is told yet"
@@ -428,8 +448,8 @@ mod tests {
         let mut page = page(200);
         let before = view(&page.view_context().for_feature(), Extent::Whole);
         let there = before.items[20].item.moment().at;
-        page.update(Command::Time(time::Command::Scrub(there)), &mut Vec::new());
-        page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
+        page.update(AnyCommand::Time(time::Command::Scrub(there)), &mut Vec::new());
+        page.update(AnyCommand::Time(time::Command::Pass(16_667)), &mut Vec::new());
         let after = view(&page.view_context().for_feature(), Extent::Whole);
         assert!(after.kept(&before).is_none());
         assert_eq!(after.items[0].item.moment().at, there);
@@ -466,7 +486,7 @@ mod tests {
         };
         let mut older = 0;
         for _ in 0..600 {
-            page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
+            page.update(AnyCommand::Time(time::Command::Pass(16_667)), &mut Vec::new());
             assert_eq!(highlighted(&page).as_ref(), page.player.headline());
             let listed = view(&page.view_context().for_feature(), Extent::Whole);
             older += u32::from(listed.headline.is_some_and(|number| number < listed.newest()));
@@ -490,14 +510,14 @@ mod tests {
         let filtered = look(&mut page, Filter { topic: Some(Topic::Elections), ..Filter::default() });
         assert!(filtered.kept(&before).is_none());
         let before = look(&mut page, Filter::default());
-        page.update(Command::Time(time::Command::PreviousEvent), &mut Vec::new());
-        page.update(Command::Look(look::Command::Select(S1)), &mut Vec::new());
-        page.update(Command::Server(server::Command::Do(ServerAction::Crash)), &mut Vec::new());
+        page.update(AnyCommand::Time(time::Command::PreviousEvent), &mut Vec::new());
+        page.update(AnyCommand::Look(look::Command::Select(S1)), &mut Vec::new());
+        page.update(AnyCommand::Server(server::Command::Do(ServerAction::Crash)), &mut Vec::new());
         assert!(
             view(&page.view_context().for_feature(), Extent::Whole).kept(&before).is_none(),
             "another branch has another story"
         );
-        page.update(Command::Cluster(cluster::Command::Start(2)), &mut Vec::new());
+        page.update(AnyCommand::Cluster(cluster::Command::Start(2)), &mut Vec::new());
         step(&mut page, 100);
         assert!(
             view(&page.view_context().for_feature(), Extent::Whole).kept(&before).is_none(),

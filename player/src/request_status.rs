@@ -1,6 +1,8 @@
 //! What has become of the visitor's request, and what it waits for. Each status is read from the run, so it is the same
 //! however the visitor has reached the moment.
 
+mod words;
+
 use experiment::{Asked, End, Experiment, Landmark};
 use raft::{Command, Duration, Entry, ServerId, ServerSet};
 use sim::{Answer, Host, Operation, Packet, World};
@@ -15,14 +17,14 @@ const LINGERS: Duration = Duration::from_millis(60);
 /// How a client's operation stands.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct RequestStatus {
-    pub(super) operation: Operation,
-    pub(super) progress: Progress,
-    pub(super) client: ClientState,
+    operation: Operation,
+    progress: Progress,
+    client: ClientState,
 }
 
 /// How far the operation has come in the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Progress {
+enum Progress {
     /// No log has it. A read never gets into one.
     NotStored,
     /// So many logs have it. `needed` is the size of a majority, if they are fewer, and counting them is all that it takes.
@@ -35,7 +37,7 @@ pub(super) enum Progress {
 
 /// What the client has got, or why it still waits.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum ClientState {
+enum ClientState {
     Answered(Answer),
     GaveUp,
     /// The request is on its way to this server.

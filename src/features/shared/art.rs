@@ -1,8 +1,8 @@
-//! A small picture for each chapter, made of the servers, entries and messages of the lessons.
+//! A small picture for each chapter and each audience, made of the servers, entries and messages of the lessons.
 
 use lessons::Chapter;
-
-use crate::features::prelude::*;
+use player::Audience;
+use yew::prelude::*;
 
 /// A shape in a picture of 128 by 72 units. Positions are centers, and the first number of a server or an entry is its term.
 #[derive(Clone, Copy)]
@@ -42,8 +42,22 @@ static PICTURES: [&[Shape]; 12] = [
 ];
 
 /// The picture of a chapter.
-pub(super) fn picture(chapter: Chapter) -> Html {
-    html! { <svg class="art" viewBox="0 0 128 72" aria-hidden="true">{ for PICTURES[chapter.number - 1].iter().map(draw) }</svg> }
+pub(crate) fn picture(chapter: Chapter) -> Html {
+    framed(PICTURES[chapter.number - 1])
+}
+
+/// The picture of the page for an audience: a log with a wrong entry, a cluster with a crash, or a question with its answers.
+#[rustfmt::skip]
+pub(crate) fn for_audience(audience: Audience) -> Html {
+    framed(match audience {
+        Audience::Implementers => &[Server(2, 20, 22, STAR), Log(48, 22, &[1, 1, 2]), Server(2, 20, 50, ""), Log(48, 50, &[1, 1, 1]), Note(6, 110, 50, 18, "!")],
+        Audience::Operators => &[Lines("M40 52h48"), Crashed(64, 18), Server(2, 30, 52, STAR), Server(2, 98, 52, ""), Note(0, 102, 22, 36, "2 s")],
+        Audience::Lecturers => &[Lines("M24 52 42 20 60 52z"), Server(1, 42, 20, "?"), Server(1, 24, 52, ""), Server(1, 60, 52, ""), Note(0, 100, 24, 34, "S2"), Note(3, 100, 48, 34, "S3")],
+    })
+}
+
+fn framed(shapes: &[Shape]) -> Html {
+    html! { <svg class="art" viewBox="0 0 128 72" aria-hidden="true">{ for shapes.iter().map(draw) }</svg> }
 }
 
 fn draw(shape: &Shape) -> Html {
@@ -71,7 +85,7 @@ fn draw(shape: &Shape) -> Html {
 }
 
 /// The mark of the site, which shows where the reader is. `www/site/mark.js` has the same paths.
-pub(super) fn raft() -> Html {
+pub(crate) fn raft() -> Html {
     html! {
         <svg viewBox="0 0 32 26" aria-hidden="true">
             <path d="M15.5 0v16H28C27 9 22 3 15.5 0z" fill="#e69f00" />

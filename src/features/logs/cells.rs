@@ -1,0 +1,152 @@
+//! The rows of the table of logs. A cell's color is its term. It is hollow while it is only stored, and full once its server knows
+//! that it is committed.
+
+use raft::{LogIndex, Term};
+
+use super::columns::{Column, width_of};
+use super::table::{Cell, Row, Table};
+use crate::features::prelude::*;
+use crate::features::shared::classes::{committed_class, term_class};
+
+/// The element id of the selected cell.
+pub(super) const CHOSEN_ID: &str = "chosen-cell";
+
+/// A fold shows the colors of its latest terms, and no more than this.
+const MAX_STRIPES: usize = 8;
+
+/// A part of the frame around the entries in focus, if the column is one of them.
+fn frame(row: &Row, column: Column) -> Option<Html> {
+    let is = |index: u64| row.framed.contains(&index);
+    let class = classes!((!is(column.from - 1)).then_some("first"), (!is(column.to + 1)).then_some("last"));
+    (is(column.to) && !column.is_fold()).then(|| html! { <u {class} /> })
+}
+
+fn width_class(column: Column) -> &'static str {
+    match column {
+        Column { is_wide: true, .. } => "wide",
+        _ if column.is_fold() => "folded",
+        _ => "slim",
+    }
+}
+
+/// The row with the indexes.
+pub(super) fn indexes(table: &Table) -> Html {
+    let header = |&column: &Column| {
+        let Column { from, to: index, is_wide } = column;
+        let frame = table.rows.first().and_then(|row| frame(row, column));
+        let words = match () {
+            () if column.is_fold() => format!("{from}–{index}"),
+            () if is_wide && index < 1_000 => tr!("entry {index}"),
+            () => index.to_string(),
+        };
+        html! {
+            <th scope="col" key={from} class={classes!(width_class(column), frame.is_some().then_some("framed"))} aria-colindex={(from + 1).to_string()}>
+                <span>{ words }</span>{ frame }
+            </th>
+        }
+    };
+    html! {
+        <thead>
+            <tr aria-rowindex="1">
+                <th scope="col"><span class="unseen">{ translated("Server") }</span></th>
+                { for table.columns.iter().map(header) }
+                <th scope="col" class="kv"><span>{ translated("state") }</span></th>
+            </tr>
+        </thead>
+    }
+}
+
+/// The log of a server.
+pub(super) fn log_row((row, columns): &(Rc<Row>, Rc<[Column]>)) -> Html {
+    let machine = row.machine.clone().unwrap_or("—".to_owned());
+    let covered = columns.partition_point(|column| column.to <= row.base);
+    let chosen = row.chosen.is_some_and(|cell| cell.index.is_none());
+    let is_next = row.progress.zip(columns.last()).is_some_and(|(marks, last)| marks.next == last.to + 1);
+    html! {
+        <tr class={classes!(row.status.name(), row.is_selected.then_some("selected"), row.is_named.then_some("named"))} data-log={row.server.number().to_string()}>
+            <th scope="row">{ row.server }{ " " }{ text::sign(row.status) }</th>
+            if 0 < covered {
+                <td class={classes!("cell", "snapshot", row.named.iter().any(|index| *index <= row.base).then_some("named"))} colspan={covered.to_string()} data-index={row.base.to_string()}
+                    id={row.chosen.is_some_and(|cell| cell.index.is_some_and(|at| at.0 <= row.base)).then_some(CHOSEN_ID)}>
+                    { snapshot_label(row, width_of(&columns[..covered])) }
+                </td>
+            }
+            for (column, content) in columns.iter().zip(&row.cells).skip(covered) {
+                { cell(row, *column, content.as_ref()) }
+            }
+            <td class={classes!("kv", chosen.then_some("chosen"), is_next.then_some("next"))} data-index="state" title={machine.clone()}
+                id={chosen.then_some(CHOSEN_ID)}><span>{ machine }</span></td>
+        </tr>
+    }
+}
+
+/// The snapshot of a server: its last index and term, in fewer words if it is narrow.
+fn snapshot_label(row: &Row, width: u64) -> Html {
+    let title = tr!("snapshot up to entry {}, term {}", row.base, row.base_term);
+    if 12 <= width {
+        return html! { <span>{ title }</span> };
+    }
+    html! { <span {title}>{ (6 <= width).then(|| translated("snapshot ")) }<b>{ "≤ " }{ row.base }</b>{ (3 <= width).then(|| format!(" t{}", row.base_term)) }</span> }
+}
+
+fn cell(row: &Row, column: Column, cell: Option<&Cell>) -> Html {
+    let is = |class: &'static str, condition: bool| condition.then_some(class);
+    let (index, frame) = (column.to, frame(row, column));
+    let chosen = row.chosen.is_some_and(|cell| cell.index == Some(LogIndex(index)));
+    let marks = [
+        Some(width_class(column)),
+        is("next", row.progress.is_some_and(|marks| marks.next == column.from)),
+        is("match", row.progress.is_some_and(|marks| marks.matched == index)),
+        is("chosen", chosen),
+        is("named", row.named.iter().any(|named| column.has(*named))),
+        is("framed", frame.is_some()),
+    ];
+    let id = is(CHOSEN_ID, chosen);
+    let Some((cell, (&term, earlier))) = cell.and_then(|cell| Some((cell, cell.terms.split_last()?))) else {
+        return html! { <td key={column.from} class={classes!("none", marks.to_vec())} {id} data-index={index.to_string()}>{ frame }</td> };
+    };
+    let state = [
+        Some(committed_class(cell.committed)),
+        is("unsynced", !cell.on_disk),
+        is("changed", cell.changed),
+        is("striped", !earlier.is_empty()),
+    ];
+    let words = match earlier.first() {
+        Some(first) => format!("{first}–{term}"),
+        None if column.width() == 1 => term.to_string(),
+        None => tr!("term {term}"),
+    };
+    // Beside a long command there is only room for the short form.
+    let beside =
+        if language::width(&cell.label) < 5 { words.replace(' ', "\u{a0}") } else { format!("t{term}") };
+    let stripes = cell.terms.iter().skip(cell.terms.len().saturating_sub(MAX_STRIPES));
+    html! {
+        <td key={column.from} class={classes!("cell", term_class(term), state.to_vec(), marks.to_vec())} {id}
+            data-index={index.to_string()} aria-label={if row.is_plain { cell.command.clone() } else { label(cell, column, term) }}>
+            if column.is_wide {
+                <i data-term={(!row.is_plain).then_some(beside)}>{ &cell.label }</i>
+            }
+            <b>{ (!row.is_plain).then_some(words) }</b>
+            if !earlier.is_empty() {
+                <span class="stripes">{ for stripes.map(|term| html! { <s class={term_class(*term)} /> }) }</span>
+            }
+            { frame }
+        </td>
+    }
+}
+
+/// A description of a cell for screen readers.
+fn label(Cell { terms, command, committed, on_disk, .. }: &Cell, column: Column, term: Term) -> String {
+    let Column { from, to: index, .. } = column;
+    let entries = match terms[..] {
+        [first, _, ..] => tr!("entries {from} to {index}, terms {first} to {term}"),
+        _ if column.is_fold() => tr!("entries {from} to {index}, term {term}"),
+        _ => tr!("entry {index}, term {term}, {command}"),
+    };
+    let committed = match committed {
+        Some(true) => translatable(", committed"),
+        Some(false) => translatable(", not known to be committed"),
+        None => "",
+    };
+    entries + translated(committed) + if *on_disk { "" } else { translated(", not on disk yet") }
+}

@@ -1,0 +1,142 @@
+//! The columns of the logs. An entry in focus is wide, any other is narrow, and a long stretch of entries is one fold.
+//!
+//! # Invariants
+//!
+//! - In each log, the entries of a column have the same state, and the same term unless all logs agree on them. So no fold
+//!   hides a difference between logs.
+
+use raft::{Command, Entry, LogIndex, Term};
+
+use crate::features::prelude::*;
+
+/// One index, or a fold of several.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Column {
+    pub(crate) from: u64,
+    pub(crate) to: u64,
+    /// Whether its cells show their commands.
+    pub(crate) is_wide: bool,
+}
+
+/// The width of a wide column and of a fold, in narrow columns.
+const WIDE: u64 = 3;
+
+impl Column {
+    pub(crate) fn is_fold(self) -> bool {
+        self.from < self.to
+    }
+
+    pub(crate) fn has(self, index: u64) -> bool {
+        (self.from..=self.to).contains(&index)
+    }
+
+    /// Its width, in narrow columns.
+    pub(crate) fn width(self) -> u64 {
+        if self.is_wide || self.is_fold() { WIDE } else { 1 }
+    }
+}
+
+/// The width of some columns, in narrow ones.
+pub(crate) fn width_of(columns: &[Column]) -> u64 {
+    columns.iter().map(|column| column.width()).sum()
+}
+
+/// A log, with the indexes after which its cells look different.
+pub(super) struct MarkedLog<'a> {
+    pub(super) host: &'a Host,
+    /// The end of its snapshot.
+    pub(super) base: u64,
+    /// Its commit index, the end of what its disk has, and what the leader knows about it.
+    pub(super) marks: Vec<u64>,
+}
+
+impl MarkedLog<'_> {
+    fn entry(&self, index: u64) -> Option<&Entry> {
+        self.host.log().entry(LogIndex(index)).filter(|_| self.base < index)
+    }
+
+    fn term(&self, index: u64) -> Option<Term> {
+        self.entry(index).map(|entry| entry.term)
+    }
+
+    fn changes_after(&self, index: u64) -> bool {
+        self.base == index || self.host.log().last_index().0 == index || self.marks.contains(&index)
+    }
+}
+
+/// What the columns have to show.
+pub(super) struct Wanted {
+    /// The last index with a column, even if no log reaches it.
+    pub(super) last: u64,
+    /// The indexes that are wide in any case.
+    pub(super) focus: Vec<u64>,
+    /// The indexes that are never folded, and wide as long as there is room, the most important first.
+    pub(super) single: Vec<u64>,
+    /// Other indexes that are never folded.
+    pub(super) narrow: Vec<u64>,
+    /// The width that fits, in narrow columns.
+    pub(super) room: u64,
+}
+
+/// The columns for some logs.
+pub(super) fn columns(
+    logs: &[MarkedLog<'_>],
+    Wanted { last, focus, single, narrow, room }: &Wanted,
+) -> Vec<Column> {
+    let shared_base = logs.iter().map(|log| log.base).min().unwrap_or(0);
+    let is_wide = |index| focus.contains(&index) || has_rival_commands(logs, index);
+    let is_open = |column: &Column| {
+        column.is_wide
+            || !column.is_fold() && (single.contains(&column.from) || narrow.contains(&column.from))
+    };
+    let mut columns =
+        Vec::from_iter((0 < shared_base).then_some(Column { from: 1, to: shared_base, is_wide: false }));
+    for index in shared_base + 1..=*last {
+        let next = Column { from: index, to: index, is_wide: is_wide(index) };
+        let is_alike =
+            |log: &MarkedLog<'_>| !log.changes_after(index - 1) && log.term(index - 1) == log.term(index);
+        match columns.last_mut() {
+            Some(before) if !is_open(before) && !is_open(&next) && logs.iter().all(is_alike) => {
+                before.to = index
+            }
+            _ => columns.push(next),
+        }
+    }
+    // The oldest columns on which all logs agree make room.
+    let is_agreed = |column: &Column| {
+        !is_open(column)
+            && logs
+                .iter()
+                .all(|log| log.term(column.to).is_some() && log.term(column.to) == logs[0].term(column.to))
+    };
+    let (mut excess, mut merged) = (width_of(&columns).saturating_sub(*room), Vec::<Column>::new());
+    for column in columns {
+        let can_merge = |before: &Column| {
+            is_agreed(before) && is_agreed(&column) && !logs.iter().any(|log| log.changes_after(before.to))
+        };
+        match merged.last_mut() {
+            Some(before) if 0 < excess && can_merge(before) => {
+                excess = (excess + WIDE).saturating_sub(before.width() + column.width());
+                before.to = column.to;
+            }
+            _ => merged.push(column),
+        }
+    }
+    let mut spare = room.saturating_sub(width_of(&merged));
+    for index in single {
+        if let Some(column) = merged.iter_mut().find(|column| column.has(*index) && column.width() == 1)
+            && WIDE - 1 <= spare
+        {
+            (column.is_wide, spare) = (true, spare - (WIDE - 1));
+        }
+    }
+    merged
+}
+
+/// Whether two logs have different commands with the same index and term, which only a flaw allows (§5.3).
+fn has_rival_commands(logs: &[MarkedLog<'_>], index: u64) -> bool {
+    let entries =
+        || logs.iter().filter_map(|log| log.entry(index)).filter(|entry| entry.command != Command::Unknown);
+    let is_rival = |one: &Entry, other: &Entry| one.term == other.term && one.command != other.command;
+    entries().enumerate().any(|(place, one)| entries().take(place).any(|other| is_rival(one, other)))
+}

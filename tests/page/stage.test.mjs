@@ -1,0 +1,74 @@
+// The stage: the visitor is in the picture, and can follow a request from the click to its answer.
+import assert from "node:assert/strict";
+import { after } from "node:test";
+import { test } from "./test.mjs";
+import { control, drawn, holds, look, named, pass, shows, start, state } from "./visit.mjs";
+
+const { open, stop } = await start();
+after(stop);
+
+async function freePlay(viewport) {
+  const visit = await open("", { viewport, firstVisit: true });
+  await named(visit.page, "Let me play").click();
+  await shows(visit.page, (root) => root.querySelector(".in-calm .client.served"));
+  await drawn(visit.page);
+  return visit;
+}
+
+/** The boxes of some elements of the playground, as text. */
+const places = (page, selector) =>
+  look(page, (root, selector) => [...root.querySelectorAll(selector)].map((one) => JSON.stringify(one.getBoundingClientRect())), selector);
+
+for (const viewport of [
+  { width: 1366, height: 650 },
+  { width: 390, height: 664 },
+]) {
+  test(`free play opens calm and all in sight, and a request and a crash move nothing, at ${viewport.width} px`, async () => {
+    const { page, errors } = await freePlay(viewport);
+    const parts = ".headline, .server .body, .client .face, .logs tbody th, .actions > button, .track";
+    const boxes = (await places(page, parts)).map(JSON.parse);
+    assert.equal(boxes.length, 1 + 5 + 1 + 5 + 4 + 1);
+    const isInSight = ({ left, top, right, bottom }) => 0 <= left && right <= viewport.width && 0 <= top && bottom <= viewport.height;
+    assert.ok(boxes.every(isInSight), JSON.stringify(boxes));
+    assert.equal(await page.locator(".drawer").count(), 0);
+
+    const fixed = ".picture, .client .face, .logs tbody th, .actions > button";
+    const before = await places(page, fixed);
+    await named(page, "Send a request").click();
+    await shows(page, (root) => root.querySelector(".msg.entry"));
+    await named(page, "Crash the leader").click();
+    await named(page, "Restart S1").waitFor();
+    assert.deepEqual(await places(page, fixed), before);
+    assert.deepEqual(errors, []);
+  });
+}
+
+test("a request has a wire, travels as a hollow cell, and ends as a full one, and the headline follows it", async () => {
+  const { page, errors } = await freePlay({ width: 1366, height: 650 });
+  const sees = (selector, words = "") =>
+    shows(page, (root, [selector, words]) => root.querySelector(selector)?.textContent.includes(words), [selector, words]);
+  await named(page, "Send a request").click();
+  const [request] = (await page.locator(".headline").innerText()).match(/x←\d+/);
+  assert.equal(await page.locator(".client-wire:not(.stored)").count(), 1);
+  await sees(".client-wire.stored");
+  await sees(".msg.entry", request);
+  await sees(".headline", "is on one server. It needs 3");
+  await sees('[data-log="1"] td.open', request);
+  await sees(".copies", "committed");
+  await sees(".client.served", `${request} ✓`);
+  assert.equal(await page.locator('.client-wire, [data-log="1"] td.open').count(), 0);
+  await sees(".tape", request);
+  assert.deepEqual(errors, []);
+});
+
+test("in a wide window, a question moves neither the cluster nor the logs", async () => {
+  const { page } = await open("learn/election-missing-entry/", { viewport: { width: 1366, height: 650 }, firstVisit: true });
+  await drawn(page);
+  const before = await places(page, ".picture, .logs tbody th");
+  await control(page, "next-sentence").click();
+  await holds(page, ({ playing }) => !playing);
+  await page.locator(".quiz").waitFor();
+  await pass(page, 200);
+  assert.deepEqual(await places(page, ".picture, .logs tbody th"), before);
+  assert.equal(await page.locator("main > h1").textContent(), (await state(page)).scenario.title);
+});
