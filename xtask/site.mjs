@@ -8,6 +8,7 @@
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { bundle } from "./esbuild.mjs";
+import { addFonts } from "./site/fonts.mjs";
 import { read, write } from "./site/html.mjs";
 import { addManual, addTranslatedPages } from "./site/manual.mjs";
 import { addNotFound } from "./site/not_found.mjs";
@@ -25,12 +26,13 @@ const [dist] = positionals;
 const drawn = values.prerendered ? JSON.parse(read(values.prerendered)) : {};
 const version = versionOf(dist).replace(".", "");
 /** @type {import("./site/template.mjs").Site} */
-const site = { version, url: values.url };
+const site = { version, url: values.url, hasFonts: true };
 if (values.served) {
   const built = read(join(dist, "index.html"));
   Object.assign(site, { policy: "", tail: built.slice(built.lastIndexOf("<script"), built.lastIndexOf("</body>")) });
 }
 
+await addFonts(dist);
 addTeachersPages(dist, site);
 addManual(dist, site);
 await addNotFound(dist, site);

@@ -18,7 +18,7 @@ macro_rules! modules {
 const MODULES: &[(&str, &str)] = modules! {
     "element/program": "addresses.js" "import.js" "version.js",
     "language": "translated.js" "languages.js",
-    "site": "mark.js" "navigation.js",
+    "site": "font-faces.js" "fonts.js" "mark.js" "navigation.js",
     "element": "facade.js" "screens.js" "setting-names.js" "settings.js" "sight.js" "manners.js" "held-events.js",
     "element": "loader.js" "machine-translation.js" "own-page.js" "print-link.js" "saved-sessions.js",
     "element": "failure-screens.js" "run.js" "playground-run.js" "write-run.js" "controller.js",

@@ -20,6 +20,7 @@ export const TYPES = {
   ".css": "text/css",
   ".png": "image/png",
   ".wasm": "application/wasm",
+  ".woff2": "font/woff2",
 };
 // Without these, Chromium makes network requests of its own.
 const QUIET = ["--disable-background-networking", "--disable-component-update", "--disable-sync"];

@@ -12,6 +12,7 @@
 import { controllerOf, defineFacade, forAuthors, forOthers } from "./facade.js";
 import { Loader } from "./loader.js";
 import { isolateEvents, releaseSwallowedContent } from "./manners.js";
+import { loadFonts } from "./own-page.js";
 import { PlaygroundRun } from "./playground-run.js";
 import { PrintLink } from "./print-link.js";
 import { newerVersion, renewPage, successorIn } from "./program/version.js";
@@ -230,6 +231,7 @@ class Controller {
     context.settings.readAddress();
     const task = context.settings.get("write");
     this.#run = task === null ? new PlaygroundRun(context, options) : new WriteRun(context, task);
+    loadFonts(this.#run);
     return this.#run;
   }
 

@@ -20,6 +20,8 @@ export class Settings {
   #search = "";
   /** @type {string | undefined} The top folder of the site in the page's language, if each place has a folder in it. */
   folder;
+  /** @type {string | undefined} The folder of the fonts, which only the site's own pages name. */
+  fonts;
 
   /** @param {HTMLElement} host */
   constructor(host) {
@@ -27,8 +29,9 @@ export class Settings {
   }
 
   readAddress() {
-    const { root } = this.#host.dataset;
+    const { root, siteFonts } = this.#host.dataset;
     this.folder ??= root && new URL(root, location.href).href;
+    this.fonts ??= siteFonts && new URL(siteFonts, location.href).href;
     const query = new URLSearchParams(location.search);
     const path = pathIn(this.folder);
     if (path) query.set("at", path);

@@ -17,9 +17,9 @@ const NEVER = /^(raft-playground\.html|404\.html|version\.txt|host\.js|service-w
 const WHOLE = /^(site\/|(glossary|paxos)\/$|(learn|recap|paper)\/.*text\.html$)/;
 const BASE = /^(offline\/|manifest\.json|site\/(shell-\d\.html|(text|figure)\.css|\w+\.js))$/;
 /** In the top folder. */
-const SHARED_BASE = ["raft-playground.js", "header.js", "header.css"];
+const SHARED_BASE = ["raft-playground.js", "header.js", "header.css", "site/fonts/fonts.css"];
 /** The manual comes without its pictures. */
-const SHARED_WHOLE = /^(write\/frame\.html|manual\/(.*\/)?)$/;
+const SHARED_WHOLE = /^(write\/frame\.html|site\/fonts\/.*|manual\/(.*\/)?)$/;
 /** It is larger than all the rest, so it is stored only for those who use it. */
 const PYTHON = /\bpython\b/;
 /** In the folder of the version. After a reload, the part `sessions` opens the run again. */

@@ -71,14 +71,14 @@ export function addPlaces(dist, site, language, drawn) {
 }
 
 /**
- * Writes the pages for homework, and the example courses. They have their own policies.
+ * Writes the pages for homework, and the example courses. They have their own policies, and embed playgrounds as any host page does, without fonts.
  *
  * @param {string} dist
  * @param {Site} site
  */
 export function addTeachersPages(dist, site) {
   for (const [path, source] of Object.entries(FOR_TEACHERS)) {
-    write(join(dist, path), render({ ...site, policy: "", tail: "" }, { path, section: "teach" }, read(`www/${source}`)));
+    write(join(dist, path), render({ ...site, policy: "", tail: "", hasFonts: false }, { path, section: "teach" }, read(`www/${source}`)));
   }
 }
 

@@ -22,6 +22,7 @@ import { previewOf } from "./previews.mjs";
  * @property {string} [version] the folder of the program, if it has one; only such a site works offline
  * @property {string} [url] where the site is published
  * @property {boolean} [hasFolders] whether each place has a folder; otherwise links lead there with `?at=`
+ * @property {boolean} [hasFonts] whether its English pages use the files of fonts.mjs
  * @property {boolean} [isSingleFile]
  * @property {string} [policy] the Content Security Policy; empty for none
  * @property {string} [tail] HTML at the end of the body
@@ -88,7 +89,7 @@ export const inlineSources = (scripts, styles = []) => ({
 
 /** Everything that the site needs. docs/embedding.md has the same for a server's header. */
 export const policyOf = ({ scripts, styles } = inlineSources([])) =>
-  `default-src 'none'; script-src 'self' ${scripts} blob:; style-src 'self' ${styles}; connect-src 'self'; frame-src 'self'; worker-src 'self' blob:; img-src 'self' data: blob:; manifest-src 'self'; base-uri 'none'; form-action 'none'`;
+  `default-src 'none'; script-src 'self' ${scripts} blob:; style-src 'self' ${styles}; connect-src 'self'; frame-src 'self'; worker-src 'self' blob:; img-src 'self' data: blob:; font-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'`;
 
 /** The scripts and styles of a page that aren't in the folder of the version. With it in the address, no cache has an older one. */
 const UNVERSIONED = /<(script|link)\b[^>]* (src|href)="(?![^"]*app-)[^"]+\.(js|css)(?=")/g;
@@ -132,6 +133,7 @@ export function render(site, { language = LANGUAGES[0], ...page }, source) {
     ...page,
     language,
     isBilingual,
+    fonts: site.hasFonts && language === LANGUAGES[0],
     otherHeader: inOther && part(inOther, /(?<=<header id="site"[^>]*>)[^]*?(?=<\/header>)/),
     root,
     top: page.root ? (language.folder && "../") + page.root : rootOf(language.folder + page.path),
