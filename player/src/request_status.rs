@@ -3,8 +3,11 @@
 
 mod words;
 
+use std::cmp::Reverse;
+use std::sync::Arc;
+
 use experiment::{Asked, End, Experiment, Landmark};
-use raft::{Command, Duration, Entry, ServerId, ServerSet};
+use raft::{Command, Duration, Entry, LogIndex, ServerId, ServerSet, Term};
 use sim::{Answer, Host, Operation, Packet, World};
 
 use crate::Player;
@@ -19,6 +22,16 @@ const LINGERS: Duration = Duration::from_millis(60);
 pub struct RequestStatus {
     operation: Operation,
     progress: Progress,
+    /// The entry that `progress` is about. A client that asks again can get several.
+    entry: Option<(LogIndex, Term)>,
+    /// How many different entries it has in the logs.
+    entries: u32,
+    /// Whether the server that it has asked has `entry`.
+    is_at_server: bool,
+    /// Whether `entry` is from an earlier term than that of the leader.
+    is_old: bool,
+    /// The request that it was queued behind, which has its answer.
+    previous: Option<Operation>,
     client: ClientState,
 }
 
@@ -27,7 +40,7 @@ pub struct RequestStatus {
 enum Progress {
     /// No log has it. A read never gets into one.
     NotStored,
-    /// So many logs have it. `needed` is the size of a majority, if they are fewer, and counting them is all that it takes.
+    /// So many logs have its entry. `needed` is the size of a majority, if they are fewer, and counting them is all that it takes.
     Stored {
         copies: u32,
         needed: Option<u32>,
@@ -86,23 +99,57 @@ impl RequestStatus {
             Some((_, End::GaveUp)) => ClientState::GaveUp,
             None => why_waiting(asked, asked.attempts.last()?.server, run.world()),
         };
-        Some(RequestStatus { operation: asked.operation, progress: progress(asked, run), client })
+        let (world, entries) = (run.world(), entries_of(asked, run.world()));
+        // A committed one, or else the first one of the latest term.
+        let rank = |&(index, term): &(LogIndex, Term)| {
+            (run.judges().is_committed(index, term), term, Reverse(index))
+        };
+        let entry = entries.iter().copied().max_by_key(rank);
+        let [server, leader] =
+            [asked.attempts.last().map(|attempt| attempt.server), world.leader()].map(|id| world.host(id?));
+        let was_before = |other: &&Arc<Asked>| {
+            other.client == asked.client
+                && other.number < asked.number
+                && matches!(other.end, Some((end, End::Answered(_))) if end.at == asked.called.at)
+        };
+        Some(RequestStatus {
+            operation: asked.operation,
+            progress: progress(asked, entry, run),
+            entry,
+            entries: entries.len() as u32,
+            is_at_server: server
+                .zip(entry)
+                .is_some_and(|(host, (index, term))| host.log().term_at(index) == Some(term)),
+            is_old: leader.zip(entry).is_some_and(|(leader, (_, term))| term < leader.term()),
+            previous: run.operations().iter().rfind(was_before).map(|other| other.operation),
+            client,
+        })
+    }
+
+    /// The index and the term of the request's entry, if a log has it.
+    pub fn entry(self) -> Option<(LogIndex, Term)> {
+        self.entry
     }
 }
 
-fn progress(asked: &Asked, run: &Experiment) -> Progress {
+/// The index and the term of each entry that a request has in any log.
+fn entries_of(asked: &Asked, world: &World) -> Vec<(LogIndex, Term)> {
+    let mut entries = Vec::new();
+    for Entry { index, term, command } in world.hosts().iter().flat_map(|host| host.log().iter()) {
+        let is_ours = matches!(command, Command::Client(command) if (command.client, command.serial) == (asked.client, asked.serial));
+        entries.extend((is_ours && !entries.contains(&(*index, *term))).then_some((*index, *term)));
+    }
+    entries
+}
+
+fn progress(asked: &Asked, entry: Option<(LogIndex, Term)>, run: &Experiment) -> Progress {
     let world = run.world();
-    // A client that asks again can get a second entry.
-    let is_ours = |entry: &&Entry| matches!(&entry.command, Command::Client(command) if (command.client, command.serial) == (asked.client, asked.serial));
-    let is_committed = |entry: &Entry| run.judges().is_committed(entry.index, entry.term);
     let was_applied = asked.effects.iter().any(|effect| effect.index.is_some());
-    if was_applied
-        || world.hosts().iter().flat_map(|host| host.log().iter()).filter(is_ours).any(is_committed)
-    {
+    if was_applied || entry.is_some_and(|(index, term)| run.judges().is_committed(index, term)) {
         return Progress::Committed;
     }
-    let holders = world.hosts().iter().filter(|host| host.log().iter().rev().any(|entry| is_ours(&entry)));
-    let holders: ServerSet = holders.map(Host::id).collect();
+    let has_it = |host: &&Host| entry.is_some_and(|(index, term)| host.log().term_at(index) == Some(term));
+    let holders: ServerSet = world.hosts().iter().filter(has_it).map(Host::id).collect();
     if holders.is_empty() {
         return Progress::NotStored;
     }
@@ -136,6 +183,12 @@ fn why_waiting(asked: &Asked, server: ServerId, world: &World) -> ClientState {
     let leads = world.host(server).is_some_and(|host| host.leading().is_some());
     let reached = available(world, reached_from(world, server));
     match under_way.last() {
+        // Asking one server after another leads nowhere then.
+        Some(ClientState::Sending(_) | ClientState::Redirected(..))
+            if 1 < asked.times && !can_elect(world) =>
+        {
+            ClientState::NoMajority
+        }
         Some(state) => state,
         None if !can_elect(world) => ClientState::NoMajority,
         None if is_unresponsive(world, server) => ClientState::Unresponsive(server),

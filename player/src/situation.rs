@@ -2,7 +2,7 @@
 //! reached the moment.
 
 use language::tr;
-use raft::{ServerId, ServerSet, Term};
+use raft::{LogIndex, ServerId, ServerSet, Term};
 use sim::{Host, Status, World};
 
 use crate::servers::{all_servers, available, can_elect, has_quorum, is_any_cut, reached_from, sides};
@@ -32,8 +32,12 @@ pub enum Situation {
 /// What else there is to say about a cluster that works.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Remark {
+    /// This follower can hear the leader, and has another entry than the leader at this index (§5.3).
+    Conflict(ServerId, LogIndex),
     /// This follower can hear the leader, and lacks entries that are committed.
     Behind(ServerId),
+    /// This follower has entries, but no commit index, although the leader has one.
+    Unaware(ServerId),
     /// These servers have crashed.
     Crashed(ServerSet),
     /// A link is cut.
@@ -107,8 +111,14 @@ impl Situation {
             Situation::PausedLeader(_) => timers(),
             Situation::Outnumbered(_) => tr!("The larger side will elect its own leader."),
             Situation::NoLeader(crashed) => have_crashed(crashed) + &timers(),
+            Situation::Led(leader, _, Remark::Conflict(follower, index)) => {
+                tr!("Entry {index} of {follower} differs from that of {leader}, so it gets overwritten.")
+            }
             Situation::Led(leader, _, Remark::Behind(follower)) => {
                 tr!("{follower} is behind, and {leader} brings its log up to date.")
+            }
+            Situation::Led(_, _, Remark::Unaware(follower)) => {
+                tr!("{follower} has its log, but must learn what is committed. A restart forgets that.")
             }
             Situation::Led(_, _, Remark::Crashed(crashed)) => {
                 have_crashed(crashed) + &tr!("The others are still a majority.")
@@ -132,7 +142,21 @@ fn remark(leader: &Host, crashed: ServerSet, world: &World) -> Remark {
             && !world.link(one, other).cut
             && !world.link(other, one).cut
     };
+    let is_unaware = |host: &&Host| {
+        !host.log().is_empty() && host.last_commit_index().0 == 0 && leader.last_commit_index().0 != 0
+    };
+    let conflict = |host: &Host| {
+        let mut open = (host.last_commit_index().0 + 1..=host.log().last_index().0).map(LogIndex);
+        let differs = |index: &LogIndex| {
+            host.log().term_at(*index).zip(leader.log().term_at(*index)).is_some_and(|(own, led)| own != led)
+        };
+        Some(Remark::Conflict(host.id(), open.find(differs)?))
+    };
     match world.hosts().iter().filter(lacks_entries).find(is_served) {
+        _ if let Some(conflict) = world.hosts().iter().filter(is_served).find_map(conflict) => conflict,
+        _ if let Some(follower) = world.hosts().iter().filter(is_unaware).find(is_served) => {
+            Remark::Unaware(follower.id())
+        }
         Some(follower) => Remark::Behind(follower.id()),
         None if !sides(world).is_empty() => Remark::Cut,
         None if !crashed.is_empty() => Remark::Crashed(crashed),
@@ -144,8 +168,9 @@ fn remark(leader: &Host, crashed: ServerSet, world: &World) -> Remark {
 #[cfg(test)]
 mod tests {
     use experiment::Experiment;
-    use raft::Time;
+    use raft::{Dice, Duration, Time};
     use scenario::Scenario;
+    use sim::{Action, ClusterAction, LinkAction, Links, Operation, ServerAction, Setup};
 
     use super::*;
 
@@ -181,9 +206,100 @@ mod tests {
             ),
             ("partition S1 S2 | S3 S4 | S5", "No side of the split has a majority."),
             ("partition S1 S2 S3 | S4 S5; timeout S5", "S1 leads term 1. Not all links work"),
+            (&format!("{write}; wait 100ms; crash S2; restart S2"), "S1 leads term 1. S2 has its log, but"),
+            (
+                "partition S1 | S2 S3 S4 S5; request C2 S1 set y 1; elect S3; request C1 S3 set x 1; until C1 answered; \
+                 crash S1; heal; restart S1",
+                "S3 leads term 2. Entry 1 of S1 differs from that of S3, so it gets overwritten.",
+            ),
             (&format!("crash S2; {write}; {write}; restart S2"), "S1 leads term 1. S2 is behind"),
         ] {
             assert!(after(statements).starts_with(beginning), "{statements}: {}", after(statements));
         }
+    }
+
+    /// Whether a situation is true, by the roles now, and by what becomes of a request if no more goes wrong.
+    fn is_true(situation: Situation, world: &World) -> bool {
+        let is = |server, status| world.host(server).is_some_and(|host| host.status() == status);
+        let term = |server| world.host(server).map(Host::term);
+        let crashed: ServerSet =
+            ServerSet::first(5).iter().filter(|server| is(*server, Status::Crashed)).collect();
+        let mut later = world.clone();
+        let request = ClusterAction::Request {
+            client: World::VISITOR,
+            via: None,
+            operation: Operation::parse("set x 1").unwrap(),
+        };
+        later.act(Action::Cluster(request), &mut Vec::new()).unwrap();
+        later.run_until(world.now() + Duration::from_millis(4_000), &mut Vec::new());
+        let commits = later.highest_commit().0 != 0;
+        match situation {
+            Situation::TooFew(running, all) => {
+                (running, all) == (5 - crashed.len(), 5) && running < 3 && !commits
+            }
+            Situation::NoMajoritySide => crashed.len() < 3 && !commits,
+            Situation::TwoLeaders(old, new, latest) => {
+                is(old, Status::Leader)
+                    && is(new, Status::Leader)
+                    && term(old) < term(new)
+                    && term(new) == Some(latest)
+            }
+            Situation::Election(candidates) => {
+                candidates.iter().all(|server| is(server, Status::Candidate)) && later.leader().is_some()
+            }
+            Situation::PausedLeader(_) => false,
+            Situation::Outnumbered(leader) => {
+                is(leader, Status::Leader) && later.leader().is_some_and(|next| next != leader)
+            }
+            Situation::NoLeader(servers) => {
+                servers == crashed && world.leader().is_none() && later.leader().is_some()
+            }
+            Situation::Led(leader, latest, _) => {
+                let hears = |other: &ServerId| {
+                    !crashed.contains(*other) && (*other == leader || !world.link(leader, *other).cut)
+                };
+                is(leader, Status::Leader)
+                    && term(leader) == Some(latest)
+                    && 3 <= ServerSet::first(5).iter().filter(hears).count()
+            }
+        }
+    }
+
+    /// The law of the headline, with a planted mistake: a leader is always said to have its majority.
+    #[test]
+    fn each_situation_under_random_faults_is_true_and_a_false_comfort_is_noticed() {
+        let (mut kinds, mut noticed) = (Vec::new(), 0);
+        for seed in 1..=12 {
+            let (mut world, mut dice) = (
+                Experiment::bare(Setup { seed, ..Setup::default() }).unwrap().world().clone(),
+                Dice::new(seed),
+            );
+            for _ in 0..25 {
+                let [one, other] = [(); 2].map(|()| ServerId::new(1 + dice.below(5) as u8));
+                let side = ServerSet::from_iter([world.leader().unwrap_or(one), other]);
+                let across = Links { from: side, to: ServerSet::first(5).difference(side), both_ways: true };
+                let action = match dice.below(8) {
+                    0 | 1 => Action::Server(one, ServerAction::Crash),
+                    2..5 => Action::Server(one, ServerAction::Restart),
+                    5 => Action::Links(across, LinkAction::Cut),
+                    _ => Action::Links(Links::ALL, LinkAction::Heal),
+                };
+                let _ = world.act(action, &mut Vec::new());
+                world.run_until(world.now() + Duration::from_millis(dice.below(400)), &mut Vec::new());
+                let situation = Situation::of(&world);
+                assert!(is_true(situation, &world), "seed {seed}: {situation:?}");
+                if let Situation::Outnumbered(leader) = situation {
+                    assert!(!is_true(
+                        Situation::Led(leader, world.host(leader).unwrap().term(), Remark::None),
+                        &world
+                    ));
+                    noticed += 1;
+                }
+                let kind = std::mem::discriminant(&situation);
+                kinds.extend((!kinds.contains(&kind)).then_some(kind));
+            }
+        }
+        // No server is paused.
+        assert!(0 < noticed && kinds.len() == 7, "{noticed} {kinds:?}");
     }
 }

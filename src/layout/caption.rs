@@ -51,7 +51,9 @@ pub(super) fn latest(cx: &ViewContext) -> Html {
             Some((server, mistake)) => (scenario::narrate_mistake(server, mistake).headline, String::new()),
             None => (situation().0, String::new()),
         },
-        _ if let Some(request) = player.request_status() => (request.headline(), request.detail()),
+        _ if let Some(request) = player.request_status() => {
+            (request.headline(), request.detail(Situation::of(player.world())))
+        }
         _ if is_calm && violation.is_none() => situation(),
         Some(_) if cx.screen.lists_events(player) => situation(),
         Some(sentence) => (sentence.headline.clone(), sentence.detail.clone()),

@@ -124,6 +124,10 @@ impl Drawings {
                 && !backdrop.fits(&page.view_context())
             {
                 self.draw(slot, page);
+                // The headline speaks of the logs, so they must not lag behind it.
+                if page.player.request_status().is_some() {
+                    self.draw(PaneSlot::Logs, page);
+                }
                 // This frame has enough to do, so the others can wait for another one.
                 round_us = 4 * ROUND_US;
             }

@@ -221,9 +221,9 @@ test("in a narrow box stepping, speed and time are available, whatever style the
   await page.emulateMedia({ forcedColors: "active", colorScheme: "dark" });
   const colours = await look(page, (root) => {
     const colour = (part, name) => getComputedStyle(root.querySelector(part))[name];
-    return [colour(".server:not(.leader) .name", "fill"), colour(".client .face", "stroke"), colour(".client .face", "fill")];
+    return [colour(".server:not(.leader) .name", "fill"), colour(".server:not(.leader) .body", "fill")];
   });
-  assert.deepEqual(colours, ["rgb(255, 255, 255)", "rgb(255, 255, 255)", "rgb(0, 0, 0)"]);
+  assert.deepEqual(colours, ["rgb(255, 255, 255)", "rgb(0, 0, 0)"]);
 
   const devtools = await context.newCDPSession(page);
   await devtools.send("Page.enable");

@@ -152,8 +152,8 @@ export function installRuler(least) {
     const blocks = all(BLOCKS).filter((block) => isSeen(block) && block.textContent);
     const edges = blocks.map((block) => {
       range.selectNodeContents(block);
-      // In a wide window, the guide is no box, and its parts stand around the stage.
-      const isSpread = getComputedStyle(block.closest(".guide")).display === "contents";
+      // In a wide window, the guide is no box, and its parts stand around the stage. As a caption, it has two columns.
+      const isSpread = /contents|grid/.test(getComputedStyle(block.closest(".guide")).display);
       const column = block.closest(isSpread ? ".lesson-top, .caption, .turn, .after" : ".guide");
       return { left: (block.matches(".quiz, .flawed") ? block : range).getBoundingClientRect().left, name: nameOf(block), column };
     });

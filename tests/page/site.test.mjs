@@ -143,7 +143,7 @@ test("the shared bar follows the place, leaves its middle to the playground, and
 test("on a phone the header is one line and a menu", async () => {
   const { page } = await open("learn/", { ...FIRST, viewport: { width: 360, height: 640 } });
   const names = await page.locator("#site :is(a, button):visible").evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent));
-  assert.deepEqual(names, ["Raft Playground", "中文", "Menu"]);
+  assert.deepEqual(names, ["Skip to the main button", "Raft Playground", "中文", "Menu"]);
   await inHeader(page, "search");
   await shows(page, (root) => root.activeElement?.type === "search");
   assert.equal(await page.locator("#site nav").isVisible(), false);

@@ -72,3 +72,26 @@ test("in a wide window, a question moves neither the cluster nor the logs", asyn
   assert.deepEqual(await places(page, ".picture, .logs tbody th"), before);
   assert.equal(await page.locator("main > h1").textContent(), (await state(page)).scenario.title);
 });
+
+test("while the cluster runs, the first tab stop leads to the main button, and no moving message takes the focus", async () => {
+  for (const [path, main] of [
+    ["learn/log-replication/", "next-sentence"],
+    ["playground/", "send"],
+  ]) {
+    const { page } = await open(path, { firstVisit: true });
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    const focused = () => look(page, ({ activeElement }) => activeElement?.dataset.control ?? activeElement?.getAttribute("class"));
+    assert.equal(await focused(), main);
+    await page.keyboard.press("Enter");
+    await shows(page, (root) => root.querySelector(".msg"));
+    assert.equal(await page.locator('.msg:not([tabindex="-1"])').count(), 0);
+    assert.equal(await focused(), main);
+  }
+});
+
+test("two quick clicks send two requests, and the figure counts them", async () => {
+  const { page } = await freePlay({ width: 390, height: 664 });
+  await named(page, "Send a request").dblclick();
+  assert.equal(await page.locator(".client .outcome").textContent(), "2 requests");
+});

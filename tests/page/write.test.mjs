@@ -233,7 +233,7 @@ test("if the learner's candidates never lead, the picture has no leader either",
   const page = await embedded(4, 640);
   await page
     .locator(".servers [data-caption]")
-    .getByText(/^There is no leader, and/)
+    .getByText(/asks? for votes$/)
     .waitFor();
   await page.locator(".servers").getByText("5 of 5 votes").first().waitFor();
 });

@@ -66,13 +66,14 @@ function keepUsedKey(event) {
 
 /**
  * Ignores the second click of a double click in a lesson or on the start page. Many beginners double-click, and by then another
- * button can be there.
+ * button can be there. The four actions of free play keep their places, and there a second click is a second request or crash.
  *
  * @param {MouseEvent} event
  */
 function ignoreSecondClick(event) {
   const isSecond = 0 < event.detail && event.detail % 2 === 0;
-  if (!isSecond || !(/** @type {Element} */ (event.target).closest(".frame:not(.with-tools) :is(.guide, .server)"))) return;
+  const target = /** @type {Element} */ (event.target);
+  if (!isSecond || target.closest(".actions") || !target.closest(".frame:not(.with-tools) :is(.guide, .server)")) return;
   event.stopImmediatePropagation();
   event.preventDefault();
 }

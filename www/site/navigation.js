@@ -6,6 +6,8 @@ import { VERSION } from "../element/program/addresses.js";
 import { importFrom } from "../element/program/import.js";
 
 const SHARE = '[data-control="share"]';
+/** The first of these is what most visitors press next. */
+const MAIN_BUTTON = ".choice a, .quiz :is(button, input), .actions > button, .forward > *";
 /** Opening and closing the tools changes the address, but is no step to go back from. */
 const PLAYGROUND = /^(playground|tools)\//;
 /** The places with a text below the playground. */
@@ -168,6 +170,10 @@ function followHeader(app, { go, share }, signal) {
   /** @param {MouseEvent} event */
   const follow = (event) => {
     const target = /** @type {HTMLElement} */ (event.target);
+    if (target.matches(".skip a")) {
+      event.preventDefault();
+      return /** @type {HTMLElement} */ (app.querySelector(MAIN_BUTTON) ?? app).focus();
+    }
     const path = target.dataset.at;
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey || (path === undefined && !target.matches(SHARE))) return;
     event.preventDefault();

@@ -81,7 +81,7 @@ impl Player {
     }
 
     /// The line at which the reader is.
-    pub(crate) fn current_line(&self) -> Option<&Line> {
+    pub fn current_line(&self) -> Option<&Line> {
         self.stops().nth(self.current_stop()?)
     }
 

@@ -50,10 +50,24 @@ fn is_open(world: &World) -> bool {
 
 /// Whether a status is true, by other means than those that have made it.
 fn is_true(status: RequestStatus, world: &World, committed: &[Operation]) -> bool {
-    let has_it =
-        |host: &&Host| host.log().iter().any(|entry| operation_in(&entry.command) == Some(status.operation));
+    let is_it = |entry: &&Entry| operation_in(&entry.command) == Some(status.operation);
+    let has_it = |host: &&Host| {
+        host.log()
+            .iter()
+            .filter(is_it)
+            .any(|entry| status.entry.is_none_or(|it| it == (entry.index, entry.term)))
+    };
     let (holders, is_committed) =
         (world.hosts().iter().filter(has_it).count() as u32, committed.contains(&status.operation));
+    let all = world.hosts().iter().flat_map(|host| host.log().iter().filter(is_it));
+    let all: BTreeSet<_> = all.map(|entry| (entry.index, entry.term)).collect();
+    let asked = world.host(world.clients()[0].asks()).filter(|_| is_open(world));
+    let leaders_term =
+        world.hosts().iter().filter(|host| host.status() == Status::Leader).map(Host::term).max();
+    let entries = all.len() as u32 == status.entries
+        && asked.is_none_or(|host| has_it(&host) == status.is_at_server)
+        && status.is_old == status.entry.is_some_and(|(_, term)| Some(term) < leaders_term)
+        && status.previous.is_none_or(|previous| committed.contains(&previous));
     let progress = match status.progress {
         Progress::NotStored => holders == 0,
         Progress::Stored { copies, needed } => {
@@ -105,7 +119,7 @@ fn is_true(status: RequestStatus, world: &World, committed: &[Operation]) -> boo
             is_asked(server) && runs(server) && role(server) != Some(Status::Leader)
         }
     };
-    progress && client
+    progress && entries && client
 }
 
 #[test]
@@ -180,4 +194,19 @@ fn the_headline_follows_a_request_from_the_click_to_its_answer() {
         ]
     );
     assert_eq!(headlines.last().unwrap(), "Your x←1 is committed");
+}
+
+#[test]
+fn a_request_that_was_queued_begins_with_the_end_of_the_one_before() {
+    let mut player = Player::new(Setup::default());
+    while player.world().leader().is_none() {
+        player.run.step();
+    }
+    player.send(None);
+    player.send(None);
+    while player.run.operations().count() < 2 {
+        player.run.step();
+    }
+    let detail = player.request_status().unwrap().detail(crate::Situation::of(player.world()));
+    assert_eq!(detail, "Your x←1 is done. You send one request at a time.");
 }

@@ -4,12 +4,15 @@ use language::tr;
 use sim::{Answer, Operation};
 
 use super::{ClientState, Progress, RequestStatus};
-use crate::text;
+use crate::{Situation, text};
 
 impl RequestStatus {
     /// How far the request has come.
     pub fn headline(self) -> String {
-        let request = text::operation(self.operation);
+        let request = match (text::operation(self.operation), self.entry) {
+            (request, Some((index, _))) if 1 < self.entries => tr!("{request} (entry {index})"),
+            (request, _) => request,
+        };
         match (self.progress, self.client, self.operation) {
             (_, ClientState::Answered(Answer::Done { value: Some(value) }), Operation::Get { key }) => {
                 tr!("You have your answer: {key} is {value}")
@@ -36,8 +39,30 @@ impl RequestStatus {
     }
 
     /// What the client has got, or why it waits.
-    pub fn detail(self) -> String {
+    /// It has one more fact if there is one: an election or a second leader, or that it has several entries.
+    pub fn detail(self, situation: Situation) -> String {
+        let more = match (situation, self.entries) {
+            (Situation::Election(_) | Situation::TwoLeaders(..), _)
+                if self.progress != Progress::Committed =>
+            {
+                tr!("{}.", situation.headline())
+            }
+            (_, entries @ 2..) => tr!("You had to ask again, so it has {entries} entries."),
+            _ => return self.reason(),
+        };
+        self.reason() + language::gap() + &more
+    }
+
+    fn reason(self) -> String {
         match self.client {
+            _ if self.is_old && matches!(self.progress, Progress::Stored { copies: 2.., needed: None }) => {
+                tr!("It is from an earlier term, and a leader only counts copies from its own.")
+            }
+            ClientState::Sending(_)
+                if let Some(previous) = self.previous.filter(|_| self.progress == Progress::NotStored) =>
+            {
+                tr!("Your {} is done. You send one request at a time.", text::operation(previous))
+            }
             ClientState::Answered(Answer::NoSession) => {
                 tr!("It was refused, because your session has expired.")
             }
@@ -58,14 +83,17 @@ impl RequestStatus {
                 tr!("{server} isn't the leader, and doesn't know who is.")
             }
             ClientState::NoMajority => {
-                tr!("No majority of the servers can reach each other. Restart a server, or heal the network.")
+                tr!("No majority of the servers is running and connected.")
             }
             ClientState::Unresponsive(server) => tr!("You have asked {server}, which isn't running."),
             ClientState::Outnumbered(leader, 1) => tr!("{leader} leads, but can't reach any other server."),
             ClientState::Outnumbered(leader, reached) => {
-                tr!("{leader} leads, but its side has only {reached} running servers, which are no majority.")
+                tr!("{leader} leads only {reached} running servers, which are no majority.")
             }
             ClientState::AtLeader(leader) => match self.progress {
+                Progress::Stored { .. } if !self.is_at_server => {
+                    tr!("{leader} leads now, and doesn't have it.")
+                }
                 Progress::Stored { .. } => {
                     tr!("{leader} leads, and waits until a majority has confirmed it.")
                 }

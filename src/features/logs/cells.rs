@@ -72,7 +72,7 @@ pub(super) fn log_row((row, columns): &(Rc<Row>, Rc<[Column]>)) -> Html {
                 </td>
             }
             for (column, content) in columns.iter().zip(&row.cells).skip(covered) {
-                { cell(row, *column, content.as_ref()) }
+                { cell(row, *column, content.as_ref(), width_of(columns)) }
             }
             <td class={classes!("kv", chosen.then_some("chosen"), is_next.then_some("next"))} data-index="state" title={machine.clone()}
                 id={chosen.then_some(CHOSEN_ID)}><span>{ machine }</span></td>
@@ -89,7 +89,8 @@ fn snapshot_label(row: &Row, width: u64) -> Html {
     html! { <span {title}>{ (6 <= width).then(|| translated("snapshot ")) }<b>{ "≤ " }{ row.base }</b>{ (3 <= width).then(|| format!(" t{}", row.base_term)) }</span> }
 }
 
-fn cell(row: &Row, column: Column, cell: Option<&Cell>) -> Html {
+/// A cell of a table that is `width` narrow columns wide.
+fn cell(row: &Row, column: Column, cell: Option<&Cell>, width: u64) -> Html {
     let is = |class: &'static str, condition: bool| condition.then_some(class);
     let (index, frame) = (column.to, frame(row, column));
     let chosen = row.chosen.is_some_and(|cell| cell.index == Some(LogIndex(index)));
@@ -116,9 +117,12 @@ fn cell(row: &Row, column: Column, cell: Option<&Cell>) -> Html {
         None if column.width() == 1 => term.to_string(),
         None => tr!("term {term}"),
     };
-    // Beside a long command there is only room for the short form.
-    let beside =
-        if language::width(&cell.label) < 5 { words.replace(' ', "\u{a0}") } else { format!("t{term}") };
+    // Beside a long command, or in one of many columns, there is only room for the short form.
+    let beside = if language::width(&cell.label) < 4 && width < 11 {
+        words.replace(' ', "\u{a0}")
+    } else {
+        format!("t{term}")
+    };
     let stripes = cell.terms.iter().skip(cell.terms.len().saturating_sub(MAX_STRIPES));
     html! {
         <td key={column.from} class={classes!("cell", term_class(term), state.to_vec(), marks.to_vec())} {id}

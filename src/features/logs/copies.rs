@@ -1,7 +1,7 @@
 //! The entry in focus, with the number of its copies.
 
-use player::Commits;
 use player::servers::{all_servers, membership};
+use player::{Commits, RequestStatus};
 use raft::{LogIndex, Term};
 use scenario::Symbol;
 
@@ -35,7 +35,7 @@ pub(crate) enum Verdict {
     Unknown,
 }
 
-/// The last entry that the step names. When the visitor plays, it is the latest one.
+/// The last entry that the step names. When the visitor plays, it is that of their request, or else the latest one.
 pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
     let world = player.world();
     let latest = || {
@@ -44,7 +44,19 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
         Some((ServerSet::from_iter([newest.id()]), newest.log().last_index().0))
     };
     let plays = (player.is_free() || player.is_hands_on_task()) && !player.has_guests();
-    let (named, index) = player.named().entries.pop().or_else(|| plays.then(latest).flatten())?;
+    let requested = player.request_status().and_then(RequestStatus::entry).map(|(index, term)| {
+        (
+            world
+                .hosts()
+                .iter()
+                .filter(|host| host.log().term_at(index) == Some(term))
+                .map(Host::id)
+                .collect(),
+            index.0,
+        )
+    });
+    let (named, index) =
+        player.named().entries.pop().or(requested).or_else(|| plays.then(latest).flatten())?;
     let index = LogIndex(index);
     let term_in = |host: &Host| host.log().entry(index).map(|entry| entry.term);
     let holders = world.hosts().iter().filter(|host| term_in(host).is_some());
@@ -57,10 +69,17 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
     let only_counts = members.voters == all_servers(world)
         && !members.is_joint()
         && world.setup().flaws().iter().next().is_none();
+    let could_replace = |host: &Host| !holders.contains(host.id()) && term < host.log().last_term();
     let verdict = match leader {
         _ if Commits::of(&player.run).has(index, term) => Verdict::Committed,
         _ if !only_counts => Verdict::Unknown,
         _ if !members.is_quorum(holders) => Verdict::Needs(raft::majority(members.voters)),
+        // A lesson calls it committed if no log could replace it, although no server has marked it (§5.4.2).
+        Some(leader)
+            if term < leader.term() && !player.is_free() && !world.hosts().iter().any(could_replace) =>
+        {
+            Verdict::Unknown
+        }
         Some(leader) if term < leader.term() => Verdict::OldTerm,
         Some(leader) => Verdict::Unheard(leader.id()),
         None => Verdict::Unknown,
@@ -90,7 +109,7 @@ impl Copies {
         };
         let pip = |pip| html! { <i class={classes!((pip < some).then_some("yes"), (pip == all / 2 + 1).then_some("beyond"))} /> };
         html! {
-            <p class={classes!("copies", term_class(term))}>
+            <p class={classes!("copies", term_class(term), (36 < language::width(&entry) + language::width(&count)).then_some("long"))}>
                 <span aria-hidden="true">{ for (0..all).map(pip) }</span>
                 <span>{ entry }{ translated(": ") }<b>{ count }</b></span>
             </p>
@@ -143,7 +162,11 @@ mod tests {
 
     #[test]
     fn an_entry_that_is_not_committed_says_what_it_lacks() {
-        let given = |holders| format!("servers 3\nstate {holders} term 1 log 1\nelect S1\nsay Entry 1.");
+        let given = |holders| {
+            format!(
+                "servers 3\nstate {holders} term 2 log 1\nstate S3 term 2 log 2\ncrash S3\nelect S1\nsay Entry 1."
+            )
+        };
         assert_eq!(counted(&given("S1")), Some(((1, 3), Verdict::Needs(2))));
         assert_eq!(counted(&given("S1 S2")), Some(((2, 3), Verdict::OldTerm)));
     }

@@ -110,7 +110,17 @@ impl Table {
             MarkedLog { host, base: world.snapshot_index(host).0, marks }
         };
         let logs: Vec<MarkedLog<'_>> = world.hosts().iter().map(marked).collect();
-        let columns: Rc<[Column]> = columns(&logs, &wanted(&logs, &framed, cx)).into();
+        // In a lesson, the entry that the leader would send next has a column, too.
+        let reach = world
+            .hosts()
+            .iter()
+            .filter_map(progress)
+            .map(|progress| progress.next)
+            .max()
+            .filter(|_| !has_tools);
+        let columns: Rc<[Column]> = columns(&logs, &wanted(&logs, &framed, reach, cx)).into();
+        let framed: Vec<u64> =
+            framed.into_iter().filter(|index| columns.iter().any(|column| column.has(*index))).collect();
         let row = |&MarkedLog { host, base, .. }: &MarkedLog<'_>| {
             let cell = |column: &Column| {
                 let entry = host.log().entry(LogIndex(column.to)).filter(|_| base < column.to)?;
@@ -201,10 +211,10 @@ impl Table {
 }
 
 /// In focus are the entries that a step names, or else the latest ones, and the selected one.
-fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], cx: &FeatureContext<State>) -> Wanted {
+fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &FeatureContext<State>) -> Wanted {
     let start = logs.iter().map(|log| log.base).min().unwrap_or(0) + 1;
     let ends = logs.iter().map(|log| log.host.log().last_index().0);
-    let last = ends.fold(start + MIN_COLUMNS - 1, u64::max);
+    let last = ends.chain(reach).fold(start + MIN_COLUMNS - 1, u64::max);
     let chosen = cx.player.cell.and_then(|cell| cell.index).map(|index| index.0);
     let newest = |count: u64| (start..=last).rev().take(count as usize);
     let is_told = cx.player.has_scenario() || cx.player.has_guests();
@@ -221,13 +231,22 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], cx: &FeatureContext<State>) ->
         };
         let all = chosen.into_iter().chain(framed.iter().copied()).chain(newest(MAX_UNFOLDED));
         let (single, narrow) = all.partition(has_label);
-        // A first picture can't know the room, and must not change when the program does.
-        return Wanted { last, focus: Vec::new(), single, narrow, room: MAX_UNFOLDED };
+        // A first picture can't know the room, and must not change when the program does. Values need some of it.
+        let has_values = logs.iter().any(|log| !machine(log.host, cx.player.names()).is_empty());
+        return Wanted {
+            last,
+            focus: Vec::new(),
+            single,
+            narrow,
+            room: MAX_UNFOLDED - if has_values { 2 } else { 0 },
+        };
     }
     let room = cx.state.room;
     let opened =
         chosen.into_iter().flat_map(|index| (0..OPENED).filter_map(move |before| index.checked_sub(before)));
-    let focus = chosen.into_iter().chain(newest(if room < 13 { 2 } else { 3 })).collect();
+    let older = framed.first().copied().filter(|index| index + 3 <= last);
+    let latest = newest(if room < 13 { 2 } else { 3 } - u64::from(older.is_some()));
+    let focus = chosen.into_iter().chain(framed.first().copied()).chain(latest).collect();
     let single = framed.iter().copied().chain(opened).chain(newest(3)).collect();
     Wanted { last, focus, single, narrow: Vec::new(), room }
 }

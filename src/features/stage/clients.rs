@@ -73,6 +73,19 @@ fn status(asked: Option<&Asked>, names: Names<'_>, has_room: bool) -> (&'static 
     }
 }
 
+/// What a client asks for right after the current step, whose sentence then speaks of it.
+fn upcoming(client: ClientId, player: &Player) -> Option<Operation> {
+    let step = player
+        .current_line()
+        .filter(|_| player.is_at_step() && !player.names().are_given() && !player.is_hands_on_task())?;
+    match player.run.scenario().lines.iter().find(|line| step.number < line.number)?.statement {
+        Statement::Do(Instruction::Request { client: sender, operation, .. }) if sender == client => {
+            Some(operation)
+        }
+        _ => None,
+    }
+}
+
 fn name(client: ClientId, ring: Ring, player: &Player) -> String {
     let plays = player.scene == Scene::Frame
         && (player.is_free() || player.is_hands_on_task())
@@ -107,7 +120,18 @@ pub(super) fn figures(ring: Ring, inputs: StageInputs<'_>) -> Html {
     let (names, (face, words)) = (inputs.player.names(), ring.client_size());
     let figure = |client: ClientId| {
         let (asked, name) = (inputs.run.operations().latest(client), name(client, ring, inputs.player));
-        let (class, result) = status(asked, names, ring.is_large());
+        let queued = inputs
+            .run
+            .world()
+            .clients()
+            .iter()
+            .find(|other| other.id() == client)
+            .map_or(0, sim::Client::waiting);
+        let (class, result) = match (queued, upcoming(client, inputs.player).filter(|_| asked.is_none())) {
+            (1.., _) => ("waiting-for", tr!("{} requests", queued + 1)),
+            (_, Some(operation)) => ("idle", tr!("asks: {}", text::operation(operation))),
+            _ => status(asked, names, ring.is_large()),
+        };
         // Those with names are in the list of `people`.
         let label = names.client(client).is_none().then(|| tr!("{name}: {}", status(asked, names, true).1));
         let below = |line: f64| face + line * ring.letters;

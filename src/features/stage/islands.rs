@@ -169,8 +169,8 @@ const LONG_NAME: Vector = Vector { x: 75.0, ..NAME };
 const BUTTON: Vector = Vector { x: 46.0, y: 21.0 };
 
 /// The positions of the labels: next to their islands and outside the ring, where no messages fly. If there is no room,
-/// first a label may touch its island, and then it may stand inside the ring.
-pub(super) fn names(ring: Ring, groups: &[NetworkSide]) -> Vec<Vector> {
+/// first a label may touch its island, and then it may stand inside the ring. It never covers a server.
+pub(super) fn names(ring: Ring, groups: &[NetworkSide]) -> Vec<(Vector, NetworkSide)> {
     let (mut names, mut taken) = (Vec::new(), buttons(ring, groups));
     for group @ NetworkSide { servers, .. } in groups {
         let half = group.half_name();
@@ -189,9 +189,10 @@ pub(super) fn names(ring: Ring, groups: &[NetworkSide]) -> Vec<Vector> {
         let is_good = |at| is_outside(ring, &[], at, half) && is_beside(at, -12.0);
         let criteria: [&dyn Fn(Vector) -> bool; 3] = [&is_best, &is_good, &is_free];
         let found = criteria.into_iter().find_map(|accepts| nearest(ring, middle, half, accepts));
-        let at = found.unwrap_or(middle);
-        names.push(at);
-        taken.push((at, half));
+        if let Some(at) = found {
+            names.push((at, *group));
+            taken.push((at, half));
+        }
     }
     names
 }
@@ -243,8 +244,7 @@ fn is_clear(ring: Ring, at: Vector, half: Vector) -> bool {
 
 /// What the labels of a partition take up: the center of each, and half its size.
 pub(super) fn areas(ring: Ring, groups: &[NetworkSide]) -> impl Iterator<Item = (Vector, Vector)> {
-    let names = names(ring, groups).into_iter().zip(groups);
-    names.map(|(at, group)| (at, group.half_name()))
+    names(ring, groups).into_iter().map(|(at, group)| (at, group.half_name()))
 }
 
 /// The buttons between the islands: the center of each, and half its size.
@@ -322,21 +322,23 @@ fn jagged(mut line: impl Iterator<Item = Vector>) -> Vec<Vector> {
 
 // ── Drawing ──
 
-/// The islands, below everything else.
+/// The islands and the gaps between them, below everything else.
 pub(super) fn draw_islands((groups, seen, ring): &(Vec<NetworkSide>, Labels, Ring)) -> Html {
     html! {
         <g>
             for group in groups.iter() {
                 { draw(group, *seen, &island(*ring, group.servers, groups)) }
             }
+            for gap in gaps(*ring, groups) {
+                <polyline class="tear" points={gap.corners.iter().map(Vector::to_string).collect::<Vec<_>>().join(" ")} />
+            }
         </g>
     }
 }
 
 fn draw(group: &NetworkSide, seen: Labels, island: &Island) -> Html {
-    let class = if group.quorum == QuorumStatus::Majority { "island decides" } else { "island" };
     html! {
-        <g {class} role="img" aria-label={group.label(seen)}>
+        <g class="island" role="img" aria-label={group.label(seen)}>
             { ground("shore", island, 1.5) }
             { ground("ground", island, 0.0) }
         </g>
@@ -362,14 +364,14 @@ fn ground(class: &'static str, island: &Island, more: f64) -> Html {
     }
 }
 
-/// The gaps between the islands, and the labels. With a callback, each gap has a button that heals it.
-pub(super) fn draw_gaps(
+/// The labels of the islands. With a callback, each gap has a button that heals it.
+pub(super) fn draw_labels(
     (groups, ring, is_plain, on): &(Vec<NetworkSide>, Ring, bool, Option<Callback<Command>>),
 ) -> Html {
     let is_short = ring.lines() < 3;
     html! {
         <g>
-            for (group, name) in groups.iter().zip(names(*ring, groups)) {
+            for (name, group) in names(*ring, groups) {
                 <text class="island-name" aria-hidden="true" transform={translate(name)}>
                     <tspan class="share" x="0" y={if is_short { "6" } else { "-3" }}>{ group.share() }</tspan>
                     if !is_short {
@@ -377,13 +379,10 @@ pub(super) fn draw_gaps(
                     }
                 </text>
             }
-            for gap in gaps(*ring, groups) {
-                <g class="tear">
-                    <polyline points={gap.corners.iter().map(Vector::to_string).collect::<Vec<_>>().join(" ")} />
-                    if let Some(on) = on {
-                        { heal(&gap, on) }
-                    }
-                </g>
+            if let Some(on) = on {
+                for gap in gaps(*ring, groups) {
+                    { heal(&gap, on) }
+                }
             }
         </g>
     }

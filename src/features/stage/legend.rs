@@ -10,6 +10,7 @@ use super::message::{self, draw_message};
 use super::plate::Plate;
 use super::ring::{BODY, Ring};
 use super::server::{self, draw_server};
+use super::space::Space;
 use super::wording;
 use crate::features::prelude::*;
 use crate::ui::point::ORIGIN;
@@ -80,7 +81,7 @@ fn draw_host(player: &Player, status: Status) -> Option<Html> {
     let host = world.hosts().iter().find(|host| host.status() == status)?;
     let view = server::view(
         host,
-        Ring::new([host.id()].into_iter().collect()),
+        &Space::new(Ring::new([host.id()].into_iter().collect())),
         &StepFocus::of(inputs),
         None,
         inputs,

@@ -118,6 +118,10 @@ fn snapshot(from: &Host, to: &Host) -> Option<String> {
     let Pace::Snapshot { offset, .. } = progress.pace else {
         return None;
     };
+    // The leader is yet to hear that it has arrived.
+    if from.log().base_index() <= to.log().base_index() {
+        return None;
+    }
     let all = from.snapshot().map_or(1, |snapshot| snapshot.data.len() as u64).max(1);
     Some(tr!("snapshot {} %", (offset * 100 / all).min(100)))
 }
@@ -204,8 +208,8 @@ fn middle(ring: Ring, one: ServerId, other: ServerId) -> Trajectory {
     Trajectory::between(ring.position(one), ring.position(other), BODY)
 }
 
-/// The labels of cuts and faults, each where there is room. A screen reader gets them with the link.
-pub(super) fn labels(view: &LinksView, space: &mut Space) -> Html {
+/// The arrows of one-way cuts, and the labels of cuts and faults, each where there is room. A screen reader gets them with the link.
+pub(super) fn labels(view: &LinksView, space: &mut Space) -> (Html, Html) {
     let (ring, mut drawn) = (space.ring, Vec::new());
     let mut arrows = Vec::new();
     let mut put = |class: &'static str, way: Trajectory, words: &str, short: &str| {
@@ -247,5 +251,5 @@ pub(super) fn labels(view: &LinksView, space: &mut Space) -> Html {
                 .find_map(|server| Some(plate.label("fault slow", space.beside(server, plate.half, 2.0)?))),
         );
     }
-    html! { <g class="faults">{ for arrows }{ for drawn }</g> }
+    (arrows.into_iter().collect(), html! { <g class="faults">{ for drawn }</g> })
 }

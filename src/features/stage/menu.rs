@@ -9,6 +9,8 @@ use crate::ui::point::px;
 
 /// The width of a menu in pixels, as in the style sheet.
 const WIDTH: f64 = 232.0;
+/// The height of one that is a single row, as in free play. That stands above its server, or else below it.
+const ROW: f64 = 48.0;
 
 /// The style that puts a menu beside a server, towards the middle. It stays within the picture, so it covers neither the logs
 /// nor the main button. Without room at either side, it goes to the other half of the picture.
@@ -26,6 +28,11 @@ pub(crate) fn beside_server(cx: &FeatureContext<State>, server: ServerId) -> Str
     );
     let left = if at.x < 1.0 { x + PLATE * scale } else { x - PLATE * scale - WIDTH };
     let within = left.min(width - WIDTH).max(0.0);
+    let above = y * height - PLATE * scale - ROW;
+    let row = [
+        (x - WIDTH / 2.0).min(width - WIDTH).max(0.0),
+        if 0.0 <= above { above } else { y * height + PLATE * scale },
+    ];
     let y = if within == left { y } else { 1.0 - y.round() };
-    format!("left:{}px;--y:{}%", px(within), px(100.0 * y))
+    format!("--x:{}px;--y:{}%;--row-x:{}px;--row-y:{}px", px(within), px(100.0 * y), px(row[0]), px(row[1]))
 }

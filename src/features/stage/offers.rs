@@ -13,8 +13,6 @@ use crate::ui::point::{Vector, px};
 pub(super) struct Offer {
     command: Command,
     class: &'static str,
-    /// Its name for screen readers.
-    label: String,
     plate: Plate,
     at: Vector,
 }
@@ -24,30 +22,28 @@ pub(super) fn place(space: &mut Space, inputs: StageInputs<'_>) -> Vec<Offer> {
     let world = inputs.run.world();
     let crashed =
         world.hosts().iter().filter(|host| inputs.offers_restart && host.server().is_none()).map(Host::id);
-    let restart =
-        |id| (id, server::Command::RestartOne(id), "restart", tr!("Restart"), tr!("Restart {}", id));
-    let crash =
-        |id| (id, server::Command::CrashOne(id), "invites", tr!("Crash the leader"), tr!("Crash the leader"));
+    let restart = |id| (id, server::Command::RestartOne(id), "restart", tr!("Restart {}", id));
+    let crash = |id| (id, server::Command::CrashOne(id), "invites", tr!("Crash the leader"));
     let invitation = world.leader().filter(|_| inputs.player.scene == Scene::Welcome).map(crash);
-    let place = |(server, command, class, words, label): (_, server::Command, _, String, _)| {
+    let place = |(server, command, class, words): (_, server::Command, _, String)| {
         let mut plate = Plate::line(words, space.ring);
         plate.half.y += 5.0;
         let at = space.beside(server, plate.half, 4.0)?;
-        Some(Offer { command: command.into(), class, label, plate, at })
+        Some(Offer { command: command.into(), class, plate, at })
     };
     invitation.into_iter().chain(crashed.map(restart)).filter_map(place).collect()
 }
 
 /// A button, whose target is large enough for a finger.
 pub(super) fn draw(
-    Offer { command, class, label, plate, at }: &Offer,
+    Offer { command, class, plate, at }: &Offer,
     letters: f64,
     on: &Callback<Command>,
 ) -> Html {
     let (onclick, onkeydown) = press_handlers(on, command.clone(), false);
     let (x, y) = (plate.half.x, 1.9 * letters);
     html! {
-        <g class={classes!("plate", "action", *class)} role="button" tabindex="0" aria-label={label.clone()} transform={translate(*at)} {onclick} {onkeydown}>
+        <g class={classes!("plate", "action", *class)} role="button" tabindex="0" transform={translate(*at)} {onclick} {onkeydown}>
             <rect class="hit" x={px(-x)} y={px(-y)} width={px(2.0 * x)} height={px(2.0 * y)} />
             { plate.draw() }
         </g>

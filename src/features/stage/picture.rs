@@ -42,7 +42,7 @@ pub(crate) struct Background {
     labels: Html,
     /// The server whose timer is explained.
     taught: Option<ServerId>,
-    /// The wires of the clients.
+    /// The wires of the clients, and the arrows of one-way cuts.
     wires: Html,
     offers: Vec<Offer>,
     /// Whether each gap of a partition has a button that heals it.
@@ -100,10 +100,12 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
     let world = inputs.run.world();
     let (ring, groups, focus) = (ring(inputs), islands::groups(world), StepFocus::of(inputs));
     let links = links::view(&groups, inputs);
-    let server = |host, votes| server::view(host, ring, &focus, votes, inputs);
-    let mut servers: Vec<_> = world.hosts().iter().map(|host| server(host, None)).collect();
+    let server = |host, votes, space: &mut Space| {
+        let view = server::view(host, space, &focus, votes, inputs);
+        view.areas.iter().for_each(|(at, half)| space.take(*at, *half));
+        view
+    };
     let mut space = Space::new(ring);
-    servers.iter().flat_map(|server| &server.areas).for_each(|(at, half)| space.take(*at, *half));
     // Otherwise *Heal* is one of the four actions, or a lesson does it.
     let offers_healing = inputs.has_tools || inputs.player.is_hands_on_task() && !inputs.is_plain;
     if !groups.is_empty() {
@@ -111,7 +113,8 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
         islands::areas(ring, &groups).chain(buttons).for_each(|(at, half)| space.take(at, half));
     }
     // What stays longest is placed first, so that it doesn't jump.
-    let faults = links::labels(&links, &mut space);
+    let mut servers: Vec<_> = world.hosts().iter().map(|host| server(host, None, &mut space)).collect();
+    let (cuts, faults) = links::labels(&links, &mut space);
     let offers = offers::place(&mut space, inputs);
     let (counted, mut tallies) = (tally::tallies(inputs), Vec::new());
     for one in &counted {
@@ -122,8 +125,7 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
         if let Some((host, view)) =
             world.hosts().iter().zip(&mut servers).find(is_its).filter(|_| drawn.is_none())
         {
-            *view = server(host, Some(one.lines[0].clone()));
-            view.areas.iter().for_each(|(at, half)| space.take(*at, *half));
+            *view = server(host, Some(one.lines[0].clone()), &mut space);
         }
         tallies.extend(drawn);
     }
@@ -136,7 +138,7 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
         focus,
         labels: html! { <>{ faults }<g>{ clients::figures(ring, inputs) }</g><g>{ for tallies }</g><g>{ explanation }</g></> },
         taught,
-        wires: clients::wires(ring, inputs),
+        wires: html! { <>{ cuts }{ clients::wires(ring, inputs) }</> },
         offers,
         offers_healing,
         space,
@@ -160,10 +162,7 @@ pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> Pictu
         timers: timers::running(inputs).map(left).collect(),
         leases: leases.map(left).collect(),
         messages: flights::place(&mut space, &background.focus, inputs),
-        replies: replies::arrived(&background.focus, inputs)
-            .iter()
-            .map(|one| replies::draw(one, &mut space))
-            .collect(),
+        replies: replies::draw(&replies::arrived(&background.focus, inputs), &mut space),
         losses: if inputs.traffic.is_none() {
             traces::losses(&background.focus, inputs, &mut space)
         } else {
@@ -214,7 +213,6 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
                 <g>{ for view.timers.iter().map(timer) }</g>
                 { memo(servers, (background.clone(), on.clone())) }
                 <g>{ for view.leases.iter().map(lease) }</g>
-                { memo(above, (background.clone(), on.clone())) }
                 { view.chain.clone() }
                 { traces::draw_losses(&view.losses, false) }
                 <g>
@@ -222,6 +220,7 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
                         { moving(message.id.0, translate(at.position), at.movement(|part| moved(at.way.at(part))), memo(draw_message, (message.clone(), on.clone()))) }
                     }
                 </g>
+                { memo(above, (background.clone(), on.clone())) }
             </svg>
             if is_main {
                 <Ruler on={on.clone()} />
@@ -281,13 +280,13 @@ fn servers((background, on): &(Rc<Background>, Callback<Command>)) -> Html {
     }
 }
 
-/// The parts between servers and messages: labels, clients and buttons.
+/// The parts above the messages: labels, clients and buttons.
 fn above((background, on): &(Rc<Background>, Callback<Command>)) -> Html {
     let ring = background.ring;
     html! {
         <g>
             if !background.groups.is_empty() {
-                { memo(islands::draw_gaps, (background.groups.clone(), ring, background.is_plain, background.offers_healing.then(|| on.clone()))) }
+                { memo(islands::draw_labels, (background.groups.clone(), ring, background.is_plain, background.offers_healing.then(|| on.clone()))) }
             }
             { background.labels.clone() }
             <g>{ for background.offers.iter().map(|offer| offers::draw(offer, ring.letters, on)) }</g>

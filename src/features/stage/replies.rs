@@ -81,10 +81,13 @@ fn is_named(focus: &StepFocus, index: LogIndex) -> bool {
     focus.entries.iter().any(|(_, named)| *named == index.0)
 }
 
-/// A reply, with its words if the messages have left room for them.
-pub(super) fn draw((from, to, words): &(ServerId, ServerId, String), space: &mut Space) -> Html {
-    let way = space.ring.way(Endpoint::Server(*from), Endpoint::Server(*to)).lane();
-    let plate = Plate::line(words, space.ring);
-    let label = space.on(way, plate.half).map(|at| plate.label("said", at));
-    html! { <>{ arrow("past", way) }{ label }</> }
+/// The arrows, each with its words if the messages have left room for them.
+pub(super) fn draw(replies: &[(ServerId, ServerId, String)], space: &mut Space) -> Html {
+    let draw = |(from, to, words): &(ServerId, ServerId, String)| {
+        let way = space.ring.way(Endpoint::Server(*from), Endpoint::Server(*to)).lane();
+        let plate = Plate::line(words, space.ring);
+        (arrow("past", way), space.on(way, plate.half).map(|at| plate.label("said", at)).unwrap_or_default())
+    };
+    let (arrows, labels): (Vec<Html>, Vec<Html>) = replies.iter().map(draw).unzip();
+    arrows.into_iter().chain(labels).collect()
 }

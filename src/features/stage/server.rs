@@ -11,10 +11,11 @@ use super::inputs::{StageInputs, press_handlers};
 use super::plain;
 use super::plate::{Plate, fitted_line};
 use super::ring::{BODY, LARGE_BODY, PLATE, Ring, translate};
+use super::space::Space;
 use crate::features::look;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
-use crate::ui::point::{Vector, px};
+use crate::ui::point::{ORIGIN, Vector, px};
 
 /// A server, except what moves.
 #[derive(Clone, PartialEq)]
@@ -35,12 +36,12 @@ pub(super) struct ServerView {
 /// Draws a server. Its tag has the `votes` of a candidate whose tally has found no room.
 pub(super) fn view(
     host: &Host,
-    ring: Ring,
+    space: &Space,
     focus: &StepFocus,
     votes: Option<String>,
     inputs: StageInputs<'_>,
 ) -> ServerView {
-    let world = inputs.run.world();
+    let (world, ring) = (inputs.run.world(), space.ring);
     let (id, status, term, position) = (host.id(), host.status(), host.term(), ring.position(host.id()));
     let membership = membership_for(host, world);
     let is_selected = inputs.selection == Some(Selected::Server(id));
@@ -72,13 +73,21 @@ pub(super) fn view(
     // A single server has no others to lead.
     let has_role = !inputs.is_plain || 1 < world.hosts().len() || status == Status::Crashed;
     let (inside, tag) = if has_role { role_words(host, what, ring, inputs.is_plain) } else { (None, None) };
-    // On the rim that faces the other servers, because the label has the other side.
-    let tag = votes.or(tag).map(|words| Plate::line(words, ring)).map(|tag| {
-        (
-            Vector { x: ring.shift_of(id, tag.half.x), y: -ring.outward(id) * (radius + 0.3 * ring.letters) },
-            tag,
-        )
-    });
+    // On the rim that faces the other servers, because a label has the other side. In a crowded picture there may be no room.
+    let place = |tag: Plate| {
+        let on = |side: f64| Vector {
+            x: ring.shift_of(id, tag.half.x),
+            y: side * ring.outward(id) * (radius + 0.3 * ring.letters),
+        };
+        let sides = if ring.label(id).1 == ORIGIN { &[-1.0, 1.0][..] } else { &[-1.0] };
+        let at = sides
+            .iter()
+            .copied()
+            .map(on)
+            .find(|at| space.is_free_on(id, position.plus(*at, 1.0), tag.half))?;
+        Some((at, tag))
+    };
+    let tag = votes.into_iter().chain(tag).find_map(|words| place(Plate::line(words, ring)));
     let remarks = if inputs.is_plain { String::new() } else { remarks(host, inputs) };
     let half_remarks = Plate::line(&remarks, ring).half.x;
     let (label_at, label_half) = ring.label(id);
@@ -156,7 +165,7 @@ fn words(
     let line = |(class, words, size): (&'static str, String, f64)| {
         let middle = top + (size + 1.5) / 2.0;
         top += size + 1.5;
-        let room = 2.0 * (radius * radius - (middle.abs() + 0.3 * size).powi(2)).max(100.0).sqrt() - 4.0;
+        let room = 2.0 * (radius * radius - (middle.abs() + 0.3 * size).powi(2)).max(100.0).sqrt() - 8.0;
         fitted_line(class, words, middle + 0.34 * size, size, room)
     };
     lines.into_iter().map(line).collect()

@@ -35,6 +35,16 @@ impl Space {
             && self.taken.iter().all(|(other, size)| are_apart(at, *other, half, *size))
     }
 
+    /// Whether a rectangle on the rim of a server is within the picture, and covers nothing that belongs to another one.
+    pub(super) fn is_free_on(&self, server: ServerId, at: Vector, half: Vector) -> bool {
+        let own = self.ring.position(server);
+        is_within(self.view_box, at, half)
+            && self.servers.iter().all(|other| *other == own || !covers(at, half, *other))
+            && self.taken.iter().all(|(other, size)| {
+                other.y == at.y && other.distance(own) < 2.0 * PLATE || are_apart(at, *other, half, *size)
+            })
+    }
+
     /// Takes the first free place around a server, at least `gap` away from it. Messages fly inside the ring, so the
     /// outside comes first.
     pub(super) fn beside(&mut self, server: ServerId, half: Vector, gap: f64) -> Option<Vector> {

@@ -12,7 +12,7 @@ use super::ring::translate;
 use super::space::Space;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
-use crate::ui::point::px;
+use crate::ui::point::{Vector, px};
 
 /// Some of the servers, counted.
 #[derive(PartialEq, Debug)]
@@ -89,7 +89,13 @@ pub(super) fn draw(tally: &Tally, space: &mut Space) -> Option<Html> {
     // The first line has the dots.
     let mut whole = Plate::new([String::new()].into_iter().chain(lines.clone()).collect(), ring);
     whole.half.x = Plate::new(lines.to_vec(), ring).half.x.max(f64::from(all) * pitch / 2.0 + 8.0);
-    let at = space.beside(server, whole.half, 2.0)?;
+    // The votes come along the links of its server, and need the room there.
+    let mut off_links = space.clone();
+    for other in ring.servers.without(server).iter() {
+        off_links.take(ring.position(server).towards(ring.position(other), 0.5), Vector { x: 40.0, y: 14.0 });
+    }
+    let at = off_links.beside(server, whole.half, 2.0)?;
+    space.take(at, whole.half);
     Some(html! {
         <g class={classes!("plate", "tally", term_class(term))} transform={translate(at)} aria-hidden="true">
             { whole.draw() }

@@ -92,7 +92,7 @@ fn check_labels(sizes: std::ops::RangeInclusive<u8>) {
     for servers in sizes {
         let ring = ring(servers);
         for groups in partitions(servers, groups_of(servers)) {
-            let (names, half) = (names(ring, &groups), NAME);
+            let (names, half) = (Vec::from_iter(names(ring, &groups).iter().map(|name| name.0)), NAME);
             assert_eq!(names.len(), groups.len());
             for (index, name) in names.iter().enumerate() {
                 assert!(is_clear(ring, *name, half), "{servers}: {groups:?}");
@@ -107,7 +107,7 @@ fn check_labels(sizes: std::ops::RangeInclusive<u8>) {
 fn with_up_to_seven_servers_no_message_passes_the_label_of_a_side() {
     for ring in (3..=7).map(|servers| ring(servers).with_labels().fitted(700.0, 500.0)) {
         for groups in partitions(ring.servers.len() as u8, 2) {
-            for name in names(ring, &groups) {
+            for (name, _) in names(ring, &groups) {
                 assert!(is_outside(ring, &[], name, NAME), "{groups:?} at {name}, {:?}", ring.view_box());
             }
         }
@@ -124,7 +124,8 @@ fn a_partition_can_be_healed_at_its_gap_unless_the_islands_cross() {
             assert_eq!(gaps.len(), usize::from(!across), "{servers}: {groups:?}");
             for gap in gaps {
                 assert!(is_clear(ring, gap.heal, BUTTON), "{servers}: {groups:?} at {:?}", gap.heal);
-                let clear = names(ring, &groups).iter().all(|name| are_apart(*name, gap.heal, NAME, BUTTON));
+                let clear =
+                    names(ring, &groups).iter().all(|(name, _)| are_apart(*name, gap.heal, NAME, BUTTON));
                 assert!(clear, "{servers}: {groups:?}");
             }
         }

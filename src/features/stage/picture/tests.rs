@@ -336,7 +336,8 @@ fn in_free_play_heartbeats_are_dots_and_an_entry_is_a_cell_with_its_term() {
     assert_eq!(words(&view(&page)), [""; 0]);
     update(&mut page, Command::Stage(stage::Command::Send));
     until(&mut page, |page| {
-        page.player.has_entry() && view(page).messages.iter().filter(|(message, _)| message.trail().is_some()).count() == 2
+        page.player.has_entry()
+            && view(page).messages.iter().filter(|(message, _)| message.trail().is_some()).count() == 2
     });
     let lines = view(&page).messages.into_iter().filter_map(|(message, _)| Some(message.plate?.lines));
     assert_eq!(lines.collect::<Vec<_>>(), [["x←1", "term 1"]; 2]);

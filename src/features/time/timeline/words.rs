@@ -1,7 +1,7 @@
 //! The words on the timeline. Each takes the longest form that fits, and a mark without room for its label stays a tick.
 
 use super::mark_label::{MarkLabel, Rank};
-use super::rows::{Band, RowView};
+use super::rows::{Band, MarkCategory, RowView};
 use super::scale::Scale;
 use crate::features::prelude::*;
 
@@ -39,6 +39,9 @@ pub(super) fn labels(row: &RowView, scale: Scale, width: u64) -> Vec<(f64, MarkL
     let all: Vec<(Time, MarkLabel)> =
         wins.chain(row.marks.iter().filter_map(|mark| Some((mark.at, mark.label.clone()?)))).collect();
     let (width, mut placed) = (width as f64, Vec::<(f64, f64, &MarkLabel)>::new());
+    // The flag of a broken guarantee stands among them.
+    let flags = row.marks.iter().filter(|mark| mark.category == MarkCategory::Violation);
+    let flags: Vec<f64> = flags.map(|mark| scale.percent(mark.at) * width / 100.0).collect();
     let of_rank = |rank| all.iter().rev().filter(move |(_, label)| label.rank == rank);
     let latest_request = of_rank(Rank::Request).take(1);
     for (at, label) in
@@ -47,6 +50,7 @@ pub(super) fn labels(row: &RowView, scale: Scale, width: u64) -> Vec<(f64, MarkL
         let half = width_of(&label.words) / 2.0;
         let middle = (scale.percent(*at) * width / 100.0).min(width - half).max(half);
         if 2.0 * half < width
+            && flags.iter().all(|flag| half + 2.0 * APART <= (middle - flag).abs())
             && placed.iter().all(|(other, size, _)| half + size + APART <= (middle - other).abs())
         {
             placed.push((middle, half, label));
