@@ -24,18 +24,19 @@
   };
 
   /**
-   * Gives a shadow root the styles of a template, and returns the template's other elements, the picture first.
+   * Adds the styles of a template to a shadow root, and returns the template's other elements, the picture first.
    *
    * @param {ShadowRoot} root
    * @param {DocumentFragment} content
    */
   const adoptStyles = (root, content) => {
     // A style element would be blocked by a strict Content Security Policy.
-    root.adoptedStyleSheets = [...content.querySelectorAll("style")].map((style) => {
+    const sheets = [...content.querySelectorAll("style")].map((style) => {
       const sheet = new CSSStyleSheet();
       sheet.replaceSync(/** @type {string} */ (style.textContent));
       return sheet;
     });
+    root.adoptedStyleSheets = [...root.adoptedStyleSheets, ...sheets];
     return [...content.children].filter((child) => !child.matches("style, template"));
   };
 
@@ -89,13 +90,15 @@
     for (const type of ["ready", "change"]) element.addEventListener(type, () => element.state?.scenario && setTimeout(uncover));
     element.addEventListener("ready", () => setTimeout(uncover, LONGEST_MS));
     element.addEventListener("error", uncover);
-    page.innerHTML = await fetch(top + path).then(
+    const root = cover.attachShadow({ mode: "closed" });
+    root.adoptedStyleSheets = /** @type {ShadowRoot} */ (element.shadowRoot).adoptedStyleSheets.slice(0, 1);
+    page.innerHTML = await fetch(`${top}${path}picture.html`).then(
       (answer) => answer.text(),
       () => "",
     );
-    const content = /** @type {HTMLTemplateElement | null} */ (page.content.getElementById("poster"))?.content;
-    if (!content || isOver || element.state) return;
-    const root = cover.attachShadow({ mode: "closed" });
+    const { content } = page;
+    // A host may answer with any page.
+    if (!content.querySelector("template[data-size]") || isOver || element.state) return;
     const [picture] = adoptStyles(root, content);
     root.append(picture);
     element.after(cover);

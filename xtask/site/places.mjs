@@ -10,8 +10,9 @@ import { LANGUAGES, render, styleOf } from "./template.mjs";
  * @typedef {object} Drawn
  * @property {string} start the first picture of the start page
  * @property {string} glossary
- * @property {{ path: string, title: string, description: string, picture: string, shapes: NonNullable<Page["shapes"]>, text: string }[]} places
+ * @property {{ path: string, title: string, description: string, picture: string, shapes: Shape[], text: string }[]} places
  */
+/** @typedef {{ width: number, height: number, html: string }} Shape the cluster of a picture, for a stage of this size */
 
 /** The pages of www/ that fill the template's blocks, by their addresses. */
 const FOR_TEACHERS = {
@@ -51,16 +52,21 @@ export const startPage = (language = LANGUAGES[0], picture = read("www/site/firs
  */
 export function addPlaces(dist, site, language, drawn) {
   const [top, panels, tools] = [join(dist, language.folder), styleOf("panels"), styleOf("tools")];
+  /** @param {Drawn["places"][number]} place */
+  const pictureOf = ({ picture, shapes }) =>
+    `${picture}<style>${panels}${shapes.length ? rulesFor(picture) : tools}</style>` +
+    shapes.map(({ width, height, html }) => `<template data-size="${width} ${height}">${html}</template>`).join("");
   const start = language.folder ? startPage(language, drawn?.start ?? "<div></div>") : startPage();
   write(join(top, "index.html"), render(site, start));
   for (const [, path, name] of read("www/site/routes.txt").matchAll(/^(\S+) (.*) · Raft Playground$/gm)) {
     const place = drawn?.places.find((place) => place.path === path);
     const title = `${(path.startsWith("learn/") && language.translationOf(name, "lesson")) || language.translationOf(name) || name} · Raft Playground`;
-    /** @type {Partial<Page>} */
-    const more = place
-      ? { ...place, section: "learn", content: place.text, moreStyle: panels + (place.shapes.length ? rulesFor(place.picture) : tools) }
-      : { picture: "" };
-    write(join(top, path, "index.html"), render(site, { ...start, path, title, ...more }));
+    const picture = place ? pictureOf(place) : "";
+    /** @type {Partial<Page> | undefined} */
+    const more = place && { ...place, section: "learn", content: place.text };
+    write(join(top, path, "index.html"), render(site, { ...start, path, title, ...more, picture }));
+    // www/site/poster.js covers the start page with it.
+    if (path.startsWith("learn/") && picture) write(join(top, path, "picture.html"), picture);
     // www/site/texts.js asks for it, also where nothing is prerendered.
     if (/^((learn|chapter)\/.|recap\/|paper\/)/.test(path)) write(join(top, path, "text.html"), place?.text ?? "");
   }

@@ -44,9 +44,7 @@ import { previewOf } from "./previews.mjs";
  * @property {string} [content] HTML: below the playground, or instead of it
  * @property {boolean} [playground]
  * @property {boolean} [isWriteRaft] whether its element shows Write Raft
- * @property {string} [picture] HTML that the playground shows until the program has loaded
- * @property {string} [moreStyle] for a picture other than the start page's
- * @property {{ width: number, height: number, html: string }[]} [shapes] of the cluster in that picture
+ * @property {string} [picture] HTML that the playground shows until the program has loaded, with its own styles and shapes
  */
 
 /** @type {Language[]} English is the first. */
