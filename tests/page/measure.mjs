@@ -1,6 +1,6 @@
 // Measures the built page in Chromium, each figure beside its budget (after cargo xtask dist):
 //
-//     node tests/page/measure.mjs [--brief] [load] [again] [frames] [diagram] [hour] [share] [embed]
+//     node tests/page/measure.mjs [--brief] [load] [again] [actions] [frames] [diagram] [hour] [share] [embed]
 //
 // The figures depend on the machine and its load. So a figure that is too high is marked, but is no failure. --brief
 // does everything once and for a moment, only to show that it still works.
@@ -48,7 +48,7 @@ const EMBEDDED = IS_BRIEF ? { counts: [1], loads: 1 } : { counts: [1, 6], loads:
 /** How many playgrounds are added and removed before the first and the last memory measurement. */
 const MOUNTS = { few: 1, many: IS_BRIEF ? 2 : 100 };
 
-const PARTS = { load, again, frames, diagram, hour, share, embed };
+const PARTS = { load, again, actions, frames, diagram, hour, share, embed };
 
 const quantile = (values, q) => [...values].sort((a, b) => a - b)[Math.min(values.length - 1, Math.floor(q * values.length))];
 const median = (values) => quantile(values, 0.5);
@@ -91,6 +91,10 @@ async function load() {
   Object.assign(times, await loadSlowly(LOADS, ["pictured", "complete"], "learn/log-figure-8/"));
   tell("  a lesson's first step is painted", "pictured", 1_000);
   tell("  its next step can be shown", "complete");
+  Object.assign(times, await loadSlowly(LOADS, ["readable"], "?scenario=log-figure-8"));
+  tell("  that step is painted from a link with ?scenario=", "readable", 1_500);
+  Object.assign(times, await loadSlowly(LOADS, ["readable"], "#learn"));
+  tell("  the story's first step is painted after Learn Raft, tapped at once", "readable", 1_500);
 }
 
 /** A visitor comes back in a new tab. The browser's own cache is empty, as it is outdated an hour later. */
@@ -151,7 +155,7 @@ async function loadSlowly(loads, seen, path = "") {
   return times;
 }
 
-/** In the page: notes when the frame is painted that first shows the cluster, a moving timer, the program, a leader. */
+/** In the page: notes when the frame is painted that first shows the cluster, a moving timer, the program, a leader, a lesson. With `#learn`, it taps that link. */
 function noteFirsts() {
   window.firsts = {};
   const after = new MessageChannel();
@@ -159,15 +163,17 @@ function noteFirsts() {
   after.port1.onmessage = ({ data }) => {
     for (const name of data) window.firsts[name] ??= performance.now();
   };
-  let timer;
+  let [timer, hasTapped] = [undefined, false];
   const look = () => {
     const element = document.querySelector("raft-playground");
     const root = element?.shadowRoot;
     const arc = root?.querySelector(".deadline svg > g")?.getAttribute("transform");
     timer ??= arc;
     const isDrawn = root?.querySelector("[data-server] .body")?.getBoundingClientRect().width > 0;
+    if (location.hash === "#learn" && window.firsts.pictured && !hasTapped) hasTapped = root.querySelector(".choice a").click() ?? true;
     const seen = {
       pictured: isDrawn,
+      readable: document.querySelector(".cover") ?? element?.state?.scenario,
       // On the first visit time stands still, but the leader's circle pulses.
       moving: isDrawn && (arc !== timer || root.getAnimations().length > 0),
       complete: element?.state,
@@ -177,6 +183,48 @@ function noteFirsts() {
     if (!window.firsts.led || !window.firsts.complete) requestAnimationFrame(look);
   };
   requestAnimationFrame(look);
+}
+
+/** In free play at the default speed, in real time: from a click to the frame that shows it, and to what it leads to. */
+async function actions() {
+  const [shown, answered, elected] = [[], [], []];
+  for (let seed = 1; seed <= Math.min(LOADS, 5); seed += 1) {
+    const page = await browser.newPage(DESKTOP);
+    await page.goto(`${site.url}?seed=${seed}&load=0&start=1s&autoplay=true`);
+    await page.waitForFunction(() => document.querySelector("raft-playground").state?.leader, null, { timeout: 60_000 });
+    const steps = [
+      ["send", ".client.served", answered],
+      ["crash", ".server.leader", elected],
+      ["send", ".client.served", answered],
+    ];
+    for (const [control, goal, times] of IS_BRIEF ? steps.slice(0, 1) : steps) {
+      const [first, last, terms] = await page.evaluate(timeClick, [control, goal]);
+      shown.push(first);
+      if (terms < 2) times.push(last);
+    }
+    await page.close();
+  }
+  console.log("free play, from a click:");
+  const tell = (what, times, budget) =>
+    times.length && say(what, Math.max(...times), "ms", budget, `worst of ${times.length}; median ${median(times).toFixed(0)}`);
+  tell("  the action is painted", shown, 100);
+  tell("  a request has its answer, also after a new leader has taken over", answered, 6_000);
+  tell("  a crashed leader is replaced, if the vote doesn't split", elected, 6_000);
+}
+
+/** In the page: clicks one of the four actions. Returns the milliseconds until the headline has changed and until `goal` is there, and the terms that this took. */
+async function timeClick([control, goal]) {
+  const playground = document.querySelector("raft-playground");
+  const root = playground.shadowRoot;
+  const term = () => Math.max(...playground.state.servers.map((server) => server.term));
+  const painted = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  const [before, firstTerm, start] = [root.querySelector(".headline").textContent, term(), performance.now()];
+  root.querySelector(`.actions [data-control="${control}"]`).click();
+  do await painted();
+  while (root.querySelector(".headline").textContent === before);
+  const first = performance.now() - start;
+  while (!root.querySelector(goal)) await painted();
+  return [first, performance.now() - start, term() - firstTerm];
 }
 
 /** The main thread's work per frame at the default speed, from Chromium's trace, with each panel open and with none. */
@@ -190,7 +238,7 @@ async function frames() {
     await page.goto(`${site.url}?seed=1&servers=${servers}&panels=all`);
     console.log(`main thread, ${servers} servers, default speed, by the panel that is open:`);
     for (const panel of [...PANELS, "none"]) {
-      // The panels have a client that sends requests. The playground as it opens has its events, and no client of its own.
+      // The panels have a client that sends requests. The playground as it opens has no drawer, and no client of its own.
       await (panel === "none" ? page.goto(`${site.url}?seed=1&servers=${servers}&load=0`) : openPanel(page, panel));
       await page.waitForFunction(() => document.querySelector("raft-playground").state?.leader, null, { timeout: 60_000 });
       await page.waitForTimeout(CALMING_MS);

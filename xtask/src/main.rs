@@ -80,7 +80,7 @@ Serve, test, measure and release Raft Playground
                              --npm  also build an npm package in dist/npm/
                              --scorm  also build a SCORM 1.2 package for Moodle and others, of all or these lessons
   cargo xtask measure [--brief] [PART…]
-                           measure the built page in Chromium: load, again, frames, diagram, hour, share, embed
+                           measure the built page in Chromium: load, again, actions, frames, diagram, hour, share, embed
   cargo xtask pictures [NAME…]
                            renew the pictures docs/NAME.png from the built page, all or these
   cargo xtask browsers [--brief]
