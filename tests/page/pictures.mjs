@@ -6,6 +6,7 @@
 // Each shows what its alt text says, so look at those that changed. They have 256 colors if Python has Pillow.
 import { spawnSync } from "node:child_process";
 import { readdirSync, writeFileSync } from "node:fs";
+import { FACES } from "../../www/site/font-faces.js";
 import { MARK } from "../../www/site/mark.js";
 import { EXERCISES } from "../../www/write/tasks/exercises.js";
 import { appears, chooseFile, control, drawn, holds, named, newPage, openPanel, pass, ready, shows, start, state } from "./visit.mjs";
@@ -22,8 +23,8 @@ const LOGS = "crates/incident/tests/logs/etcd-json-quorum-lost";
 const PICTURES = [
   ["playground", "playground/?seed=1", LAPTOP, async (page) => {
     await withoutTimerLabel(page);
-    await run(page, "request C1 S1 set x 8; until all commit 2; crash S1; campaign S5; until S5 leads; wait 40ms");
-    await run(page, "latency S5 -> S3 S4 30ms..30ms; request C1 S5 set x 9; until S2 log 3; wait 7ms");
+    await run(page, "request C1 S1 set x 8; until all commit 2; crash S1; campaign S5; until S5 leads; wait 68ms");
+    await run(page, "request C1 S5 set x 9; until S5 log 3; wait 8ms");
     await pause(page);
   }],
   ["welcome", "", LAPTOP, (page) => holds(page, ({ servers }) => servers[0].log.length === 2).then(() => pass(page, 150))],
@@ -35,7 +36,7 @@ const PICTURES = [
       await button.click();
     }
     await appears(page, page.getByText("You did it."));
-    await page.locator(".picture").evaluate((picture) => Promise.all(picture.getAnimations({ subtree: true }).map((one) => one.finished)));
+    await page.locator(".picture").evaluate((picture) => picture.getAnimations({ subtree: true }).forEach((one) => void one.finish()));
   }],
   ["lesson", "learn/log-partition/", LAPTOP, async (page) => {
     await toQuestion(page);
@@ -125,6 +126,11 @@ async function toQuestion(page) {
   }
 }
 
+/** In the page, which would wait for an idle moment. */
+async function addFonts([folder, faces]) {
+  for (const { family, weight, file } of faces) document.fonts.add(await new FontFace(family, `url(${folder}${file})`, { weight }).load());
+}
+
 /** Takes the steps of a row, as on a first visit, and returns the screenshot. */
 async function take([, address, window, steps]) {
   const options = { firstVisit: true, ...window };
@@ -133,6 +139,7 @@ async function take([, address, window, steps]) {
   if (!window.realFrames && !address.startsWith("course/")) await ready(page);
   // This browser hides its scrollbars, and would leave their place empty.
   await page.evaluate(() => document.documentElement.style.setProperty("scrollbar-gutter", "auto"));
+  if (!address.startsWith("course/")) await page.evaluate(addFonts, [`${site.url}site/fonts/`, FACES]);
   await steps(page);
   await page.mouse.move(0, 0);
   // A click can scroll the page.
