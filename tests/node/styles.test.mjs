@@ -42,7 +42,8 @@ test("the styles only use what all promised browsers know", async () => {
     // Safari knows only the line in this shorthand; the rest has properties of its own.
     assert.deepEqual(text.match(/text-decoration: [^;]+ [^;]+;/g), null, file);
     // Firefox before 128 and Safari before 17.4 ignore a text for screen readers, and the rule with it.
-    const spoken = [...text.matchAll(/content: ([^;/]+) \/ "";/g)];
-    for (const [rule, shown] of spoken) assert.ok(text.includes(`content: ${shown}; ${rule}`), rule);
+    const rules = text.replace(/\/\*.*?\*\//gs, "").replace(/\s+/g, " ");
+    const spoken = [...rules.matchAll(/content: ([^;/]+) \/ "";/g)];
+    for (const [rule, shown] of spoken) assert.ok(rules.includes(`content: ${shown}; ${rule}`), rule);
   }
 });

@@ -154,7 +154,7 @@
       // The visitor sees that the tap was heard (www/styles/playground/loading.css).
       if (event.type === "click") target.closest("a, button, [role=button]")?.setAttribute("aria-busy", "true");
       // For a visitor with progress, the same link leads elsewhere.
-      const lesson = isLink && isLink.matches(".choice a") && !hasProgress() && isLink.getAttribute("href")?.split("=")[1];
+      const lesson = isLink && !hasProgress() && target.closest(".choice a")?.getAttribute("href")?.split("=")[1];
       if (lesson) coverWithLesson(/** @type {HTMLElement} */ (root.host), lesson);
       early.events.push({ event, target, value: target.value });
     };
