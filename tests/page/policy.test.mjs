@@ -13,8 +13,8 @@ import { aLeader, control, holds, inShare, look, newPage, openPanel, ready, save
 const DIST = fileURLToPath(new URL("../../dist/", import.meta.url));
 /** The policy in the page's own <meta> element. Here the server also sends it as a header. */
 const POLICY = (await readFile(`${DIST}index.html`, "utf8")).match(/Content-Security-Policy"\s+content="([^"]+)"/)?.[1];
-/** The single-file page and the 404 page have their own policies and tests. Packages and the texts of lessons are not pages. */
-const ELSEWHERE = /shell-|^(npm\/|raft-playground\.html$|404\.html$|.*\/text\.html$)/;
+/** The single-file page and the 404 page have their own policies and tests. Packages and the texts and pictures of lessons are not pages. */
+const ELSEWHERE = /shell-|^(npm\/|raft-playground\.html$|404\.html$|.*\/(text|picture)\.html$)/;
 
 let site;
 let browser;
