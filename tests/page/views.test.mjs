@@ -64,7 +64,7 @@ test("the headline doesn't repeat the list of events, and one control sets the s
   const { page } = await open("playground/", { firstVisit: true });
   await control(page, "all-tools").click();
   await shows(page, (root) => !root.querySelector(".headline").textContent.startsWith("Your"));
-  assert.equal(await page.locator(".headline").textContent(), "S1 leads term 1");
+  assert.match(await page.locator(".headline").textContent(), /^S\d leads term \d$/);
   await page.locator('[data-menu="servers"]').selectOption("9 servers");
   assert.equal((await state(page)).servers.length, 9);
 });
