@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 
 use experiment::{Asked, End, Experiment, Landmark};
-use raft::{Command, Duration, Entry, LogIndex, ServerId, ServerSet, Term};
+use raft::{Duration, LogIndex, ServerId, ServerSet, Term};
 use sim::{Answer, Host, Operation, Packet, World};
 
 use crate::Player;
@@ -135,9 +135,9 @@ impl RequestStatus {
 /// The index and the term of each entry that a request has in any log.
 fn entries_of(asked: &Asked, world: &World) -> Vec<(LogIndex, Term)> {
     let mut entries = Vec::new();
-    for Entry { index, term, command } in world.hosts().iter().flat_map(|host| host.log().iter()) {
-        let is_ours = matches!(command, Command::Client(command) if (command.client, command.serial) == (asked.client, asked.serial));
-        entries.extend((is_ours && !entries.contains(&(*index, *term))).then_some((*index, *term)));
+    for entry in world.hosts().iter().flat_map(|host| host.log().iter()).filter(|entry| asked.is_in(entry)) {
+        let place = (entry.index, entry.term);
+        entries.extend((!entries.contains(&place)).then_some(place));
     }
     entries
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use check::{Exchange, Misplaced, contradiction};
-use raft::{Chunked, ClientId, Command, LogIndex, Reason, ServerId};
+use raft::{Chunked, ClientId, Command, Entry, LogIndex, Reason, ServerId};
 use sim::{Answer, Ask, Event, EventKind, Key, Moment, Operation, Packet};
 
 use crate::feed::moment_of;
@@ -258,6 +258,12 @@ impl Operations {
 }
 
 impl Asked {
+    /// Whether `entry` carries this operation. A client that asks again can get several such entries.
+    #[must_use]
+    pub fn is_in(&self, entry: &Entry) -> bool {
+        matches!(&entry.command, Command::Client(command) if (command.client, command.serial) == (self.client, self.serial))
+    }
+
     /// The operation as the judges see it.
     #[must_use]
     pub fn exchange(&self) -> Exchange {

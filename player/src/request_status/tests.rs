@@ -50,7 +50,7 @@ fn is_open(world: &World) -> bool {
 
 /// Whether a status is true, by other means than those that have made it.
 fn is_true(status: RequestStatus, world: &World, committed: &[Operation]) -> bool {
-    let is_it = |entry: &&Entry| operation_in(&entry.command) == Some(status.operation);
+    let is_it = |entry: &&raft::Entry| operation_in(&entry.command) == Some(status.operation);
     let has_it = |host: &&Host| {
         host.log()
             .iter()

@@ -2,7 +2,7 @@
 
 use experiment::{Asked, End};
 use player::names::{Names, is_refused};
-use raft::{ClientId, Command as Request};
+use raft::ClientId;
 use scenario::{Instruction, Statement, Subject};
 use sim::{Answer, Operation};
 
@@ -104,9 +104,7 @@ pub(super) fn wires(ring: Ring, inputs: StageInputs<'_>) -> Html {
     let wire = |client| {
         let asked = inputs.run.operations().latest(client).filter(|asked| asked.end.is_none())?;
         let host = inputs.run.world().host(asked.attempts.last()?.server)?;
-        let stored = host.log().iter().rev().find(|entry| {
-            matches!(&entry.command, Request::Client(command) if (command.client, command.serial) == (client, asked.serial))
-        });
+        let stored = host.log().iter().rev().find(|entry| asked.is_in(entry));
         let term = stored
             .filter(|_| host.leading().is_some())
             .map(|entry| classes!("stored", term_class(entry.term)));
