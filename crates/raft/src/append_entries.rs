@@ -38,7 +38,12 @@ fn consider(
 ) -> Option<AppendOutcome> {
     // 1. Reply false if term < currentTerm (§5.1).
     if term < state.current_term {
-        turn.explain(Reason::RefusedStaleLeader { leader, leader_term: term, term: state.current_term });
+        turn.explain(Reason::RefusedStaleLeader {
+            leader,
+            leader_term: term,
+            term: state.current_term,
+            is_snapshot: false,
+        });
         return Some(AppendOutcome::StaleTerm);
     }
     // 2. Reply false if log doesn't contain an entry at prevLogIndex whose term matches

@@ -31,7 +31,12 @@ fn consider(
 ) -> InstallOutcome {
     // 1. Reply immediately if term < currentTerm.
     if term < state.current_term {
-        turn.explain(Reason::RefusedStaleLeader { leader, leader_term: term, term: state.current_term });
+        turn.explain(Reason::RefusedStaleLeader {
+            leader,
+            leader_term: term,
+            term: state.current_term,
+            is_snapshot: true,
+        });
         return InstallOutcome::StaleTerm;
     }
     let InstallSnapshot { meta, offset, data, done, .. } = request;

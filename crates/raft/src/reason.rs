@@ -220,6 +220,8 @@ pub enum Reason {
         leader_term: Term,
         /// Its own term.
         term: Term,
+        /// Whether the leader has sent a snapshot instead of entries.
+        is_snapshot: bool,
     },
     /// It rejected entries because its log does not match the leader's just before them.
     RefusedMismatch {

@@ -105,11 +105,13 @@ pub enum Rule {
     ClientQuery6,
     /// A leader answers reads without asking the others while no other leader can be elected.
     Lease,
+    /// InstallSnapshot receiver: reject a stale term.
+    InstallSnapshot1,
 }
 
 impl Rule {
     /// All rules.
-    pub const ALL: [Rule; 49] = [
+    pub const ALL: [Rule; 50] = [
         Rule::AllServers1,
         Rule::AllServers2,
         Rule::Followers2,
@@ -159,6 +161,7 @@ impl Rule {
         Rule::ClientQuery4,
         Rule::ClientQuery6,
         Rule::Lease,
+        Rule::InstallSnapshot1,
     ];
 
     /// The rule's name: the heading in its figure and the line number, if it has one.
@@ -191,6 +194,7 @@ impl Rule {
             Rule::ClientRedirect => "Client interaction",
             Rule::Compaction => "Log compaction",
             Rule::SendSnapshot => "InstallSnapshot",
+            Rule::InstallSnapshot1 => "InstallSnapshot 1",
             Rule::InstallSnapshot4 => "InstallSnapshot 4",
             Rule::InstallSnapshot5 => "InstallSnapshot 5",
             Rule::InstallSnapshot6 => "InstallSnapshot 6",
@@ -228,7 +232,11 @@ impl Rule {
             | Rule::AppendEntries3
             | Rule::AppendEntries4
             | Rule::AppendEntries5 => "§5.3",
-            Rule::AllServers2 | Rule::AppendEntries1 | Rule::RequestVote1 | Rule::StaleTerms => "§5.1",
+            Rule::AllServers2
+            | Rule::AppendEntries1
+            | Rule::InstallSnapshot1
+            | Rule::RequestVote1
+            | Rule::StaleTerms => "§5.1",
             Rule::Followers2
             | Rule::Candidates1
             | Rule::Candidates2
@@ -300,6 +308,7 @@ impl Reason {
             | Reason::FollowerMatched { .. }
             | Reason::SteppedBack { .. }
             | Reason::DoubtedMismatch { .. } => Rule::Leaders3,
+            Reason::RefusedStaleLeader { is_snapshot: true, .. } => Rule::InstallSnapshot1,
             Reason::RefusedStaleLeader { .. } => Rule::AppendEntries1,
             Reason::RefusedMismatch { .. } => Rule::AppendEntries2,
             Reason::RefusedToUncommit { .. } => Rule::LeaderCompleteness,
@@ -400,6 +409,10 @@ mod tests {
             assert_eq!(rule as usize, index, "{rule:?}");
             assert!(Rule::ALL[..index].iter().all(|other| other.name() != rule.name()), "{rule:?}");
         }
-        assert_eq!(Rule::ALL.last(), Some(&Rule::Lease), "the last rule of the enum is the last one here");
+        assert_eq!(
+            Rule::ALL.last(),
+            Some(&Rule::InstallSnapshot1),
+            "the last rule of the enum is the last one here"
+        );
     }
 }

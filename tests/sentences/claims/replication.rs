@@ -39,8 +39,11 @@ impl Claims<'_> {
                     was.is_some_and(|(next, _)| next_index < next),
                 );
             }
-            Reason::RefusedStaleLeader { leader, leader_term, term } => {
-                let of_old = |m: &Message| (m.from, m.term) == (leader, leader_term);
+            Reason::RefusedStaleLeader { leader, leader_term, term, is_snapshot } => {
+                let of_old = |m: &Message| {
+                    (m.from, m.term) == (leader, leader_term)
+                        && is_snapshot == matches!(m.body, raft::Body::InstallSnapshot(_))
+                };
                 let current = self.after(s).state().current_term();
                 let stale = leader_term < term && term == current;
                 self.is(

@@ -1,13 +1,14 @@
 //! Checks that committed entries stay in the log (§5.3, §5.4).
 
 use raft::{LogIndex, ServerId, Term};
-use sim::World;
+use sim::{Host, World};
 
 use super::witness::{Now, Verdicts};
 use crate::Property;
 
-/// A leader asked a server to delete committed entries, and the server refused.
-pub(super) fn on_refusal(leader: ServerId, term: Term, from: LogIndex, now: Now, verdicts: &mut Verdicts) {
+/// A leader asked a server to delete committed entries, and the server refused. It has accepted the leader's term by then.
+pub(super) fn on_refusal(leader: ServerId, from: LogIndex, now: Now, world: &World, verdicts: &mut Verdicts) {
+    let term = world.host(now.witness.server).map_or(Term(0), Host::term);
     verdicts.broken_between(Property::CommittedStays, now, leader, term, &[from]);
 }
 

@@ -166,7 +166,7 @@ fn reason_text(s: ServerId, reason: &Reason) -> ReasonText {
             tr!("{s} appends an empty entry at index {index}"),
             translated("Once this entry of its own term is committed, so are all entries before it."),
         ),
-        Reason::RefusedStaleLeader { leader, leader_term, term } => in_term(
+        Reason::RefusedStaleLeader { leader, leader_term, term, .. } => in_term(
             term,
             tr!("{s} rejects a message from {leader}"),
             tr!("{leader} sent it as leader of term {leader_term}, but {s} is already in term {term}."),

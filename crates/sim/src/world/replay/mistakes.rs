@@ -260,7 +260,7 @@ impl Case<'_> {
 /// The mistake of accepting entries that our own server refused.
 fn accepted(refusal: Reason) -> Option<Mistake> {
     match refusal {
-        Reason::RefusedStaleLeader { leader, leader_term, term } => {
+        Reason::RefusedStaleLeader { leader, leader_term, term, .. } => {
             Some(Mistake::ObeyedStaleLeader { leader, leader_term, term })
         }
         Reason::RefusedMismatch { leader, prev_log_index, prev_log_term, own_term } => {

@@ -209,7 +209,8 @@ pub(super) const MORE: &[FigureBox] = &[
         when: translatable("when it arrives · Figure 13"),
         shown: Visibility::With(Rule::Compaction),
         lines: &[
-            plain(
+            line(
+                Rule::InstallSnapshot1,
                 translatable("Refuse if its term is older than mine."),
                 "Reply immediately if term < currentTerm",
             ),

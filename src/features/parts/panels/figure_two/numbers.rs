@@ -60,7 +60,7 @@ pub(super) fn numbers(s: ServerId, rule: Rule, reason: &Reason) -> String {
         Reason::SteppedBack { follower, next_index } => {
             lines(&[tr!("{follower} refused"), format!("→ nextIndex {next_index}")])
         }
-        Reason::RefusedStaleLeader { leader, leader_term, term } => {
+        Reason::RefusedStaleLeader { leader, leader_term, term, .. } => {
             refused(&[term_of(leader, leader_term), term_of(s, term)])
         }
         Reason::RefusedMismatch { leader, prev_log_index, prev_log_term, own_term } => {
