@@ -30,7 +30,12 @@ fn read_lines() -> Vec<String> {
     );
     assert!(40 < texts.len());
     let lines: BTreeSet<String> = texts.iter().flat_map(|text| text.lines().map(str::to_owned)).collect();
-    lines.into_iter().collect()
+    // The console, which completes lines, has no blocks, lists or dead ends.
+    let is_plain = |line: &String| {
+        let verb = line.split(' ').next();
+        !matches!(verb, Some("button" | "again" | "if")) && (verb != Some("never") || !line.contains(':'))
+    };
+    lines.into_iter().filter(is_plain).collect()
 }
 
 /// The start and end of each word in a line, without comments and prose.

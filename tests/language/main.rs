@@ -1,5 +1,6 @@
 //! Tests of the scenario language: errors, printing, completion.
 
+mod asides;
 mod completion;
 mod errors;
 mod files;

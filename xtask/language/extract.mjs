@@ -16,7 +16,9 @@ import { callsIn } from "./scripts.mjs";
 /** The tools that stay English, although their controls have the markers `button` and `help`. */
 const ENGLISH = /^src\/features\/parts\/(files|homework|incidents|info\/audiences|plan|sharing|traces)/;
 /** The lines of a lesson that a reader sees. Of its comments, those are the first and the summary. */
-const SHOWN = /^(?:title|say|ask|hint|label|name (?:C\d|\w+ -?\d+)|(?:choice|reply) .*?:|# Now you know:|#(?<!\n#[^]*#)) (.+)/gm;
+const SHOWN = /^(?:title| *say|ask|hint|label|name (?:C\d|\w+ -?\d+)|(?:choice|reply|never) .*?:|# Now you know:|#(?<!\n#[^]*#)) (.+)/gm;
+/** The label of a button. */
+const BUTTON = /^button (.+?):/gm;
 /** A key whose values have names. A reader sees it beside them. */
 const NAMED_KEY = /^name (?!answered )(\w+) -?\d/gm;
 /** A text with the filter `tr`, in a template of the pages. */
@@ -55,6 +57,10 @@ export function extract() {
     ...from(["www/site/offline.html"], (source) => source.match(IN_TEMPLATE) ?? []),
     ...textsInRust(rust),
     ...from(scripts, (source) => callsIn(source).map(({ text }) => text)),
-    ...from(lessons, (source) => [...source.matchAll(SHOWN), ...source.matchAll(NAMED_KEY)].map(([, text]) => text), "lesson"),
+    ...from(
+      lessons,
+      (source) => [SHOWN, BUTTON, NAMED_KEY].flatMap((kind) => [...source.matchAll(kind)]).map(([, text]) => text),
+      "lesson",
+    ),
   ].filter(({ text }) => /[a-z,.:;]/i.test(text));
 }

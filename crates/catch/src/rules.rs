@@ -50,7 +50,9 @@ pub(crate) fn is_expectation(scenario: &Scenario, number: u32) -> bool {
     let mut lines = scenario.lines.iter().filter(|line| !matches!(line.statement, Statement::Say(_)));
     let is_last = lines.next_back().is_some_and(|last| last.number == number);
     scenario.lines.iter().filter(|line| line.number == number).any(|line| match line.statement {
-        Statement::Expect(_) | Statement::ExpectRefused(_) | Statement::Never(_) => true,
+        Statement::Expect(_) | Statement::ExpectRefused(_) | Statement::Never(_) | Statement::DeadEnd(..) => {
+            true
+        }
         Statement::Until { .. } => is_last,
         _ => false,
     })
@@ -65,12 +67,13 @@ fn forbidden(statement: &Statement) -> Option<(&'static str, &'static str)> {
         Statement::Until { condition, .. }
         | Statement::Expect(condition)
         | Statement::Never(condition)
+        | Statement::DeadEnd(condition, _)
         | Statement::Goal(condition) => condition.0.iter().find_map(|claim| match claim.fact {
             Fact::Violation(_) | Fact::NoViolation => Some(("violation", NO_VIOLATION)),
             Fact::Servers(_, ServerFact::Said(_)) => Some(("said", NO_REASON)),
             _ => None,
         }),
-        Statement::Quiz(_) => Some(("", NO_QUESTION)),
+        Statement::Quiz(_) | Statement::Again(..) => Some(("", NO_QUESTION)),
         _ => None,
     }
 }

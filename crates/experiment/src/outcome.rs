@@ -60,9 +60,11 @@ impl Outcome {
 
 /// The warning about a reply to the right answer, which would tell a reader that it is wrong.
 fn misplaced(question: &QuizQuestion) -> Option<Failure> {
-    let (line, answer, _) = question.replies.iter().find(|(_, to, _)| Some(*to) == question.answer)?;
+    let replies = question.replies.iter().map(|(line, answer, _)| (*line, *answer));
+    let (line, answer) =
+        replies.chain(question.detours.iter().copied()).find(|(_, to)| Some(*to) == question.answer)?;
     let message = format!("the right answer is {answer}, so this reply is not shown");
-    Some(Failure { line: *line, message })
+    Some(Failure { line, message })
 }
 
 /// All failures so far.

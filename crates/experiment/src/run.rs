@@ -6,7 +6,8 @@ use sim::SetupError;
 
 use crate::{Experiment, Item, Outcome};
 
-/// Runs a scenario to its end, and passes each item of the feed to `watch` as it happens.
+/// Runs a scenario to its end, and passes each item of the feed to `watch` as it happens. Then its
+/// [asides](Experiment::asides) run without `watch`, and add their failures.
 ///
 /// # Errors
 ///
@@ -22,5 +23,7 @@ pub fn run(scenario: &Scenario, watch: &mut dyn FnMut(&Experiment, &Item)) -> Re
     if !has_ended(&experiment) {
         experiment.run(Time::from_micros(u64::MAX), u64::MAX, has_ended);
     }
-    Ok(experiment.outcome())
+    let mut outcome = experiment.outcome();
+    outcome.failures.extend(experiment.failures_of_asides());
+    Ok(outcome)
 }

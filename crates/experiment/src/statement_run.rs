@@ -36,7 +36,13 @@ impl Experiment {
     /// the last action, and answers to clients.
     #[must_use]
     pub fn begin_statement(&self, statement: Statement) -> StatementRun {
-        let mut director = self.director_of(vec![statement]);
+        self.begin_statements(vec![statement])
+    }
+
+    /// Starts several commands, which run one after another.
+    #[must_use]
+    pub fn begin_statements(&self, statements: Vec<Statement>) -> StatementRun {
+        let mut director = self.director_of(statements);
         director.saw(self.world(), self.judges(), &self.events_so_far());
         StatementRun { director, acted: false, refused: None }
     }

@@ -227,9 +227,12 @@ fn questions_change_no_run() {
     for file in files.filter(|file| file.extension().is_some_and(|extension| extension == "raft")) {
         let text = fs::read_to_string(&file).expect("a scenario is text");
         let mut asked = String::new();
+        // What follows the buttons of a task can be a replay, which has no questions.
+        let mut is_task = false;
         for line in text.lines() {
             asked += &format!("{line}\n");
-            if line.starts_with("say") {
+            is_task |= line.starts_with("button ");
+            if line.starts_with("say") && !is_task {
                 asked += "ask Q\nreply S1: No.\ndecide which servers could win\n";
                 asked += "ask Q\nchoice a leader: A\nchoice no leader: B\ndecide\n";
             }

@@ -25,9 +25,9 @@ const MAX_MESSAGES: usize = 16;
 /// The number of clients that a scenario can name.
 const CLIENTS: u32 = 9;
 /// Statements that make no sense outside of a scenario.
-const SCENARIO_ONLY: [&str; 18] = [
+const SCENARIO_ONLY: [&str; 22] = [
     "title", "servers", "seed", "start", "trace", "show", "never", "goal", "label", "hint", "solution",
-    "ask", "choice", "reply", "decide", "repeat", "end", "name",
+    "ask", "choice", "reply", "decide", "repeat", "end", "name", "you", "if", "button", "again",
 ];
 
 /// The completions at the cursor, which is a position in the line, in bytes.

@@ -410,6 +410,9 @@ impl Director {
             | Statement::Name(..)
             | Statement::Label(_)
             | Statement::Hint(_)
+            | Statement::You(_)
+            | Statement::Button(..)
+            | Statement::Again(..)
             | Statement::Solution => {}
             Statement::Expect(condition) => {
                 let view = View { world, judges, excerpt: &self.excerpt };
@@ -419,14 +422,16 @@ impl Director {
                 }
             }
             Statement::ExpectRefused(instruction) => self.expect_refused(&instruction, world),
-            Statement::Never(condition) => self.begin_never(condition, world, judges),
+            Statement::Never(condition) | Statement::DeadEnd(condition, _) => {
+                self.begin_never(condition, world, judges)
+            }
             Statement::Goal(condition) => {
                 let reached = View { world, judges, excerpt: &self.excerpt }.holds(&condition);
                 self.begin_goal(condition, reached);
             }
             Statement::Quiz(QuizLine::Ask(_)) => self.questions.extend(self.line.map(|index| (index, None))),
-            Statement::Quiz(QuizLine::Choice(..) | QuizLine::Reply(..) | QuizLine::OtherReply(_)) => {}
             Statement::Quiz(QuizLine::Decide(_)) => self.decide(world, judges),
+            Statement::Quiz(_) => {}
             Statement::Repeat(times) => self.blocks.push((self.next, times.saturating_sub(1))),
             Statement::End => self.end_block(),
         }

@@ -11,6 +11,7 @@
 //!   it expected, for error messages and for completion (`complete`).
 //! * `instruction` turns a line into actions, and `conditions` evaluates conditions. `director` runs a scenario: it returns
 //!   the next action and is given the result.
+//! * `aside` makes a scenario of its own from an `if` block, or from `again`.
 //! * `crates/trace` reads the `trace` lines. A [`sim::Trace`] keeps its lines, so that links and sessions contain them.
 //! * `narrate` turns events into sentences. [`weigh`] rates how important an event is, and [`Topic`] groups events.
 //! * `why_not` explains why something hasn't happened, with the deciding reason first. `why_not/facts.rs` knows which
@@ -29,6 +30,7 @@
 
 mod syntax;
 
+mod aside;
 mod error;
 mod file;
 mod names;
@@ -78,8 +80,8 @@ pub use reasons::ReasonKind;
 pub use replayed::replayed;
 pub use sim::MessageKind;
 pub use syntax::{
-    Claim, ClientFact, Compare, Condition, Decision, Fact, Instruction, Line, Measure, MemberChange, Party,
-    Pick, Quantity, QuizAnswer, QuizLine, Route, Scenario, Selection, ServerFact, ServerRole, Servers,
+    Block, Claim, ClientFact, Compare, Condition, Decision, Fact, Instruction, Line, Measure, MemberChange,
+    Party, Pick, Quantity, QuizAnswer, QuizLine, Route, Scenario, Selection, ServerFact, ServerRole, Servers,
     Statement, Subject, Symbol, Text, Traits, Who,
 };
 pub use why_not::{Prediction, Question, why_not, why_not_after};

@@ -20,12 +20,16 @@ pub(crate) const ROLES: [(&str, ServerRole); 6] = [
     ("paused", ServerRole::Paused),
 ];
 
-pub(crate) const SYMBOLS: [(&str, Symbol); 5] = [
+pub(crate) const SYMBOLS: [(&str, Symbol); 9] = [
     ("timers", Symbol::Timers),
     ("commits", Symbol::Commits),
     ("indexes", Symbol::Indexes),
     ("delays", Symbol::Delays),
     ("logs", Symbol::Logs),
+    ("disks", Symbol::Disks),
+    ("matches", Symbol::Matches),
+    ("majorities", Symbol::Majorities),
+    ("serials", Symbol::Serials),
 ];
 
 pub(crate) const KINDS: [(&str, MessageKind); 13] = [

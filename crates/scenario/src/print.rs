@@ -12,8 +12,8 @@ use crate::names::{ANSWERS, COMPARISONS, KINDS, ROLES, SERVERS, SYMBOLS, name_of
 use crate::parse::DEFAULT_TIMEOUT;
 use crate::servers::{OperandValue, Verb};
 use crate::{
-    Claim, ClientFact, Compare, Condition, Decision, Fact, Instruction, Line, Measure, MemberChange, Party,
-    Pick, Quantity, QuizAnswer, QuizLine, Route, Scenario, Selection, ServerFact, Servers, Statement,
+    Block, Claim, ClientFact, Compare, Condition, Decision, Fact, Instruction, Line, Measure, MemberChange,
+    Party, Pick, Quantity, QuizAnswer, QuizLine, Route, Scenario, Selection, ServerFact, Servers, Statement,
     Subject, Text, Traits, Who,
 };
 
@@ -116,14 +116,34 @@ impl Display for Scenario {
         if self.lines.first().is_some_and(|line| needs_start(&line.statement)) {
             writeln!(f, "start")?;
         }
-        let mut depth: usize = 0;
-        for Line { statement, .. } in &self.lines {
-            depth = depth.saturating_sub(usize::from(*statement == Statement::End));
-            writeln!(f, "{:width$}{statement}", "", width = 2 * depth)?;
-            depth += usize::from(matches!(statement, Statement::Repeat(_)));
-        }
+        self.lines.iter().try_fold(0, |depth, line| {
+            let depth = write_indented(&line.statement, depth, f)?;
+            writeln!(f).map(|()| depth)
+        })?;
         Ok(())
     }
+}
+
+/// Writes a statement at this depth of blocks, and returns the depth of the next one.
+fn write_indented(statement: &Statement, depth: usize, f: &mut Formatter<'_>) -> Result<usize, fmt::Error> {
+    let depth = depth.saturating_sub(usize::from(*statement == Statement::End));
+    write!(f, "{:width$}{statement}", "", width = 2 * depth)?;
+    Ok(depth + usize::from(matches!(statement, Statement::Repeat(_))))
+}
+
+/// Writes each line of a block after a line break.
+fn write_block(Block(lines): &Block, depth: usize, f: &mut Formatter<'_>) -> fmt::Result {
+    lines.iter().try_fold(depth, |depth, line| {
+        writeln!(f)?;
+        write_indented(&line.statement, depth, f)
+    })?;
+    Ok(())
+}
+
+/// Statements in one line, with semicolons between them.
+fn in_one_line(statements: impl Iterator<Item = Statement>) -> String {
+    let words = |statement: Statement| statement.to_string().split_whitespace().collect::<Vec<_>>().join(" ");
+    statements.map(words).collect::<Vec<_>>().join("; ")
 }
 
 impl Display for Statement {
@@ -162,6 +182,17 @@ impl Display for Statement {
             Statement::Quiz(line) => line.fmt(f),
             Statement::Repeat(times) => write!(f, "repeat   {times}"),
             Statement::End => f.write_str("end"),
+            Statement::You(Some(server)) => write!(f, "you      {server}"),
+            Statement::You(None) => f.write_str("you      none"),
+            Statement::Button(label, actions) => {
+                write!(f, "button   {label}: {}", in_one_line(actions.iter().cloned()))
+            }
+            Statement::DeadEnd(condition, text) => write!(f, "never    {condition}: {text}"),
+            Statement::Again(settings, block) => {
+                let settings = settings.iter().map(|setting| Statement::Do(Instruction::Set(*setting)));
+                write!(f, "again    {}", in_one_line(settings))?;
+                write_block(block, 0, f)
+            }
         }
     }
 }
@@ -468,6 +499,12 @@ impl Display for QuizLine {
             QuizLine::Choice(condition, text) => write!(f, "choice   {condition}: {text}"),
             QuizLine::Reply(answer, text) => write!(f, "reply    {answer}: {text}"),
             QuizLine::OtherReply(text) => write!(f, "reply    other: {text}"),
+            QuizLine::Reason(text) => write!(f, "reply    right: {text}"),
+            QuizLine::If(answer, block) => {
+                write!(f, "if       {answer}")?;
+                write_block(block, 1, f)?;
+                f.write_str("\nend")
+            }
             QuizLine::Decide(Decision::Choice) => f.write_str("decide"),
             QuizLine::Decide(decision) => write!(f, "decide   {decision}"),
         }

@@ -22,6 +22,10 @@ pub struct QuizQuestion {
     pub replies: Vec<(u32, QuizAnswer, Text)>,
     /// The reply to all other wrong answers.
     pub other_reply: Option<Text>,
+    /// Why the right answer is right.
+    pub reason: Option<Text>,
+    /// The wrong answers that play on, each with the line of its `if`.
+    pub detours: Vec<(u32, QuizAnswer)>,
     /// How the run decides the answer, and the line where it does.
     pub decision: (u32, Decision),
     /// The right answer, once it is decided.
@@ -50,6 +54,7 @@ impl QuizQuestion {
             return None;
         };
         let (mut choices, mut replies, mut other_reply) = (Vec::new(), Vec::new(), None);
+        let (mut reason, mut detours) = (None, Vec::new());
         for Line { number, statement } in &lines[index + 1..] {
             match statement {
                 Statement::Quiz(QuizLine::Choice(condition, text)) => {
@@ -59,6 +64,8 @@ impl QuizQuestion {
                     replies.push((*number, *answer, text.clone()))
                 }
                 Statement::Quiz(QuizLine::OtherReply(text)) => _ = other_reply.get_or_insert(text),
+                Statement::Quiz(QuizLine::Reason(text)) => _ = reason.get_or_insert(text),
+                Statement::Quiz(QuizLine::If(answer, _)) => detours.push((*number, *answer)),
                 _ => break,
             }
         }
@@ -77,6 +84,8 @@ impl QuizQuestion {
             choices,
             replies,
             other_reply: other_reply.cloned(),
+            reason: reason.cloned(),
+            detours,
             decision,
             answer: None,
         })

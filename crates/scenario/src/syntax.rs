@@ -62,6 +62,15 @@ impl Scenario {
         })
     }
 
+    /// All buttons of its task, each with what it does: those of `button` lines, and then [`Scenario::buttons`].
+    pub fn all_buttons(&self) -> impl Iterator<Item = (&Text, Vec<Statement>)> {
+        let own = self.lines.iter().filter_map(|line| match &line.statement {
+            Statement::Button(label, actions) => Some((label, actions.clone())),
+            _ => None,
+        });
+        own.chain(self.buttons().map(|(action, label)| (label, vec![Statement::Do(action.clone())])))
+    }
+
     /// The label of the `goal`, `never` or action in a line, if it has one.
     #[must_use]
     pub fn label_of(&self, line: u32) -> Option<&Text> {
@@ -77,6 +86,17 @@ pub struct Line {
     pub number: u32,
     /// The statement.
     pub statement: Statement,
+}
+
+/// The lines of an `if` or an `again`.
+#[derive(Clone, Eq, Default, Debug)]
+pub struct Block(pub Vec<Line>);
+
+/// Line numbers don't count, because they change when a scenario is printed.
+impl PartialEq for Block {
+    fn eq(&self, other: &Block) -> bool {
+        self.0.iter().map(|line| &line.statement).eq(other.0.iter().map(|line| &line.statement))
+    }
 }
 
 /// One line of prose, trimmed and without control characters.
@@ -162,6 +182,15 @@ pub enum Statement {
 
     /// `name C1 Ana`: what the page calls something, in the whole scenario.
     Name(Subject, Text),
+
+    /// `you S3`, `you none`: from the next step on, the reader is this server.
+    You(Option<ServerId>),
+    /// `button Power outage: crash all; restart all`: a button of the task. Its statements are actions and `wait`.
+    Button(Text, Vec<Statement>),
+    /// `never S2 leads: S2 has won.`: a `never` that the reader only hears of when it happens, with what has happened.
+    DeadEnd(Condition, Text),
+    /// `again flaw vote-twice off`, with all lines after it: see [`Scenario::replay`].
+    Again(Vec<Setting>, Block),
 }
 
 impl Statement {
@@ -177,7 +206,7 @@ impl Statement {
         self.prose().is_some() || matches!(self, Statement::Quiz(QuizLine::Decide(_)))
     }
 
-    /// Whether the line is `show`, `name`, `label` or `reply other`. These change no run, step or answer, so a lesson that
+    /// Whether the line is `show`, `name`, `label`, `you`, `reply other` or `reply right`. These change no run, step or answer, so a lesson that
     /// gains one is still the same lesson for completion codes, sessions and host pages.
     #[must_use]
     pub fn is_annotation(&self) -> bool {
@@ -186,7 +215,8 @@ impl Statement {
             Statement::Show(_)
                 | Statement::Name(..)
                 | Statement::Label(_)
-                | Statement::Quiz(QuizLine::OtherReply(_))
+                | Statement::You(_)
+                | Statement::Quiz(QuizLine::OtherReply(_) | QuizLine::Reason(_))
         )
     }
 }
@@ -215,6 +245,14 @@ pub enum Symbol {
     Delays,
     /// `logs`: the logs, in a lesson for beginners.
     Logs,
+    /// `disks`: what each server has in memory, and what on its disk.
+    Disks,
+    /// `matches`: which of the reader's entries are equal to the leader's.
+    Matches,
+    /// `majorities`: which servers have the latest entry, and which have voted for the latest candidate.
+    Majorities,
+    /// `serials`: the serial numbers of requests.
+    Serials,
 }
 
 /// Something to do to the world. Each instruction becomes one or more [`Action`](sim::Action)s.
@@ -521,6 +559,10 @@ pub enum QuizLine {
     OtherReply(Text),
     /// `decide S1 leads`: the run answers the question.
     Decide(Decision),
+    /// `reply right: It takes three`: why the right answer is right. Every reader gets it.
+    Reason(Text),
+    /// `if yes`, with the lines up to its `end`: see [`Scenario::detour`].
+    If(QuizAnswer, Block),
 }
 
 /// An answer to a question.

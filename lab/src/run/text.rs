@@ -114,6 +114,9 @@ fn print_answer(question: &QuizQuestion, given: Option<&str>, now: Time, termina
     if let Some(reply) = answer.and_then(|answer| question.reply_to(answer)) {
         terminal.print(&format!("{INDENT}{reply}"));
     }
+    if let Some(reason) = &question.reason {
+        terminal.print(&format!("{INDENT}{reason}"));
+    }
     let decided_by = terminal.paint(Style::Dim, format!("Decided by: {}", question.decided_by()));
     terminal.print(&format!("{INDENT}{decided_by}"));
 }

@@ -1,5 +1,6 @@
 //! Parses scenarios.
 
+mod asides;
 mod conditions;
 mod header;
 mod instructions;
@@ -13,6 +14,7 @@ use std::str::FromStr;
 use language::{tr, translatable};
 use raft::Duration;
 
+use self::asides::OpenBlock;
 use self::header::Header;
 use self::words::Words;
 pub(crate) use self::words::{Expected, ends_word, is_operator_char, plain_word_length};
@@ -20,7 +22,8 @@ use crate::file::with_newlines;
 use crate::names::{SYMBOLS, words_of};
 use crate::nearest::nearest;
 use crate::{
-    Condition, Instruction, Line, QuizLine, Scenario, ScenarioError, ScenarioErrors, Statement, Subject, Text,
+    Block, Condition, Instruction, Line, QuizLine, Scenario, ScenarioError, ScenarioErrors, Statement,
+    Subject, Text,
 };
 
 /// The default time limit of `until`.
@@ -31,9 +34,9 @@ fn statements() -> Vec<&'static str> {
     let setup = ["title", "servers", "seed", "start", "trace"];
     let flow = [
         "elect", "try", "wait", "until", "at", "say", "show", "expect", "never", "goal", "label", "hint",
-        "solution", "name",
+        "solution", "name", "you", "button", "again",
     ];
-    [&setup[..], &instructions::verbs(), &flow, &["ask", "choice", "reply", "decide", "repeat", "end"]]
+    [&setup[..], &instructions::verbs(), &flow, &["ask", "choice", "reply", "if", "decide", "repeat", "end"]]
         .concat()
 }
 
@@ -46,6 +49,8 @@ impl Scenario {
     pub const MAX_STATEMENTS: usize = 10_000;
     /// The maximum depth of nested blocks.
     pub const MAX_DEPTH: usize = 4;
+    /// The maximum number of `if` and `again` lines. Each is a run of its own.
+    pub const MAX_BLOCKS: usize = 16;
     /// The maximum number of repetitions of a block.
     pub const MAX_REPEATS: u32 = 1_000;
 
@@ -105,7 +110,7 @@ impl Statement {
 #[must_use]
 pub fn is_annotation(line: &str) -> bool {
     // Parsing every line of a lesson would be slow.
-    matches!(line.split_whitespace().next(), Some("show" | "name" | "label" | "reply"))
+    matches!(line.split_whitespace().next(), Some("show" | "name" | "label" | "reply" | "you"))
         && matches!(Statement::parse(line), Ok(Some(statement)) if statement.is_annotation())
 }
 
@@ -167,6 +172,9 @@ struct Parser {
     lines: Vec<Line>,
     /// The lines of the open blocks.
     open: Vec<u32>,
+    block: Option<OpenBlock>,
+    /// The number of `if` and `again` lines so far.
+    blocks: usize,
     errors: Vec<ScenarioError>,
 }
 
@@ -195,6 +203,7 @@ impl Parser {
         let statement = words.statement()?;
         words.finish()?;
         self.header.close();
+        self.enter(&statement, words, first)?;
         match statement {
             Statement::Repeat(_) if self.open.len() == Scenario::MAX_DEPTH => {
                 return Err(
@@ -212,7 +221,11 @@ impl Parser {
             }
             _ => {}
         }
-        self.lines.push(Line { number, statement });
+        if self.has_left_block() {
+            self.close_block();
+        } else {
+            self.lines.push(Line { number, statement });
+        }
         Ok(())
     }
 
@@ -222,10 +235,18 @@ impl Parser {
     }
 
     fn finish(mut self) -> Result<Scenario, ScenarioErrors> {
-        let unclosed = |line: u32| {
-            Words::new(line, "repeat").error(translatable("this block has no end: add a line “end”"))
+        let verb = |line| {
+            if self.lines.iter().any(|open| open.number == line && open.statement.block().is_some()) {
+                "if"
+            } else {
+                "repeat"
+            }
         };
-        let mut late: Vec<_> = self.open.into_iter().map(unclosed).chain(self.header.check()).collect();
+        let unclosed = |line: &u32| {
+            Words::new(*line, verb(*line)).error(translatable("this block has no end: add a line “end”"))
+        };
+        let mut late: Vec<_> = self.open.iter().map(unclosed).chain(self.header.check()).collect();
+        self.close_block();
         if self.errors.is_empty() && late.is_empty() {
             late = questions::check(&self.lines);
             late.extend(self.header.finish_log());
@@ -274,7 +295,19 @@ impl Words<'_> {
                 self.tried(translatable("expected an instruction, such as crash S1"))?,
             ),
             "expect" => Statement::Expect(self.condition()?),
-            "never" => Statement::Never(self.condition()?),
+            "never" => {
+                let condition = self.condition()?;
+                // The colon is rare, so it isn't suggested.
+                if self.take_char(':') || self.take_char('：') {
+                    Statement::DeadEnd(condition, self.text()?)
+                } else {
+                    Statement::Never(condition)
+                }
+            }
+            "you" => Statement::You(if self.take("none") { None } else { Some(self.server()?) }),
+            "button" => self.button()?,
+            "again" => self.again()?,
+            "if" => Statement::Quiz(QuizLine::If(self.answer()?, Block::default())),
             "goal" => Statement::Goal(self.condition()?),
             "label" => Statement::Label(self.text()?),
             "name" => Statement::Name(self.subject()?, self.text()?),

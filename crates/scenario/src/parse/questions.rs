@@ -8,7 +8,7 @@ use super::words::{Expected, Parsed, Words};
 use super::{conditions, values};
 use crate::names::{ANSWERS, words_of};
 use crate::{
-    AnswerKind, Decision, Line, Quantity, QuizAnswer, QuizLine, QuizQuestion, ScenarioError, Servers,
+    AnswerKind, Block, Decision, Line, Quantity, QuizAnswer, QuizLine, QuizQuestion, ScenarioError, Servers,
     Statement, Traits, Who,
 };
 
@@ -20,19 +20,21 @@ impl Words<'_> {
         Ok(QuizLine::Choice(condition, self.text()?))
     }
 
-    /// The rest of a `reply` line: `no: some text`, or `other: some text`.
+    /// The rest of a `reply` line: `no: some text`, `other: some text` or `right: some text`.
     pub(super) fn reply(&mut self) -> Parsed<QuizLine> {
-        let answer = if self.take("other") { None } else { Some(self.answer()?) };
+        let is_right = self.take_named(&[("other", false), ("right", true)]);
+        let answer = if is_right.is_some() { None } else { Some(self.answer()?) };
         self.colon()?;
         let text = self.text()?;
         Ok(match answer {
             Some(answer) => QuizLine::Reply(answer, text),
+            None if is_right == Some(true) => QuizLine::Reason(text),
             None => QuizLine::OtherReply(text),
         })
     }
 
     /// The colon before a text, which is full-width in Chinese.
-    fn colon(&mut self) -> Parsed<()> {
+    pub(super) fn colon(&mut self) -> Parsed<()> {
         self.take_if(|word| (word == "：").then_some(())).map_or_else(|| self.expect(":"), Ok)
     }
 
@@ -162,9 +164,7 @@ pub(super) fn check(lines: &[Line]) -> Vec<ScenarioError> {
                     translatable("this question has no answer: add a “decide” line").to_owned(),
                 ),
             },
-            Statement::Quiz(QuizLine::Choice(..) | QuizLine::Reply(..) | QuizLine::OtherReply(_))
-                if !is_asking =>
-            {
+            Statement::Quiz(_) if !statement.is_step() && !is_asking => {
                 report(*number, translatable("this belongs directly after a question").to_owned());
             }
             Statement::Quiz(QuizLine::Decide(_)) if !is_open => {
@@ -175,6 +175,17 @@ pub(super) fn check(lines: &[Line]) -> Vec<ScenarioError> {
                     *number,
                     translatable("this belongs directly after a “goal” or a “never”, or after an action of the solution")
                         .to_owned(),
+                );
+            }
+            Statement::Again(..) if !is_solution => {
+                report(*number, translatable("“again” belongs after the solution of a task").to_owned());
+            }
+            Statement::Again(_, Block(lines))
+                if !lines.first().is_some_and(|line| line.statement.is_step()) =>
+            {
+                report(
+                    *number,
+                    translatable("“again” needs a “say” after it, which invites the reader").to_owned(),
                 );
             }
             Statement::Solution => is_solution = true,
@@ -190,7 +201,7 @@ pub(super) fn check(lines: &[Line]) -> Vec<ScenarioError> {
 
 /// What does not fit together in a question, with the lines.
 fn problems(question: &QuizQuestion) -> impl Iterator<Item = (u32, String)> {
-    let QuizQuestion { line, kind, choices, replies, decision: (decides, _), .. } = question;
+    let QuizQuestion { line, kind, choices, replies, detours, decision: (decides, _), .. } = question;
     let mismatch = match (kind, choices.len()) {
         (AnswerKind::Choice, 0) => {
             Some((*decides, translatable("expected what decides the answer, such as S1 leads").to_owned()))
@@ -201,7 +212,8 @@ fn problems(question: &QuizQuestion) -> impl Iterator<Item = (u32, String)> {
         }
         _ => Some((*decides, translatable("the choices decide the answer: use only “decide”").to_owned())),
     };
-    let misfits = replies.iter().filter(|(_, answer, _)| !question.accepts(*answer));
-    let misfit = move |(line, ..): &(u32, _, _)| (*line, tr!("the answer to this question is {kind}"));
+    let answers = replies.iter().map(|(line, answer, _)| (*line, *answer)).chain(detours.iter().copied());
+    let misfits = answers.filter(|(_, answer)| !question.accepts(*answer));
+    let misfit = move |(line, _)| (line, tr!("the answer to this question is {kind}"));
     mismatch.into_iter().chain(misfits.map(misfit))
 }

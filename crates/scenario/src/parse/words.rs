@@ -139,6 +139,24 @@ impl<'a> Words<'a> {
         prose
     }
 
+    /// Consumes the line up to one of these characters, or to its end, and returns the words of that part.
+    pub(super) fn part_before(&mut self, ends: &[char]) -> Words<'a> {
+        let length = self.rest.find(ends).unwrap_or(self.rest.len());
+        let part = Words { rest: &self.rest[..length], expectations: Vec::new(), ..*self };
+        self.skip(length);
+        part
+    }
+
+    /// Consumes this character, if it comes next.
+    pub(super) fn take_char(&mut self, character: char) -> bool {
+        let there = self.rest.starts_with(character);
+        if there {
+            self.skip(character.len_utf8());
+            self.skip_spaces();
+        }
+        there
+    }
+
     /// Skips this many bytes of the line.
     pub(super) fn after(mut self, bytes: usize) -> Words<'a> {
         self.skip(bytes);

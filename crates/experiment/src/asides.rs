@@ -1,0 +1,65 @@
+//! Plays what a scenario has beside its own run: the detours of wrong answers, and the replay of its task.
+
+use raft::Time;
+use scenario::{Failure, Instruction, Scenario};
+
+use crate::{Experiment, Landmark};
+
+impl Experiment {
+    /// The replay that a task asks for with `again`, of what was done here since it began. `whole` is the task with its
+    /// solution, which the running scenario may lack.
+    #[must_use]
+    pub fn replay_of(&self, whole: &Scenario) -> Option<Scenario> {
+        whole.replay(&[])?;
+        let task = Scenario { lines: whole.lines[..whole.solution()].to_vec(), ..whole.clone() };
+        let start = Experiment::run_to(task, |run| run.director().has_ended())?.moment().events;
+        let (mut moves, mut latest) = (Vec::new(), None);
+        for timed in self.history().actions(self.branch().id()).ok()? {
+            if (start..self.moment().events).contains(&timed.moment.events) {
+                let before = latest.replace(timed.moment.at).unwrap_or(timed.moment.at);
+                moves.push((timed.moment.at.since(before), Instruction::from(&timed.action)));
+            }
+        }
+        whole.replay(&moves)
+    }
+
+    /// A scenario at its first step. `None` if its setup is invalid.
+    #[must_use]
+    pub fn at_first_step(scenario: Scenario) -> Option<Experiment> {
+        Experiment::run_to(scenario, |run| {
+            run.last(Landmark::Sentence).is_some() || run.director().has_ended()
+        })
+    }
+
+    fn run_to(scenario: Scenario, is_there: impl Fn(&Experiment) -> bool) -> Option<Experiment> {
+        let mut run = Experiment::new(scenario).ok()?;
+        if !is_there(&run) {
+            run.run(Time::from_micros(u64::MAX), u64::MAX, is_there);
+        }
+        Some(run)
+    }
+
+    /// The detours of the questions so far, and the replay if the goals are reached.
+    #[must_use]
+    pub fn asides(&self) -> Vec<Scenario> {
+        let (scenario, director) = (self.scenario(), self.director());
+        let mut asides = Vec::new();
+        for question in director.questions() {
+            asides.extend(
+                question.detours.iter().filter_map(|(_, answer)| scenario.detour(question.line, *answer)),
+            );
+        }
+        let is_solved = director.goals().iter().all(|goal| goal.reached);
+        asides.extend(is_solved.then(|| self.replay_of(scenario)).flatten());
+        asides
+    }
+
+    /// The failures of the [asides](Experiment::asides), unless this run has failed itself.
+    pub(crate) fn failures_of_asides(&self) -> Vec<Failure> {
+        let asides = if self.director().failure().is_none() { self.asides() } else { Vec::new() };
+        let runs = asides
+            .into_iter()
+            .filter_map(|aside| Experiment::run_to(aside, |run| run.director().has_ended()));
+        runs.flat_map(|run| run.failures()).collect()
+    }
+}
