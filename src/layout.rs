@@ -13,6 +13,7 @@ mod timeline;
 mod tray;
 mod turn;
 
+use crate::features::lesson::desk::deciding;
 use crate::features::lesson::question::asks_for_number;
 use crate::features::lesson::step::{is_led, live};
 use crate::features::opening::overlay;
@@ -92,6 +93,7 @@ fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html 
         playing::is_free_play(cx).then_some("playing"),
         (guide::is_caption(player) && !guide::is_brief(cx)).then_some("captioned-stage"),
         player.waits_for_answer().then_some("asking"),
+        deciding(player).is_some().then_some("deciding"),
         asks_for_number(player).then_some("asks-number"),
         (player.has_entry() && cx.screen.visible(player).shows(Panel::Tab(Tab::Logs)))
             .then_some("with-entries"),

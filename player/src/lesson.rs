@@ -4,6 +4,7 @@
 //! cluster of their own (`trial`), and if a line fails after the visitor's changes, *Next* continues without them.
 
 mod answers;
+mod aside;
 mod open;
 mod practice;
 mod review;

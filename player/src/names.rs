@@ -1,9 +1,11 @@
 //! Clients, values and requests in the words of a scenario's `name` lines, in the reader's language.
 
 use language::{lesson_line, tr};
-use raft::{ClientId, Command, LogIndex};
+use raft::{ClientId, Command, Entry, LogIndex};
 use scenario::{Scenario, Subject};
-use sim::{Answer, Host, Key, KeyValue, Operation};
+use sim::{Answer, Host, Key, KeyValue, Operation, World};
+
+use crate::text;
 
 /// The names of a scenario. Each method returns `None` for what has no name.
 #[derive(Clone, Copy)]
@@ -95,4 +97,22 @@ pub fn was_refused(host: &Host, index: LogIndex) -> bool {
     is_known
         && host.server().is_some_and(|server| index <= server.state().last_applied())
         && before.get(key) != Some(expected)
+}
+
+/// The label of a cell. There is no room for all members of a configuration.
+pub fn label(entry: &Entry, host: Option<&Host>, names: Names<'_>) -> String {
+    let command = &entry.command;
+    match command {
+        _ if let Some(value) = operation_in(command).and_then(|operation| names.written(operation)) => {
+            format!(
+                "{}{value}",
+                if host.is_some_and(|host| was_refused(host, entry.index)) { "✕ " } else { "→" }
+            )
+        }
+        Command::Configure(membership) if membership.is_joint() => tr!("⚙ joint"),
+        Command::Configure(_) => tr!("⚙ new"),
+        // The command of a given entry means nothing.
+        command if *command == Command::Unknown || World::is_filler(command) => String::new(),
+        command => text::entry_label(command),
+    }
 }

@@ -88,15 +88,19 @@ impl LearningProgress {
     /// one. Tasks whose solution was shown are passed.
     pub fn next(&self) -> Option<&'static Lesson> {
         let latest = self.done.last().map(|done| done.lesson);
-        let later = LESSONS.iter().skip_while(|lesson| Some(*lesson) != latest);
+        // A lesson off the path doesn't stand for those on it, which come first in their chapter.
+        let from = latest.map(|lesson| match lesson.chapter() {
+            Some(chapter) if !Path::Core.has(Stop::Lesson(lesson)) => &chapter.lessons[0],
+            _ => lesson,
+        });
+        let later = LESSONS.iter().skip_while(|lesson| Some(*lesson) != from);
         let on_path = later.chain(LESSONS).filter(|lesson| self.path.has(Stop::Lesson(lesson)));
         self.left.into_iter().chain(on_path).find(|lesson| self.is_ahead(lesson))
     }
 
-    /// Where *Continue* leads: to the lesson that was left, to what introduces the next one, or to the end.
+    /// Where *Continue* leads: to the next lesson, or to the end.
     pub fn next_stop(&self) -> Stop {
-        let unseen = || self.next().map_or(Stop::End, |lesson| self.path.way_to(lesson));
-        self.left().map_or_else(unseen, Stop::Lesson)
+        self.next().map_or(Stop::End, Stop::Lesson)
     }
 
     /// The lesson to ask about again: one with a wrong answer, or else the one that was read the longest
@@ -224,7 +228,7 @@ mod tests {
         );
         let name = |lesson: Option<&Lesson>| lesson.map(|lesson| lesson.name);
         assert_eq!(name(first.to_ask_again()), Some("basics-1-crash"), "its answer was wrong");
-        assert_eq!(name(first.next()), Some("election-first"), "a reader of the old first chapter goes on");
+        assert_eq!(name(first.next()), Some("election-silence"), "a reader of the old first chapter goes on");
         assert!(
             LearningProgress::is_progress_file(&first.text())
                 && !LearningProgress::is_progress_file("servers 3")
@@ -233,12 +237,28 @@ mod tests {
 
     #[test]
     fn the_reader_continues_with_the_lesson_that_they_left_or_after_the_one_that_they_finished() {
-        let figure_8 = Lesson::named("log-figure-8").unwrap();
+        let figure_8 = Lesson::named("safety-four-copies").unwrap();
         let mut progress = LearningProgress::default();
         assert!(progress.record_opened(figure_8) && !progress.record_opened(figure_8));
         assert_eq!((progress.left(), progress.next()), (Some(figure_8), Some(figure_8)));
         progress.finish(figure_8, false);
         assert_eq!((progress.left(), progress.next()), (None, figure_8.next()));
+    }
+
+    #[test]
+    fn a_reader_halfway_along_the_earlier_path_keeps_everything_and_begins_their_chapter_on_the_new_one() {
+        let mut progress = LearningProgress::default();
+        progress
+            .add("done story-6-raft\ndone election-first\ndone log-replication missed\ndone log-next-index");
+        assert_eq!(progress.next(), Lesson::named("log-you-sell"));
+        assert!(
+            progress
+                .text()
+                .contains("done election-first\ndone log-replication missed\ndone log-next-index\n")
+        );
+        assert!(
+            progress.reviews.is_missed(ReviewItem::Question(Lesson::named("log-replication").unwrap(), 0))
+        );
     }
 
     #[test]
@@ -258,7 +278,7 @@ mod tests {
         progress.add("path 30\npath 7\ndone election-first");
         let mut reloaded = LearningProgress::default();
         reloaded.add(&progress.text());
-        assert_eq!((reloaded.path, reloaded.next()), (Path::Short, Lesson::named("election-vote-again")));
+        assert_eq!((reloaded.path, reloaded.next()), (Path::Short, Lesson::named("election-you-terms")));
         Path::Short.among(LESSONS).for_each(|lesson| reloaded.finish(lesson, false));
         assert_eq!(reloaded.next_stop(), Stop::End);
     }

@@ -1,5 +1,6 @@
 //! The open scenario, the position in it, and the answers to its questions.
 
+mod aside;
 mod completion;
 mod named;
 mod position;
@@ -43,6 +44,8 @@ pub struct Reading {
     pub(crate) code: Option<(String, Option<Task>)>,
     /// Whether its last step was reached.
     pub(crate) is_finished: bool,
+    /// The lesson, if this run is a detour or a replay of it.
+    pub(crate) aside: Option<Box<Aside>>,
     /// Whether there is the run of a learner's servers instead of a scenario.
     pub(crate) has_guests: bool,
     /// The entries that the failure of that run is about.
@@ -59,7 +62,7 @@ pub(crate) enum Phase {
     AutoPlay,
 
     /// It waits while the visitor tries a question with a cluster of their own.
-    Trying(Box<SuspendedLesson>),
+    Trying(Box<(SuspendedLesson, Quiz)>),
 }
 
 /// A scenario as it was opened.
@@ -148,6 +151,10 @@ impl Reading {
 pub(crate) struct Answers {
     /// The first answer to each question, by the line that asks it; `None` for *Show answer*.
     pub(crate) given: Vec<(u32, Option<QuizAnswer>)>,
+    /// The question that is open again after a detour.
+    pub(crate) reopened: Option<u32>,
+    /// The answers to such questions, the latest last.
+    pub(crate) retried: Vec<(u32, Option<QuizAnswer>)>,
     /// The servers chosen so far, if the answer can be several.
     pub(crate) chosen: ServerSet,
     /// The number that is being typed.
@@ -166,7 +173,7 @@ pub struct Quiz {
     pub question: QuizQuestion,
     /// How far the reader is with it.
     pub stage: QuizStage,
-    /// The reader's first answer, if there was one.
+    /// The reader's answer, if there was one: the first, unless the question came back after a detour.
     pub given: Option<QuizAnswer>,
 }
 
@@ -185,9 +192,28 @@ impl Answers {
     pub(crate) fn to(&self, line: u32) -> Option<Option<QuizAnswer>> {
         self.given.iter().find(|(asked, _)| *asked == line).map(|(_, answer)| *answer)
     }
+
+    pub(crate) fn latest_to(&self, line: u32) -> Option<Option<QuizAnswer>> {
+        let retried = self.retried.iter().rfind(|(asked, _)| *asked == line);
+        retried.map(|(_, answer)| *answer).or_else(|| self.to(line))
+    }
 }
 
-/// The lesson that waits, and the question that the visitor tries.
+/// A lesson that waits for a detour or a replay.
+pub(crate) struct Aside {
+    pub(crate) lesson: SuspendedLesson,
+    pub(crate) kind: AsideKind,
+}
+
+/// Why a lesson waits.
+pub(crate) enum AsideKind {
+    /// A wrong answer plays on. This is the reply to it.
+    Detour(Option<String>),
+    /// The reader's moves play again.
+    Replay,
+}
+
+/// A lesson that waits while another run is shown.
 pub(crate) struct SuspendedLesson {
     pub(crate) run: Experiment,
     pub(crate) start: Moment,
@@ -195,5 +221,4 @@ pub(crate) struct SuspendedLesson {
     pub(crate) undo: Undo,
     pub(crate) compare: Option<Box<BranchComparison>>,
     pub(crate) caption: Caption,
-    pub(crate) quiz: Quiz,
 }

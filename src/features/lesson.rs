@@ -3,6 +3,7 @@
 pub(crate) mod class;
 mod command;
 mod completion_code;
+pub(crate) mod desk;
 pub(crate) mod question;
 pub(crate) mod review;
 pub(crate) mod step;

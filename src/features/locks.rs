@@ -40,7 +40,11 @@ impl Allowed {
     }
 
     /// The missing control for a button of a task.
-    pub(crate) fn missing_for_instruction(&self, instruction: &Instruction) -> Option<&'static str> {
+    pub(crate) fn missing_for_button(&self, statements: &[Statement]) -> Option<&'static str> {
+        self.first_missing(&statements.iter().flat_map(of_statement).collect())
+    }
+
+    fn missing_for_instruction(&self, instruction: &Instruction) -> Option<&'static str> {
         self.first_missing(&vec![of_instruction(instruction)])
     }
 
@@ -214,6 +218,7 @@ fn of_statement(statement: &Statement) -> Requirements {
         Statement::Do(instruction) | Statement::Try(instruction) | Statement::ExpectRefused(instruction) => {
             vec![of_instruction(instruction)]
         }
+        Statement::Button(_, actions) => actions.iter().flat_map(of_statement).collect(),
         // The server becomes a candidate, and messages to servers that must not vote are dropped.
         Statement::Elect { .. } => vec![of_server(&ServerAction::Campaign), of_message(MessageAction::Drop)],
         Statement::Wait(_) | Statement::Until { .. } | Statement::At { .. } => {
@@ -229,6 +234,9 @@ fn of_statement(statement: &Statement) -> Requirements {
         | Statement::Hint(_)
         | Statement::Solution
         | Statement::Quiz(_)
+        | Statement::You(_)
+        | Statement::DeadEnd(..)
+        | Statement::Again(..)
         | Statement::Repeat(_)
         | Statement::End => Vec::new(),
     }

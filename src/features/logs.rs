@@ -5,6 +5,7 @@ mod columns;
 mod command;
 mod copies;
 pub(crate) mod panel;
+mod reasons;
 mod table;
 
 use crate::features::prelude::*;

@@ -33,6 +33,7 @@ pub(super) fn is_caption(player: &Player) -> bool {
         && player.quiz().is_none()
         && !player.is_hands_on_task()
         && !player.has_diverged()
+        && !player.is_at_end_of_detour()
         && !is_at_moral
 }
 
@@ -60,7 +61,7 @@ pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (acts, way) = turn::turn(cx, on);
     let stage = quiz.as_ref().map(|quiz| if quiz.stage == QuizStage::Open { "asks" } else { "answered" });
     html! {
-        <div class={classes!("guide", stage, (!player.has_scenario()).then_some("free"), has_task(player).then_some("tasked"), words(player, is_plain).is_empty().then_some("wordless"))}>
+        <div class={classes!("guide", stage, (!player.has_scenario()).then_some("free"), has_task(player).then_some("tasked"), (player.you().is_some() || player.is_question_the_step()).then_some("as-server"), words(player, is_plain).is_empty().then_some("wordless"))}>
             if is_led(player) {
                 { step::position(cx, on) }
                 { step::earlier(player, usize::from(is_before_answer(player))) }
@@ -94,7 +95,7 @@ pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
 
 /// The reason for the answer, or a placeholder until its code has arrived.
 fn reason(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> Html {
-    if cx.player.is_at_decision() && Need::REASONS.is_missing() {
+    if cx.player.is_at_decision() && quiz.question.reason.is_none() && Need::REASONS.is_missing() {
         return cx.slot(Slot::Loading, on);
     }
     question::rule(cx.player, quiz).unwrap_or_default()
@@ -114,7 +115,9 @@ fn sentence(cx: &ViewContext, is_plain: bool) -> Html {
     let (player, looks) = (cx.player, Looks::of(cx.player.world()));
     let text = words(player, is_plain);
     // At the end, the last sentence returns, which was read before.
-    let is_new = prompt(player) == Prompt::Step && (player.is_at_step() || player.sentence().is_none());
+    let is_new = prompt(player) == Prompt::Step && (player.is_at_step() || player.sentence().is_none())
+        || player.is_question_the_step()
+        || player.replay_offer().is_some();
     html! {
         <div class="lesson" role="group" aria-labelledby="sentence" tabindex="-1">
             if player.scene == Scene::Welcome {
@@ -130,8 +133,9 @@ fn sentence(cx: &ViewContext, is_plain: bool) -> Html {
             if !is_plain && !is_led(player) {
                 <p class="detail">{ happened(player) }</p>
             }
-            // Beginners don't know Raft yet, so their lesson says in its own words what the servers do.
-            { (!is_plain).then(|| flaws(cx)) }
+            // Beginners don't know Raft yet, so their lesson says in its own words what the servers do. So does one in which
+            // the reader breaks a rule.
+            { (!is_plain && !player.has_own_buttons() && player.you().is_none()).then(|| flaws(cx)) }
         </div>
     }
 }
@@ -169,6 +173,8 @@ fn words(player: &Player, is_plain: bool) -> String {
         || is_led(player) && player.is_moving() && !player.can_undo() && !player.is_hands_on_task();
     match prompt(player) {
         _ if player.scene == Scene::Welcome => translated(RAFT).to_owned(),
+        _ if let Some(offer) = player.replay_offer() => offer,
+        _ if player.is_question_the_step() => player.reason_of_lesson().unwrap_or_else(|| said(player, 0)),
         // The answer has taken its place.
         _ if is_led(player) && player.is_at_question() && !is_before_answer(player) => String::new(),
         // The clients show how the story has ended.
@@ -221,6 +227,10 @@ fn feedback(cx: &ViewContext, is_plain: bool, on: &Callback<Command>) -> Html {
             }
             if player.has_diverged() {
                 <p class="known">{ if player.is_at_task() { task::broken_rule(player) } else { translated(OFF_COURSE).to_owned() } }</p>
+            } else if player.is_at_end_of_detour() {
+                <p class="known verdict-of-detour"><small>{ translated("Not quite. ") }</small>{ " " }{ player.reply_of_detour() }</p>
+            } else if player.replay_offer().is_some() {
+                <p class="credit">{ turn::credit(player) }</p>
             } else if is_led(player) && step::is_at_end(player) {
                 { turn::known(cx, on) }
             } else if is_led(player) {

@@ -66,10 +66,15 @@ fn welcome(cx: &ViewContext, on: &Callback<Command>) -> Html {
 
 fn lesson(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
     let player = cx.player;
+    let next = |words| labeled_button(lesson::Command::Next, words, on);
     // In front of a class, Next does what the remote does.
     let (acts, main) = match player.quiz() {
         Some(Quiz { question, stage: QuizStage::Open, .. }) => {
             (class::answers(&cx.for_feature(), &question, on), Some(cx.button(lesson::Command::ShowMe, on)))
+        }
+        _ if player.is_at_end_of_detour() => (Html::default(), Some(next(translatable("Answer again")))),
+        _ if player.replay_offer().is_some() => {
+            (code(cx, on), Some(next(translatable("Replay with the rule"))))
         }
         _ if is_at_end(player) => (code(cx, on), onward(cx, on)),
         _ if player.is_hands_on_task() => tools_for_task(cx, on),
@@ -86,6 +91,11 @@ fn tools_for_task(cx: &ViewContext, on: &Callback<Command>) -> (Html, Option<Htm
         true => (play_or_pause(player, on), None),
         false if player.has_diverged() => {
             return (Html::default(), Some(cx.button(lesson::Command::StartOver, on)));
+        }
+        // There can be many, and none may look like the next one.
+        false if player.has_own_buttons() => {
+            let help = [play_or_pause(player, on)].into_iter().chain(task::help_in_a_row(cx, on));
+            return (html! { <div class="moves">{ for own }</div> }, Some(help.collect()));
         }
         false => (own.into_iter().collect(), Some(play_or_pause(player, on))),
     };
@@ -118,15 +128,19 @@ fn tools_for_task(cx: &ViewContext, on: &Callback<Command>) -> (Html, Option<Htm
     (tools, Some(main))
 }
 
-/// At the end of a lesson: what to remember, and what comes next.
-pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let known = cx.player.reading().text().map_or_else(String::new, |text| lessons::translated_known(text));
-    let credit = if cx.player.shows_solution() {
+/// Who has solved the task.
+pub(super) fn credit(player: &Player) -> &'static str {
+    if player.shows_solution() {
         translated("That is one way. The task stays open until you solve it yourself. ")
     } else {
         translated("✓ You did it. ")
-    };
-    let credit = cx.player.is_hands_on_task().then_some(credit);
+    }
+}
+
+/// At the end of a lesson: what to remember, and what comes next.
+pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let known = cx.player.reading().text().map_or_else(String::new, |text| lessons::translated_known(text));
+    let credit = cx.player.is_hands_on_task().then(|| credit(cx.player));
     html! {
         <>
             if !known.is_empty() && cx.player.practice().is_none() {

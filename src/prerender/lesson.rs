@@ -107,6 +107,17 @@ impl Transcript {
             reader.add(answer(&page, &Quiz { question, stage: QuizStage::Decided, given: None }));
         }
         reader.draw(&page);
+        if let Some(offer) = page.player.replay_offer() {
+            reader.add(html! { <p>{ offer }</p> });
+            reader.sentence = Some(0);
+            loop {
+                play(&mut page, &[lesson::Command::Next]);
+                reader.read(&page);
+                if !page.player.has_next_step() {
+                    break reader.draw(&page);
+                }
+            }
+        }
         reader.add(html! { <p class="known"><small>{ translated("You now know") }</small>{ " " }{ lessons::translated_known(lesson.text()) }</p> });
         Transcript { parts: reader.parts, first_step }
     }
@@ -172,6 +183,7 @@ impl Reader<'_> {
             self.add(html! {
                 <div class="question">
                     <p><b>{ lesson_line(question.text.as_str()) }</b></p>
+                    { lesson::desk::in_words(&page.player).map(|words| html! { <p>{ words }</p> }) }
                     // Where the answer is typed or is a set of servers, only "None" has a button.
                     if options.len() > 1 {
                         <ul>{ for options.into_iter().map(|option| html! { <li>{ option }</li> }) }</ul>
@@ -247,12 +259,24 @@ fn outline(page: &Page) -> Outline {
 fn answer(page: &Page, quiz: &Quiz) -> Html {
     let question = &quiz.question;
     let wrong = question.replies.iter().filter(|(_, given, _)| Some(*given) != question.answer);
+    let detour = |given| -> String {
+        let lines = page
+            .player
+            .run
+            .scenario()
+            .detour(question.line, given)
+            .into_iter()
+            .flat_map(|detour| detour.lines);
+        let said = lines.filter(|line| line.number != question.line);
+        said.filter_map(|line| Some(lesson_line(line.statement.prose()?.as_str()) + gap())).collect()
+    };
     html! {
         <>
             <p class="right"><small>{ translated("The answer") }</small>{ " " }{ question::right_answer(quiz) }</p>
+            { page.player.reason_of_lesson().map(|reason| html! { <p>{ reason }</p> }) }
             { question::rule(&page.player, quiz).filter(|_| !page.player.is_for_beginners()) }
             for (_, given, reply) in wrong {
-                <p class="wrong"><b>{ tr!("Why not “{}”?", question::words(question, *given)) }</b>{ gap() }{ lesson_line(reply.as_str()) }</p>
+                <p class="wrong"><b>{ tr!("Why not “{}”?", question::words(question, *given)) }</b>{ gap() }{ detour(*given) }{ lesson_line(reply.as_str()) }</p>
             }
         </>
     }

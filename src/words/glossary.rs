@@ -36,7 +36,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         Some("story-2-sold-twice"),
         "The server that takes all requests and copies each change to the others.",
     ),
-    word("follower", &["followers"], Some("election-first"), "A server that stores what the leader sends."),
+    word("follower", &["followers"], Some("election-silence"), "A server that stores what the leader sends."),
     word(
         "majority",
         &["majorities"],
@@ -65,7 +65,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "candidate",
         &["candidates"],
-        Some("election-first"),
+        Some("election-silence"),
         "A server that asks the others to make it the leader.",
     ),
     word(
@@ -89,7 +89,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "heartbeat",
         &["heartbeats"],
-        Some("election-first"),
+        Some("election-silence"),
         "A short message that tells the followers that the leader is still there.",
     ),
     word("log", &["logs"], Some("story-5-log"), "A server's list of all changes to the data, in order."),
@@ -103,13 +103,13 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "committed",
         &[translatable("commit"), "commits"],
-        Some("log-replication"),
+        Some("log-you-sell"),
         "An entry is committed, with all before it, once the leader of its term has stored it on a majority. It's then final.",
     ),
     word(
         "apply",
         &["applies", "applied"],
-        Some("log-replication"),
+        Some("log-you-sell"),
         "To carry out a committed entry's command on the server's data.",
     ),
     word(
@@ -139,7 +139,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "up-to-date",
         &[],
-        Some("election-later-term"),
+        Some("safety-you-vote"),
         "A log is more up-to-date if its last entry has a later term, or the same term and a higher index.",
     ),
     word(
@@ -181,20 +181,20 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "linearizable",
         &[],
-        Some("client-linearizable"),
+        Some("read-you-answer"),
         "The cluster behaves like a single server. A read sees every write that was confirmed before the read began.",
     ),
-    word("currentTerm", &[], Some("election-first"), "The latest term that a server has seen."),
+    word("currentTerm", &[], Some("election-you-terms"), "The latest term that a server has seen."),
     word(
         "votedFor",
         &[],
-        Some("election-vote-again"),
+        Some("election-you-terms"),
         "The candidate that a server has voted for in its current term, if any.",
     ),
     word(
         "commitIndex",
         &[translatable("commit index")],
-        Some("task-not-committed"),
+        Some("log-you-sell"),
         "The last entry that a server knows to be committed. Later entries may be committed without it knowing yet.",
     ),
     word(
@@ -206,13 +206,13 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "nextIndex",
         &[],
-        Some("log-next-index"),
+        Some("log-you-walk-back"),
         "The next entry that the leader will send to a follower. It starts as a guess.",
     ),
     word(
         "matchIndex",
         &[],
-        Some("log-next-index"),
+        Some("log-you-walk-back"),
         "The last entry up to which the leader knows that a follower's log matches its own.",
     ),
     word(
@@ -227,25 +227,25 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         Some("log-restart"),
         "Kept only in memory, and lost in a crash. For example, commitIndex is volatile.",
     ),
-    word("RequestVote", &[], Some("task-new-leader"), "The message in which a candidate asks for a vote."),
+    word("RequestVote", &[], Some("election-you-terms"), "The message in which a candidate asks for a vote."),
     word("candidateId", &[], None, "In RequestVote, the server that asks for the vote."),
     word(
         "lastLogIndex",
         &[],
-        Some("election-missing-entry"),
+        Some("safety-you-vote"),
         "In RequestVote, the index of the candidate's last entry.",
     ),
     word(
         "lastLogTerm",
         &[],
-        Some("election-missing-entry"),
+        Some("safety-you-vote"),
         "In RequestVote, the term of the candidate's last entry.",
     ),
     word("voteGranted", &[], None, "In the reply to RequestVote, whether the candidate got the vote."),
     word(
         "AppendEntries",
         &[],
-        Some("log-replication"),
+        Some("log-you-sell"),
         "The message in which the leader sends entries to a follower. Without entries, it's a heartbeat.",
     ),
     word(
@@ -257,19 +257,19 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "prevLogIndex",
         &[],
-        Some("log-heartbeat-check"),
+        Some("log-you-append"),
         "In AppendEntries, the index of the entry just before the new ones.",
     ),
     word(
         "prevLogTerm",
         &[],
-        Some("log-heartbeat-check"),
+        Some("log-you-append"),
         "In AppendEntries, the term of the entry at prevLogIndex. A follower without that entry refuses the message.",
     ),
     word(
         "leaderCommit",
         &[],
-        Some("log-three-indexes"),
+        Some("log-you-late"),
         "In AppendEntries, the leader's commitIndex. It tells followers which entries are committed.",
     ),
     word(

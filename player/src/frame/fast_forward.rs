@@ -19,12 +19,19 @@ impl Player {
 
     /// The wall-clock time that a frame stands for.
     pub(crate) fn fast_forwarded_us(&mut self, elapsed_us: u64) -> u64 {
-        let waits = || self.is_hands_on_task() && self.is_for_beginners() && needs_leader(self.world());
+        let is_stuck =
+            || needs_leader(self.world()) || self.has_own_buttons() && has_waiting_client(self.world());
+        let waits =
+            || self.is_hands_on_task() && (self.is_for_beginners() || self.has_own_buttons()) && is_stuck();
         let is_led = self.has_scenario() && !self.is_over() || waits();
         self.playback.quiet_us =
             if is_led && is_quiet(self.world()) { self.playback.quiet_us + elapsed_us } else { 0 };
         if self.is_fast_forwarding() { elapsed_us * FAST_FORWARD_FACTOR } else { elapsed_us }
     }
+}
+
+fn has_waiting_client(world: &World) -> bool {
+    world.clients().iter().any(|client| client.call().is_some())
 }
 
 /// Whether there is nothing to see but heartbeats and timers.

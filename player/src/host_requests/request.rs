@@ -98,6 +98,10 @@ pub fn read_statement(line: &str) -> Result<Option<Statement>, StatementError> {
             | Statement::Hint(_)
             | Statement::Solution
             | Statement::Quiz(_)
+            | Statement::You(_)
+            | Statement::DeadEnd(..)
+            | Statement::Button(..)
+            | Statement::Again(..)
             | Statement::Repeat(_)
             | Statement::End,
         )) => Err(StatementError::Elsewhere(IN_A_SCENARIO)),

@@ -37,8 +37,12 @@ impl Player {
             return;
         };
         let answers = &mut self.reading.answers;
-        answers.given.push((question.line, answer));
+        let list = if answers.reopened.take().is_some() { &mut answers.retried } else { &mut answers.given };
+        list.push((question.line, answer));
         (answers.chosen, answers.typed) = (ServerSet::EMPTY, String::new());
+        if answer.is_some_and(|answer| self.begin_detour(&question, answer)) {
+            return;
+        }
         self.next_step();
         if self.reading.is_auto_playing() {
             if !self.is_playing() {
@@ -98,7 +102,12 @@ impl Player {
 
     /// Remembers a lesson and its first answers once its last step is visible, and a task once its goals are reached.
     pub(crate) fn sync_progress(&mut self) {
-        if self.reading.is_finished || !self.is_over() || self.has_next_step() || !self.has_reached_goals() {
+        if self.reading.is_finished
+            || self.reading.aside.is_some()
+            || !self.is_over()
+            || self.has_next_step()
+            || !self.has_reached_goals()
+        {
             return;
         }
         self.reading.is_finished = true;

@@ -184,6 +184,9 @@ impl Player {
 
     /// Returns to the current step, in a run without the visitor's changes.
     pub fn return_to_lesson(&mut self) {
+        if self.end_aside() {
+            return;
+        }
         let index = self.current_stop();
         let line =
             index.and_then(|index| self.stops().nth(index)).map(|line| self.line_for_hosts(line.number));
@@ -197,6 +200,7 @@ impl Player {
 
     /// Goes back to where the task began. What the reader did stays in the run, and happens again when it plays.
     pub fn rewind_task(&mut self) {
+        self.end_aside();
         self.scene = crate::Scene::Frame;
         if let Some(last) = self.stops().last() {
             self.seek(Place::Line(self.line_for_hosts(last.number)));
@@ -206,6 +210,7 @@ impl Player {
     /// Starts the open scenario again with this seed.
     pub fn start(&mut self, seed: u64) {
         self.end_trial();
+        self.end_aside();
         let setup = Setup { seed, ..self.world().setup().clone() };
         if self.has_scenario() {
             let own = self.run.scenario().clone();

@@ -71,8 +71,7 @@ impl Player {
         for (index, question) in self.run.director().questions().enumerate() {
             let asked = ReviewItem::Question(lesson, index);
             if opened.reviewed.is_empty() || opened.reviewed.contains(&asked) {
-                self.progress
-                    .answered(asked, self.reading.answers.to(question.line).flatten() == question.answer);
+                self.progress.answered(asked, !self.is_missed(&question));
             }
         }
         if self.shows_solution() {

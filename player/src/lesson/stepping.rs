@@ -18,7 +18,7 @@ const MAX_STEP_US: u64 = 12_000_000;
 impl Player {
     /// Plays to the next step. If it is already playing, it skips there.
     pub fn next_step(&mut self) {
-        if self.end_trial() {
+        if self.end_trial() || self.is_at_end_of_detour() && self.end_aside() || self.begin_replay() {
             return;
         }
         if self.has_diverged() {
@@ -39,7 +39,8 @@ impl Player {
 
     /// Goes to the previous step, or back to the current one if anything has happened since.
     pub fn previous_step(&mut self) {
-        if self.end_trial() {
+        // The first step of an aside stands for the moment at which the lesson waits.
+        if self.end_trial() || self.current_stop() <= Some(1) && self.end_aside() {
             return;
         }
         self.step_back();
@@ -120,7 +121,7 @@ impl Player {
     /// Auto-play stops at the end, and the visitor can experiment with the cluster.
     fn stop_at_end_or_sentence(&mut self) {
         // A host page with panels of its own has its own way to go on.
-        self.set_playing(self.is_hands_on_task() && !self.shows.host_panels);
+        self.set_playing(self.is_hands_on_task() && !self.shows.host_panels && self.replay_offer().is_none());
         if self.reading.is_auto_playing() {
             self.reading.phase = Phase::Manual;
         }

@@ -16,15 +16,8 @@ impl Player {
             return;
         };
         run.run(self.world().now(), MAX_EVENTS_PER_LOADING_FRAME, |run| run.director().has_ended());
-        self.set_playing(false);
-        let own = Reading { opened: self.reading.opened.clone(), ..Reading::default() };
-        let (start, reading, undo) =
-            (self.start, std::mem::take(&mut self.reading), std::mem::take(&mut self.undo));
-        let fresh_caption = self.caption.for_next_run();
-        let (compare, caption) = (self.branches.take(), std::mem::replace(&mut self.caption, fresh_caption));
-        let run = self.replace_run(run, own);
-        self.reading.phase =
-            Phase::Trying(Box::new(SuspendedLesson { run, start, reading, undo, compare, caption, quiz }));
+        let lesson = self.suspend_for(run);
+        self.reading.phase = Phase::Trying(Box::new((lesson, quiz)));
     }
 
     /// Returns to the lesson, if the visitor tries a question. True if so.
@@ -32,12 +25,27 @@ impl Player {
         if !self.is_trying() {
             return false;
         }
-        self.set_playing(false);
         if let Phase::Trying(trial) = std::mem::take(&mut self.reading.phase) {
-            self.replace_run(trial.run, trial.reading);
-            (self.start, self.undo, self.branches, self.caption) =
-                (trial.start, trial.undo, trial.compare, trial.caption);
+            self.resume(trial.0);
         }
         true
+    }
+
+    /// Shows another run, and returns the lesson as it is.
+    pub(super) fn suspend_for(&mut self, run: Experiment) -> SuspendedLesson {
+        self.set_playing(false);
+        let own = Reading { opened: self.reading.opened.clone(), ..Reading::default() };
+        let (start, reading, undo) =
+            (self.start, std::mem::take(&mut self.reading), std::mem::take(&mut self.undo));
+        let fresh_caption = self.caption.for_next_run();
+        let (compare, caption) = (self.branches.take(), std::mem::replace(&mut self.caption, fresh_caption));
+        SuspendedLesson { run: self.replace_run(run, own), start, reading, undo, compare, caption }
+    }
+
+    pub(super) fn resume(&mut self, lesson: SuspendedLesson) {
+        self.set_playing(false);
+        self.replace_run(lesson.run, lesson.reading);
+        (self.start, self.undo, self.branches, self.caption) =
+            (lesson.start, lesson.undo, lesson.compare, lesson.caption);
     }
 }

@@ -83,4 +83,6 @@ pub(crate) enum Recipient {
     Console,
     /// The current request of the host page.
     HostRequest,
+    /// A button of a task, which only has something to say if it is refused.
+    Button,
 }

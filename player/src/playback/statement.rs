@@ -1,6 +1,6 @@
 //! Running a statement at the current moment, for the console or the host page.
 
-use experiment::Item;
+use experiment::{Item, StatementRun};
 use language::tr;
 use raft::Time;
 use scenario::{Sentence, Statement, narrate_refusal};
@@ -20,10 +20,22 @@ impl Player {
         self.start_statement(statement, Recipient::Console);
     }
 
+    /// Runs the statements of a task's button, which are undone together.
+    pub fn run_button(&mut self, statements: Vec<Statement>) {
+        if let Some(last) = statements.last().cloned() {
+            self.stop();
+            self.start_run(self.run.begin_statements(statements), last, Recipient::Button);
+        }
+    }
+
     pub(crate) fn start_statement(&mut self, statement: Statement, recipient: Recipient) {
+        self.start_run(self.run.begin_statement(statement.clone()), statement, recipient);
+    }
+
+    fn start_run(&mut self, statement_run: StatementRun, statement: Statement, recipient: Recipient) {
         let next_motion = std::mem::take(&mut self.playback.motion);
         self.continue_statement(Box::new(Running {
-            statement_run: self.run.begin_statement(statement.clone()),
+            statement_run,
             statement,
             recipient,
             from: self.here(),
@@ -62,6 +74,11 @@ impl Player {
         match recipient {
             Recipient::Console => self.events.push(PlayerEvent::StatementFinished(outcome)),
             Recipient::HostRequest => self.host_requests.conclude(outcome),
+            Recipient::Button => {
+                if let StatementResult::Refused(why) = outcome {
+                    self.notify(why);
+                }
+            }
         }
         if statement_run.has_acted() {
             self.undo.record(from);
@@ -123,6 +140,10 @@ impl Player {
             | Statement::Hint(_)
             | Statement::Solution
             | Statement::Quiz(_)
+            | Statement::You(_)
+            | Statement::DeadEnd(..)
+            | Statement::Button(..)
+            | Statement::Again(..)
             | Statement::Repeat(_)
             | Statement::End => Vec::new(),
         }

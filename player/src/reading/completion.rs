@@ -36,7 +36,7 @@ impl Player {
             return String::new();
         }
         let answers = &self.reading.answers;
-        let lines = self.run.scenario().lines.iter();
+        let lines = self.lesson_run().scenario().lines.iter();
         let questions = lines.filter(|line| matches!(line.statement, Statement::Quiz(QuizLine::Ask(_))));
         let given = questions.map(|question| match answers.to(question.number) {
             None => String::new(),
@@ -54,6 +54,7 @@ impl Player {
             return;
         };
         if reading.code.is_none()
+            && reading.aside.is_none()
             && !self.has_next_step()
             && let Some(name) = name.or(custom_name.as_deref())
         {

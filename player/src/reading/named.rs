@@ -4,8 +4,9 @@
 
 use raft::{ServerId, ServerSet};
 use scenario::{AnswerKind, Line, Statement};
+use sim::World;
 
-use super::Prompt;
+use super::{Prompt, QuizStage};
 use crate::Player;
 use crate::servers::all_servers;
 
@@ -24,6 +25,13 @@ pub struct Named {
 const MAX_RANGE: usize = 20;
 
 impl Named {
+    /// What a text names.
+    pub(crate) fn of(text: &str, world: &World) -> Named {
+        let mut named = Named::default();
+        named.read(text, all_servers(world));
+        named
+    }
+
     /// Adds what a text names of these servers and their logs.
     fn read(&mut self, text: &str, servers: ServerSet) {
         let (mut named, mut indexes) = (ServerSet::EMPTY, Vec::<u64>::new());
@@ -63,10 +71,12 @@ impl Player {
         if self.has_guests() && !self.is_moving() {
             return Named { entries: self.reading.guests_entries.clone(), ..Named::default() };
         }
-        let asked = self.quiz().map(|quiz| quiz.question.text);
+        let asked = self.quiz().map(|quiz| {
+            quiz.question.reason.filter(|_| quiz.stage == QuizStage::Decided).unwrap_or(quiz.question.text)
+        });
         let index = self.sentence().and_then(|index| match self.prompt() {
             Prompt::Step => Some(index),
-            Prompt::StepBefore => index.checked_sub(1),
+            Prompt::StepBefore => index.checked_sub(1).filter(|_| !self.is_question_the_step()),
             Prompt::Event => None,
         });
         let step = index.and_then(|index| self.sentences().nth(index));
@@ -74,6 +84,7 @@ impl Player {
         for text in step.map(|(_, text)| text).into_iter().chain(&asked).filter(|_| !self.is_free()) {
             named.read(text.as_str(), all_servers(self.world()));
         }
+        named.servers = named.servers.union(self.you().into_iter().collect());
         // What is expected after a question would answer it.
         if let Some((line, _)) = step.filter(|_| {
             named.servers.is_empty() && named.entries.is_empty() && asked.is_none() && !self.is_free()

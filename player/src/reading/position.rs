@@ -2,7 +2,7 @@
 
 use experiment::{Experiment, Item, News};
 use lessons::Lesson;
-use raft::LogIndex;
+use raft::{LogIndex, ServerId};
 use scenario::{Instruction, Line, Scenario, Statement, Symbol, Text};
 use sim::{Moment, ServerAction};
 
@@ -119,12 +119,16 @@ impl Player {
 
     /// Whether *Next* has anywhere to go.
     pub fn has_next_step(&self) -> bool {
-        self.has_more_to_read() || !self.is_over() || self.is_trying() || self.has_diverged()
+        self.has_more_to_read()
+            || !self.is_over()
+            || self.is_trying()
+            || self.is_on_detour()
+            || self.has_diverged()
     }
 
     /// Whether there is a moment or a step before this one.
     pub fn has_previous_step(&self) -> bool {
-        self.has_past() || self.current_stop().is_some_and(|index| 0 < index)
+        self.has_past() || self.reading.aside.is_some() || self.current_stop().is_some_and(|index| 0 < index)
     }
 
     /// Whether auto-play shows a step that has not been read yet.
@@ -140,10 +144,11 @@ impl Player {
         matches!(self.reading.phase, Phase::Trying(_))
     }
 
-    /// The run of the lesson, even while the visitor tries a question.
+    /// The run of the lesson, even while it waits for another one.
     pub(crate) fn lesson_run(&self) -> &Experiment {
-        match &self.reading.phase {
-            Phase::Trying(trial) => &trial.run,
+        match (&self.reading.phase, &self.reading.aside) {
+            (Phase::Trying(trial), _) => &trial.0.run,
+            (_, Some(aside)) => &aside.lesson.run,
             _ => &self.run,
         }
     }
@@ -202,21 +207,23 @@ impl Player {
 
     /// Whether the scenario plays its solution, so that the reader didn't reach the goals.
     pub fn shows_solution(&self) -> bool {
-        self.run.scenario().has_solution()
+        self.lesson_run().scenario().has_solution()
     }
 
     /// The open task with its solution, which the running scenario lacks.
-    fn whole_task(&self) -> Option<Scenario> {
+    pub(crate) fn whole_task(&self) -> Option<Scenario> {
         Scenario::parse(self.reading.text().filter(|_| self.is_hands_on_task())?).ok()
     }
 
-    /// The actions that the open task offers as buttons, each with its label in the reader's language.
-    pub fn task_buttons(&self) -> Vec<(Instruction, String)> {
+    /// The buttons of the open task: what each does, and its label in the reader's language.
+    pub fn task_buttons(&self) -> Vec<(Vec<Statement>, String)> {
         let Some(whole) = self.whole_task() else { return Vec::new() };
-        whole
-            .buttons()
-            .map(|(action, label)| (action.clone(), language::lesson_line(label.as_str())))
-            .collect()
+        whole.all_buttons().map(|(label, actions)| (actions, language::lesson_line(label.as_str()))).collect()
+    }
+
+    /// Whether the task has `button` lines. Then its buttons aren't in the order of the solution.
+    pub fn has_own_buttons(&self) -> bool {
+        self.run.scenario().lines.iter().any(|line| matches!(line.statement, Statement::Button(..)))
     }
 
     /// The statements that solve the open task; none if there is no such task.
@@ -228,10 +235,25 @@ impl Player {
 
     /// Whether a `show` line for a symbol stands before the current step. One before the first step counts from the start.
     pub fn shows(&self, symbol: Symbol) -> bool {
-        let step = self.current_line().or_else(|| self.stops().next()).map_or(u32::MAX, |line| line.number);
-        let mut before = self.run.scenario().lines.iter().take_while(|line| line.number < step);
-        before.any(|line| matches!(line.statement, Statement::Show(shown) if shown == symbol))
+        self.is_told_to_show(symbol)
             || self.reading.opened.as_ref().is_some_and(|opened| opened.lacks_annotations)
+    }
+
+    /// The server that the reader is, by the latest `you` line before the current step.
+    pub fn you(&self) -> Option<ServerId> {
+        let you = |line: &Line| if let Statement::You(server) = line.statement { Some(server) } else { None };
+        self.lines_before_step().filter_map(you).last()?.filter(|server| self.world().host(*server).is_some())
+    }
+
+    /// Whether a `show` line for a symbol stands before the current step, whatever the age of a session.
+    pub fn is_told_to_show(&self, symbol: Symbol) -> bool {
+        self.lines_before_step()
+            .any(|line| matches!(line.statement, Statement::Show(shown) if shown == symbol))
+    }
+
+    fn lines_before_step(&self) -> impl Iterator<Item = &Line> {
+        let step = self.current_line().or_else(|| self.stops().next()).map_or(u32::MAX, |line| line.number);
+        self.run.scenario().lines.iter().take_while(move |line| line.number < step)
     }
 
     /// Whether beginners see the logs. That holds for a whole lesson, so that the picture keeps its size.

@@ -4,13 +4,14 @@ use std::sync::OnceLock;
 
 use experiment::{MarkKind, News};
 use language::{lesson_line, translatable, words};
+use raft::ServerId;
 use scenario::{
     AnswerKind, Decision, Line, Quantity, Question, QuizAnswer, QuizLine, QuizQuestion, Sentence, Statement,
     Weight,
 };
 use sim::Moment;
 
-use super::{Phase, Quiz, QuizStage};
+use super::{Named, Phase, Quiz, QuizStage};
 use crate::refusal::Unavailable;
 use crate::{Player, text};
 
@@ -40,14 +41,34 @@ impl Player {
     }
 
     pub(crate) fn has_missed(&self) -> bool {
-        let (right, all) = self.first_answers();
-        right < all
+        self.run.director().questions().any(|question| self.is_missed(&question))
+    }
+
+    /// Whether the first answer counts against the reader. A lesson invites a wrong answer that plays on, because it teaches
+    /// the rule. Later, the reader should know it.
+    pub(crate) fn is_missed(&self, question: &QuizQuestion) -> bool {
+        let given = self.reading.answers.to(question.line).flatten();
+        let is_guess = question.detours.iter().any(|(_, answer)| Some(*answer) == given)
+            && self.reading.opened.as_ref().is_some_and(|opened| opened.reviewed.is_empty());
+        given != question.answer && !is_guess
+    }
+
+    /// Whether the reader is at a question that sets its own scene: it is the sentence of its step, and then its reason is.
+    pub fn is_question_the_step(&self) -> bool {
+        self.is_at_question()
+            && (self.you().is_some() || self.quiz().is_some_and(|quiz| quiz.question.reason.is_some()))
+    }
+
+    /// Why the right answer is right, translated, once the run has decided.
+    pub fn reason_of_lesson(&self) -> Option<String> {
+        let quiz = self.quiz().filter(|quiz| quiz.stage == QuizStage::Decided)?;
+        Some(lesson_line(quiz.question.reason?.as_str()))
     }
 
     /// The question at which the reader is, if any.
     pub fn quiz(&self) -> Option<Quiz> {
         if let Phase::Trying(trial) = &self.reading.phase {
-            return Some(trial.quiz.clone());
+            return Some(trial.1.clone());
         }
         let line = self.current_line()?;
         let is_shown = match line.statement {
@@ -60,7 +81,7 @@ impl Player {
             Statement::Quiz(_) => self.run.director().question_of(line.number)?,
             _ => self.question_before(self.current_stop()?)?,
         };
-        let given = self.reading.answers.to(question.line);
+        let given = self.reading.answers.latest_to(question.line);
         let stage = match is_shown {
             true => QuizStage::Decided,
             false if self.waits_for_answer() => QuizStage::Open,
@@ -69,7 +90,7 @@ impl Player {
         if stage != QuizStage::Decided {
             question.answer = None;
         }
-        Some(Quiz { question, stage, given: given.flatten() })
+        Some(Quiz { question, stage, given: given.flatten().filter(|_| stage != QuizStage::Open) })
     }
 
     /// Whether beginners don't read the answer here, because it was decided before the cluster has shown anything. They
@@ -178,7 +199,7 @@ impl Player {
         if self.quiz().is_none_or(|quiz| quiz.stage != QuizStage::Decided) {
             return 0;
         }
-        let reply = self.reply().unwrap_or_default();
+        let reply = self.reply().unwrap_or_default() + " " + &self.reason_of_lesson().unwrap_or_default();
         let reason = self.reason_of_answer().map(|sentence| [&*sentence.headline, &*sentence.detail]);
         let texts = reason.into_iter().flatten().chain([&*reply]);
         texts.map(words).sum()
@@ -188,7 +209,8 @@ impl Player {
     fn is_asked(&self, line: &Line) -> bool {
         self.shows.steps
             && matches!(line.statement, Statement::Quiz(QuizLine::Ask(_)))
-            && self.reading.answers.to(line.number).is_none()
+            && (self.reading.answers.to(line.number).is_none()
+                || self.reading.answers.reopened == Some(line.number))
     }
 
     /// The next question at this moment that is to be answered.
@@ -219,11 +241,12 @@ impl Player {
         marks.find(|mark| mark.kind == MarkKind::Line(line)).map(|mark| mark.from)
     }
 
-    /// Why the reader's answer is wrong, or why the answer is no. Otherwise the most important decision of a
-    /// server since the question, and the latest of equals.
+    /// Why the reader's answer is wrong, or why the answer is no. Otherwise the most important decision since
+    /// the question of a server that it is about, and the latest of equals.
     fn find_reason(&self, decided: u32) -> Option<Sentence> {
         let (experiment, world) = (&self.run, self.world());
-        let question = experiment.director().question_of(decided)?;
+        let question =
+            experiment.director().question_of(decided).filter(|question| question.reason.is_none())?;
         let wrong = match question.answer? {
             QuizAnswer::No => Some(QuizAnswer::Yes),
             _ => self.reading.answers.to(question.line).flatten(),
@@ -239,7 +262,10 @@ impl Player {
         }
         let asked = question.line;
         let items = self.run.told_since(self.asked_at(asked)?);
-        let decisions = items.filter(|item| matches!(item.news, News::Explained(..)));
+        let about = Named::of(&question.decided_by(), world).servers;
+        let concerns = |server: &ServerId| about.is_empty() || about.contains(*server);
+        let decisions =
+            items.filter(|item| matches!(&item.news, News::Explained(_, server, _) if concerns(server)));
         let sentences =
             decisions.filter_map(text::sentence).filter(|sentence| Weight::Decision <= sentence.weight);
         sentences.reduce(|best, sentence| if best.weight < sentence.weight { sentence } else { best })

@@ -1,7 +1,7 @@
 //! The goals and rules of a task, as a checklist.
 
 use language::lesson_line;
-use scenario::Condition;
+use scenario::{Condition, Statement};
 
 use crate::Player;
 
@@ -28,7 +28,7 @@ pub enum TaskState {
 }
 
 impl Player {
-    /// The goals that are set, and then the `never`s in force.
+    /// The goals that are set, and then the `never`s in force that the reader knows of.
     pub fn task_lines(&self) -> Vec<TaskLine> {
         let (director, mut lines) = (self.run.director(), Vec::new());
         let mut add = |line, prefix: &str, condition: &Condition, state| {
@@ -44,11 +44,27 @@ impl Player {
             };
             add(goal.line, "", &goal.condition, state);
         }
-        for (line, condition) in director.nevers() {
+        for (line, condition) in
+            director.nevers().iter().filter(|(line, _)| self.dead_end_in(*line).is_none())
+        {
             let is_broken = director.failure().is_some_and(|failure| failure.line == *line);
             // The bare condition would say the opposite of the rule.
             add(*line, "never ", condition, if is_broken { TaskState::Broken } else { TaskState::Kept });
         }
         lines
+    }
+
+    /// What has happened, translated, if the reader has run into a `never` that says so.
+    pub fn dead_end(&self) -> Option<String> {
+        self.dead_end_in(self.run.director().failure()?.line)
+    }
+
+    fn dead_end_in(&self, number: u32) -> Option<String> {
+        let line = self.run.scenario().lines.iter().find(|line| line.number == number)?;
+        if let Statement::DeadEnd(_, text) = &line.statement {
+            Some(lesson_line(text.as_str()))
+        } else {
+            None
+        }
     }
 }

@@ -26,7 +26,7 @@ impl State {
             } else {
                 screen.then(lesson::Command::ShowMe)
             }
-        } else if player.has_next_step() {
+        } else if player.has_next_step() || player.replay_offer().is_some() {
             player.next_step();
         } else {
             self.presented += 1;

@@ -80,7 +80,8 @@ impl CommandHandler<State> for Command {
                 Availability::Disabled(ANSWER_FIRST.into())
             }
             Command::Next => {
-                Availability::disabled_if(!cx.player.has_next_step(), translatable("This is the last step"))
+                let is_last = !cx.player.has_next_step() && cx.player.replay_offer().is_none();
+                Availability::disabled_if(is_last, translatable("This is the last step"))
             }
             Command::Back => Availability::disabled_if(
                 !cx.player.has_previous_step(),
@@ -114,6 +115,7 @@ impl CommandHandler<State> for Command {
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         let (answered, is_trial) = (player.prediction_score().1, self == Command::TryIt);
+        let was_open = player.waits_for_answer() && player.you().is_some();
         match self {
             Command::Leave => player.leave_scenario(),
             Command::CopyCode => {
@@ -161,7 +163,7 @@ impl CommandHandler<State> for Command {
             Command::Hint => player.show_hint(),
             Command::StartOver => player.return_to_lesson(),
         }
-        if is_trial || answered < player.prediction_score().1 {
+        if is_trial || answered < player.prediction_score().1 || was_open && !player.waits_for_answer() {
             screen.focus(Focus::Turn);
         }
     }

@@ -1,6 +1,7 @@
 //! A question of the lesson: its answers to choose from, and what the cluster has answered.
 
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 use lessons::Lesson;
 use player::{Quiz, QuizStage};
@@ -24,12 +25,27 @@ fn buttons(player: &Player, question: &QuizQuestion) -> Vec<QuizAnswer> {
         }
         AnswerKind::Number => match player.max_servers(question) {
             Some(max) => (0..=max).map(QuizAnswer::Number).collect(),
+            None if let Some(entries) = own_entries(player, question) => {
+                entries.map(QuizAnswer::Number).collect()
+            }
             None => values(player, question).into_iter().map(QuizAnswer::Number).collect(),
         },
         AnswerKind::Servers => Vec::new(),
     };
     answers.extend(can_be_none(question).then_some(QuizAnswer::None));
     answers
+}
+
+/// The indexes to choose from, if the reader is a server and is asked for a place in their own short log.
+fn own_entries(player: &Player, question: &QuizQuestion) -> Option<RangeInclusive<i64>> {
+    const MAX_ENTRIES: i64 = 6;
+    let last = i64::try_from(player.world().host(player.you()?)?.log().last_index().0).ok()?;
+    match question.decision.1 {
+        Decision::Number(Quantity::Server(_, Measure::Next(_))) => Some(1..=last + 1),
+        Decision::Number(Quantity::Server(_, Measure::Commit | Measure::Match(_))) => Some(0..=last),
+        _ => None,
+    }
+    .filter(|_| last <= MAX_ENTRIES)
 }
 
 /// Whether the open question has a field for a number.
@@ -106,18 +122,21 @@ fn right(quiz: &Quiz) -> Option<QuizAnswer> {
 
 /// The button that goes back to a question that the run has decided, unless it is locked.
 pub(crate) fn try_it(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> Option<Html> {
-    right(quiz).map(|_| cx.button(lesson::Command::TryIt, on))
+    right(quiz).filter(|_| cx.player.you().is_none()).map(|_| cx.button(lesson::Command::TryIt, on))
 }
 
 /// The question with the reader's answer and the right one.
 pub(crate) fn explained(player: &Player, quiz: &Quiz) -> Html {
     html! {
         <>
-            <p class="asked" aria-atomic="true">{ Looks::of(player.world()).text(&lesson_line(quiz.question.text.as_str())) }</p>
+            if !player.is_question_the_step() {
+                <p class="asked" aria-atomic="true">{ Looks::of(player.world()).text(&lesson_line(quiz.question.text.as_str())) }</p>
+            }
+            { lesson::desk::desk(player) }
             if quiz.stage != QuizStage::Open {
                 { graded(player, quiz) }
             }
-            if quiz.stage == QuizStage::Answered && !player.is_for_beginners() && !player.is_moving() {
+            if quiz.stage == QuizStage::Answered && !player.is_for_beginners() && !player.is_moving() && player.you().is_none() {
                 <p class="said-reply">{ translated(CHANGE) }</p>
             }
         </>
@@ -174,6 +193,7 @@ fn graded(player: &Player, quiz: &Quiz) -> Html {
                     { right.filter(|_| given != right).map(|right| tr!("The answer: {}. ", bare(right))) }
                 </span>
                 { player.reply().map(|reply| Looks::of(player.world()).text(&reply)) }
+                { player.reason_of_lesson().filter(|_| !player.is_question_the_step()).map(|reason| html! { <>{ language::gap() }{ Looks::of(player.world()).text(&reason) }</> }) }
                 { (right.is_none() && player.is_moving() && !player.is_trying()).then_some(translated("Watch what happens.")) }
             </p>
         </>

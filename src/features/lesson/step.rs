@@ -26,7 +26,7 @@ pub(crate) fn has_words(player: &Player) -> bool {
 
 /// Whether there is nothing left to do in a lesson.
 pub(crate) fn is_at_end(player: &Player) -> bool {
-    !player.has_next_step() && player.has_reached_goals()
+    !player.has_next_step() && player.has_reached_goals() && player.replay_offer().is_none()
 }
 
 /// Whether a scenario leads from step to step.
@@ -168,6 +168,8 @@ pub(crate) fn position(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let auto_play = if is_on { lesson::Command::StopAutoPlay } else { lesson::Command::StartAutoPlay };
     let is_at_end = here != 0 && is_at_end(cx.player);
     let label = match here {
+        _ if cx.player.is_on_detour() => tr!("Your answer plays on"),
+        _ if cx.player.is_replaying_moves() && !is_at_end => tr!("Your moves again"),
         0 => text::steps(count as u64),
         _ if is_at_end => tr!("The end"),
         _ => tr!("Step {here} of {count}"),
@@ -194,7 +196,9 @@ pub(crate) fn position(cx: &ViewContext, on: &Callback<Command>) -> Html {
 pub(crate) fn results(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let is_last = !cx.player.has_next_step() || cx.player.has_diverged();
     let is_ours = cx.player.current_lesson().is_some() || cx.player.practice().is_some();
-    let is_wanted = is_last && (!is_ours || cx.screen.detail(cx.player) == Detail::Tools);
+    let is_wanted = is_last
+        && cx.player.replay_offer().is_none()
+        && (!is_ours || cx.screen.detail(cx.player) == Detail::Tools);
     let conclusions = if is_wanted { conclusions(cx.player) } else { Vec::new() };
     conclusions.iter().map(|conclusion| draw_conclusion(cx, conclusion, on)).collect()
 }

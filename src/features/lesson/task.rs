@@ -8,6 +8,9 @@ use crate::features::{catch, lesson};
 
 /// The message for a reader who has done what a `never` line forbids.
 pub(crate) fn broken_rule(player: &Player) -> String {
+    if let Some(happened) = player.dead_end() {
+        return happened;
+    }
     match player.task_lines().into_iter().find(|line| line.state == TaskState::Broken) {
         Some(line) if player.is_for_beginners() => {
             tr!("Start over, and this time make sure of one thing: {}.", line.words)
@@ -55,6 +58,14 @@ pub(crate) fn help(cx: &ViewContext, more: Option<Html>, on: &Callback<Command>)
             { more }
         </div>
     }
+}
+
+/// The buttons of [`help`], for the row of the main button.
+pub(crate) fn help_in_a_row(cx: &ViewContext, on: &Callback<Command>) -> impl Iterator<Item = Html> {
+    let solve = labeled_button(lesson::Command::ShowMe, translatable("Show me how"), on);
+    let others =
+        [lesson::Command::StartOver, lesson::Command::Hint].map(|command| cx.visible_buttons([command], on));
+    cx.player.has_open_task().then_some(solve).into_iter().chain(others)
 }
 
 /// Where the reader can go on with what a lesson has shown: a test for its bug, or the exercise for its rule.

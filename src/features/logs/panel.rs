@@ -9,6 +9,7 @@ use super::LogView;
 use super::cells::{CHOSEN_ID, indexes, log_row};
 use super::columns::width_of;
 use super::copies::Copies;
+use super::reasons::Reason;
 use super::table::Table;
 use crate::features::prelude::*;
 use crate::features::{logs, look};
@@ -67,6 +68,7 @@ pub(crate) fn Logs(LogsProps { table, entry, on }: &LogsProps) -> Html {
     });
     let (onfocusin, onkeyup) = (track_focus.reform(Event::from), track_focus.reform(Event::from));
     let onfocusout = track_focus.reform(Event::from);
+    let foot = table.reason.as_ref().map(Reason::draw).or_else(|| table.copies.as_ref().map(Copies::draw));
     let is_empty = table.rows.iter().all(|row| row.base == 0 && row.cells.iter().all(Option::is_none));
     html! {
         <div role="group" class={classes!("logs", is_empty.then_some("empty"), (!table.explains_commits).then_some("without-legend"))} aria-label={translated("Logs")}>
@@ -80,7 +82,7 @@ pub(crate) fn Logs(LogsProps { table, entry, on }: &LogsProps) -> Html {
             <div class={classes!("scroller", ringed)} ref={node} {onscroll} {onfocusin} {onkeyup} {onfocusout}>
                 { grid(table, on) }
             </div>
-            <div class={classes!("logs-foot", table.copies.is_none().then_some("vacant"))}>{ table.copies.as_ref().map(Copies::draw) }</div>
+            <div class={classes!("logs-foot", foot.is_none().then_some("vacant"))}>{ foot }</div>
             { entry.clone() }
         </div>
     }

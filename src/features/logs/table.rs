@@ -1,6 +1,6 @@
 //! The content of the table of logs: a row for each server, with a cell in each of the `columns`.
 
-use player::names::{Names, operation_in, was_refused};
+use player::names::{Names, label};
 use player::{Commits, LogCell};
 use raft::{Command, Entry, LogIndex, Term};
 use scenario::Symbol;
@@ -8,6 +8,7 @@ use sim::Status;
 
 use super::columns::{Column, MarkedLog, Wanted, columns};
 use super::copies::{Copies, copies};
+use super::reasons::{Reason, reason};
 use super::{LogView, State};
 use crate::features::prelude::*;
 
@@ -20,6 +21,8 @@ pub(crate) struct Table {
     pub(crate) chosen: Option<LogCell>,
     /// The entry in focus.
     pub(crate) copies: Option<Copies>,
+    /// What a lesson shows in its place.
+    pub(crate) reason: Option<Reason>,
     /// Whether the reader knows what a commit is, so that a legend helps.
     pub(crate) explains_commits: bool,
     pub(crate) is_paused: bool,
@@ -130,7 +133,8 @@ impl Table {
                 terms.dedup();
                 Some(Cell {
                     terms,
-                    label: label(entry, host, player.names()),
+                    label: serial(entry, host, player)
+                        .unwrap_or_else(|| label(entry, Some(host), player.names())),
                     command: player
                         .names()
                         .entry(&entry.command)
@@ -168,6 +172,7 @@ impl Table {
             view: *cx.state,
             chosen: player.cell,
             copies,
+            reason: reason(player),
             explains_commits: !player.hides_commits()
                 && !is_plain
                 && cx.screen.draws(Symbol::Commits, player),
@@ -225,7 +230,7 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
                 log.host
                     .log()
                     .entry(LogIndex(*index))
-                    .is_some_and(|entry| !label(entry, log.host, cx.player.names()).is_empty())
+                    .is_some_and(|entry| !label(entry, Some(log.host), cx.player.names()).is_empty())
             };
             last < start + 5 || logs.iter().any(has) && !cx.player.has_guests()
         };
@@ -255,32 +260,25 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
 fn on_disk(host: &Host, player: &Player, has_tools: bool) -> u64 {
     let is_shown = has_tools
         || host.disk_latency().is_some()
-        || player.current_lesson().is_some_and(|lesson| lesson.flaw().is_some());
+        || player.current_lesson().is_some_and(|lesson| lesson.flaw().is_some()) && !player.has_own_buttons();
     host.server().filter(|_| is_shown).map_or(u64::MAX, |server| server.state().log().durable_index().0)
 }
 
-/// The label of a cell. There is no room for all members of a configuration.
-fn label(entry: &Entry, host: &Host, names: Names<'_>) -> String {
-    let command = &entry.command;
-    match command {
-        _ if let Some(value) = operation_in(command).and_then(|operation| names.written(operation)) => {
-            format!("{}{value}", if was_refused(host, entry.index) { "✕ " } else { "→" })
-        }
-        Command::Configure(membership) if membership.is_joint() => tr!("⚙ joint"),
-        Command::Configure(_) => tr!("⚙ new"),
-        // The command of a given entry means nothing.
-        command if *command == Command::Unknown || World::is_filler(command) => String::new(),
-        command => text::entry_label(command),
-    }
+/// The client and the serial number of an entry, if a lesson shows them: *Ana #1*. A repeat has a cross once it is skipped.
+fn serial(entry: &Entry, host: &Host, player: &Player) -> Option<String> {
+    let Command::Client(command) = &entry.command else { return None };
+    let name = player.names().client(command.client).filter(|_| player.is_told_to_show(Symbol::Serials))?;
+    let is_repeat =
+        host.log().iter().any(|other| other.index < entry.index && other.command == entry.command);
+    let is_applied = host.server().is_some_and(|server| entry.index <= server.state().last_applied());
+    let is_skipped = is_repeat && is_applied && player.world().setup().config.sessions;
+    Some(format!("{}{name} #{}", if is_skipped { "✕ " } else { "" }, command.serial))
 }
 
 /// The values of a state machine, without those that only the entries of a given log have set: `i1`, `i2` and so on.
 fn machine(host: &Host, names: Names<'_>) -> String {
-    let mut values = host.key_value().iter();
-    // The column is too narrow for a key and a name.
-    if let (Some((key, value)), None) = (values.next(), values.next())
-        && let Some(name) = names.value(key, value)
-    {
+    // The column is too narrow for a key and a name, or for the keys that a story isn't about.
+    if let Some(name) = names.key().and_then(|key| names.value(key, host.key_value().get(key)?)) {
         return name;
     }
     let is_filler = |pair: &str| {

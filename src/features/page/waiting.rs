@@ -127,7 +127,8 @@ impl Page {
     fn reason_need(&self) -> Option<Need> {
         let is_read = self.screen.detail(&self.player) != Detail::Values;
         let matters = self.player.shows.steps && (is_read || self.player.reading().is_auto_playing());
-        matters.then_some(Need::REASONS)
+        let is_given = self.player.quiz().is_some_and(|quiz| quiz.question.reason.is_some());
+        (matters && !is_given).then_some(Need::REASONS)
     }
 
     /// Recomputes the downloads that the waiting commands and the visible views need.

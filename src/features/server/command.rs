@@ -1,6 +1,6 @@
 //! The selected server.
 
-use scenario::Instruction;
+use scenario::Statement;
 use sim::{ClusterAction, LinkAction, Links, Operation, ServerAction};
 
 use super::{NO_SERVER, State, offers};
@@ -40,7 +40,7 @@ commands! {
         /// Restart this server.
         RestartOne(ServerId) = button("restart", "Restart", "Restart");
         /// Press a button of a task. It is locked like its statement.
-        Offer(Box<Instruction>);
+        Offer(Vec<Statement>);
         /// Type a value.
         Type(ServerSetting, String);
         /// Edit the request.
@@ -180,9 +180,7 @@ impl CommandHandler<State> for Command {
         match self {
             Command::Type(..) | Command::TypeRequest(_) => Availability::Enabled,
             Command::Offer(_) if self.missing(cx).is_some() => Availability::Hidden,
-            Command::Offer(instruction) => {
-                Availability::of(offers::actions(instruction, cx.player).map(|_| ()))
-            }
+            Command::Offer(statements) => Availability::of(offers::check(statements, cx.player).map(|_| ())),
             Command::Set(setting) if typed(*setting).is_some() => Availability::Enabled,
             _ => Availability::of(cx.player.check(self.action(cx.player))),
         }
@@ -191,7 +189,7 @@ impl CommandHandler<State> for Command {
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
         match self {
             Command::Request => cx.screen.allowed.missing_for_request(cx.player),
-            Command::Offer(instruction) => cx.screen.allowed.missing_for_instruction(instruction),
+            Command::Offer(statements) => cx.screen.allowed.missing_for_button(statements),
             _ => None,
         }
     }
@@ -199,9 +197,12 @@ impl CommandHandler<State> for Command {
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         let has_tools = screen.detail(player) == Detail::Tools;
         match (self, player.selected_server()) {
-            (Command::Offer(instruction), server) => {
-                match offers::actions(&instruction, player) {
-                    Ok(actions) => player.act_all_or_report(actions),
+            (Command::Offer(statements), server) => {
+                match offers::check(&statements, player) {
+                    Ok(actions) if statements.len() == 1 && !actions.is_empty() => {
+                        player.act_all_or_report(actions)
+                    }
+                    Ok(_) => player.run_button(statements),
                     Err(refusal) => return player.refuse(refusal),
                 }
                 // The menu would cover what follows.

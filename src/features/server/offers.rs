@@ -1,8 +1,8 @@
-//! The buttons of a task: the actions of its solution that have a `label`.
+//! The buttons of a task: its `button` lines, and the actions of its solution that have a `label`.
 
 use experiment::End;
 use player::names::is_refused;
-use scenario::{Instruction, Who};
+use scenario::{Instruction, Statement, Who};
 use sim::{Action, ClusterAction, Operation, ServerAction};
 
 use crate::features::prelude::*;
@@ -10,12 +10,12 @@ use crate::features::server;
 
 /// The buttons, except the locked ones. For the menu of a server, only the requests, which then go to that server.
 pub(crate) fn buttons(cx: &ViewContext, menu: Option<ServerId>, on: &Callback<Command>) -> Vec<Html> {
-    let button = |(mut instruction, label): (Instruction, String)| {
+    let button = |(mut statements, label): (Vec<Statement>, String)| {
         if let Some(server) = menu {
-            let Instruction::Request { via, .. } = &mut instruction else { return None };
+            let [Statement::Do(Instruction::Request { via, .. })] = &mut statements[..] else { return None };
             *via = Some(Who::Server(server));
         }
-        let (command, refusal) = cx.checked_if_visible(server::Command::Offer(Box::new(instruction)))?;
+        let (command, refusal) = cx.checked_if_visible(server::Command::Offer(statements))?;
         Some(html! {
             <button type="button" class="offer" title={refusal.map(Unavailable::sentence)} aria-disabled={refusal.map(|_| "true")}
                 onclick={click(command, on)}>{ label }</button>
@@ -24,11 +24,12 @@ pub(crate) fn buttons(cx: &ViewContext, menu: Option<ServerId>, on: &Callback<Co
     cx.player.task_buttons().into_iter().filter_map(button).collect()
 }
 
-/// What a button does now, or why it has to wait.
-pub(super) fn actions(instruction: &Instruction, player: &Player) -> Result<Vec<Action>, Unavailable> {
+/// What a button does first, or why it has to wait.
+pub(super) fn check(statements: &[Statement], player: &Player) -> Result<Vec<Action>, Unavailable> {
+    let Some(Statement::Do(instruction)) = statements.first() else { return Ok(Vec::new()) };
     let missing =
         if player.world().leader().is_none() { NO_LEADER } else { translatable("That isn't possible now") };
-    let actions = instruction.actions(player.world()).map_err(|_| Unavailable::Message(missing))?;
+    let actions = instruction.whole(player.world()).map_err(|_| Unavailable::Message(missing))?;
     for action in &actions {
         player.check(slip(action, player).map_or(Ok(action.clone()), |why| Err(why.into())))?;
     }

@@ -13,6 +13,9 @@ use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::ui::point::{Vector, px};
 
+/// The longest request that fits below a figure, in letters.
+const MAX_REQUEST: usize = 12;
+
 /// The clients that have asked or will ask. They have their places from the beginning, so that no server moves for them. Where
 /// some have names, the others only set the scene up.
 pub(super) fn present(inputs: StageInputs<'_>) -> impl Iterator<Item = ClientId> {
@@ -67,7 +70,10 @@ fn status(asked: Option<&Asked>, names: Names<'_>, has_room: bool) -> (&'static 
         }
         (_, operation) if names.are_given() => (
             "served",
-            names.request(operation).filter(|_| has_room).map_or_else(|| tr!("done ✓"), |what| what + " ✓"),
+            names
+                .request(operation)
+                .filter(|what| has_room && language::width(what) <= MAX_REQUEST)
+                .map_or_else(|| tr!("done ✓"), |what| what + " ✓"),
         ),
         (_, operation) => ("served", text::operation(operation) + " ✓"),
     }
@@ -130,11 +136,12 @@ pub(super) fn figures(ring: Ring, inputs: StageInputs<'_>) -> Html {
             (_, Some(operation)) => ("idle", tr!("asks: {}", text::operation(operation))),
             _ => status(asked, names, ring.is_large()),
         };
+        let is_void = class == "ticket" && has_lost_seat(client, inputs.player);
         // Those with names are in the list of `people`.
         let label = names.client(client).is_none().then(|| tr!("{name}: {}", status(asked, names, true).1));
         let below = |line: f64| face + line * ring.letters;
         html! {
-            <g class={classes!("client", class)} transform={translate(ring.client(client))} data-client={client.0.to_string()}
+            <g class={classes!("client", class, is_void.then_some("void"))} transform={translate(ring.client(client))} data-client={client.0.to_string()}
                 role={label.is_some().then_some("img")} aria-hidden={label.is_none().then_some("true")} aria-label={label}>
                 <circle class="face" r={px(face)} />
                 if words == 0.0 {
@@ -152,6 +159,16 @@ pub(super) fn figures(ring: Ring, inputs: StageInputs<'_>) -> Html {
         }
     };
     ring.clients().map(figure).collect()
+}
+
+/// Whether the leader has given away what a client's ticket is for: its value is the name of another client.
+fn has_lost_seat(client: ClientId, player: &Player) -> bool {
+    let (world, names) = (player.world(), player.names());
+    let owner = || {
+        let key = names.key()?;
+        names.value(key, world.host(world.leader()?)?.key_value().get(key)?)
+    };
+    !player.is_for_beginners() && named(names).any(|other| other != client && names.client(other) == owner())
 }
 
 /// A head and shoulders. The first two clients with names can be told apart by their heads.

@@ -45,6 +45,7 @@ pub(super) fn view(
     let (id, status, term, position) = (host.id(), host.status(), host.term(), ring.position(host.id()));
     let membership = membership_for(host, world);
     let is_selected = inputs.selection == Some(Selected::Server(id));
+    let is_you = inputs.player.you() == Some(id);
     let is_outside = !membership.all().contains(id);
     let class = classes!(
         "server",
@@ -55,6 +56,7 @@ pub(super) fn view(
         inputs.highlight.servers.contains(id).then_some("lit"),
         inputs.changed.is_some_and(|changed| inputs.has_tools && changed.server(host)).then_some("changed"),
         focus.named.contains(id).then_some("named"),
+        is_you.then_some("you"),
         host.is_paused().then_some("paused"),
         is_outside.then_some("outside"),
     );
@@ -87,7 +89,9 @@ pub(super) fn view(
             .find(|at| space.is_free_on(id, position.plus(*at, 1.0), tag.half))?;
         Some((at, tag))
     };
-    let tag = votes.into_iter().chain(tag).find_map(|words| place(Plate::line(words, ring)));
+    let (own, vote) = (is_you.then(|| tr!("You")), vote(host, inputs));
+    let tag =
+        own.into_iter().chain(votes).chain(tag).chain(vote).find_map(|words| place(Plate::line(words, ring)));
     let remarks = if inputs.is_plain { String::new() } else { remarks(host, inputs) };
     let half_remarks = Plate::line(&remarks, ring).half.x;
     let (label_at, label_half) = ring.label(id);
@@ -117,6 +121,18 @@ pub(super) fn view(
         None => label(world, host, inputs, what),
     };
     ServerView { id, status, term, is_selected, label: label.into(), class, position, areas, drawing }
+}
+
+/// Its vote, in a story whose election is open or has two winners.
+fn vote(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
+    let vote = host.vote().filter(|vote| *vote != host.id() && host.server().is_some())?;
+    let rivals = inputs.run.world().hosts().iter().filter(|other| other.term() == host.term());
+    let weight = |other: &Host| match other.status() {
+        Status::Candidate => 2,
+        status => u32::from(status == Status::Leader),
+    };
+    let is_story = inputs.player.has_own_buttons() || inputs.player.you().is_some();
+    (is_story && 1 < rivals.map(weight).sum::<u32>()).then(|| tr!("voted {vote}"))
 }
 
 /// Its role in words: inside it, or else on a tag. Most servers are followers, which need none, and in a small picture a sign

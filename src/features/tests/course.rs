@@ -30,19 +30,19 @@ fn finished(path: Path) -> String {
 fn the_start_page_offers_the_story_and_then_says_continue() {
     assert!(shown(&reader("", "")).contains("|Learn Raft|a story in 10 minutes|"));
     assert!(shown(&reader("done story-1-one-server", "")).contains("|Continue|Sold twice|"));
-    assert!(shown(&reader("done story-6-raft", "")).contains("|Continue|The paper|"));
+    assert!(shown(&reader("done story-6-raft", "")).contains("|Continue|The silent leader|"));
 }
 
 #[test]
 fn progress_counts_within_the_chosen_path_and_the_rest_is_folded() {
-    let mut page = reader("done election-first\ndone basics-1-crash", "learn/");
-    assert!(shown(&page).contains("90-minute path: 1 of 27 lessons done"));
+    let mut page = reader("done election-you-terms\ndone basics-1-crash", "learn/");
+    assert!(shown(&page).contains("90-minute path: 1 of 23 lessons done"));
     let saved = update(&mut page, scenarios::Command::ChoosePath(Path::Short));
     assert!(saved == [SideEffect::SaveProgress] && page.player.progress.text().contains("\npath 30\n"));
-    assert!(shown(&page).contains("30-minute path: 1 of 8 lessons done"));
-    assert!(shown(&page).contains("|Can a server vote again?|Go deeper (12)|Your turn: make S3 the leader|"));
-    update(&mut page, Route::parse("learn/log-replication/").unwrap().command());
-    assert!(shown(&page).contains("30-minute path, 3 of 8"));
+    assert!(shown(&page).contains("30-minute path: 1 of 6 lessons done"));
+    assert!(shown(&page).contains("|Go deeper (16)|The silent leader|"));
+    update(&mut page, Route::parse("learn/log-you-sell/").unwrap().command());
+    assert!(shown(&page).contains("30-minute path, 2 of 6"));
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn the_end_of_a_short_path_leads_into_a_longer_one() {
             && shown(&page).contains("Go on with the 30-minute path")
     );
     update(&mut page, scenarios::Command::Extend(Path::Short));
-    assert_eq!(page.screen.route(&page.player), Stop::Paper.into());
+    assert_eq!(page.screen.route(&page.player), Route::parse("learn/election-you-terms/").unwrap());
 }
 
 #[test]

@@ -21,8 +21,7 @@ fn seconds(lesson: &'static str) -> Vec<u64> {
 
 #[test]
 fn no_step_of_a_lesson_takes_long() {
-    for lesson in lessons::LESSONS {
-        let seconds = seconds(lesson.name);
-        assert!(seconds.iter().all(|step| *step <= 20), "{}: {seconds:?}", lesson.name);
-    }
+    let all = lessons::LESSONS.iter().map(|lesson| (lesson.name, seconds(lesson.name)));
+    let long: Vec<_> = all.filter(|(_, seconds)| seconds.iter().any(|step| 20 < *step)).collect();
+    assert_eq!(long, []);
 }

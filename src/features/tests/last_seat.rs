@@ -1,7 +1,7 @@
 //! The story as a reader plays it: with its buttons, and with the clients and values that it names.
 
 use lessons::{LESSONS, Lesson};
-use scenario::{Instruction, Who};
+use scenario::{Instruction, Statement, Who};
 
 use super::{texts, update, visit};
 use crate::features::prelude::*;
@@ -9,7 +9,7 @@ use crate::features::{Page, lesson, look, server, stage, time};
 use crate::layout::{Drawings, layout};
 
 /// A lesson at its task.
-fn at_task(query: &str) -> Page {
+pub(super) fn at_task(query: &str) -> Page {
     let mut page = visit(&format!("scenario={query}"));
     while !page.player.is_hands_on_task() {
         let next = page.next_without_answer();
@@ -19,22 +19,22 @@ fn at_task(query: &str) -> Page {
     page
 }
 
-fn wait(page: &mut Page, seconds: u64) {
+pub(super) fn wait(page: &mut Page, seconds: u64) {
     for _ in 0..4 * seconds {
         update(page, time::Command::Pass(250_000));
     }
 }
 
-fn offer(instruction: Instruction) -> Command {
-    server::Command::Offer(Box::new(instruction)).into()
+pub(super) fn offer(statements: Vec<Statement>) -> Command {
+    server::Command::Offer(statements).into()
 }
 
-fn instruction(page: &Page, label: &str) -> Instruction {
+fn instruction(page: &Page, label: &str) -> Vec<Statement> {
     page.player.task_buttons().into_iter().find(|(_, words)| words == label).expect(label).0
 }
 
 /// Presses buttons, and watches after each.
-fn press(page: &mut Page, labels: &[&str]) {
+pub(super) fn press(page: &mut Page, labels: &[&str]) {
     for label in labels {
         let command = offer(instruction(page, label));
         assert_eq!(page.availability(&command), Availability::Enabled, "{label}");
@@ -43,17 +43,17 @@ fn press(page: &mut Page, labels: &[&str]) {
     }
 }
 
-fn enabled(page: &Page) -> Vec<Command> {
+pub(super) fn enabled(page: &Page) -> Vec<Command> {
     let commands = page.player.task_buttons().into_iter().map(|(instruction, _)| offer(instruction));
     commands.filter(|command| page.availability(command) == Availability::Enabled).collect()
 }
 
-fn people(page: &Page) -> String {
+pub(super) fn people(page: &Page) -> String {
     texts(stage::people(&page.player, "off")).join(" ")
 }
 
 /// All that is seen or heard.
-fn shown(page: &Page) -> String {
+pub(super) fn shown(page: &Page) -> String {
     let on = Callback::noop();
     texts(layout(page, &Drawings::new(page, page.view_context().extent, &on), &on)).join("\n")
 }
@@ -127,10 +127,14 @@ fn a_request_from_the_menu_goes_to_that_server_and_closes_the_menu() {
     let s2 = ServerId::new(2);
     update(&mut page, look::Command::Select(s2));
     assert_eq!(shown(&page).matches("\nAna buys").count(), 2);
-    let Instruction::Request { client, operation, .. } = instruction(&page, "Ana buys") else {
+    let [Statement::Do(Instruction::Request { client, operation, .. })] = instruction(&page, "Ana buys")[..]
+    else {
         panic!("it asks")
     };
-    update(&mut page, offer(Instruction::Request { client, via: Some(Who::Server(s2)), operation }));
+    update(
+        &mut page,
+        offer(vec![Statement::Do(Instruction::Request { client, via: Some(Who::Server(s2)), operation })]),
+    );
     assert_eq!((&*people(&page), page.player.selection()), ("Ana waiting for S2 Ben hasn't asked", None));
 }
 

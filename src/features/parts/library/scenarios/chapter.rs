@@ -13,7 +13,7 @@ use crate::features::shared::notes;
 pub(super) fn opening(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let progress = &cx.player.progress;
     // A chapter off the paths is read as a whole.
-    let path = progress.path.at(Stop::Opening(chapter)).or(chapter.is_story().then_some(progress.path));
+    let path = chapter.lessons.iter().filter_map(|lesson| progress.path.at(Stop::Lesson(lesson))).min();
     let is_main = |stop| path.is_none_or(|path| path.has(stop));
     let (main, deeper): (Vec<&Lesson>, Vec<&Lesson>) =
         chapter.lessons.iter().partition(|lesson| is_main(Stop::Lesson(lesson)));
@@ -21,8 +21,7 @@ pub(super) fn opening(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>
         Some(lesson) => Some(Stop::Lesson(lesson)),
         None => main.last().and_then(|lesson| progress.path.after(Stop::Lesson(lesson))),
     };
-    let stops =
-        chapter.lessons.iter().map(Stop::Lesson).chain([Stop::Opening(chapter), Stop::Recap(chapter)]);
+    let stops = chapter.lessons.iter().map(Stop::Lesson).chain([Stop::Recap(chapter)]);
     let minutes = stops.filter(|stop| is_main(*stop)).map(Stop::effort).sum::<Effort>().minutes();
     let list = |lessons: &[&'static Lesson]| html! { <ol class="lessons numbered">{ for lessons.iter().map(|lesson| entry(lesson, false, cx, on)) }</ol> };
     let recap = Route::from(Stop::Recap(chapter));

@@ -27,7 +27,7 @@ pub(super) fn end(cx: &ViewContext, on: &Callback<Command>) -> Html {
             tr!("This is where the {}-minute path ends. You aren't quite there yet.", progress.path.minutes())
         }
         Path::Story => tr!("You know the idea. The longer paths add the rules that make it work."),
-        Path::Short => tr!("You know the key rules. This path has skipped disks, snapshots and reads."),
+        Path::Short => tr!("You know the key rules. This path has skipped Figure 8, disks and clients."),
         Path::Core => {
             tr!("You have worked through the core of Figure 2, from the first vote to the last commit.")
         }

@@ -1,0 +1,216 @@
+//! The reader as a server: their own state, and the message that waits for their decision, with its entries under theirs.
+
+use player::names::{Names, label};
+use raft::{AppendOutcome, Body, Entry, LogIndex, Message, Term};
+use sim::{Ask, Endpoint, Packet};
+
+use crate::features::prelude::*;
+use crate::features::shared::classes::{committed_class, term_class};
+
+/// A phone has room for this many entries. Those before them are left out.
+const MAX_COLUMNS: u64 = 4;
+
+/// What a message says.
+#[derive(Default, PartialEq, Eq, Debug)]
+struct Letter {
+    words: String,
+    /// What stands under the reader's entries.
+    cells: Vec<Quote>,
+    /// The reader's entry that has to be compared with the first of those.
+    compared: Option<u64>,
+}
+
+/// What a message says about an index.
+#[derive(PartialEq, Eq, Debug)]
+struct Quote {
+    index: u64,
+    term: Option<Term>,
+    words: String,
+}
+
+/// The server that the reader is, while a question waits for its decision.
+pub(crate) fn deciding(player: &Player) -> Option<&Host> {
+    player.world().host(player.you().filter(|_| player.waits_for_answer())?)
+}
+
+/// The held messages to a server, oldest first.
+fn held<'a>(world: &'a World, you: &Host) -> impl Iterator<Item = &'a Packet> + use<'a> {
+    let to = Endpoint::Server(you.id());
+    let flights = world.flights().map(|(_, flight)| flight);
+    flights
+        .filter(move |flight| flight.held.is_some() && flight.packet.to() == to)
+        .map(|flight| &flight.packet)
+}
+
+fn letter(world: &World, you: &Host, names: Names<'_>) -> Letter {
+    let words = match held(world, you).next() {
+        Some(Packet::Raft(message)) => return from_server(message, world, you, names),
+        Some(&Packet::Request { client, ask: Ask::Operation(operation), .. }) => {
+            let who = names.client(client).unwrap_or_else(|| tr!("Client {}", client.0));
+            match operation {
+                sim::Operation::Get { key } => tr!("{who} asks: “{}”", names.state(key, None)),
+                _ => tr!(
+                    "{who} asks: “{}”",
+                    names.request(operation).unwrap_or_else(|| text::operation(operation))
+                ),
+            }
+        }
+        _ => String::new(),
+    };
+    Letter { words, ..Letter::default() }
+}
+
+fn from_server(message: &Message, world: &World, you: &Host, names: Names<'_>) -> Letter {
+    let (from, term) = (message.from, message.term);
+    let quote = |index: LogIndex, term, words| {
+        (index != LogIndex::ZERO).then_some(Quote { index: index.0, term, words })
+    };
+    match &message.body {
+        Body::RequestVote(request) => Letter {
+            words: tr!("{from}: “Vote for me in term {term}.”"),
+            cells: Vec::from_iter(quote(
+                request.last_log_index,
+                Some(request.last_log_term),
+                tr!("its last"),
+            )),
+            compared: Some(you.log().last_index().0),
+        },
+        Body::AppendEntries(request) => {
+            let is_news =
+                you.server().is_some_and(|server| server.state().commit_index() < request.leader_commit);
+            let before = quote(request.prev_log_index, Some(request.prev_log_term), tr!("previous"));
+            let new = |entry: &Entry| quote(entry.index, Some(entry.term), label(entry, None, names));
+            Letter {
+                words: match is_news {
+                    true => {
+                        tr!("{from}: “I lead term {term}. I have committed entry {}.”", request.leader_commit)
+                    }
+                    false => tr!("{from}: “I lead term {term}.”"),
+                },
+                cells: before.into_iter().chain(request.entries.iter().filter_map(new)).collect(),
+                compared: Some(request.prev_log_index.0),
+            }
+        }
+        Body::AppendEntriesReply(reply) => match reply.outcome {
+            AppendOutcome::Mismatch { prev_log_index, .. } => Letter {
+                words: tr!("{from}: “No, I don't have your entry {prev_log_index}.”"),
+                cells: [
+                    quote(prev_log_index, None, "≠".to_owned()),
+                    quote(prev_log_index.next(), None, tr!("↑ next")),
+                ]
+                .into_iter()
+                .flatten()
+                .collect(),
+                compared: Some(prev_log_index.0),
+            },
+            _ => confirmations(world, you),
+        },
+        _ => Letter::default(),
+    }
+}
+
+/// The copies of each entry that a leader knows of, once it has read the replies that wait.
+fn confirmations(world: &World, you: &Host) -> Letter {
+    let confirmed = |packet: &Packet| match packet {
+        Packet::Raft(Message { from, body: Body::AppendEntriesReply(reply), .. }) => match reply.outcome {
+            AppendOutcome::Matches { match_index } => Some((*from, match_index)),
+            _ => None,
+        },
+        _ => None,
+    };
+    let news: Vec<(ServerId, LogIndex)> = held(world, you).filter_map(confirmed).collect();
+    let known = you.leading().into_iter().flat_map(|(_, leader)| leader.followers());
+    let all: Vec<_> =
+        known.map(|(id, progress)| (id, progress.match_index)).chain(news.iter().copied()).collect();
+    let having = |list: &[(ServerId, LogIndex)], index| -> ServerSet {
+        list.iter().filter(|(_, matched)| index <= matched.0).map(|(id, _)| *id).collect()
+    };
+    let Some(last) = news.iter().map(|(_, index)| index.0).max() else { return Letter::default() };
+    let copies = |index| {
+        let count = having(&all, index).without(you.id()).len() + 1;
+        Quote { index, term: None, words: tr!("{} of {}", count, world.hosts().len()) }
+    };
+    Letter {
+        words: tr!("{}: “I have your entry {last}.”", text::servers(having(&news, last))),
+        cells: (1..=you.log().last_index().0).map(copies).collect(),
+        compared: None,
+    }
+}
+
+/// The reader's term and vote.
+fn own_state(you: &Host) -> String {
+    let (id, term) = (you.id(), you.term());
+    match you.vote() {
+        _ if you.leading().is_some() => tr!("You, {id}: leader of term {term}"),
+        Some(vote) => tr!("You, {id}: term {term}, voted for {vote}"),
+        None => tr!("You, {id}: term {term}, haven't voted"),
+    }
+}
+
+/// The reader's state and the message, for a lesson as text.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn in_words(player: &Player) -> Option<String> {
+    let you = deciding(player)?;
+    let Letter { words, cells, .. } = letter(player.world(), you, player.names());
+    let quoted = |Quote { index, term, words }: &Quote| match term {
+        Some(term) => tr!("entry {index}, term {term}, {}", words),
+        None => tr!("{}: {}", tr!("entry {index}"), words),
+    };
+    let cells: Vec<String> = cells.iter().map(quoted).collect();
+    let details =
+        if cells.is_empty() { String::new() } else { format!(" ({})", cells.join(translated("; "))) };
+    Some(tr!("{}.", own_state(you)) + language::gap() + &words + &details)
+}
+
+/// The reader's log above the message, if they decide as a server.
+pub(crate) fn desk(player: &Player) -> Option<Html> {
+    let (you, names) = (deciding(player)?, player.names());
+    let Letter { words, cells, compared } = letter(player.world(), you, names);
+    let last = cells.iter().map(|quote| quote.index).fold(you.log().last_index().0.max(2), u64::max);
+    let indexes = || last.saturating_sub(MAX_COLUMNS) + 1..=last;
+    let commit = you.server().map_or(LogIndex::ZERO, |server| server.state().commit_index());
+    let compared = compared.zip(cells.first().map(|quote| quote.index));
+    let own = |index| {
+        let framed = compared.is_some_and(|(own, _)| own == index).then_some("compared");
+        match you.log().entry(LogIndex(index)) {
+            Some(entry) => {
+                let class = classes!(committed_class(Some(entry.index <= commit)), framed);
+                cell(Some(entry.term), label(entry, Some(you), names), class)
+            }
+            None => cell(None, String::new(), classes!("none", framed)),
+        }
+    };
+    let quoted = |index| match cells.iter().find(|quote| quote.index == index) {
+        Some(quote) => {
+            let framed = compared.is_some_and(|(_, theirs)| theirs == index).then_some("compared");
+            cell(quote.term, quote.words.clone(), classes!(quote.term.map(|_| "open"), framed))
+        }
+        None => html! { <td /> },
+    };
+    let span = indexes().count().to_string();
+    Some(html! {
+        <table class="desk">
+            <caption>{ own_state(you) }</caption>
+            <tbody>
+                <tr>for index in indexes() { <th scope="col">{ tr!("entry {index}") }</th> }</tr>
+                <tr>{ for indexes().map(own) }</tr>
+            </tbody>
+            if !words.is_empty() {
+                <tbody class="letter">
+                    if !cells.is_empty() {
+                        <tr>{ for indexes().map(quoted) }</tr>
+                    }
+                    <tr><td colspan={span}>{ words }</td></tr>
+                </tbody>
+            }
+        </table>
+    })
+}
+
+fn cell(term: Option<Term>, words: String, class: Classes) -> Html {
+    html! {
+        <td class={classes!(term.map(|term| classes!("cell", term_class(term))), class)}>
+            <i>{ words }</i>{ " " }<b>{ term.map(|term| tr!("term {term}")) }</b>
+        </td>
+    }
+}

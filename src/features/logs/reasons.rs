@@ -1,0 +1,149 @@
+//! A small table under the logs, which shows the reason for a rule. A lesson asks for one with `show`.
+
+use raft::{Command as Request, Entry, LogIndex};
+use scenario::{Subject, Symbol};
+
+use crate::features::prelude::*;
+
+/// Its rows. The first cell of each is its heading.
+#[derive(PartialEq, Eq, Debug)]
+pub(crate) struct Reason(Vec<Vec<Fact>>);
+
+#[derive(PartialEq, Eq, Debug)]
+struct Fact {
+    words: String,
+    /// Whether it is what the table is there for.
+    is_marked: bool,
+    columns: usize,
+}
+
+fn fact(words: impl ToString, is_marked: bool) -> Fact {
+    Fact { words: words.to_string(), is_marked, columns: 1 }
+}
+
+fn row(heading: String, facts: impl Iterator<Item = Fact>) -> Vec<Fact> {
+    [fact(heading, false)].into_iter().chain(facts).collect()
+}
+
+fn servers(world: &World, columns: usize) -> Vec<Fact> {
+    row(String::new(), world.hosts().iter().map(|host| Fact { columns, ..fact(host.id(), false) }))
+}
+
+/// The table that the current step has, if any.
+pub(crate) fn reason(player: &Player) -> Option<Reason> {
+    let rows = match () {
+        () if player.is_told_to_show(Symbol::Disks) => disks(player.world()),
+        () if player.is_told_to_show(Symbol::Matches) => matches(player)?,
+        () if player.is_told_to_show(Symbol::Majorities) => majorities(player)?,
+        () if player.is_told_to_show(Symbol::Serials) => serials(player)?,
+        () => return None,
+    };
+    Some(Reason(rows))
+}
+
+/// The persistent state of Figure 2. What only the memory has is marked, because a crash erases it.
+fn disks(world: &World) -> Vec<Vec<Fact>> {
+    let words = |term: raft::Term, vote: Option<ServerId>, last: u64| {
+        [term.to_string(), vote.map_or("–".to_owned(), |vote| vote.to_string()), last.to_string()]
+    };
+    let on_disk = |host: &Host| {
+        let held = host.disk().held();
+        let base = held.snapshot.as_ref().map_or(0, |snapshot| snapshot.meta.last_included_index.0);
+        words(held.current_term, held.voted_for, base + held.entries.len() as u64)
+    };
+    let in_memory = |host: &Host| {
+        let is_running = host.server().is_some();
+        let both = words(host.term(), host.vote(), host.log().last_index().0).into_iter().zip(on_disk(host));
+        both.map(move |(now, saved)| if is_running { fact(&now, now != saved) } else { fact("✕", false) })
+    };
+    let hosts = || world.hosts().iter();
+    vec![
+        servers(world, 3),
+        row(
+            String::new(),
+            hosts().flat_map(|_| [tr!("term"), tr!("vote"), tr!("log")]).map(|name| fact(name, false)),
+        ),
+        row(tr!("memory"), hosts().flat_map(in_memory)),
+        row(tr!("disk"), hosts().flat_map(on_disk).map(|saved| fact(saved, false))),
+    ]
+}
+
+/// Where a follower's log equals the leader's (§5.3): the reader's, or else the first one that has other entries.
+fn matches(player: &Player) -> Option<Vec<Vec<Fact>>> {
+    let world = player.world();
+    let leader = world.host(world.leader()?)?;
+    let differs = |host: &Host, entry: &Entry| host.log().term_at(entry.index).map(|term| term != entry.term);
+    let agrees = |host: &Host| leader.log().iter().all(|entry| differs(host, entry) != Some(true));
+    let followers = world.hosts().iter().filter(|host| host.id() != leader.id());
+    let follower = followers.min_by_key(|host| (player.you() != Some(host.id()), agrees(host)))?;
+    let sign = |entry| {
+        differs(follower, entry).map_or(fact("–", false), |is| fact(if is { "≠" } else { "=" }, is))
+    };
+    Some(vec![
+        row(tr!("entry"), leader.log().iter().map(|entry| fact(entry.index, false))),
+        row(tr!("{} and {}", follower.id(), leader.id()), leader.log().iter().map(sign)),
+    ])
+}
+
+/// The servers with the newest entry, and the voters of the latest candidate. Those in both groups are marked (§5.4.3).
+fn majorities(player: &Player) -> Option<Vec<Vec<Fact>>> {
+    let hosts = || player.world().hosts().iter();
+    let (term, index) = hosts().map(|host| (host.log().last_term(), host.log().last_index())).max()?;
+    let candidate = hosts().filter(|host| host.vote() == Some(host.id())).max_by_key(|host| host.term())?;
+    let has = |host: &Host| host.log().term_at(index) == Some(term);
+    let voted = |host: &Host| (host.term(), host.vote()) == (candidate.term(), Some(candidate.id()));
+    let dots = |heading, is_in: &dyn Fn(&Host) -> bool| {
+        row(heading, hosts().map(|host| fact(if is_in(host) { "●" } else { "–" }, has(host) && voted(host))))
+    };
+    Some(vec![
+        servers(player.world(), 1),
+        dots(tr!("has entry {index}"), &has),
+        dots(tr!("voted for {}", candidate.id()), &voted),
+    ])
+}
+
+/// The latest serial number that each server has applied for each client with a name (§8).
+fn serials(player: &Player) -> Option<Vec<Vec<Fact>>> {
+    let latest = |host: &Host, client| {
+        let applied = host.server().map_or(LogIndex::ZERO, |server| server.state().last_applied());
+        let serial = |entry: &Entry| match &entry.command {
+            Request::Client(command) if command.client == client && entry.index <= applied => {
+                Some(command.serial)
+            }
+            _ => None,
+        };
+        fact(
+            host.log()
+                .iter()
+                .filter_map(serial)
+                .max()
+                .map_or("–".to_owned(), |serial| format!("#{serial}")),
+            false,
+        )
+    };
+    let (world, names) = (player.world(), player.names());
+    let client = names
+        .0
+        .names()
+        .find_map(|(subject, _)| if let Subject::Client(id) = subject { Some(id) } else { None })?;
+    let numbers = world.hosts().iter().map(|host| latest(host, client));
+    Some(vec![servers(world, 1), row(tr!("latest from {}", names.client(client)?), numbers)])
+}
+
+impl Reason {
+    pub(crate) fn draw(&self) -> Html {
+        let cell = |(place, Fact { words, is_marked, columns }): (usize, &Fact)| match place {
+            0 if !words.is_empty() => html! { <th scope="row">{ words }</th> },
+            _ => {
+                html! { <td class={is_marked.then_some("marked")} colspan={columns.to_string()}>{ words }</td> }
+            }
+        };
+        html! {
+            <table class="reason"><tbody>
+                for facts in &self.0 {
+                    <tr>{ for facts.iter().enumerate().map(cell) }</tr>
+                }
+            </tbody></table>
+        }
+    }
+}

@@ -1,0 +1,151 @@
+//! The reader breaks a rule or decides as a server: detours, replays, and the laws of the path's lessons.
+
+use lessons::{LESSONS, Lesson, Path};
+use scenario::{QuizAnswer, Scenario, Statement};
+
+use super::last_seat::{at_task, enabled, offer, people, press, shown, wait};
+use super::{update, visit};
+use crate::features::lesson::Command::{Answer, Back, Next, StartOver};
+use crate::features::prelude::*;
+use crate::features::{Page, lesson};
+
+const A: QuizAnswer = QuizAnswer::Choice(0);
+const B: QuizAnswer = QuizAnswer::Choice(1);
+
+/// The lessons between the story and the last challenge.
+fn path() -> impl Iterator<Item = &'static Lesson> {
+    Path::Core.among(LESSONS).filter(|lesson| !lesson.is_story() && lesson.next().is_some())
+}
+
+fn tap(page: &mut Page, command: lesson::Command) {
+    update(page, command);
+    wait(page, 30);
+}
+
+fn read_until(page: &mut Page, is_there: impl Fn(&Player) -> bool) {
+    for _ in 0..30 {
+        if is_there(&page.player) {
+            return;
+        }
+        let next = page.next_without_answer();
+        update(page, next);
+        wait(page, 30);
+    }
+    panic!("{:?} doesn't get there", page.player.lesson());
+}
+
+fn at_question(query: &str) -> Page {
+    let mut page = visit(&format!("scenario={query}"));
+    read_until(&mut page, Player::waits_for_answer);
+    page
+}
+
+#[test]
+fn a_wrong_vote_really_loses_the_ticket_and_then_the_question_returns() {
+    let mut page = at_question("safety-you-vote");
+    let (before, text) = (page.player.world().digest(), shown(&page));
+    assert!(text.contains("S2: “Vote for me in term 2.”") && text.contains("You, S3: term 1"), "{text}");
+    tap(&mut page, Answer(A));
+    assert_eq!(people(&page), "Ana ticket Ben ticket");
+    assert!(shown(&page).contains("Answer again") && !page.player.progress.has_any());
+    tap(&mut page, Next);
+    assert!(page.player.waits_for_answer() && page.player.world().digest() == before);
+    tap(&mut page, Answer(B));
+    assert!(shown(&page).contains("Right.") && shown(&page).contains("is behind, and may lack"));
+}
+
+#[test]
+fn a_guess_that_plays_on_is_not_missed_but_homework_keeps_the_first_answer() {
+    let mut page = at_question("safety-you-vote-longer&for=4711");
+    for command in [Answer(A), Back, Answer(B)] {
+        tap(&mut page, command);
+    }
+    read_until(&mut page, |player| !player.has_next_step());
+    assert!(page.player.progress.was_right(Lesson::named("safety-you-vote-longer").unwrap()));
+    let (_, code) = page.player.completion_code().expect("it is over");
+    assert_eq!(homework::check(&code.parse().expect(code)).expect(code).replies.len(), 1);
+    assert_eq!(page.player.first_answers(), (0, 1));
+}
+
+#[test]
+fn the_readers_own_moves_fail_with_the_rule_on() {
+    let mut page = at_task("safety-lost-ticket&for=4711");
+    let time_out = |page: &Page| {
+        let behind = page.player.world().hosts().iter().min_by_key(|host| host.log().last_index());
+        format!("Time out {}", behind.expect("there are servers").id())
+    };
+    let behind = time_out(&page);
+    press(&mut page, &["Power outage", &behind, "Ben buys"]);
+    assert_eq!(people(&page), "Ana ticket Ben ticket");
+    let code = page.player.completion_code().expect("it is solved").1.to_owned();
+    assert_eq!(homework::check(&code.parse().expect(&code)).expect(&code).task, Some(homework::Task::Solved));
+    tap(&mut page, Next);
+    assert!(page.player.is_replaying_moves() && !people(&page).contains("Ben ticket"));
+    assert!(shown(&page).contains("You now know") && page.player.completion_code().unwrap().1 == code);
+}
+
+#[test]
+fn a_failed_try_says_what_happened_and_one_tap_starts_again() {
+    let mut page = at_task("safety-lost-ticket");
+    assert!(!shown(&page).contains("up to date"));
+    press(&mut page, &["Restart S3"]);
+    assert!(shown(&page).contains("The leader has brought S3 up to date"));
+    tap(&mut page, StartOver);
+    assert!(page.player.is_at_task() && !page.player.has_diverged());
+}
+
+/// Presses the buttons that a reader picks, until the task is solved or has failed.
+fn play(lesson: &Lesson, turns: usize, pick: impl Fn(usize, &Page) -> Option<Command>) -> Page {
+    let mut page = at_task(lesson.name);
+    for turn in 0..turns {
+        if page.player.has_reached_goals() || page.player.has_diverged() {
+            break;
+        }
+        if let Some(command) = pick(turn, &page) {
+            update(&mut page, command);
+        }
+        wait(&mut page, 10);
+    }
+    page
+}
+
+#[test]
+fn no_task_is_solved_from_left_to_right_or_with_the_first_button_that_works() {
+    for lesson in path().filter(|lesson| lesson.is_task()) {
+        let in_order =
+            play(lesson, 6, |turn, page| Some(offer(page.player.task_buttons().get(turn)?.0.clone())));
+        let first = play(lesson, 8, |_, page| enabled(page).into_iter().next());
+        assert!(!in_order.player.has_reached_goals() && !first.player.has_reached_goals(), "{}", lesson.name);
+    }
+}
+
+#[test]
+fn what_a_replay_says_is_true_of_every_way_to_solve_its_task() {
+    let mut solved = 0;
+    for lesson in path().filter(|lesson| lesson.text().contains("\nagain ")) {
+        for reader in 0..12 {
+            let mut page = play(lesson, 10, |turn, page| {
+                let (buttons, dice) = (enabled(page), lessons::hash(&format!("{turn} {reader} dice")) >> 20);
+                buttons.get(dice as usize % buttons.len().max(1)).cloned()
+            });
+            if page.player.has_reached_goals() {
+                solved += 1;
+                update(&mut page, Next);
+                read_until(&mut page, |player| !player.has_next_step());
+                assert_eq!(page.player.run.failures(), [], "{}, reader {reader}", lesson.name);
+            }
+        }
+    }
+    assert!(5 <= solved, "{solved}");
+}
+
+#[test]
+fn every_right_answer_on_the_path_has_its_reason_and_every_task_its_dead_ends() {
+    for lesson in path() {
+        let scenario = Scenario::parse(lesson.text()).expect(lesson.name);
+        let questions = experiment::run(&scenario, &mut |_, _| {}).expect(lesson.name).questions;
+        assert!(questions.iter().all(|question| question.reason.is_some()), "{}", lesson.name);
+        let is_silent = |line: &scenario::Line| matches!(line.statement, Statement::Never(_));
+        assert!(!scenario.lines.iter().any(is_silent), "{}", lesson.name);
+    }
+}
