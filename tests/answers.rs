@@ -63,7 +63,7 @@ fn no_answer_depends_on_the_seed_while_everything_else_happens_as_told() {
     assert!(found.is_empty(), "\n{}", found.join("\n"));
 }
 
-/// With two, half of the readers who guess are right, and they learn nothing from it.
+/// With two, half of the readers who guess are right, and they learn nothing from it, unless the wrong one plays on.
 #[test]
 fn no_question_has_fewer_than_three_possible_answers() {
     let mut found = Vec::new();
@@ -74,7 +74,7 @@ fn no_question_has_fewer_than_three_possible_answers() {
                 AnswerKind::Choice => question.choices.len() < 3,
                 AnswerKind::Number | AnswerKind::Server | AnswerKind::Servers => false,
             };
-            if has_too_few {
+            if has_too_few && question.detours.is_empty() {
                 found.push(format!("scenarios/{}.raft:{}: {}", lesson.name, question.line, question.text));
             }
         }

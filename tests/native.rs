@@ -10,7 +10,7 @@
 //! | `faults`, `history`, `experiment` | every action on a cluster; moving through time |
 //! | `random_walk`, `properties` | random inputs, compared with simple models |
 //! | `reasons`, `sentences`, `why_not` | real servers give every reason and reach every `Corner`; sentences are true |
-//! | `scenarios`, `answers` | the lessons and their questions, and regression tests for fixed bugs |
+//! | `scenarios`, `answers`, `recaps` | the lessons with their questions and recaps, and regression tests for fixed bugs |
 //! | `language`, `session` | the scenario language, and saved sessions |
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -31,6 +31,7 @@ mod paper;
 mod properties;
 mod random_walk;
 mod reasons;
+mod recaps;
 mod scenarios;
 mod sentences;
 mod session;

@@ -35,6 +35,28 @@ const LESSONS: &[&str] = &[
     "client-gives-up",
     "client-linearizable",
     "client-retry",
+    "election-silence",
+    "election-you-terms",
+    "election-tie",
+    "log-you-sell",
+    "log-turned-away",
+    "log-you-append",
+    "log-you-walk-back",
+    "log-one-entry",
+    "log-you-late",
+    "safety-lost-ticket",
+    "safety-you-vote",
+    "safety-overlap",
+    "safety-you-vote-longer",
+    "safety-two-halves",
+    "safety-four-copies",
+    "safety-you-commit",
+    "disk-two-leaders",
+    "disk-you-save",
+    "disk-old-leader",
+    "client-finds-leader",
+    "client-charged-twice",
+    "read-you-answer",
     "client-retry-flaw",
     "client-retry-session",
     "client-without-answer",
@@ -145,7 +167,7 @@ const LESSONS: &[&str] = &[
     "timing-far-apart",
 ];
 
-/// The maximum length of a lesson. Split longer ones.
+/// The maximum number of statements in a lesson, without annotations, blocks and the solution. Split longer ones.
 const MAX_LINES: usize = 60;
 
 /// The names and texts of all scenarios in a folder, by name.
@@ -230,10 +252,14 @@ fn a_lesson_is_short_and_has_a_title_and_text_and_expectations() {
         };
         let has = |is: fn(&Statement) -> bool| scenario.lines.iter().any(|line| is(&line.statement));
         let breaks = !Director::new(scenario.clone()).expected_violations().is_empty();
+        let length = scenario
+            .lines_without_annotations()
+            .take_while(|line| line.statement != Statement::Solution)
+            .count();
         let claims = [
             (scenario.title.is_some(), "it has no title"),
-            (text.lines().count() <= MAX_LINES, "it is longer than 60 lines"),
-            (has(|statement| matches!(statement, Statement::Say(_))), "it says nothing"),
+            (length <= MAX_LINES, "it has more than 60 statements"),
+            (has(|statement| statement.prose().is_some()), "it says nothing"),
             (has(|statement| matches!(statement, Statement::Expect(_))), "it expects nothing"),
             (
                 breaks || compares(text) || without_flaws(text) == text,

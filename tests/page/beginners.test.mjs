@@ -67,12 +67,10 @@ test("who listens hears each question before the answer, then the explanation, a
     await page.keyboard.press("Enter");
     heard = await settle(page);
   }
-  for (const next of [/^Next: Elections/, /^Next: The first election/]) {
-    await tabTo(page, next);
-    await page.keyboard.press("Enter");
-    await settle(page);
-  }
-  assert.equal((await state(page)).scenario.name, "election-first", "a task that was only watched doesn't hold the reader back");
+  await tabTo(page, /^Next: The silent leader/);
+  await page.keyboard.press("Enter");
+  await settle(page);
+  assert.equal((await state(page)).scenario.name, "election-silence", "a task that was only watched doesn't hold the reader back");
   assert.deepEqual(errors, []);
 });
 

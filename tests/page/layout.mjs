@@ -203,7 +203,10 @@ export function installRuler(least) {
     root.querySelector(".app").dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, composed: true }));
     await done();
   };
-  const isOver = () => Boolean(root.querySelector(".known, .turn .state"));
+  // A detour ends with a verdict, and its button leads back to the question.
+  const isOver = () => Boolean(root.querySelector(".known:not(.verdict-of-detour), .turn .state, .moves"));
+  /** How often a server's question was answered. Its first answer is usually the one that plays on. */
+  const tries = new Map();
 
   /** Goes to the next step. The last answer is often wrong, and its reply needs the most room. */
   async function step() {
@@ -213,7 +216,11 @@ export function installRuler(least) {
       field.dispatchEvent(new InputEvent("input", { bubbles: true, composed: true }));
       await done();
     }
-    if (root.querySelector(".quiz"))
+    if (root.querySelector(".desk")) {
+      const asked = root.querySelector(".sentence").textContent;
+      tries.set(asked, 1 + (tries.get(asked) ?? 0));
+      await press(`.quiz > :nth-child(${tries.get(asked)})`);
+    } else if (root.querySelector(".quiz"))
       await press(field ? ".quiz [data-control=answer]" : ".quiz > [data-control=answer]:not(:has(~ [data-control=answer]))");
     else await key("PageDown");
     if (playground.state.playing && !isOver()) await key("PageDown");
@@ -226,6 +233,7 @@ export function installRuler(least) {
   }
 
   async function open(name) {
+    tries.clear();
     await playground.open(name);
     await window.testClock.pass(50);
   }

@@ -63,6 +63,7 @@ test("after a search, the map is back, and leads to the step at which the reader
   await readOn(page, page.locator(".quiz"));
   await inHeader(page, "lessons");
   await named(page, "Safety").click();
+  await page.getByText("Go deeper").click();
   await page.locator('.lessons [data-lesson="log-figure-8"]').click();
   await page.locator(".quiz").waitFor();
 });
@@ -96,7 +97,7 @@ test("wrong answers of another day are first on the start page, until the visito
 
 test("a chapter ends with a recap, the questions that the reader missed, and what comes next", async () => {
   const { page, errors } = await open("", PHONE);
-  const done = ["client-retry missed", "client-retry-session"].map((lesson) => `done ${lesson}\n`).join("");
+  const done = ["client-retry missed", "client-finds-leader", "client-charged-twice"].map((lesson) => `done ${lesson}\n`).join("");
   await page.evaluate((done) => localStorage.setItem("raft-playground progress", `raft-progress 1\n${done}`), done);
   await page.reload();
   await ready(page);
@@ -111,8 +112,23 @@ test("a chapter ends with a recap, the questions that the reader missed, and wha
   await readOn(page, named(page, "Finish the chapter"));
   await named(page, "Finish the chapter").click();
   await page.locator(".missed").getByText("An answer gets lost").waitFor();
-  assert.equal(await page.locator(".onward").innerText(), "Next: The last challenge");
+  assert.equal(await page.locator(".onward").innerText(), "Next: Ana or Ben?");
   assert.equal(await page.locator(".course h2:focus").innerText(), "Recap: Clients");
   assert.deepEqual([await page.evaluate(() => window.ruler.faults()), await axeFindings(page)], [[], []]);
+  assert.deepEqual(errors, []);
+});
+
+test("by keyboard, a reader gives a wrong vote, sees two tickets, and answers again", async () => {
+  const { page, errors } = await open("learn/safety-you-vote/", PHONE);
+  await page.locator(".desk").waitFor();
+  assert.deepEqual([await page.locator(".logs").isVisible(), await axeFindings(page)], [false, []]);
+  await named(page, "Vote").press("Enter");
+  await page.keyboard.press("PageDown");
+  await named(page, "Answer again").waitFor();
+  assert.equal(await page.locator(".client.ticket").count(), 2);
+  await named(page, "Answer again").press("Enter");
+  await named(page, "Refuse").press("Enter");
+  await page.keyboard.press("PageDown");
+  await page.locator(".said-reply", { hasText: "Right." }).waitFor();
   assert.deepEqual(errors, []);
 });

@@ -75,8 +75,14 @@ impl Stop {
             Stop::Lesson(lesson) => {
                 let read =
                     statements(lesson.text()).take_while(|statement| *statement != Statement::Solution);
-                let words = read.filter_map(|statement| match &statement {
-                    Statement::Quiz(QuizLine::Choice(_, text)) => Some(text.to_string()),
+                let again = statements(lesson.text()).filter_map(|statement| match statement {
+                    Statement::Again(_, block) => Some(block.0.into_iter().map(|line| line.statement)),
+                    _ => None,
+                });
+                let words = read.chain(again.flatten()).filter_map(|statement| match &statement {
+                    Statement::Quiz(QuizLine::Choice(_, text) | QuizLine::Reason(text)) => {
+                        Some(text.to_string())
+                    }
                     _ => statement.prose().map(ToString::to_string),
                 });
                 return words.chain([lesson.known()]).collect();

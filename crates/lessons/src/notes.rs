@@ -37,30 +37,30 @@ pub struct Paper {
 /// The page *The paper*.
 pub const PAPER: Paper = translatable(Paper {
     before: [
-        "Diego Ongaro and John Ousterhout published Raft in 2014. The usual choice then was Paxos, which many engineers found hard to learn. So they split the problem into parts that you can study one at a time. The next chapters do the same.",
-        "You don't have to read the paper. When a lesson says “§5.2” or “Figure 8”, it tells you where to look in its extended version. “Thesis” means Ongaro's dissertation, which adds details.",
+        "Diego Ongaro and John Ousterhout published Raft in 2014. The usual choice then was Paxos, which many engineers found hard to learn. So they split the problem into parts that you can study one at a time. This course does the same.",
+        "You don't have to read the paper, but now you can. When a lesson says “§5.2” or “Figure 8”, it tells you where to look in its extended version. “Thesis” means Ongaro's dissertation, which adds details.",
         "One page is worth keeping open. **Figure 2** holds the core of Raft in four boxes:",
     ],
     boxes: [
         [
             "**State**",
-            "What does a server remember, and what must be on disk? In your shop: the list of requests.",
+            "What does a server remember, and what must be on disk? In your shop: the term, the vote and the log.",
         ],
         [
             "**RequestVote**",
-            "How does a server ask for a vote, and when does it get one? In your shop: choosing a new star.",
+            "How does a server ask for a vote, and when does it get one? In your shop: refusing a candidate that is behind.",
         ],
-        ["**AppendEntries**", "How does the leader copy its log? In your shop: bringing S3 up to date."],
+        ["**AppendEntries**", "How does the leader copy its log? In your shop: replacing Ben's old request."],
         ["**Rules for Servers**", "When does each server act? In your shop: waiting before you say “sold”."],
     ],
     after: [
-        "It looks dense, but you'll meet its rules one by one. A lesson often asks before it explains, so feel free to guess.",
-        "Below an answer, a note such as “Leaders 4” names the rule at work: the fourth one for leaders in Figure 2.",
+        "It looks dense, but each rule is there because the shop fails without it. If one puzzles you, ask what would happen to Ana's ticket.",
+        "In the other lessons, a note such as “Leaders 4” names the rule at work: the fourth one for leaders in Figure 2.",
     ],
 });
 
 /// Questions that no lesson can play, with their answers. `docs/questions.md` says more.
-pub const ANSWERED: [[&str; 2]; 3] = translatable([
+pub const ANSWERED: [[&str; 2]; 7] = translatable([
     [
         "What if the state machine isn't deterministic?",
         "The servers end up with different data, and Raft doesn't notice, because it never compares results. Let the leader choose times and random numbers, and put them into the entry.",
@@ -73,6 +73,22 @@ pub const ANSWERED: [[&str; 2]; 3] = translatable([
         "How do many Raft groups make one database?",
         "The database splits its keys into shards, and runs a Raft group with its own log and leader for each (Multi-Raft). Raft orders commands only within a group, so a transaction across groups needs another protocol, usually two-phase commit.",
     ],
+    [
+        "What happens when a term overflows?",
+        "Raft has no rule for it, because a 64-bit term outlasts the cluster: at ten elections a second, it takes 58 billion years. A term must never start again at 0.",
+    ],
+    [
+        "Does a snapshot block writes?",
+        "It doesn't have to. The server keeps a frozen copy of its state machine, with copy-on-write, and saves that while it applies new entries (§7).",
+    ],
+    [
+        "Why do large entries cause elections?",
+        "Heartbeats can wait behind them, on the network or at the disk. A follower that hears nothing for its election timeout starts an election (§5.6).",
+    ],
+    [
+        "Why does a server vote for a candidate outside its configuration?",
+        "The voter may not have the entry yet that has added the candidate. If it refused, a cluster with a running majority could stay without a leader (thesis 4.1).",
+    ],
 ]);
 
 /// The texts of the chapters, in their order.
@@ -81,13 +97,10 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
         about: "Break a ticket shop, and end up with Raft.",
         problem: "Ana and Ben want the same concert seat. Can your shop sell it exactly once, while servers crash and links break?",
         idea: "You break the shop with your own hands. Each repair is one of Raft's ideas.",
-        claim: "**Raft makes servers agree on one order of requests.** You have used all its parts. These are their usual names:",
+        claim: "**Raft makes servers agree on one order of requests.** You have used all its parts. These are their usual names. From now on, a note such as “§5.2” points to the Raft paper, which you don't have to read.",
         rules: &[
             ["All servers together", "A **cluster**."],
-            [
-                "Ana and Ben",
-                "**Clients**. Each request has a **command**. From here on, the seat is a value called x.",
-            ],
+            ["Ana and Ben", "**Clients**. Each request has a **command**."],
             ["The server with the star", "The **leader**. The others are **followers**."],
             ["Choosing a new star", "An **election**. A server that asks for votes is a **candidate**."],
             ["The numbered list", "The **log**. Each request in it is an **entry**."],
@@ -107,7 +120,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
         about: "Eight questions, without jargon.",
         problem: "You've seen Raft work. Can you predict what it does next?",
         idea: "The servers now keep a number, x, instead of a seat. You make a prediction, and the cluster shows whether you were right.",
-        claim: "**A cluster works as long as more than half of its servers can talk to each other.**",
+        claim: "**A cluster only works if more than half of its servers can talk to each other.**",
         rules: &[
             [
                 "The leader crashes",
@@ -140,7 +153,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
             ],
             [
                 "A majority has voted for a candidate",
-                "It leads, and keeps sending heartbeats. Every other server that gets one, even a candidate, follows it and restarts its timer.",
+                "It leads, and keeps sending heartbeats. A server that gets one, even a candidate, follows it and restarts its timer, unless it is in a later term.",
             ],
         ],
         trap: "Two servers can lead at the same time, in different terms.",
@@ -179,7 +192,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
     Notes {
         about: "Why committed entries survive.",
         problem: "A leader overwrites entries that conflict with its own. What stops a new one from erasing Ana's ticket?",
-        idea: "Any two majorities share a server. So every winner needs a vote from a server that has Ana's entry, and that server refuses a candidate that lacks it. A second rule covers entries that earlier leaders didn't get committed.",
+        idea: "Any two majorities share a server. So every winner needs a vote from a server that has Ana's entry. A voter compares the last entries of the two logs, and refuses a candidate whose log is behind its own. A second rule covers entries that earlier leaders didn't get committed.",
         claim: "**Every later leader has every committed entry** (Leader Completeness). So no two servers apply different entries at one index (State Machine Safety).",
         rules: &[
             [
@@ -206,7 +219,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
         about: "Disks, clocks and Pre-Vote.",
         problem: "Those guarantees assume that servers remember. What must survive a restart, and what if messages are slow?",
         idea: "A crash erases a server's memory, but not its disk. Writing to disk is slow, so Raft keeps only three things there, and works out the rest again. Slow messages can delay a cluster, but they never make it wrong.",
-        claim: "**A server saves its term, its vote and its log before it answers.** Safety depends on that, and never on timing.",
+        claim: "**A server saves its term, its vote and its log before it answers.** Safety depends on that, and never on timing, unless you use leases.",
         rules: &[
             [
                 "Persistent, on disk",
@@ -226,7 +239,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
             ],
         ],
         trap: "A server with a wiped disk has broken its promises. Don't let it rejoin as if it had only restarted.",
-        skill: "Say what a server must keep on disk, and what breaks if it doesn't.",
+        skill: "Say what a server must keep on disk, and what breaks if it forgets its vote.",
     },
     Notes {
         about: "Adding and removing servers.",
@@ -245,12 +258,12 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
             ],
             ["A new server has an empty log", "It first catches up as a learner, without a vote."],
         ],
-        trap: "A change needs a majority, too. Remove dead servers while you still have one.",
+        trap: "A change needs a leader, and a majority of the new members. Remove dead servers while you still have both.",
         skill: "Add and remove servers without risking two leaders.",
     },
     Notes {
         about: "Log compaction: keeping the log short.",
-        problem: "The log grows with every request. How can servers shorten it, and still help one that is far behind?",
+        problem: "The log grows with every write. How can servers shorten it, and still help one that is far behind?",
         idea: "After a thousand writes to x, only its last value matters. So a server saves its state machine as a **snapshot**, and deletes the entries that led there.",
         claim: "**A snapshot replaces entries that the server has applied.** Each server takes its own.",
         rules: &[
@@ -293,7 +306,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
         about: "Backups, witnesses and lost majorities.",
         problem: "Everything so far needs a majority and working disks. What do you do when you lose them?",
         idea: "Raft then stops, on purpose. Operators can force it to go on, but they give up a guarantee. These lessons show which one.",
-        claim: "**Once a majority is lost for good, every way back can lose confirmed writes.**",
+        claim: "**Once more than half of the servers are lost for good, every way back can lose confirmed writes.**",
         rules: &[
             [
                 "You force a survivor to lead alone",
@@ -325,7 +338,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
     Notes {
         about: "A cluster that you haven't seen.",
         problem: "You've met the rules one at a time. Real failures don't come that way. Can you read a cluster that you've never seen?",
-        idea: "Ana and Ben are back, and your shop is in trouble. Read the logs before you act: “t2” on an entry means term 2.",
+        idea: "Your shop is in trouble. Read the logs before you act: “t2” on an entry means term 2.",
         claim: "",
         rules: &[],
         trap: "",

@@ -7,9 +7,9 @@ use crate::{Chapter, LESSONS, Lesson, chapters};
 pub enum Path {
     /// Only *The last seat*.
     Story,
-    /// The story, the paper, and the key lessons.
+    /// The story, the key lessons, and the paper.
     Short,
-    /// The story, the paper, the core lessons with their recaps, and the last challenge.
+    /// The story, the core lessons with their recaps, the last challenge, and the paper.
     #[default]
     Core,
 }
@@ -30,37 +30,33 @@ pub enum Stop {
 }
 
 /// What [`Path::Short`] adds to the story.
-const KEY: [&str; 8] = [
-    "election-first",
-    "election-vote-again",
-    "log-replication",
-    "log-heartbeat-check",
-    "election-later-term",
-    "log-figure-8",
-    "safety-own-term",
-    "client-retry-session",
+const KEY: [&str; 6] = [
+    "election-you-terms",
+    "log-you-sell",
+    "log-turned-away",
+    "log-you-append",
+    "safety-lost-ticket",
+    "safety-you-vote",
 ];
 
 /// What [`Path::Core`] adds to those.
-const CORE: [&str; 19] = [
-    "task-new-leader",
-    "election-split-vote",
-    "election-higher-term",
-    "task-not-committed",
-    "log-next-index",
-    "log-three-indexes",
-    "log-figure-7",
-    "log-late-message",
-    "log-partition",
-    "election-missing-entry",
-    "safety-majorities-overlap",
-    "task-figure-8",
-    "log-restart",
-    "bug-your-turn",
-    "snapshot-lagging-server",
-    "task-snapshot",
-    "client-retry",
-    "read-index",
+const CORE: [&str; 17] = [
+    "election-silence",
+    "election-tie",
+    "log-you-walk-back",
+    "log-one-entry",
+    "log-you-late",
+    "safety-overlap",
+    "safety-you-vote-longer",
+    "safety-two-halves",
+    "safety-four-copies",
+    "safety-you-commit",
+    "disk-two-leaders",
+    "disk-you-save",
+    "disk-old-leader",
+    "client-finds-leader",
+    "client-charged-twice",
+    "read-you-answer",
     "last-challenge",
 ];
 
@@ -83,11 +79,11 @@ impl Path {
                     || Path::Short <= self && KEY.contains(&lesson.name)
                     || self == Path::Core && CORE.contains(&lesson.name)
             }
-            // The story begins with the reader's hands.
-            Stop::Opening(chapter) => !chapter.is_story() && self.has(Stop::Lesson(chapter.first_on(self))),
+            // Each lesson on a path sets its own scene, and two pages in a row would lose the reader.
+            Stop::Opening(_) => false,
             // The other recaps have rules that the short path skips.
             Stop::Recap(chapter) => {
-                chapter.is_story() || self == Path::Core && self.has(Stop::Opening(chapter))
+                chapter.is_story() || self == Path::Core && self.among(chapter.lessons).next().is_some()
             }
             Stop::Paper => Path::Short <= self,
             Stop::End => true,
@@ -115,22 +111,17 @@ impl Path {
     pub fn after(self, stop: Stop) -> Option<Stop> {
         let mut later = Stop::all().into_iter().skip_while(|other| *other != stop).skip(1);
         match (self.at(stop), stop) {
+            (None, Stop::Opening(chapter)) if let Some(first) = self.among(chapter.lessons).next() => {
+                Some(Stop::Lesson(first))
+            }
             (None, Stop::Opening(_) | Stop::Lesson(_)) => later.next(),
             (path, _) => later.find(|stop| path.unwrap_or(self).has(*stop)),
         }
     }
 
-    /// Where a reader begins who hasn't seen a lesson yet: at the pages that lead up to it, if there are any.
+    /// Where a reader begins who hasn't seen a lesson yet. No page leads up to one, so that is the lesson.
     #[must_use]
     pub fn way_to(self, lesson: &'static Lesson) -> Stop {
-        let mut begin = None;
-        for stop in self.stops() {
-            match stop {
-                Stop::Lesson(other) if other == lesson => return begin.unwrap_or(stop),
-                Stop::Paper | Stop::Opening(_) => begin = begin.or(Some(stop)),
-                _ => begin = None,
-            }
-        }
         Stop::Lesson(lesson)
     }
 
@@ -148,13 +139,6 @@ impl Path {
     }
 }
 
-impl Chapter {
-    /// Its first lesson on a path, or else its first one.
-    fn first_on(self, path: Path) -> &'static Lesson {
-        path.among(self.lessons).next().unwrap_or(&self.lessons[0])
-    }
-}
-
 impl Stop {
     /// All stops, on a path or not, in the order of the course.
     #[must_use]
@@ -163,9 +147,10 @@ impl Stop {
         for chapter in chapters() {
             all.push(Stop::Opening(chapter));
             all.extend(chapter.lessons.iter().map(Stop::Lesson));
-            all.push(if chapter.next().is_some() { Stop::Recap(chapter) } else { Stop::End });
-            all.extend(chapter.is_story().then_some(Stop::Paper));
+            all.extend(chapter.next().map(|_| Stop::Recap(chapter)));
         }
+        // The paper's words come last, when the reader has invented what they stand for.
+        all.extend([Stop::Paper, Stop::End]);
         all
     }
 }
@@ -215,17 +200,30 @@ mod tests {
     }
 
     #[test]
-    fn no_path_cites_the_paper_before_it_is_introduced() {
-        for stop in Path::Core.stops().take_while(|stop| *stop != Stop::Paper) {
-            let text = stop.texts().concat();
-            assert!(!text.contains('§') && !text.contains("Figure"), "{text}");
+    fn at_most_one_page_stands_between_two_lessons() {
+        for path in Path::ALL {
+            let stops: Vec<Stop> = path.stops().filter(|stop| *stop != Stop::End).collect();
+            let has_lesson = |pair: &[Stop]| pair.iter().any(|stop| matches!(stop, Stop::Lesson(_)));
+            assert!(stops.windows(2).all(has_lesson), "{path:?}");
         }
+    }
+
+    #[test]
+    fn ana_stays_to_the_end_of_every_path() {
+        assert!(Path::Core.among(LESSONS).all(|lesson| lesson.text().contains("\nname C1 Ana\n")));
+    }
+
+    #[test]
+    fn no_path_cites_the_paper_before_it_is_mentioned() {
+        let mut texts = Path::Core.stops().map(|stop| stop.texts().concat());
+        let first = texts.find(|text| text.contains('§') || text.contains("Figure"));
+        assert!(first.is_some_and(|text| text.contains("the Raft paper")));
     }
 
     #[test]
     fn each_name_of_figure_2_is_in_a_core_lesson_before_a_recap_uses_it() {
         let names = "currentTerm votedFor commitIndex lastApplied nextIndex matchIndex RequestVote lastLogIndex lastLogTerm \
-                     AppendEntries prevLogIndex prevLogTerm leaderCommit InstallSnapshot lastIncludedIndex lastIncludedTerm";
+                     AppendEntries prevLogIndex prevLogTerm leaderCommit";
         for name in names.split(' ') {
             let mut stops = Path::Core.stops().filter(|stop| *stop != Stop::Paper);
             let first = stops.find(|stop| stop.texts().concat().contains(name));
@@ -234,19 +232,11 @@ mod tests {
     }
 
     #[test]
-    fn a_reader_who_comes_back_between_chapters_misses_no_introduction() {
-        let (first, second) = (lesson("log-replication"), lesson("task-not-committed"));
-        assert_eq!(Path::Core.way_to(lesson("election-first")), Stop::Paper);
-        assert_eq!(Some(Path::Short.way_to(first)), first.chapter().map(Stop::Opening));
-        assert_eq!(Path::Core.way_to(second), Stop::Lesson(second));
-    }
-
-    #[test]
     fn a_lesson_counts_within_the_story_the_path_or_the_optional_lessons_of_its_chapter() {
         assert_eq!(Path::Core.position(lesson("story-2-sold-twice")), (None, 2, 6));
-        assert_eq!(Path::Core.position(lesson("log-replication")), (Some(Path::Core), 6, 27));
-        assert_eq!(Path::Short.position(lesson("log-replication")), (Some(Path::Short), 3, 8));
+        assert_eq!(Path::Core.position(lesson("log-you-sell")), (Some(Path::Core), 4, 23));
+        assert_eq!(Path::Short.position(lesson("log-you-sell")), (Some(Path::Short), 2, 6));
         assert_eq!(Path::Core.position(lesson("basics-2-majority")), (None, 2, 8));
-        assert_eq!(Path::Core.position(lesson("election-two-candidates")).1, 1);
+        assert_eq!(Path::Core.position(lesson("election-first")).1, 1);
     }
 }

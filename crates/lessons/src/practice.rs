@@ -3,6 +3,7 @@
 //! Each kind has a small model of its rule, from which it writes the replies and the explanation. It backs what they
 //! state with `expect` lines, so a model that disagrees with Raft fails the tests.
 
+mod decisions;
 mod disks;
 mod elections;
 mod logs;
@@ -41,11 +42,17 @@ pub enum Practice {
     Snapshot,
     /// What do entries count for if they aren't on disk?
     Disk,
+    /// Do you, a server, vote for a candidate?
+    Vote,
+    /// Do you, a follower, accept a leader's message?
+    Append,
 }
 
 impl Practice {
     /// All of them, in the order of the course.
-    pub const ALL: [Practice; 9] = [
+    pub const ALL: [Practice; 11] = [
+        Practice::Vote,
+        Practice::Append,
         Practice::Commit,
         Practice::Value,
         Practice::Win,
@@ -62,7 +69,19 @@ impl Practice {
     /// Its name in an address.
     #[must_use]
     pub fn name(self) -> &'static str {
-        ["win", "safe", "commit", "value", "read", "retry", "membership", "snapshot", "disk"][self as usize]
+        [
+            "win",
+            "safe",
+            "commit",
+            "value",
+            "read",
+            "retry",
+            "membership",
+            "snapshot",
+            "disk",
+            "vote",
+            "append",
+        ][self as usize]
     }
 
     /// The title of its questions, in English.
@@ -78,6 +97,8 @@ impl Practice {
             Practice::Membership => "Which majority counts?",
             Practice::Snapshot => "What does the snapshot do?",
             Practice::Disk => "What if it isn't on disk?",
+            Practice::Vote => "You are a server: do you vote?",
+            Practice::Append => "You are a follower: does it fit?",
         })
     }
 
@@ -110,6 +131,8 @@ impl Practice {
             Practice::Membership => membership::change,
             Practice::Snapshot => snapshots::snapshot,
             Practice::Disk => disks::disk,
+            Practice::Vote => decisions::vote,
+            Practice::Append => decisions::append,
         };
         write(&mut text, servers, level.min(Practice::HARDEST), &mut dice);
         text

@@ -74,7 +74,7 @@ fn index_of_lessons() -> Index {
 
 /// What the steps of a lesson say.
 fn sentences(text: &str) -> impl Iterator<Item = &str> {
-    text.lines().filter_map(|line| match line.split_once(' ')? {
+    text.lines().filter_map(|line| match line.trim_start().split_once(' ')? {
         ("say" | "ask" | "hint" | "label", sentence) => Some(sentence),
         ("choice" | "reply", rest) => Some(rest.split_once(": ")?.1),
         _ => None,

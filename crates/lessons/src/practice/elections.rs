@@ -6,7 +6,7 @@ use raft::Dice;
 use super::logs::PracticeLogs;
 use super::script::{Script, add, list, names, servers_where};
 
-fn states(text: &mut Script, past: &PracticeLogs, term: u64) {
+pub(super) fn states(text: &mut Script, past: &PracticeLogs, term: u64) {
     add!(text, "start");
     for (server, log) in past.logs.iter().enumerate() {
         let entries: Vec<String> = log.iter().map(u64::to_string).collect();

@@ -57,7 +57,7 @@ impl Script {
     pub(super) fn prose(&self) -> impl Iterator<Item = &str> {
         self.text.lines().filter_map(|line| match line.split_once(' ')? {
             ("title" | "say" | "ask", words) => Some(words),
-            ("reply", reply) => reply.split_once(": ").map(|(_, why)| why),
+            ("choice" | "reply", reply) => reply.split_once(": ").map(|(_, why)| why),
             _ => None,
         })
     }

@@ -119,7 +119,7 @@ fn check(practice: Practice, level: u64, seed: u64) -> String {
     assert!(question.find('\n') <= Some(MAX_QUESTION_LENGTH), "the question is too long for a phone\n{text}");
     let sentences = setup.lines().filter(|line| line.starts_with("say ")).flat_map(|line| line.matches('.'));
     assert!(sentences.count() <= 2, "more than two sentences before the question\n{text}");
-    let last_step = text.rsplit_once("\ndecide ").is_some_and(|(_, rest)| rest.contains("\nsay "));
+    let last_step = text.rsplit_once("\ndecide").is_some_and(|(_, rest)| rest.contains("\nsay "));
     assert!(last_step, "it doesn't end with an explanation\n{text}");
     // The first four kinds have fewer wrong answers in a cluster with a short log.
     assert!((practice as u8) < 4 || 3 <= answers.len(), "fewer than three plausible answers\n{text}");

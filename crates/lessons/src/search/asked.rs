@@ -52,6 +52,8 @@ pub const ASKED: &[AskedQuestion] = &[
     asked("ops-resign", "Why is there no leader after a graceful step-down?"),
     // Readers of the paper
     asked("election-voter-runs", "May a server that has voted become a candidate?"),
+    asked("client-finds-leader", "How does a client find the leader?"),
+    asked("client-finds-leader", "Do followers forward writes to the leader?"),
     asked("apply-fails", "What if a command fails when it is applied?"),
     asked("log-apply-again", "Why isn't commitIndex saved?"),
     asked("disk-fsync", "What does fsync have to do with Raft?"),
