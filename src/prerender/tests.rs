@@ -57,10 +57,11 @@ fn a_question_about_timers_has_the_picture_of_its_own_moment() {
     assert!(rest.split_once("class=\"question").unwrap().0.contains("class=\"figure"));
 }
 
-/// A scenario with other words for the reader. A step marks the servers and entries that it names, so those stay.
+/// A scenario with other words for the reader. A step marks the servers, entries and heartbeats that it names, so those stay.
 fn reworded(text: &str) -> String {
     let is_name = |word: &str| {
         word.contains(|letter: char| letter.is_ascii_digit())
+            || ["eartbeat", "AppendEntries"].iter().any(|name| word.contains(name))
             || ["entry", "entries", "index", "and", "or", "to"]
                 .contains(&word.to_lowercase().trim_end_matches([',', '.']))
     };

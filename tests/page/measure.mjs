@@ -163,6 +163,7 @@ function noteFirsts() {
   after.port1.onmessage = ({ data }) => {
     for (const name of data) window.firsts[name] ??= performance.now();
   };
+  const taps = location.hash === "#learn";
   let [timer, hasTapped] = [undefined, false];
   const look = () => {
     const element = document.querySelector("raft-playground");
@@ -170,7 +171,7 @@ function noteFirsts() {
     const arc = root?.querySelector(".deadline svg > g")?.getAttribute("transform");
     timer ??= arc;
     const isDrawn = root?.querySelector("[data-server] .body")?.getBoundingClientRect().width > 0;
-    if (location.hash === "#learn" && window.firsts.pictured && !hasTapped) hasTapped = root.querySelector(".choice a").click() ?? true;
+    if (taps && window.firsts.pictured && !hasTapped) hasTapped = root.querySelector(".choice a").click() ?? true;
     const seen = {
       pictured: isDrawn,
       readable: document.querySelector(".cover") ?? element?.state?.scenario,
@@ -180,7 +181,7 @@ function noteFirsts() {
       led: root?.querySelector('[data-role="leader"]'),
     };
     after.port2.postMessage(Object.keys(seen).filter((name) => seen[name]));
-    if (!window.firsts.led || !window.firsts.complete) requestAnimationFrame(look);
+    if (!window.firsts.led || !window.firsts.complete || (taps && !window.firsts.readable)) requestAnimationFrame(look);
   };
   requestAnimationFrame(look);
 }

@@ -73,9 +73,9 @@ test("cargo xtask dist --compress puts a .gz and a .br file with the same conten
   t.after(() => rmSync(folder, { recursive: true }));
   cpSync("dist/site", folder, { recursive: true });
   execFileSync("node", ["xtask/compress.mjs", folder]);
-  for (const name of readdirSync("dist/site")) {
+  for (const name of readdirSync("dist/site", { recursive: true }).filter((name) => name.includes("."))) {
     const read = (ending) => readFileSync(join(folder, name + ending));
-    if (name.endsWith(".png")) assert.throws(() => read(".gz"));
+    if (/\.(png|woff2)$/.test(name)) assert.throws(() => read(".gz"));
     else assert.deepEqual([gunzipSync(read(".gz")), brotliDecompressSync(read(".br"))], [read(""), read("")]);
   }
 });
