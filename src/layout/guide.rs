@@ -61,10 +61,10 @@ pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (acts, way) = turn::turn(cx, on);
     let stage = quiz.as_ref().map(|quiz| if quiz.stage == QuizStage::Open { "asks" } else { "answered" });
     html! {
-        <div class={classes!("guide", stage, (!player.has_scenario()).then_some("free"), has_task(player).then_some("tasked"), (player.you().is_some() || player.is_question_the_step()).then_some("as-server"), words(player, is_plain).is_empty().then_some("wordless"))}>
+        <div class={classes!("guide", stage, (!player.has_scenario()).then_some("free"), has_task(player).then_some("tasked"), player.you().is_some().then_some("as-server"), words(player, is_plain).is_empty().then_some("wordless"))}>
             if is_led(player) {
                 { step::position(cx, on) }
-                { step::earlier(player, usize::from(is_before_answer(player))) }
+                { step::earlier(player, usize::from(repeats_sentence(player))) }
             }
             <div class="page"><div>
                 { trace }
@@ -162,9 +162,11 @@ fn prompt(player: &Player) -> Prompt {
     }
 }
 
-/// Whether the reader is at a question that the run is yet to decide. It follows the sentence of the step before.
-fn is_before_answer(player: &Player) -> bool {
-    player.is_at_question() && player.quiz().is_none_or(|quiz| quiz.stage != QuizStage::Decided)
+/// Whether the sentence of the step before stands above a question. A reader has just read it, but a class needs both at once.
+fn repeats_sentence(player: &Player) -> bool {
+    let is_open =
+        player.is_at_question() && player.quiz().is_none_or(|quiz| quiz.stage != QuizStage::Decided);
+    is_open && player.is_presenting
 }
 
 /// A sentence stays while the cluster plays to the next one. Only a reader who has changed the cluster reads what follows from that.
@@ -175,8 +177,7 @@ fn words(player: &Player, is_plain: bool) -> String {
         _ if player.scene == Scene::Welcome => translated(RAFT).to_owned(),
         _ if let Some(offer) = player.replay_offer() => offer,
         _ if player.is_question_the_step() => player.reason_of_lesson().unwrap_or_else(|| said(player, 0)),
-        // The answer has taken its place.
-        _ if is_led(player) && player.is_at_question() && !is_before_answer(player) => String::new(),
+        _ if is_led(player) && player.is_at_question() && !repeats_sentence(player) => String::new(),
         // The clients show how the story has ended.
         Prompt::Event if step::is_at_end(player) && player.names().are_given() => {
             if player.shows_solution() {
@@ -278,6 +279,16 @@ mod tests {
             let said: Vec<&str> = text.lines().filter_map(|line| line.strip_prefix("say ")).collect();
             assert_eq!(read(name)[0], said);
         }
+    }
+
+    #[test]
+    fn a_question_does_not_repeat_the_sentence_before_it() {
+        let (options, _) = Options::parse("scenario=last-challenge");
+        let mut page = Page::new(&options, 1, Vec::new());
+        assert!(words(&page.player, false).starts_with("Ben asked S1"));
+        page.update(page.next_without_answer(), &mut Vec::new());
+        assert!(page.player.waits_for_answer());
+        assert_eq!(words(&page.player, false), "");
     }
 
     #[test]

@@ -72,7 +72,8 @@ impl Player {
             return Named { entries: self.reading.guests_entries.clone(), ..Named::default() };
         }
         let asked = self.quiz().map(|quiz| {
-            quiz.question.reason.filter(|_| quiz.stage == QuizStage::Decided).unwrap_or(quiz.question.text)
+            let is_explained = quiz.stage == QuizStage::Decided && self.is_question_the_step();
+            quiz.question.reason.filter(|_| is_explained).unwrap_or(quiz.question.text)
         });
         let index = self.sentence().and_then(|index| match self.prompt() {
             Prompt::Step => Some(index),

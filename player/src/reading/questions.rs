@@ -53,10 +53,9 @@ impl Player {
         given != question.answer && !is_guess
     }
 
-    /// Whether the reader is at a question that sets its own scene: it is the sentence of its step, and then its reason is.
+    /// Whether the reader is a server that has to decide. Then the question is the sentence of its step, and later its reason is.
     pub fn is_question_the_step(&self) -> bool {
-        self.is_at_question()
-            && (self.you().is_some() || self.quiz().is_some_and(|quiz| quiz.question.reason.is_some()))
+        self.is_at_question() && self.you().is_some()
     }
 
     /// Why the right answer is right, translated, once the run has decided.

@@ -35,12 +35,15 @@ pub(crate) enum Verdict {
     Unknown,
 }
 
-/// The last entry that the step names. When the visitor plays, it is that of their request, or else the latest one.
+/// The last entry that the step names. When the visitor plays, it is that of their request, or else the leader's last one, or
+/// the latest one.
 pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
     let world = player.world();
     let latest = || {
-        let newest =
-            world.hosts().iter().max_by_key(|host| (host.log().last_term(), host.log().last_index()))?;
+        let rank = |host: &&Host| {
+            (world.leader() == Some(host.id()), host.log().last_term(), host.log().last_index())
+        };
+        let newest = world.hosts().iter().max_by_key(rank)?;
         Some((ServerSet::from_iter([newest.id()]), newest.log().last_index().0))
     };
     let plays = (player.is_free() || player.is_hands_on_task()) && !player.has_guests();

@@ -76,13 +76,12 @@ fn matches(player: &Player) -> Option<Vec<Vec<Fact>>> {
     let agrees = |host: &Host| leader.log().iter().all(|entry| differs(host, entry) != Some(true));
     let followers = world.hosts().iter().filter(|host| host.id() != leader.id());
     let follower = followers.min_by_key(|host| (player.you() != Some(host.id()), agrees(host)))?;
-    let sign = |entry| {
-        differs(follower, entry).map_or(fact("–", false), |is| fact(if is { "≠" } else { "=" }, is))
+    let sign = |entry: &Entry| {
+        let (index, differs) = (entry.index, differs(follower, entry));
+        let sign = differs.map_or("–", |is| if is { "✕" } else { "✓" });
+        fact(format!("{} {sign}", tr!("entry {index}")), differs == Some(true))
     };
-    Some(vec![
-        row(tr!("entry"), leader.log().iter().map(|entry| fact(entry.index, false))),
-        row(tr!("{} and {}", follower.id(), leader.id()), leader.log().iter().map(sign)),
-    ])
+    Some(vec![row(tr!("{} like {}?", follower.id(), leader.id()), leader.log().iter().map(sign))])
 }
 
 /// The servers with the newest entry, and the voters of the latest candidate. Those in both groups are marked (§5.4.3).

@@ -145,7 +145,7 @@ pub(super) fn figures(ring: Ring, inputs: StageInputs<'_>) -> Html {
                 role={label.is_some().then_some("img")} aria-hidden={label.is_none().then_some("true")} aria-label={label}>
                 <circle class="face" r={px(face)} />
                 if words == 0.0 {
-                    { fitted_line("name", names.client(client).unwrap_or_else(|| client.0.to_string()), 0.35 * ring.letters, ring.letters, 1.7 * face) }
+                    { fitted_line("name", names.client(client).unwrap_or_else(|| client.0.to_string()) + if class == "ticket" { "✓" } else { "" }, 0.35 * ring.letters, ring.letters, 1.7 * face) }
                 } else {
                     { portrait(named(names).position(|other| other == client)) }
                     { fitted_line("name", name, below(1.15), ring.letters, ring.column() - 4.0) }

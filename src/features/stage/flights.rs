@@ -138,7 +138,8 @@ fn is_quiet(id: MessageId, flight: &Flight, focus: &StepFocus, inputs: StageInpu
 /// The texts that a message can have, the longest first.
 fn texts(flight: &Flight, wording: &Wording, focus: &StepFocus, inputs: StageInputs<'_>) -> Vec<Vec<String>> {
     let second = match &wording.entry {
-        _ if flight.held.is_some() => Some(tr!("held")),
+        // A reader who is the server knows that the message waits for them.
+        _ if flight.held.is_some() && inputs.player.you().is_none() => Some(tr!("held")),
         _ if flight.waits => Some(tr!("waiting")),
         Some((_, term)) => (!inputs.is_plain).then(|| tr!("term {term}")),
         None => wording::check(&flight.packet, &focus.entries),
