@@ -167,6 +167,10 @@ test("the search finds Raft and Paxos, the glossary and the manual, but no answe
     ["manual", "manual/"],
     ["what is a quorum", "glossary/#quorum"],
     ["nginx", "manual/hosting/#nginx"],
+    ["term overflow", "manual/questions/#what-happens-when-a-term-overflows"],
+    ["does a snapshot block writes", "manual/questions/#does-a-snapshot-block-writes"],
+    ["big log entry leader election", "manual/questions/#why-do-large-entries-cause-elections"],
+    ["vote for a server not in my config", "manual/questions/#why-does-a-server-vote-for-a-candidate-outside-its-configuration"],
   ]) {
     await page.locator(".searching input").fill(words);
     await page.locator(`raft-manual li:first-child a[href="${site.url}${path}"]`).waitFor();

@@ -106,7 +106,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
             ["The numbered list", "The **log**. Each request in it is an **entry**."],
             [
                 "A leader saves a new sale on more than half",
-                "The entry is **committed**. It will never be undone.",
+                "The entry is **committed**. It will never be undone, as long as the disks keep it.",
             ],
             [
                 "Who has the seat",
@@ -120,13 +120,13 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
         about: "Eight questions, without jargon.",
         problem: "You've seen Raft work. Can you predict what it does next?",
         idea: "The servers now keep a number, x, instead of a seat. You make a prediction, and the cluster shows whether you were right.",
-        claim: "**A cluster only works if more than half of its servers can talk to each other.**",
+        claim: "**A cluster only works if more than half of its servers are in touch with the leader, which counts as one.**",
         rules: &[
             [
                 "The leader crashes",
                 "The first follower whose timer runs out asks for votes. It needs a majority.",
             ],
-            ["The network splits", "Only a side with a majority can confirm a write."],
+            ["The network splits", "Only a side with a majority can confirm a new write."],
             ["A server comes back", "The leader sends it what it has missed."],
         ],
         trap: "A confirmed write survives. One without an answer may survive, or may be replaced.",
@@ -170,7 +170,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
                 "It appends an entry, and sends each follower `AppendEntries` with the entries from its `nextIndex` on.",
             ],
             [
-                "A follower has no entry at `prevLogIndex` from `prevLogTerm`",
+                "A follower lacks the previous entry (`prevLogIndex`, `prevLogTerm`)",
                 "It refuses. The leader lowers `nextIndex`, and tries again.",
             ],
             [
@@ -193,7 +193,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
         about: "Why committed entries survive.",
         problem: "A leader overwrites entries that conflict with its own. What stops a new one from erasing Ana's ticket?",
         idea: "Any two majorities share a server. So every winner needs a vote from a server that has Ana's entry. A voter compares the last entries of the two logs, and refuses a candidate whose log is behind its own. A second rule covers entries that earlier leaders didn't get committed.",
-        claim: "**Every later leader has every committed entry** (Leader Completeness). So no two servers apply different entries at one index (State Machine Safety).",
+        claim: "**If an entry is committed in one term, every leader of a later term has it** (Leader Completeness). So no two servers apply different entries at one index (State Machine Safety).",
         rules: &[
             [
                 "A candidate asks for a vote",
@@ -213,13 +213,13 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
             ],
         ],
         trap: "An entry can be on a majority and still be replaced, if it only got there in a later term.",
-        skill: "Explain why a new leader has every committed entry, and what Figure 8 is about.",
+        skill: "Explain why a new leader can't erase a committed entry, and what Figure 8 is about.",
     },
     Notes {
         about: "Disks, clocks and Pre-Vote.",
         problem: "Those guarantees assume that servers remember. What must survive a restart, and what if messages are slow?",
         idea: "A crash erases a server's memory, but not its disk. Writing to disk is slow, so Raft keeps only three things there, and works out the rest again. Slow messages can delay a cluster, but they never make it wrong.",
-        claim: "**A server saves its term, its vote and its log before it answers.** Safety depends on that, and never on timing, unless you use leases.",
+        claim: "**A server saves its term, its vote and its log before it answers.** Safety depends on that, and never on timing, unless a leader trusts its clock for reads (a lease).",
         rules: &[
             [
                 "Persistent, on disk",
@@ -235,11 +235,11 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
             ],
             [
                 "You choose an election timeout",
-                "It must be much longer than a round trip, or leaders keep changing.",
+                "It must be much longer than a message and its answer take, or leaders keep changing.",
             ],
         ],
         trap: "A server with a wiped disk has broken its promises. Don't let it rejoin as if it had only restarted.",
-        skill: "Say what a server must keep on disk, and what breaks if it forgets its vote.",
+        skill: "Say what a server must keep on disk, and what breaks without each of those things.",
     },
     Notes {
         about: "Adding and removing servers.",
@@ -258,7 +258,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
             ],
             ["A new server has an empty log", "It first catches up as a learner, without a vote."],
         ],
-        trap: "A change needs a leader, and a majority of the new members. Remove dead servers while you still have both.",
+        trap: "A change needs a leader, and a majority of the new members. A joint one needs one of the old, too. So remove dead servers early.",
         skill: "Add and remove servers without risking two leaders.",
     },
     Notes {
@@ -305,7 +305,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
     Notes {
         about: "Backups, witnesses and lost majorities.",
         problem: "Everything so far needs a majority and working disks. What do you do when you lose them?",
-        idea: "Raft then stops, on purpose. Operators can force it to go on, but they give up a guarantee. These lessons show which one.",
+        idea: "Without a majority, Raft stops, on purpose. Operators can force it to go on, but they give up a guarantee. These lessons show which one.",
         claim: "**Once more than half of the servers are lost for good, every way back can lose confirmed writes.**",
         rules: &[
             [

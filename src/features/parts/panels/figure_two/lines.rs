@@ -267,7 +267,7 @@ pub(super) const MORE: &[FigureBox] = &[
             ),
             line(
                 Rule::LeaderCompleteness,
-                translatable("Every later leader has every committed entry."),
+                translatable("Every leader of a later term has every committed entry."),
                 "If a log entry is committed in a given term, then that entry will be present in the logs \
                  of the leaders for all higher-numbered terms. (Figure 3)",
             ),
