@@ -42,7 +42,6 @@ const LESSONS: &[&str] = &[
     "log-turned-away",
     "log-you-append",
     "log-you-walk-back",
-    "log-one-entry",
     "log-you-late",
     "safety-lost-ticket",
     "safety-you-vote",

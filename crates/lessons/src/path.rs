@@ -40,11 +40,10 @@ const KEY: [&str; 6] = [
 ];
 
 /// What [`Path::Core`] adds to those.
-const CORE: [&str; 17] = [
+const CORE: [&str; 16] = [
     "election-silence",
     "election-tie",
     "log-you-walk-back",
-    "log-one-entry",
     "log-you-late",
     "safety-overlap",
     "safety-you-vote-longer",
@@ -234,7 +233,7 @@ mod tests {
     #[test]
     fn a_lesson_counts_within_the_story_the_path_or_the_optional_lessons_of_its_chapter() {
         assert_eq!(Path::Core.position(lesson("story-2-sold-twice")), (None, 2, 6));
-        assert_eq!(Path::Core.position(lesson("log-you-sell")), (Some(Path::Core), 4, 23));
+        assert_eq!(Path::Core.position(lesson("log-you-sell")), (Some(Path::Core), 4, 22));
         assert_eq!(Path::Short.position(lesson("log-you-sell")), (Some(Path::Short), 2, 6));
         assert_eq!(Path::Core.position(lesson("basics-2-majority")), (None, 2, 8));
         assert_eq!(Path::Core.position(lesson("election-first")).1, 1);

@@ -36,7 +36,7 @@ fn the_start_page_offers_the_story_and_then_says_continue() {
 #[test]
 fn progress_counts_within_the_chosen_path_and_the_rest_is_folded() {
     let mut page = reader("done election-you-terms\ndone basics-1-crash", "learn/");
-    assert!(shown(&page).contains("90-minute path: 1 of 23 lessons done"));
+    assert!(shown(&page).contains("90-minute path: 1 of 22 lessons done"));
     let saved = update(&mut page, scenarios::Command::ChoosePath(Path::Short));
     assert!(saved == [SideEffect::SaveProgress] && page.player.progress.text().contains("\npath 30\n"));
     assert!(shown(&page).contains("30-minute path: 1 of 6 lessons done"));

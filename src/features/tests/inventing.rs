@@ -75,7 +75,7 @@ fn the_readers_own_moves_fail_with_the_rule_on() {
         format!("Time out {}", behind.expect("there are servers").id())
     };
     let behind = time_out(&page);
-    press(&mut page, &["Power outage", &behind, "Ben buys"]);
+    press(&mut page, &["Reboot all", &behind, "Ben buys"]);
     assert_eq!(people(&page), "Ana ticket Ben ticket");
     let code = page.player.completion_code().expect("it is solved").1.to_owned();
     assert_eq!(homework::check(&code.parse().expect(&code)).expect(&code).task, Some(homework::Task::Solved));
@@ -147,5 +147,21 @@ fn every_right_answer_on_the_path_has_its_reason_and_every_task_its_dead_ends() 
         assert!(questions.iter().all(|question| question.reason.is_some()), "{}", lesson.name);
         let is_silent = |line: &scenario::Line| matches!(line.statement, Statement::Never(_));
         assert!(!scenario.lines.iter().any(is_silent), "{}", lesson.name);
+    }
+}
+
+#[test]
+fn no_right_answer_of_any_lesson_lacks_a_reason() {
+    for lesson in LESSONS.iter().filter(|lesson| lesson.text().contains("\nask ")) {
+        let scenario = Scenario::parse(lesson.text()).expect(lesson.name);
+        let run = experiment::run(&scenario, &mut |_, _| {}).expect(lesson.name);
+        let mut page = visit(&format!("scenario={}", lesson.name));
+        for question in run.questions {
+            read_until(&mut page, Player::waits_for_answer);
+            tap(&mut page, Answer(question.answer.expect(lesson.name)));
+            let Page { player, .. } = &page;
+            let is_explained = player.reason_of_answer().is_some() && !player.is_for_beginners();
+            assert!(!player.is_at_decision() || question.reason.is_some() || is_explained, "{}", lesson.name);
+        }
     }
 }
