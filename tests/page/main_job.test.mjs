@@ -26,9 +26,9 @@ test("a request by click is committed and applied on all five servers", async ()
   assert.deepEqual(errors, []);
 });
 
-test("the map leads to a lesson, whose question can be answered on the way to its end", async () => {
+test("the map leads to a lesson, whose questions can be answered on the way to its end", async () => {
   const { page, errors } = await open("learn/", { firstVisit: true });
-  await named(page, "Replication, step by step").click();
+  await named(page, "Six places, five servers").click();
   await holds(page, ({ scenario }) => scenario?.name);
   let answered = 0;
   while (!(await page.locator(".known").isVisible())) {
@@ -37,7 +37,7 @@ test("the map leads to a lesson, whose question can be answered on the way to it
     answered += asks;
     await holds(page, ({ playing, scenario }) => !playing || scenario.over, null, { frameMs: 100 });
   }
-  assert.deepEqual([answered, (await state(page)).scenario.failures], [1, []]);
+  assert.deepEqual([answered, (await state(page)).scenario.failures], [2, []]);
   assert.deepEqual(errors, []);
 });
 

@@ -261,8 +261,11 @@ impl Player {
         }
         let asked = question.line;
         let items = self.run.told_since(self.asked_at(asked)?);
-        let about = Named::of(&question.decided_by(), world).servers;
-        let concerns = |server: &ServerId| about.is_empty() || about.contains(*server);
+        let condition = question.decided_by();
+        let about = Named::of(&condition, world).servers;
+        // Any server can be the leader that a condition speaks of.
+        let concerns =
+            |server: &ServerId| about.is_empty() || about.contains(*server) || condition.contains("leader");
         let decisions =
             items.filter(|item| matches!(&item.news, News::Explained(_, server, _) if concerns(server)));
         let sentences =

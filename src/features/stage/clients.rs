@@ -145,7 +145,7 @@ pub(super) fn figures(ring: Ring, inputs: StageInputs<'_>) -> Html {
                 role={label.is_some().then_some("img")} aria-hidden={label.is_none().then_some("true")} aria-label={label}>
                 <circle class="face" r={px(face)} />
                 if words == 0.0 {
-                    { fitted_line("name", names.client(client).unwrap_or_else(|| client.0.to_string()) + if class == "ticket" { "✓" } else { "" }, 0.35 * ring.letters, ring.letters, 1.7 * face) }
+                    { fitted_line("name", names.client(client).unwrap_or_else(|| client.0.to_string()) + if class == "ticket" && !is_void { "✓" } else { "" }, 0.35 * ring.letters, ring.letters, 1.7 * face) }
                 } else {
                     { portrait(named(names).position(|other| other == client)) }
                     { fitted_line("name", name, below(1.15), ring.letters, ring.column() - 4.0) }
@@ -166,9 +166,10 @@ fn has_lost_seat(client: ClientId, player: &Player) -> bool {
     let (world, names) = (player.world(), player.names());
     let owner = || {
         let key = names.key()?;
-        names.value(key, world.host(world.leader()?)?.key_value().get(key)?)
+        names.0.name_of(Subject::Value(key, world.host(world.leader()?)?.key_value().get(key)?))
     };
-    !player.is_for_beginners() && named(names).any(|other| other != client && names.client(other) == owner())
+    let is_owner = |other| other != client && names.0.name_of(Subject::Client(other)) == owner();
+    !player.is_for_beginners() && named(names).any(is_owner)
 }
 
 /// A head and shoulders. The first two clients with names can be told apart by their heads.
