@@ -527,14 +527,17 @@ fn check_accepted(page: &Page, way: &str) {
     assert_eq!(checked(page).task, page.player.completed_task(), "{way}: {code}");
 }
 
-/// Reads to the end or to the task, and gives one of the offered answers to each question.
+/// Reads to the end or to the task, and gives one of the offered answers to each question. One that returns after a
+/// wrong answer gets *Show answer*.
 fn answer_through(page: &mut Page, which: usize) {
+    let mut last = None;
     for _ in 0..200 {
         if page.player.waits_for_answer() {
             let question = page.player.quiz().expect("it waits").question;
             let offered: Vec<_> =
                 question.answer.into_iter().chain(question.replies.iter().map(|reply| reply.1)).collect();
-            let answer = offered.get(which % offered.len().max(1)).copied();
+            let is_new = last.replace(question.line) != Some(question.line);
+            let answer = offered.get(which % offered.len().max(1)).copied().filter(|_| is_new);
             act(page, answer.map_or(lesson::Command::ShowMe, lesson::Command::Answer));
         } else if page.player.has_next_step() && !page.player.is_hands_on_task() {
             act(page, lesson::Command::Next);
