@@ -27,7 +27,7 @@ test("with the keyboard, the focus goes from Next to the first button of the tas
 test("a reader plays the whole story with the buttons at the bottom of a phone", async () => {
   const how = { viewport: { width: 390, height: 664 }, firstVisit: true };
   const { page, errors } = await open("learn/story-1-one-server/?speed=1/5", how);
-  await page.evaluate(installRuler, { letters: 12, drawn: 9, target: 44, shape: 24 });
+  await page.evaluate(installRuler, { letters: 12, target: 44 });
   const press = async (button) => {
     await appears(page, button);
     await button.click();

@@ -1,0 +1,159 @@
+// The ways through the page. Each tour stops at every screen on its way, and yields its `label` and its `faults`.
+
+/** Runs in the page, so it refers to nothing outside itself. */
+export function toursOf({ one, pressable, mode, isOver, fitted, press, key, arrive, step, open }, { measure }) {
+  const MAX_STEPS = 60;
+  /** In long frames, which cost less. */
+  const wait = (ms) => window.testClock.pass(ms, 100);
+
+  /** The places of the last screen. */
+  let before;
+  /** The places of screens before they were presented, by label. */
+  const onPage = new Map();
+
+  async function look(label, how = {}) {
+    await fitted();
+    const { faults, places } = measure({ before, onPage: onPage.get(label), ...how });
+    // What a card has moved returns when it closes, which is no second fault.
+    if (!how.subject) before = places;
+    return { label: mode() ? `${label} (${mode()})` : label, faults };
+  }
+
+  /** A server's menu, and the cards of an entry and of a message. */
+  async function* cards(label) {
+    const target = (selector) => pressable(selector).findLast((element) => getComputedStyle(element).pointerEvents !== "none");
+    const kinds = [
+      ["a menu", () => target(".server.leader") ?? target(".server"), ({ dataset }) => `[data-server="${dataset.server}"] .body`],
+      [
+        "an entry's card",
+        () => target(".logs td.cell:not(.folded)"),
+        (cell) => `[data-log="${cell.parentElement.dataset.log}"] [data-index="${cell.dataset.index}"]`,
+      ],
+      ["a message's card", () => target(".msg[role=button]"), () => ".msg.selected .box"],
+    ];
+    for (const [name, find, subjectOf] of kinds) {
+      const element = find();
+      if (!element) continue;
+      const subject = subjectOf(element);
+      await press(element);
+      if (!one(".popup, .card, .entry-card")) continue;
+      yield look(`${label} with ${name}`, { subject });
+      if (!(await press(one("[data-control=close-entry]")))) await key("Escape");
+    }
+  }
+
+  /** The hints of a task; if `isThorough`, also its buttons from first to last, which seldom solves it. Then its solution begins. */
+  async function* task(label, isThorough) {
+    for (let hint = 1; hint < MAX_STEPS && (await press("[data-control=task-hint]")); hint += 1) yield look(`${label} hint ${hint}`);
+    for (let move = 0; isThorough && mode() === "task" && (await press(pressable(".offer")[move])); move += 1) {
+      await wait(1_500);
+      yield look(`${label} move ${move + 1}`);
+    }
+    if (["solved", "finished"].includes(mode())) return;
+    if (isThorough) await press("[data-control=start-over]");
+    // In front of a class, the second press shows it.
+    if (!(await press(one("[data-control=show-answer]")))) for (const _ of [1, 2]) await key("PageDown");
+    await arrive();
+  }
+
+  /** The beginning of a replay, which has no step of its own. */
+  async function* replay(label) {
+    await key("PageDown");
+    yield look(`${label} replay`);
+    await arrive();
+  }
+
+  /** Each step, with wrong answers, hints, the solution and its replay; if `isThorough`, also with cards and wrong moves. */
+  async function* lesson(name, isThorough) {
+    before = undefined;
+    await open(name);
+    let hasTried = false;
+    for (let number = 1; number < MAX_STEPS; number += 1) {
+      const label = `${name} ${number}`;
+      const isNewTask = mode() === "task" && !hasTried;
+      yield look(label);
+      // At a question, a click on a server may answer it.
+      if (isThorough && mode() !== "asked" && (number === 1 || isNewTask || mode() === "finished")) yield* cards(label);
+      if (mode() === "finished") return;
+      hasTried ||= isNewTask;
+      if (isNewTask) yield* task(label, isThorough);
+      else if (mode() === "solved") yield* replay(label);
+      else await step();
+    }
+    yield { label: name, faults: [`no end: still ${mode()} after ${MAX_STEPS} steps`] };
+  }
+
+  async function remember(label) {
+    await fitted();
+    onPage.set(label, measure().places);
+  }
+
+  /** Notes the sizes of a lesson up to its first question, to compare them when it is presented. */
+  async function rehearse(name) {
+    await open(name);
+    for (let number = 1; number < MAX_STEPS; number += 1) {
+      await remember(`${name} ${number}`);
+      if (isOver() || mode() === "asked") return;
+      await step();
+    }
+  }
+
+  /** Each tab of Details. */
+  async function* details(label) {
+    await press(one("[data-control=all-tools]"));
+    const tabs = () => one(".drawer .tab-list")?.querySelectorAll("[role=tab]") ?? [];
+    if (!tabs().length) yield { label, faults: ["hidden: the tabs of Details"] };
+    before = undefined;
+    for (let index = 0; index < tabs().length; index += 1) {
+      await press(tabs()[index]);
+      // A diagram learns its size from the browser, and is drawn in the frame after that.
+      for (const _ of [1, 2]) await window.testClock.draw();
+      yield look(`${label} with the tab ${tabs()[index].textContent}`);
+    }
+    await press(one("[data-control=all-tools]"));
+  }
+
+  async function waitFor(selector) {
+    for (let frames = 0; !one(selector); frames += 1) {
+      if (frames === 1_000) throw new Error(`${selector} never appears`);
+      await wait(100);
+    }
+  }
+
+  /** The first entry, the cards, a split and a crash. */
+  async function* freePlay(isThorough) {
+    before = undefined;
+    yield look("free play");
+    await waitFor(".server.leader");
+    for (const action of ["send", "part", "send", "heal-all", "crash"]) {
+      if (!(await press(`.actions [data-control=${action}]`))) continue;
+      const label = `free play${one(".island") ? ", split," : ""} after ${action}`;
+      await wait(2_000);
+      yield look(label);
+      if (isThorough && action === "send") yield* cards(label);
+    }
+  }
+
+  /** The start page, and the election after a crash. */
+  async function* welcome() {
+    before = undefined;
+    await waitFor(".server.leader");
+    // After a crash at this moment, two servers stand at once.
+    await wait(800);
+    yield look("start page");
+    await press(one(".plate.invites") ?? ".server.leader");
+    await waitFor(".server.candidate");
+    for (let moment = 1; moment <= 3; moment += 1) {
+      yield look(`start page, election ${moment}`);
+      await wait(500);
+    }
+  }
+
+  /** A page that has only one screen. */
+  async function* still(label, required) {
+    before = undefined;
+    yield look(label, { required });
+  }
+
+  return { lesson, details, freePlay, welcome, still, rehearse, remember };
+}

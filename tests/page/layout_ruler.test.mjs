@@ -1,0 +1,83 @@
+// The ruler finds each fault that is planted in a page, and takes nothing for a fault that can't be seen.
+import assert from "node:assert/strict";
+import { after } from "node:test";
+import { enter, SCREENS } from "./layout/screens.mjs";
+import { test } from "./test.mjs";
+import { start } from "./visit.mjs";
+
+const site = await start();
+after(site.stop);
+
+const screenNamed = (name) => SCREENS.find((screen) => screen.name === name);
+
+/** In the page: the faults that these styles add. They can use two more paragraphs and a button. */
+function faultsWith([styles, how]) {
+  const { root, measure } = window.ruler;
+  const sound = measure(how);
+  const planted = document.createElement("div");
+  planted.innerHTML = `<p class="one">First words</p><p class="other">Other words</p><button class="tiny"></button>`;
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(`
+    .one, .other, .tiny { all: initial; display: none; position: fixed; left: 30px; top: 300px; z-index: 99; font-size: 16px }
+    ${styles.replace(/;| }/g, " !important$&")}`);
+  root.append(planted);
+  root.adoptedStyleSheets.push(sheet);
+  const { faults } = measure({ ...how, before: sound.places, onPage: sound.places });
+  root.adoptedStyleSheets.pop();
+  planted.remove();
+  return faults.filter((fault) => !sound.faults.includes(fault)).join("\n");
+}
+
+async function assertFinds(page, cases) {
+  for (const [styles, fault, how] of cases) assert.match(await page.evaluate(faultsWith, [styles, how]), fault);
+}
+
+const BOTH = ".one, .other { display: block }";
+const TINY = ".tiny { display: block; width: 14px; height: 14px }";
+const CURTAIN = ".other { display: block; inset: 0; background: white }";
+
+test("in a lesson, the ruler finds each fault that can be seen, and no other", async () => {
+  const { page } = await enter(site, screenNamed("laptop 1366x650"), { scenario: "log-figure-8" });
+  await assertFinds(page, [
+    [BOTH, /text on text: “First words” in one, “Other words” in other, by 12 px/],
+    [".one { display: block; font-size: 10px }", /small letters: in one, by 2 px/],
+    [".one { display: block; height: 9px; overflow: hidden }", /cut off: “First words”/],
+    [".one { display: block; clip-path: inset(0 50% 0 0) }", /cut off: “First words”/],
+    [TINY, /small target: tiny, by 10 px/],
+    [".server .body { r: 900px }", /text on a figure/],
+    [".sentence { opacity: 0 }", /hidden: sentence/],
+    [".sentence { translate: 0 100vh }", /out of sight: sentence/],
+    [".sentence { font-size: 13px }", /smaller than on the page: the sentence/],
+    [CURTAIN, /covered: sentence under other/],
+    [CURTAIN, /covered: what the card is about/, { subject: ".server .body" }],
+    [".logs { display: none }", /hidden: the logs/],
+    [".logs { clip-path: inset(0 0 50%) }", /out of sight: a row of the logs/],
+    [".logs table { translate: 0 5px }", /moves: a row of the logs, by 5 px/],
+    [".picture { display: none }", /hidden: the servers/],
+    [".picture { translate: 4px }", /moves: a server, by 4 px/],
+    [".forward > * { translate: -6px }", /moves: the main button, by 6 px/],
+    [".forward > * { translate: 0 100vh }", /out of sight: next-sentence/],
+    [":host { min-height: 0; max-height: 550px }", /moves: the lower edge/],
+  ]);
+  for (const unseen of ["opacity: 0", "visibility: hidden", "clip-path: inset(50%)", "height: 0; overflow: hidden"]) {
+    assert.equal(await page.evaluate(faultsWith, [`${BOTH} div:has(> .one) { contain: layout; ${unseen} }`]), "", unseen);
+  }
+  for (const styles of [`${BOTH} .other { background: white }`, `${TINY} .tiny::after { content: ""; position: absolute; inset: -5px }`]) {
+    assert.doesNotMatch(await page.evaluate(faultsWith, [styles]), /in one, “Other|small target: tiny/);
+  }
+  await page.evaluate(() => window.ruler.press("[data-control=all-tools]").then(window.ruler.fitted));
+  await assertFinds(page, [[".drawer .panel { translate: 0 100vh }", /out of sight: the tab's content/]]);
+});
+
+test("at a presented question, the ruler finds larger words and missing answers", async () => {
+  const { page } = await enter(site, screenNamed("presented 1024x768"), { scenario: "log-figure-8", present: "" });
+  await page.evaluate(async () => {
+    while (window.ruler.mode() !== "asked") await window.ruler.step();
+  });
+  await assertFinds(page, [
+    [".one { display: block; font-size: 90px }", /larger than the question: one/],
+    [".one { display: block }", /small letters: in one, by 2 px/],
+    [".quiz { visibility: hidden }", /hidden: the answers/],
+    [".quiz button { translate: 0 100vh }", /out of sight: answer/],
+  ]);
+});
