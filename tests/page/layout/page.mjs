@@ -9,21 +9,7 @@ export function pageOf(playground) {
     all(selector).filter((element) => element.checkVisibility({ visibilityProperty: true }) && element.ariaDisabled !== "true");
 
   /** Where the visitor is; nothing on a page without a frame. */
-  function mode() {
-    const signs = {
-      welcome: ".frame.welcome",
-      playing: ".frame.playing, .frame.brief",
-      asked: ".quiz",
-      refuted: ".verdict-of-detour",
-      solved: ".credit",
-      finished: ".known small",
-      failed: ".known",
-      task: ".turn .state, .moves",
-      answered: ".said-reply",
-      reading: ".frame",
-    };
-    return one(".frame")?.dataset.mode ?? Object.keys(signs).find((name) => one(signs[name]));
-  }
+  const mode = () => one(".frame")?.dataset.mode;
 
   /** Whether reading alone leads no further. */
   const isOver = () => ["task", "failed", "off-course", "finished"].includes(mode());
