@@ -48,6 +48,15 @@ impl Statement {
 }
 
 impl Scenario {
+    /// All statements, with those inside an `if` or an `again`.
+    pub fn statements(&self) -> impl Iterator<Item = &Statement> {
+        let lines = self
+            .lines
+            .iter()
+            .flat_map(|line| [line].into_iter().chain(line.statement.block().unwrap_or_default()));
+        lines.map(|line| &line.statement)
+    }
+
     /// The longest pause between two moves of a replay. A reader who has thought for a minute shouldn't wait for it again.
     pub const MAX_PAUSE: Duration = Duration::from_millis(500);
 

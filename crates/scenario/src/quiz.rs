@@ -3,8 +3,8 @@
 use std::fmt::{self, Display, Formatter};
 
 use crate::{
-    Condition, Decision, Fact, Line, Measure, Quantity, QuizAnswer, QuizLine, ServerFact, Statement, Text,
-    Traits,
+    Condition, Decision, Fact, Line, Measure, Quantity, QuizAnswer, QuizLine, Scenario, ServerFact,
+    Statement, Text, Traits,
 };
 
 /// A question of a scenario, with the lines that belong to it.
@@ -45,6 +45,21 @@ pub enum AnswerKind {
     Servers,
     /// One of some sentences.
     Choice,
+}
+
+impl Scenario {
+    /// Its questions, without their answers.
+    pub fn questions(&self) -> impl Iterator<Item = QuizQuestion> {
+        (0..self.lines.len()).filter_map(|index| QuizQuestion::at(&self.lines, index))
+    }
+
+    /// Whether nothing happens between one of its questions and the line that decides it.
+    #[must_use]
+    pub fn is_decided_at_once(&self, question: &QuizQuestion) -> bool {
+        let mut between =
+            self.lines.iter().filter(|line| (question.line..question.decision.0).contains(&line.number));
+        between.all(|line| matches!(line.statement, Statement::Quiz(_)))
+    }
 }
 
 impl QuizQuestion {
