@@ -86,6 +86,8 @@ pub enum Focus {
     Drawer,
     /// The possible answers to the open question.
     Answers,
+    /// The field for the votes of a class.
+    Votes,
     /// The heading of the library, or its search field if it has nothing else.
     Library,
     /// The current step of the lesson.

@@ -71,6 +71,8 @@ pub(crate) struct OpenScenario {
     /// Its name, if it is a lesson.
     pub(crate) name: Option<&'static str>,
     pub(crate) text: Rc<str>,
+    /// The parsed text. It has the solution, which the running scenario lacks.
+    pub(crate) whole: Option<Rc<Scenario>>,
     /// The line number of each statement, if the scenario was read from another text.
     pub(crate) numbers: Option<Vec<u32>>,
     /// Whether it is a lesson from a session that is older than its `show` lines. Every symbol was drawn then.
@@ -91,16 +93,20 @@ impl OpenScenario {
     /// For a scenario without a text of its own, such as one from a link.
     fn printed(scenario: &Scenario) -> OpenScenario {
         let text = scenario.to_string();
-        let read = Scenario::parse(&text).ok();
-        let numbers = read.map(|read| read.lines.iter().map(|line| line.number).collect());
-        OpenScenario { text: text.into(), numbers, ..OpenScenario::default() }
+        let whole = Scenario::parse(&text).ok().map(Rc::new);
+        let numbers = whole.as_ref().map(|whole| whole.lines.iter().map(|line| line.number).collect());
+        OpenScenario { text: text.into(), whole, numbers, ..OpenScenario::default() }
     }
 }
 
 impl Reading {
     /// The beginning of a run whose scenario has this text.
     pub(crate) fn with_text(text: Rc<str>) -> Reading {
-        Reading { opened: Some(OpenScenario { text, ..OpenScenario::default() }), ..Reading::default() }
+        let whole = Scenario::parse(&text).ok().map(Rc::new);
+        Reading {
+            opened: Some(OpenScenario { text, whole, ..OpenScenario::default() }),
+            ..Reading::default()
+        }
     }
 
     /// The beginning of a run. Its scenario is printed, because it may have been opened without a text.

@@ -107,11 +107,21 @@ impl ViewContext<'_> {
 
     /// The ids of the controls that the solution of the open task uses; `None` if the visitor is to have all of them.
     pub(crate) fn controls_of_task(&self) -> Option<Vec<&'static str>> {
-        if self.screen.detail(self.player) == Detail::Tools {
+        if self.screen.detail(self.player) == Detail::Tools || !self.player.is_hands_on_task() {
             return None;
         }
-        let solution = self.player.solution();
-        (!solution.is_empty()).then(|| solution.iter().flat_map(of_statement).flatten().collect())
+        self.player.has_solution().then(|| self.controls_of_solution())
+    }
+
+    /// Whether the solution of the open scenario cuts or heals links.
+    pub(crate) fn solution_uses_network(&self) -> bool {
+        use crate::features::stage::Command::{Cut, HealAll, Part};
+        let ids = self.controls_of_solution();
+        [Cut, Part, HealAll].iter().any(|tool| ids.contains(&tool.control().id))
+    }
+
+    fn controls_of_solution(&self) -> Vec<&'static str> {
+        self.player.solution().iter().flat_map(|line| of_statement(&line.statement)).flatten().collect()
     }
 }
 

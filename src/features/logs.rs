@@ -14,6 +14,7 @@ use panel::Logs;
 use table::Table;
 
 pub use command::Command;
+pub(crate) use reasons::foot_lines;
 
 /// The state of this feature.
 pub type State = LogView;
@@ -45,7 +46,6 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     control: crate::control::button("open-logs", "Logs", "Logs").help("Show the logs of all servers"),
     pane: Pane::new(Follows::Events, |cx, on| {
         let table = Rc::new(Table::new(&cx.for_feature()));
-        let entry = LazyFeature::of_cell(cx.player).map(|card| cx.feature_view(card, on)).unwrap_or_default();
-        html! { <Logs {table} {entry} {on} /> }.into()
+        html! { <Logs {table} {on} /> }.into()
     }),
 };

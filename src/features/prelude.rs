@@ -16,6 +16,7 @@ pub(crate) use super::shared::context::{FeatureContext, ViewContext};
 pub(crate) use super::shared::draw::{button, click};
 pub(crate) use super::shared::feature::Feature;
 pub(crate) use super::shared::library_page::LibraryPage;
+pub(crate) use super::shared::mode::{Mode, Phase};
 pub(crate) use super::shared::need::Need;
 pub(crate) use super::shared::pane::{Follows, Pane, PanelEntry};
 pub(crate) use super::shared::panels::{Panel, ScenarioTab};

@@ -9,6 +9,7 @@ pub(crate) mod offers;
 use crate::features::prelude::*;
 use crate::features::shared::typed::Typed;
 
+pub(crate) use actions::has_short_menu;
 pub(crate) use card::server_card;
 pub use command::{Command, ServerSetting};
 

@@ -4,7 +4,7 @@
 //!
 //! | topic | modules |
 //! | --- | --- |
-//! | a feature's hooks, and what it sees | `feature`, `context`, [`screen`] |
+//! | a feature's hooks, and what it sees | `feature`, `context`, [`screen`], [`mode`] |
 //! | commands, their controls and keys | [`command`], [`availability`], [`controls`], [`keys`] |
 //! | the host page's options and locks | [`options`], [`panels`], [`allowed`], `lists`, `session` |
 //! | loading on first use | [`part`], [`need`] |
@@ -29,6 +29,7 @@ pub mod keys;
 pub mod library_page;
 mod lists;
 pub(crate) mod local;
+pub mod mode;
 pub mod need;
 pub(crate) mod notes;
 pub mod options;

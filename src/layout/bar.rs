@@ -64,7 +64,7 @@ fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
             if has_tools || !player.has_scenario() {
                 { verdict(player, on) }
             }
-            if player.has_scenario() && player.student().is_none() {
+            if player.student().is_none() && (player.has_scenario() || !has_tools) {
                 { button(look::Command::Present, None, on) }
             }
             { toggle(cx, has_tools, on) }

@@ -24,18 +24,29 @@ use crate::features::{Page, stage};
 pub(crate) enum PaneSlot {
     Stage,
     Logs,
+    Entry,
     Timeline,
     Header,
     Card,
     Panel,
 }
 
-const SLOTS: [PaneSlot; 6] =
-    [PaneSlot::Stage, PaneSlot::Logs, PaneSlot::Timeline, PaneSlot::Header, PaneSlot::Card, PaneSlot::Panel];
+const SLOTS: [PaneSlot; 7] = [
+    PaneSlot::Stage,
+    PaneSlot::Logs,
+    PaneSlot::Entry,
+    PaneSlot::Timeline,
+    PaneSlot::Header,
+    PaneSlot::Card,
+    PaneSlot::Panel,
+];
 
 /// The panes that are drawn in the same frame.
-const TURNS: [&[PaneSlot]; 3] =
-    [&[PaneSlot::Logs], &[PaneSlot::Timeline, PaneSlot::Header, PaneSlot::Card], &[PaneSlot::Panel]];
+const TURNS: [&[PaneSlot]; 3] = [
+    &[PaneSlot::Logs, PaneSlot::Entry],
+    &[PaneSlot::Timeline, PaneSlot::Header, PaneSlot::Card],
+    &[PaneSlot::Panel],
+];
 
 /// The wall-clock time in which each has its turn.
 const ROUND_US: u64 = 120_000;
@@ -47,6 +58,13 @@ impl PaneSlot {
         let (name, pane) = match self {
             PaneSlot::Stage => return Some(("stage", stage::PANE)),
             PaneSlot::Logs => of(Tab::Logs),
+            PaneSlot::Entry => {
+                return cx
+                    .screen
+                    .visible(cx.player)
+                    .shows(Panel::Tab(Tab::Logs))
+                    .then_some(("entry", tray::ENTRY));
+            }
             PaneSlot::Timeline => ("tape", timeline::PANE),
             PaneSlot::Header => ("header", bar::PANE),
             PaneSlot::Card => ("card", tray::PANE),

@@ -3,36 +3,32 @@
 use player::servers::{all_servers, has_quorum, is_any_cut};
 use sim::Status;
 
+use super::narrator::narrator;
+use super::spoken::announcements;
 use crate::control::icon;
-use crate::features::lesson::step::has_words;
 use crate::features::prelude::*;
 use crate::features::shared::draw;
 use crate::features::{server, stage};
 
-/// Whether the frame is that of free play: a headline, the stage, the logs and the four actions.
-pub(super) fn is_free_play(cx: &ViewContext) -> bool {
-    let (player, visible) = (cx.player, cx.screen.visible(cx.player));
-    let is_own_run = player.scene == Scene::Frame
-        && !player.is_presenting
-        && !player.has_guests()
-        && !player.shows_trace();
-    // A host page that hides the card doesn't want buttons for the actions on a server.
-    let has_panels = || {
-        visible.shows(Panel::Card)
-            && visible.shows(Panel::Tab(Tab::Logs))
-            && cx.screen.open_panel() != Tab::Logs
-    };
-    let has_tools = cx.screen.detail(player) == Detail::Tools;
-    is_own_run
-        && visible.shows(Panel::Caption)
-        && !has_words(player)
-        && !player.is_trying()
-        && (!has_tools || has_panels())
-}
-
-/// Whether this is free play with the drawer closed.
-pub(super) fn is_calm(cx: &ViewContext) -> bool {
-    is_free_play(cx) && cx.screen.detail(cx.player) != Detail::Tools
+/// The guide of a run without a lesson.
+pub(super) fn guide(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> Html {
+    let has_caption = cx.screen.panels.shows(Panel::Caption);
+    html! {
+        <>
+            <div class={if has_caption { "caption" } else { "no-caption" }}>
+                if cx.player.shows_trace() {
+                    { cx.feature_view(LazyFeature::Traces, on) }
+                }
+                if has_caption {
+                    <div class="narrator">{ narrator(cx) }</div>
+                }
+                if !cx.player.has_guests() {
+                    { announcements(cx.player) }
+                }
+            </div>
+            { actions }
+        </>
+    }
 }
 
 /// The four buttons, except those that the host page has locked.

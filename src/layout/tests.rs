@@ -5,7 +5,9 @@ use player::{FileChunk, LogCell};
 use raft::{Flaw, ServerId, ServerSet};
 use sim::{ClusterAction, LinkAction, Links, ServerAction, Setting};
 
-use super::*;
+use super::{Drawings, layout};
+use crate::features::Page;
+use crate::features::prelude::*;
 use crate::features::shared::classes::Extent;
 use crate::features::shared::options::Options;
 use crate::features::tests::TestAction;

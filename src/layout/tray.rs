@@ -1,4 +1,4 @@
-//! The card of what is selected. It is in the drawer, or else a menu on the stage.
+//! The cards of what is selected. They are in the drawer, or else lie on the frame.
 
 use crate::features::look;
 use crate::features::prelude::*;
@@ -14,4 +14,10 @@ pub(super) const PANE: Pane = Pane::new(Follows::Time, |cx, on| {
         None => LazyFeature::of_card(cx.player).map(|card| cx.feature_view(card, on)),
     };
     card.map_or_else(Html::default, |card| html! { <div class="tray">{ card }</div> }).into()
+});
+
+/// The card of a cell of the logs.
+pub(super) const ENTRY: Pane = Pane::new(Follows::Events, |cx, on| {
+    let card = LazyFeature::of_cell(cx.player).map(|card| cx.feature_view(card, on));
+    card.map_or_else(Html::default, |card| html! { <div class="entry-tray">{ card }</div> }).into()
 });

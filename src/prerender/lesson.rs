@@ -88,11 +88,13 @@ impl Transcript {
             drawn: None,
             ends_with_picture: false,
         };
-        let first_step = step::said(&page.player, 0);
+        let first_step = step::said(&page.player);
         loop {
             reader.read(&page);
             let commands: &[_] = match () {
-                () if page.player.is_hands_on_task() && page.player.has_open_task() => {
+                () if page.screen.mode(&page.player) == Mode::Lesson(Phase::Task)
+                    && page.player.has_solution() =>
+                {
                     reader.set_task(&mut page);
                     &[lesson::Command::ShowMe]
                 }
@@ -168,7 +170,7 @@ impl Reader<'_> {
                 let is_drawn =
                     self.ends_with_picture && self.drawn.as_ref().is_some_and(|(at, _)| *at == moment(page));
                 let picture = is_drawn.then(|| self.part().pop()).flatten();
-                self.add(html! { <p>{ step::said(&page.player, 0) }</p> });
+                self.add(html! { <p>{ step::said(&page.player) }</p> });
                 self.part().extend(picture);
                 self.ends_with_picture = is_drawn;
             }

@@ -60,7 +60,7 @@ pub(super) fn visit(route: Route, root: &str) -> Page {
 pub(super) fn first_picture(page: &Page, seed: Option<u64>) -> String {
     render(html! {
         <div class="mount">
-            <div class={crate::layout::classes(page)} data-seed={seed.map(|seed| seed.to_string())}>{ layout(page, &drawings(page), &Callback::noop()) }</div>
+            <div class="app" data-seed={seed.map(|seed| seed.to_string())}>{ layout(page, &drawings(page), &Callback::noop()) }</div>
         </div>
     })
 }
@@ -98,20 +98,19 @@ fn shapes_for(page: &mut Page, sizes: &[(u32, u32)]) -> Vec<Shape> {
 pub(super) fn figure(page: &Page, root: &str) -> Html {
     let (cx, drawings) = (&page.view_context(), drawings(page));
     let words = if page.player.names().are_given() { stage::state::roles } else { stage::state::sentence };
-    // Most beginners see the entries on the servers.
-    let has_logs = shows_logs(cx) && (!page.player.is_for_beginners() || page.player.shows_logs());
+    let has_logs = shows_logs(cx);
     html! {
         <div class={classes!("figure", has_logs.then_some("with-logs"))} role="img" aria-label={summary(cx).unwrap_or_else(|| words(page.player.world()))}>
             <noscript><div inert=true>
                 <template shadowrootmode="closed">
                     <link rel="stylesheet" href={format!("{root}site/figure.css")} />
                     <div class="mount">
-                        // The style sheet hides what would answer an open question.
-                        <div class={page.player.waits_for_answer().then_some("asks")} />
-                        <div class="scene"><div class="views">
+                        <div class="views">
                             <div class="stage">{ stage::people(&page.player, "off") }<div class="pictures">{ drawings.show(PaneSlot::Stage, cx) }</div></div>
-                            { has_logs.then(|| drawings.show(PaneSlot::Logs, cx)) }
-                        </div></div>
+                            if has_logs {
+                                <div class="board">{ drawings.show(PaneSlot::Logs, cx) }</div>
+                            }
+                        </div>
                     </div>
                 </template>
             </div></noscript>

@@ -19,8 +19,7 @@ impl Player {
 
     /// Plays the reader's moves again, if that is on offer. True if so.
     pub(crate) fn begin_replay(&mut self) -> bool {
-        let whole = self.whole_task().filter(|_| self.has_reached_goals());
-        let replay = whole.and_then(|whole| self.run.replay_of(&whole));
+        let replay = self.solved_task().and_then(|whole| self.run.replay_of(whole));
         replay.is_some_and(|replay| self.begin_aside(replay, AsideKind::Replay))
     }
 

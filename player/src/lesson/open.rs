@@ -148,6 +148,7 @@ impl Player {
 
     /// Starts a scenario without its solution, which is left to the reader.
     pub(crate) fn begin_scenario(&mut self, mut scenario: Scenario, opened: Option<OpenScenario>) {
+        let opened = opened.map(|opened| OpenScenario { whole: Some(scenario.clone().into()), ..opened });
         scenario.lines.truncate(scenario.solution());
         self.begin_full_scenario(scenario, opened);
     }
@@ -155,7 +156,7 @@ impl Player {
     /// Plays one way to reach the goals, from where the reader's turn began.
     pub fn solve(&mut self) {
         let opened = self.reading.opened.clone();
-        let whole = opened.as_ref().and_then(|opened| Scenario::parse(&opened.text).ok());
+        let whole = self.whole_scenario().map(|whole| Scenario::clone(whole));
         if let Some(scenario) = whole
             && let Some(line) = scenario.lines.get(scenario.solution()).map(|line| line.number)
         {

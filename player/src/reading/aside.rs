@@ -8,8 +8,7 @@ use crate::Player;
 impl Player {
     /// The sentence that invites the reader to replay their moves, once they have solved a task with `again`.
     pub fn replay_offer(&self) -> Option<String> {
-        let whole = self.whole_task().filter(|_| self.has_reached_goals())?;
-        let first = whole.lines.last()?.statement.block()?.first()?;
+        let first = self.solved_task()?.lines.last()?.statement.block()?.first()?;
         Some(lesson_line(first.statement.prose()?.as_str()))
     }
 

@@ -170,16 +170,20 @@ impl Player {
 
     /// Whether there is an entry, or the open scenario will add one. Then the logs get their room from the first step on.
     pub fn expects_entries(&self) -> bool {
-        let adds = |line: &Line| match &line.statement {
-            Statement::Do(Instruction::Servers(action, _)) => matches!(action, ServerAction::SetState(..)),
-            Statement::Do(what) => matches!(what, Instruction::Request { .. } | Instruction::Change { .. }),
-            _ => false,
-        };
+        fn adds(statement: &Statement) -> bool {
+            match statement {
+                Statement::Do(Instruction::Servers(action, _)) => {
+                    matches!(action, ServerAction::SetState(..))
+                }
+                Statement::Do(what) => {
+                    matches!(what, Instruction::Request { .. } | Instruction::Change { .. })
+                }
+                Statement::Button(_, actions) => actions.iter().any(adds),
+                _ => false,
+            }
+        }
         let setup = self.world().setup();
-        self.has_entry()
-            || setup.config.no_op
-            || setup.load_interval.is_some()
-            || self.run.scenario().lines.iter().any(adds)
+        self.has_entry() || setup.config.no_op || setup.load_interval.is_some() || self.has_statement(adds)
     }
 
     /// Whether the visitor may be new to Raft: no lesson has explained terms and logs yet.
@@ -199,10 +203,9 @@ impl Player {
         self.run.director().goals().iter().all(|goal| goal.reached)
     }
 
-    /// Whether the lesson waits for the reader to reach its goals, and has a solution to show.
-    pub fn has_open_task(&self) -> bool {
-        let has_solution = |text: &std::rc::Rc<str>| text.lines().any(|line| line.trim() == "solution");
-        self.is_at_task() && self.reading.text().is_some_and(has_solution)
+    /// Whether the open scenario has a solution to show.
+    pub fn has_solution(&self) -> bool {
+        !self.solution().is_empty()
     }
 
     /// Whether the scenario plays its solution, so that the reader didn't reach the goals.
@@ -210,27 +213,30 @@ impl Player {
         self.lesson_run().scenario().has_solution()
     }
 
-    /// The open task with its solution, which the running scenario lacks.
-    pub(crate) fn whole_task(&self) -> Option<Scenario> {
-        Scenario::parse(self.reading.text().filter(|_| self.is_hands_on_task())?).ok()
+    /// The whole scenario, once the goals of its task are reached.
+    pub(crate) fn solved_task(&self) -> Option<&Scenario> {
+        if self.has_reached_goals() && self.is_hands_on_task() { Some(self.whole_scenario()?) } else { None }
     }
 
     /// The buttons of the open task: what each does, and its label in the reader's language.
     pub fn task_buttons(&self) -> Vec<(Vec<Statement>, String)> {
-        let Some(whole) = self.whole_task() else { return Vec::new() };
+        let (Some(whole), true) = (self.whole_scenario(), self.is_hands_on_task()) else { return Vec::new() };
         whole.all_buttons().map(|(label, actions)| (actions, language::lesson_line(label.as_str()))).collect()
     }
 
     /// Whether the task has `button` lines. Then its buttons aren't in the order of the solution.
     pub fn has_own_buttons(&self) -> bool {
-        self.run.scenario().lines.iter().any(|line| matches!(line.statement, Statement::Button(..)))
+        self.has_statement(|statement| matches!(statement, Statement::Button(..)))
     }
 
-    /// The statements that solve the open task; none if there is no such task.
-    pub fn solution(&self) -> Vec<Statement> {
-        self.whole_task().map_or_else(Vec::new, |mut whole| {
-            whole.lines.split_off(whole.solution()).into_iter().map(|line| line.statement).collect()
-        })
+    /// Whether the reader is a server in some step of the open scenario.
+    pub fn has_decisions(&self) -> bool {
+        self.has_statement(|statement| matches!(statement, Statement::You(Some(_))))
+    }
+
+    /// The lines that solve the task of the open scenario, if it has one.
+    pub fn solution(&self) -> &[Line] {
+        self.whole_scenario().map_or(&[], |whole| &whole.lines[whole.solution()..])
     }
 
     /// Whether a `show` line for a symbol stands before the current step. One before the first step counts from the start.

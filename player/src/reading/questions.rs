@@ -112,14 +112,9 @@ impl Player {
 
     /// Whether a line decides a question as soon as it was asked.
     fn is_decided_at_once(&self, line: &Line) -> bool {
-        let experiment = &self.run;
-        let asked = experiment.director().question_of(line.number).map(|question| question.line);
-        let mut lines = experiment.scenario().lines.iter();
+        let question = self.run.director().question_of(line.number);
         is_decision(line)
-            && lines.all(|other| {
-                let is_between = asked < Some(other.number) && other.number < line.number;
-                !is_between || matches!(other.statement, Statement::Quiz(_))
-            })
+            && question.is_some_and(|question| self.run.scenario().is_decided_at_once(&question))
     }
 
     /// Whether time waits for the answer to a question.

@@ -1,7 +1,9 @@
 //! The open scenario and its text.
 
+use std::rc::Rc;
+
 use lessons::{Lesson, Practice};
-use scenario::{Line, Scenario};
+use scenario::{Line, Scenario, Statement};
 
 use super::OpenScenario;
 use crate::Player;
@@ -49,8 +51,46 @@ impl Player {
 
     /// Whether a lesson is open, and runs with the seed that it names itself.
     pub fn has_lessons_seed(&self) -> bool {
-        let own = self.current_lesson().and_then(|lesson| scenario::Scenario::parse(lesson.text()).ok());
-        own.is_some_and(|own| own.setup.seed == self.world().setup().seed)
+        let is_unchanged = self
+            .reading
+            .opened
+            .as_ref()
+            .is_some_and(|opened| opened.name.is_some() && opened.student.is_none());
+        is_unchanged
+            && self.whole_scenario().is_some_and(|whole| whole.setup.seed == self.world().setup().seed)
+    }
+
+    /// The open scenario with its solution, also during a detour or a replay.
+    pub fn whole_scenario(&self) -> Option<&Rc<Scenario>> {
+        self.reading.opened.as_ref()?.whole.as_ref()
+    }
+
+    /// Whether the open scenario has such a statement anywhere.
+    pub(crate) fn has_statement(&self, is_such: fn(&Statement) -> bool) -> bool {
+        self.whole_scenario().is_some_and(|whole| whole.statements().any(is_such))
+    }
+
+    /// Whether the scenario has anything to read. One that has ended without a step or a result, as on some host pages, leaves the
+    /// caption to the narrator.
+    pub fn has_words(&self) -> bool {
+        let has_result = || {
+            self.has_expectations()
+                || !self.run.failures().is_empty()
+                || !self.run.judges().violations().is_empty()
+                || self.run.director().warnings().next().is_some()
+        };
+        self.has_scenario()
+            && (self.sentences().next().is_some()
+                || !self.reading.about().is_empty()
+                || !self.is_over()
+                || has_result())
+    }
+
+    /// Whether the scenario says what is to happen.
+    pub fn has_expectations(&self) -> bool {
+        use Statement::{Expect, ExpectRefused, Goal, Never};
+        let mut lines = self.run.scenario().lines.iter();
+        lines.any(|line| matches!(line.statement, Expect(_) | ExpectRefused(_) | Goal(_) | Never(_)))
     }
 
     /// After a reload, the run is still this lesson, unless another version has changed it.
@@ -76,6 +116,7 @@ impl Player {
         self.reading.opened = Some(OpenScenario {
             name: Some(lesson.name),
             text: text.into(),
+            whole: Some(Rc::new(whole)),
             numbers: Some(numbers),
             lacks_annotations,
             ..OpenScenario::default()

@@ -1,7 +1,6 @@
 //! A lesson in front of a class: a presentation remote has one button to go on, and the class votes.
 
 use player::Quiz;
-use scenario::QuizQuestion;
 
 use super::{State, Votes, question};
 use crate::features::lesson;
@@ -62,17 +61,21 @@ fn waits_for_class(player: &Player) -> bool {
     player.waits_for_answer() || player.is_hands_on_task() && !player.has_reached_goals()
 }
 
-/// The answers to choose from; while presenting, with the votes of the class and the button that shows the right one.
-pub(crate) fn answers(cx: &FeatureContext<State>, question: &QuizQuestion, on: &Callback<Command>) -> Html {
-    if !cx.player.is_presenting {
-        return question::answers(cx.player, question, &[], Html::default(), on);
-    }
-    let (typed, counted) =
-        cx.state.votes(cx.player).map_or(("", &[][..]), |votes| (&votes.typed, &votes.counted));
+/// The answers to the open question, with the votes of the class.
+pub(crate) fn answers(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<Html> {
+    let counted = cx.state.votes(cx.player).map_or(&[][..], |votes| &votes.counted);
+    Some(question::answers(cx.player, &cx.player.open_question()?, counted, on))
+}
+
+/// At an open question: *Count hands*, and then the field for the votes.
+pub(crate) fn hands(cx: &FeatureContext<State>, on: &Callback<Command>) -> Option<Html> {
     let vote = on.reform(|votes| lesson::Command::Vote(votes).into());
-    let field =
-        field(translatable("Votes, such as 12 31"), typed, None, lesson::Command::ShowMe, None, vote, on);
-    question::answers(cx.player, question, counted, field, on)
+    cx.player.waits_for_answer().then(|| match cx.state.votes(cx.player) {
+        Some(Votes { typed, .. }) => {
+            field(translatable("Votes, such as 12 31"), typed, None, lesson::Command::ShowMe, None, vote, on)
+        }
+        None => button(lesson::Command::CountHands(String::new()), None, on),
+    })
 }
 
 /// The votes of the class, once the question is closed.

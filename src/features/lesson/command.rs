@@ -24,7 +24,7 @@ commands! {
         Next = button("next-sentence", "Next", "Next step")
             .help("Play to the next step; press again to skip there").keys(&["PageDown"]);
         /// Go back to the previous step.
-        Back = button("previous-sentence", "Back", "Previous step").keys(&["PageUp"]);
+        Back = button("previous-sentence", "Back", "Previous step").icon(crate::control::icon::BACK).keys(&["PageUp"]);
         /// Start auto-play.
         StartAutoPlay = button("on-its-own", "Auto-play", "Auto-play")
             .help("Play from step to step, with time to read each one");
@@ -38,6 +38,8 @@ commands! {
         EnterAnswer = button("answer", "Answer", "Enter the answer").always();
         /// Type a number as the answer.
         TypeAnswer(String);
+        /// Open the field for the votes of the class, with what is typed so far.
+        CountHands(String) = button("count-hands", "Count hands", "Enter the votes of the class").always();
         /// Type the votes of the class.
         Vote(String);
         /// See the answer to a question.
@@ -143,9 +145,14 @@ impl CommandHandler<State> for Command {
             Command::ChooseAnswer(server) => player.choose_answer(server),
             Command::EnterAnswer => player.enter_answer(),
             Command::TypeAnswer(text) => player.type_answer(text),
+            Command::CountHands(votes) => {
+                state.take_votes(votes, player);
+                screen.focus(Focus::Votes);
+            }
             Command::Vote(votes) => state.take_votes(votes, player),
             Command::ShowMe
-                if !player.waits_for_answer() && (player.is_hands_on_task() || player.has_open_task()) =>
+                if !player.waits_for_answer()
+                    && (player.is_hands_on_task() || player.is_at_task() && player.has_solution()) =>
             {
                 player.solve()
             }

@@ -147,8 +147,7 @@ fn own_state(you: &Host) -> String {
     }
 }
 
-/// The reader's state and the message, for a lesson as text.
-#[cfg(not(target_arch = "wasm32"))]
+/// The reader's state and the message, for screen readers and for a lesson as text.
 pub(crate) fn in_words(player: &Player) -> Option<String> {
     let you = deciding(player)?;
     let Letter { words, cells, .. } = letter(player.world(), you, player.names());
@@ -189,7 +188,7 @@ pub(crate) fn desk(player: &Player) -> Option<Html> {
     };
     let span = indexes().count().to_string();
     Some(html! {
-        <table class="desk">
+        <div class="board"><div class="desk"><table>
             <caption>{ own_state(you) }</caption>
             <tbody>
                 <tr>for index in indexes() { <th scope="col">{ tr!("entry {index}") }</th> }</tr>
@@ -203,7 +202,7 @@ pub(crate) fn desk(player: &Player) -> Option<Html> {
                     <tr><td colspan={span}>{ words }</td></tr>
                 </tbody>
             }
-        </table>
+        </table></div></div>
     })
 }
 

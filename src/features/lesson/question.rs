@@ -48,11 +48,6 @@ fn own_entries(player: &Player, question: &QuizQuestion) -> Option<RangeInclusiv
     .filter(|_| last <= MAX_ENTRIES)
 }
 
-/// Whether the open question has a field for a number.
-pub(crate) fn asks_for_number(player: &Player) -> bool {
-    player.open_question().is_some_and(|question| is_typed(&question, &buttons(player, &question)))
-}
-
 /// Whether the answer is a number that has no button.
 fn is_typed(question: &QuizQuestion, buttons: &[QuizAnswer]) -> bool {
     question.kind == AnswerKind::Number && matches!(buttons, [] | [QuizAnswer::None])
@@ -113,7 +108,9 @@ pub(crate) fn right_answer(quiz: &Quiz) -> Option<String> {
     right(quiz).map(|right| words(&quiz.question, right))
 }
 
-const CHANGE: &str = translatable("Change something in the cluster, or choose Next to see what happens.");
+/// What to do after *Try it*.
+pub(crate) const CHANGE: &str =
+    translatable("Change something in the cluster, or choose Next to see what happens.");
 
 /// The right answer, once the run has decided.
 fn right(quiz: &Quiz) -> Option<QuizAnswer> {
@@ -121,26 +118,16 @@ fn right(quiz: &Quiz) -> Option<QuizAnswer> {
 }
 
 /// The button that goes back to a question that the run has decided, unless it is locked.
-pub(crate) fn try_it(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> Option<Html> {
-    right(quiz).filter(|_| cx.player.you().is_none()).map(|_| cx.button(lesson::Command::TryIt, on))
+pub(crate) fn try_it(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
+    let is_decided = right(&cx.player.quiz()?).is_some();
+    let is_offered = is_decided && cx.player.you().is_none() && !cx.is_locked(lesson::Command::TryIt);
+    is_offered.then(|| cx.button(lesson::Command::TryIt, on))
 }
 
-/// The question with the reader's answer and the right one.
-pub(crate) fn explained(player: &Player, quiz: &Quiz) -> Html {
-    html! {
-        <>
-            if !player.is_question_the_step() {
-                <p class="asked" aria-atomic="true">{ Looks::of(player.world()).text(&lesson_line(quiz.question.text.as_str())) }</p>
-            }
-            { lesson::desk::desk(player) }
-            if quiz.stage != QuizStage::Open {
-                { graded(player, quiz) }
-            }
-            if quiz.stage == QuizStage::Answered && !player.is_for_beginners() && !player.is_moving() && player.you().is_none() {
-                <p class="said-reply">{ translated(CHANGE) }</p>
-            }
-        </>
-    }
+/// The question itself.
+pub(crate) fn asked(player: &Player, quiz: &Quiz) -> Html {
+    let words = Looks::of(player.world()).text(&lesson_line(quiz.question.text.as_str()));
+    html! { <p class="asked" aria-atomic="true">{ words }</p> }
 }
 
 /// The rule that has decided the question.
@@ -151,61 +138,76 @@ pub(crate) fn rule(player: &Player, quiz: &Quiz) -> Option<Html> {
     )
 }
 
-/// The class of options that are words: sentences get a line each, and two short ones share one.
-fn is_long(question: &QuizQuestion) -> Option<&'static str> {
+/// Whether the answers are sentences, which get a line each.
+pub(crate) fn has_long_choices(question: &QuizQuestion) -> bool {
     const MAX_SHORT: usize = 16;
-    let is_short = |index: u8| language::width(&words(question, QuizAnswer::Choice(index))) <= MAX_SHORT;
-    let are_short = (0..).zip(&question.choices).all(|(index, _)| is_short(index));
-    (question.kind == AnswerKind::Choice).then_some(if are_short { "long halves" } else { "long" })
+    question.choices.iter().any(|(_, text)| MAX_SHORT < language::width(&lesson_line(text.as_str())))
 }
 
-/// The options with the reader's answer marked. Once the run has decided, also the right one, and the verdict with its reply.
-fn graded(player: &Player, quiz: &Quiz) -> Html {
-    let (question, given, right) = (&quiz.question, quiz.given, right(quiz));
-    let mut options = buttons(player, question);
-    // An answer may have been typed, or the cluster may have changed since the question.
-    for answer in [given, right].into_iter().flatten() {
-        if !options.contains(&answer) {
-            options.push(answer);
+/// The reader's answer, and once the run has decided, the right one.
+pub(crate) fn graded(quiz: &Quiz) -> Html {
+    let item = |class: &'static str, mark, answer| html! { <li {class}>{ mark }{ words(&quiz.question, answer) }</li> };
+    let items = match (quiz.given, right(quiz)) {
+        (None, None) => return Html::default(),
+        (Some(given), None) => vec![item("chosen", "", given)],
+        (Some(given), Some(right)) if given != right => {
+            vec![item("missed", "✕ ", given), item("right", "✓ ", right)]
+        }
+        (_, Some(right)) => vec![item("right", "✓ ", right)],
+    };
+    html! { <ul class="graded" aria-hidden="true">{ for items }</ul> }
+}
+
+/// The marks of [`graded`] as sentences, for screen readers.
+fn graded_in_words(quiz: &Quiz) -> Html {
+    let bare = |answer| words(&quiz.question, answer).trim_end_matches(['.', '。']).to_owned();
+    let given = quiz.given.map(|given| tr!("You said: {}. ", bare(given)));
+    let right = right(quiz)
+        .filter(|right| quiz.given != Some(*right))
+        .map(|right| tr!("The answer: {}. ", bare(right)));
+    html! { <span class="unseen">{ given }{ right }</span> }
+}
+
+/// What to do until the run has decided.
+pub(crate) fn pending(player: &Player, quiz: &Quiz) -> Html {
+    let advice = if player.is_moving() {
+        translated("Watch what happens.")
+    } else if player.is_for_beginners() || player.you().is_some() {
+        ""
+    } else {
+        translated(CHANGE)
+    };
+    html! { <p class="said-reply" aria-atomic="true">{ graded_in_words(quiz) }{ advice }</p> }
+}
+
+/// Whether the answer was right, with the reply to it, or else with the reason for the right one.
+pub(crate) fn verdict(player: &Player, quiz: &Quiz) -> Html {
+    let why = player.reply().or_else(|| player.reason_of_lesson());
+    let (verdict, why) = match quiz.given.zip(right(quiz)) {
+        Some((given, right)) if given == right => {
+            (html! { <b class="safe">{ translated("Right. ") }</b> }, why)
+        }
+        Some(_) => (html! { <b class="broken">{ translated("Not quite. ") }</b> }, why),
+        None => (Html::default(), why.or_else(|| Some(lesson_line(quiz.question.text.as_str())))),
+    };
+    let why = why.map(|why| Looks::of(player.world()).text(&why));
+    html! { <p class="said-reply" aria-atomic="true">{ verdict }{ graded_in_words(quiz) }{ why }</p> }
+}
+
+/// The reason for the right answer, if the [`verdict`] has a reply instead.
+pub(crate) fn reason_after_reply(player: &Player) -> Html {
+    html! {
+        if let Some(reason) = player.reply().and(player.reason_of_lesson()) {
+            <p class="said-reply">{ Looks::of(player.world()).text(&reason) }</p>
         }
     }
-    let option = |answer| {
-        let (class, mark) = match Some(answer) {
-            answer if answer == right => ("right", "✓ "),
-            answer if answer != given => ("other", ""),
-            _ if right.is_some() => ("missed", "✕ "),
-            _ => ("chosen", ""),
-        };
-        html! { <li {class}>{ mark }{ words(question, answer) }</li> }
-    };
-    let verdict = given
-        .zip(right)
-        .map(|(given, right)| if given == right { translated("Right. ") } else { translated("Not quite. ") });
-    let bare = |answer| words(question, answer).trim_end_matches(['.', '。']).to_owned();
-    html! {
-        <>
-            // A screen reader gets the marks as sentences.
-            <ul class={classes!("graded", is_long(question))} aria-hidden="true">{ for options.into_iter().map(option) }</ul>
-            <p class="said-reply" aria-atomic="true">
-                <b>{ verdict }</b>
-                <span class="unseen">
-                    { given.map(|given| tr!("You said: {}. ", bare(given))) }
-                    { right.filter(|_| given != right).map(|right| tr!("The answer: {}. ", bare(right))) }
-                </span>
-                { player.reply().map(|reply| Looks::of(player.world()).text(&reply)) }
-                { player.reason_of_lesson().filter(|_| !player.is_question_the_step()).map(|reason| html! { <>{ language::gap() }{ Looks::of(player.world()).text(&reason) }</> }) }
-                { (right.is_none() && player.is_moving() && !player.is_trying()).then_some(translated("Watch what happens.")) }
-            </p>
-        </>
-    }
 }
 
-/// The answers to choose from, each with its votes, and another button after them.
+/// The answers to choose from, each with its votes.
 pub(super) fn answers(
     player: &Player,
     question: &QuizQuestion,
     votes: &[(String, u32)],
-    other: Html,
     on: &Callback<Command>,
 ) -> Html {
     use lesson::Command::{Answer, ChooseAnswer, EnterAnswer, TypeAnswer};
@@ -214,7 +216,7 @@ pub(super) fn answers(
         (player.reading().chosen_servers(), on.reform(|text| TypeAnswer(text).into()));
     let count = |(_, votes): &(String, u32)| html! { <>{ " " }<b class="count">{ votes }</b></> };
     html! {
-        <div class={classes!("quiz", is_long(question))} role="group" aria-label={translated("Your answer")} tabindex="-1">
+        <div class={classes!("quiz", has_long_choices(question).then_some("long"))} role="group" aria-label={translated("Your answer")} tabindex="-1">
             if is_typed(question, &buttons) {
                 { field(translatable("Number"), player.reading().typed_answer(), None, EnterAnswer, missing, type_answer, on) }
             }
@@ -222,12 +224,13 @@ pub(super) fn answers(
                 for server in player.world().hosts().iter().map(Host::id) {
                     { answer(ChooseAnswer(server), server.to_string().into(), Some(chosen.contains(server)), on) }
                 }
-                { button(EnterAnswer, missing, on) }
             }
             for (index, given) in buttons.into_iter().enumerate() {
                 { answer(Answer(given), html! { <>{ words(question, given) }{ votes.get(index).map(count) }</> }, None, on) }
             }
-            { other }
+            if question.kind == AnswerKind::Servers {
+                <div class="enter">{ button(EnterAnswer, missing, on) }</div>
+            }
         </div>
     }
 }

@@ -2,7 +2,8 @@
 
 use check::Verdict;
 use player::{Verbosity, broken};
-use scenario::{Statement, flaw_does};
+use raft::Flaw;
+use scenario::{Scenario, Statement, flaw_does};
 
 use crate::features::prelude::*;
 use crate::features::shared::draw::choice;
@@ -17,23 +18,6 @@ pub(crate) const OFF_COURSE: &str = translatable(
 /// A result, with its symbol: ✓ for success, ✕ for failure, ⚠ for a warning. The number is the line that it is about, or 0.
 type Conclusion = (char, String, u32);
 
-/// Whether the scenario has anything to read. One that has ended without a step, as on some host pages,
-/// leaves the space to the caption.
-pub(crate) fn has_words(player: &Player) -> bool {
-    let says = player.sentences().next().is_some() || !player.reading().about().is_empty();
-    player.has_scenario() && (says || !player.is_over() || !conclusions(player).is_empty())
-}
-
-/// Whether there is nothing left to do in a lesson.
-pub(crate) fn is_at_end(player: &Player) -> bool {
-    !player.has_next_step() && player.has_reached_goals() && player.replay_offer().is_none()
-}
-
-/// Whether a scenario leads from step to step.
-pub(crate) fn is_led(player: &Player) -> bool {
-    has_words(player) && !player.is_free()
-}
-
 /// The value of `aria-live`: whether a screen reader announces changes.
 pub(crate) fn live(player: &Player) -> &'static str {
     if player.caption.verbosity == Verbosity::Nothing { "off" } else { "polite" }
@@ -41,40 +25,35 @@ pub(crate) fn live(player: &Player) -> &'static str {
 
 /// What is wrong in a lesson that breaks Raft on purpose, so that nobody takes it for Raft.
 pub(crate) fn flaws(cx: &ViewContext) -> Html {
-    let does: Vec<&str> =
-        cx.player.world().setup().flaws().iter().map(|flaw| translated(flaw_does(flaw))).collect();
+    let flaws: Vec<Flaw> = cx.player.world().setup().flaws().iter().collect();
     html! {
-        if cx.player.has_scenario() && !does.is_empty() && !cx.screen.tools.keeps_secret {
-            <p class="flawed">{ tr!("In this lesson, Raft is wrong on purpose: {}.", does.join(translated("; "))) }</p>
+        if !flaws.is_empty() && !cx.screen.tools.keeps_secret {
+            <p class="flawed">{ wrong_on_purpose(&flaws) }</p>
         }
     }
 }
 
-/// Whether the sentence was already announced as the result of the visitor's step.
-pub(crate) fn is_announced(player: &Player) -> bool {
-    player.caption.spoken() == said(player, 0)
+/// The words of [`flaws`].
+pub(crate) fn wrong_on_purpose(flaws: &[Flaw]) -> String {
+    let does: Vec<&str> = flaws.iter().map(|flaw| translated(flaw_does(*flaw))).collect();
+    tr!("In this lesson, Raft is wrong on purpose: {}.", does.join(translated("; ")))
 }
 
-/// The text of the current step, or of an earlier one.
-pub(crate) fn said(player: &Player, steps_ago: usize) -> String {
-    let index = player.sentence().and_then(|index| index.checked_sub(steps_ago));
-    let text = index.and_then(|index| player.sentences().nth(index));
+/// Whether the sentence was already announced as the result of the visitor's step.
+pub(crate) fn is_announced(player: &Player) -> bool {
+    player.caption.spoken() == said(player)
+}
+
+/// The text of the current step.
+pub(crate) fn said(player: &Player) -> String {
+    let text = player.sentence().and_then(|index| player.sentences().nth(index));
     text.map_or_else(|| intro(player), |(_, text)| lesson_line(text.as_str()))
 }
 
-/// The sentences before the one that is `steps_ago` steps back, the latest first. The style sheet shows those that fit.
-pub(crate) fn earlier(player: &Player, steps_ago: usize) -> Html {
-    /// More than a tall card has room for.
-    const MAX_EARLIER: usize = 6;
-    let lines = player.stops().filter(|line| line.statement.prose().is_some());
-    let before = lines.take(player.sentence().unwrap_or(0).saturating_sub(steps_ago));
-    let said = |line: &scenario::Line| match &line.statement {
-        Statement::Say(text) => Some(html! { <p>{ lesson_line(text.as_str()) }</p> }),
-        _ => None,
-    };
-    let said: Vec<Html> = before.filter_map(said).collect();
-    // A screen reader has read them, and *Back* reads them again.
-    html! { <div class="earlier" aria-hidden="true">{ for said.into_iter().rev().take(MAX_EARLIER) }</div> }
+/// The sentence that leads to the question in a line, if there is one.
+pub(crate) fn said_before(scenario: &Scenario, question: u32) -> Option<String> {
+    let before = scenario.lines.iter().rfind(|line| line.number < question && line.statement.is_step())?;
+    if let Statement::Say(text) = &before.statement { Some(lesson_line(text.as_str())) } else { None }
 }
 
 /// Covers the main button for a moment whenever there is something new to read, so that a quick second tap skips nothing.
@@ -109,7 +88,7 @@ fn conclusions(player: &Player) -> Vec<Conclusion> {
     let failures = failures.map(|failure| ('✕', text::capitalize(&failure.message), line(failure.line)));
     let mut conclusions: Vec<Conclusion> = failures.collect();
     let is_missed = director.goals().iter().any(|goal| !goal.reached);
-    if conclusions.is_empty() && !is_missed && (expects(experiment) || !violations.is_empty()) {
+    if conclusions.is_empty() && !is_missed && (player.has_expectations() || !violations.is_empty()) {
         conclusions.push(match player.prediction_score() {
             (right, all) if right < all => ('·', tr!("You predicted {right} of {all} answers."), 0),
             _ => ('✓', success(violations), 0),
@@ -125,13 +104,6 @@ fn conclusions(player: &Player) -> Vec<Conclusion> {
         (symbol, words.to_owned(), line(goal.line))
     }));
     conclusions
-}
-
-/// Whether the scenario has expectations.
-fn expects(experiment: &Experiment) -> bool {
-    use Statement::{Expect, ExpectRefused, Goal, Never};
-    let mut lines = experiment.scenario().lines.iter();
-    lines.any(|line| matches!(line.statement, Expect(_) | ExpectRefused(_) | Goal(_) | Never(_)))
 }
 
 fn success(violations: &[Verdict]) -> String {
@@ -162,17 +134,28 @@ pub(crate) fn sentence(StepText { text, is_announced, looks }: &StepText) -> Htm
 }
 
 /// A segment for each step, a dot for the end, and a text such as *Step 2 of 7*. With the tools, also the switch for auto-play.
-pub(crate) fn position(cx: &ViewContext, on: &Callback<Command>) -> Html {
+pub(crate) fn position(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
     let (here, count) = (cx.player.sentence().map_or(0, |index| index + 1), cx.player.sentences().count());
     let is_on = cx.player.reading().is_auto_playing();
     let auto_play = if is_on { lesson::Command::StopAutoPlay } else { lesson::Command::StartAutoPlay };
-    let is_at_end = here != 0 && is_at_end(cx.player);
-    let label = match here {
-        _ if cx.player.is_on_detour() => tr!("Your answer plays on"),
-        _ if cx.player.is_replaying_moves() && !is_at_end => tr!("Your moves again"),
-        0 => text::steps(count as u64),
-        _ if is_at_end => tr!("The end"),
-        _ => tr!("Step {here} of {count}"),
+    let is_at_end = phase == Phase::Finished;
+    let label = match phase {
+        Phase::Detour | Phase::Refuted => tr!("Your answer plays on"),
+        Phase::Replaying => tr!("Your moves again"),
+        Phase::Finished => tr!("The end"),
+        Phase::Reading
+        | Phase::Asked
+        | Phase::Answered
+        | Phase::OffCourse
+        | Phase::Task
+        | Phase::Failed
+        | Phase::Solved => {
+            if here == 0 {
+                text::steps(count as u64)
+            } else {
+                tr!("Step {here} of {count}")
+            }
+        }
     };
     html! {
         <div class="lesson-top">
@@ -194,11 +177,8 @@ pub(crate) fn position(cx: &ViewContext, on: &Callback<Command>) -> Html {
 
 /// How the scenario has ended. Our lessons say that themselves, so their readers only get it with the tools.
 pub(crate) fn results(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let is_last = !cx.player.has_next_step() || cx.player.has_diverged();
     let is_ours = cx.player.current_lesson().is_some() || cx.player.practice().is_some();
-    let is_wanted = is_last
-        && cx.player.replay_offer().is_none()
-        && (!is_ours || cx.screen.detail(cx.player) == Detail::Tools);
+    let is_wanted = !is_ours || cx.screen.detail(cx.player) == Detail::Tools;
     let conclusions = if is_wanted { conclusions(cx.player) } else { Vec::new() };
     conclusions.iter().map(|conclusion| draw_conclusion(cx, conclusion, on)).collect()
 }
@@ -288,11 +268,11 @@ mod tests {
             let mut options = Options { start: Some(Place::Start), ..Options::default() };
             options.text = Some(text.to_owned());
             let mut page = Page::new(&options, 1, Vec::new());
-            assert!(has_words(&page.player), "it is yet to come: {text}");
+            assert!(page.player.has_words(), "it is yet to come: {text}");
             while page.player.has_next_step() {
                 act(&mut page, lesson::Command::Next);
             }
-            assert_eq!(has_words(&page.player), expected, "{text}");
+            assert_eq!(page.player.has_words(), expected, "{text}");
         };
         check("servers 3\nelect S1\n", false);
         check("servers 3\nelect S1\nsay It leads\n", true);
@@ -317,7 +297,7 @@ mod tests {
             assert!(!is_announced(&page.player));
             step(&mut page, time::Command::NextEvent);
         }
-        assert_eq!(page.player.caption.spoken(), said(&page.player, 0));
+        assert_eq!(page.player.caption.spoken(), said(&page.player));
         assert!(is_announced(&page.player));
         step(&mut page, time::Command::NextEvent);
         assert!(!is_announced(&page.player));

@@ -1,10 +1,11 @@
 //! What a reader gets for the task of a lesson, and the ways from a lesson to writing Raft and its tests.
 
 use player::{TaskLine, TaskState};
+use raft::Flaw;
 
+use crate::features::catch;
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
-use crate::features::{catch, lesson};
 
 /// The message for a reader who has done what a `never` line forbids.
 pub(crate) fn broken_rule(player: &Player) -> String {
@@ -47,39 +48,46 @@ pub(crate) fn hint(player: &Player) -> Html {
     }
 }
 
-/// The buttons that help with an open task, and `more` after them.
-pub(crate) fn help(cx: &ViewContext, more: Option<Html>, on: &Callback<Command>) -> Html {
-    html! {
-        <div class="task">
-            { cx.visible_buttons([lesson::Command::Hint, lesson::Command::StartOver], on) }
-            if cx.player.has_open_task() {
-                { labeled_button(lesson::Command::ShowMe, translatable("Show me how"), on) }
+/// Where the reader can go on with what a lesson has shown.
+#[derive(Clone, Copy)]
+pub(crate) enum Related {
+    /// A test for its bug.
+    Test(Flaw),
+    /// The exercise for its rule.
+    Exercise(usize),
+}
+
+/// What is related to the open lesson, for a reader on the site.
+pub(crate) fn related(cx: &ViewContext) -> Option<Related> {
+    let (player, lesson) = (cx.player, cx.player.current_lesson()?);
+    if cx.screen.location.site.is_none() || player.student().is_some() || player.is_presenting {
+        return None;
+    }
+    match lesson.flaw() {
+        Some(flaw) if !player.is_for_beginners() => {
+            (!cx.is_locked(catch::Command::Open(flaw))).then_some(Related::Test(flaw))
+        }
+        Some(_) | None => lesson.exercise().map(Related::Exercise),
+    }
+}
+
+impl Related {
+    pub(crate) fn label(self) -> &'static str {
+        match self {
+            Related::Test(_) => translatable("Catch this bug with a test"),
+            Related::Exercise(_) => translatable("Write this rule yourself"),
+        }
+    }
+
+    pub(crate) fn draw(self, cx: &ViewContext, on: &Callback<Command>) -> Html {
+        match self {
+            Related::Test(flaw) => labeled_button(catch::Command::Open(flaw), self.label(), on),
+            Related::Exercise(number) => {
+                let address = format!("{}?write={number}", cx.screen.location.address);
+                html! { <a href={address}>{ translated(self.label()) }</a> }
             }
-            { more }
-        </div>
+        }
     }
-}
-
-/// The buttons of [`help`], for the row of the main button.
-pub(crate) fn help_in_a_row(cx: &ViewContext, on: &Callback<Command>) -> impl Iterator<Item = Html> {
-    let solve = labeled_button(lesson::Command::ShowMe, translatable("Show me how"), on);
-    let others =
-        [lesson::Command::StartOver, lesson::Command::Hint].map(|command| cx.visible_buttons([command], on));
-    cx.player.has_open_task().then_some(solve).into_iter().chain(others)
-}
-
-/// Where the reader can go on with what a lesson has shown: a test for its bug, or the exercise for its rule.
-pub(crate) fn related(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
-    let lesson = cx.player.current_lesson().filter(|_| {
-        cx.screen.location.site.is_some() && cx.player.student().is_none() && !cx.player.is_presenting
-    })?;
-    if let Some(flaw) = lesson.flaw().filter(|_| !cx.player.is_for_beginners()) {
-        let catch = catch::Command::Open(flaw);
-        return (!cx.is_locked(catch.clone()))
-            .then(|| labeled_button(catch, translatable("Catch this bug with a test"), on));
-    }
-    let address = format!("{}?write={}", cx.screen.location.address, lesson.exercise()?);
-    Some(html! { <a href={address}>{ translated("Write this rule yourself") }</a> })
 }
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -87,6 +95,7 @@ mod tests {
     use sim::{Action, ServerAction};
 
     use super::*;
+    use crate::features::lesson;
     use crate::features::tests::{page, texts, update};
 
     #[test]

@@ -25,14 +25,12 @@ const END_TOLERANCE: i32 = 24;
 #[derive(PartialEq, Properties)]
 pub(crate) struct LogsProps {
     pub(crate) table: Rc<Table>,
-    /// The card of the selected cell.
-    pub(crate) entry: Html,
     pub(crate) on: Callback<Command>,
 }
 
 /// The logs. They stay at the end unless the visitor scrolls back.
 #[component]
-pub(crate) fn Logs(LogsProps { table, entry, on }: &LogsProps) -> Html {
+pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
     let node = use_node_ref();
     let (width, view, used) = (use_width(&node, 0), table.view, width_of(&table.columns));
     let (scroller, report) = (node.clone(), on.clone());
@@ -71,7 +69,7 @@ pub(crate) fn Logs(LogsProps { table, entry, on }: &LogsProps) -> Html {
     let foot = table.reason.as_ref().map(Reason::draw).or_else(|| table.copies.as_ref().map(Copies::draw));
     let is_empty = table.rows.iter().all(|row| row.base == 0 && row.cells.iter().all(Option::is_none));
     html! {
-        <div role="group" class={classes!("logs", is_empty.then_some("empty"), (!table.explains_commits).then_some("without-legend"))} aria-label={translated("Logs")}>
+        <div role="group" class={classes!("logs", is_empty.then_some("empty"))} aria-label={translated("Logs")}>
             <div class="heading">
                 <h2>{ translated("Logs") }</h2>
                 if view.is_scrolled_back {
@@ -82,8 +80,7 @@ pub(crate) fn Logs(LogsProps { table, entry, on }: &LogsProps) -> Html {
             <div class={classes!("scroller", ringed)} ref={node} {onscroll} {onfocusin} {onkeyup} {onfocusout}>
                 { grid(table, on) }
             </div>
-            <div class={classes!("logs-foot", foot.is_none().then_some("vacant"))}>{ foot }</div>
-            { entry.clone() }
+            <div class="logs-foot">{ foot }</div>
         </div>
     }
 }

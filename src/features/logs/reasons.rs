@@ -1,7 +1,7 @@
 //! A small table under the logs, which shows the reason for a rule. A lesson asks for one with `show`.
 
 use raft::{Command as Request, Entry, LogIndex};
-use scenario::{Subject, Symbol};
+use scenario::{Statement, Subject, Symbol};
 
 use crate::features::prelude::*;
 
@@ -27,6 +27,20 @@ fn row(heading: String, facts: impl Iterator<Item = Fact>) -> Vec<Fact> {
 
 fn servers(world: &World, columns: usize) -> Vec<Fact> {
     row(String::new(), world.hosts().iter().map(|host| Fact { columns, ..fact(host.id(), false) }))
+}
+
+/// How many lines to keep free below the logs in all steps: for the lesson's table, or else for the tally.
+pub(crate) fn foot_lines(cx: &ViewContext) -> usize {
+    let lines = |statement: &Statement| match statement {
+        Statement::Show(Symbol::Disks) => Some(4),
+        Statement::Show(Symbol::Majorities) => Some(3),
+        Statement::Show(Symbol::Serials) => Some(2),
+        _ => None,
+    };
+    if cx.screen.detail(cx.player) == Detail::Values || cx.player.has_guests() {
+        return 0;
+    }
+    cx.player.whole_scenario().and_then(|whole| whole.statements().filter_map(lines).max()).unwrap_or(1)
 }
 
 /// The table that the current step has, if any.

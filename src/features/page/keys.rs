@@ -2,7 +2,7 @@
 
 use crate::features::prelude::*;
 use crate::features::shared::keys::{ActiveKeys, with_keys};
-use crate::features::{Page, look};
+use crate::features::{Page, lesson, look};
 
 impl Page {
     /// What a key does at the moment, if anything. If several commands share the key, it is the one that is available; if
@@ -11,12 +11,20 @@ impl Page {
         if !self.active_keys().admits(key) {
             return None;
         }
+        let (player, is_digit) = (&self.player, key.parse::<u8>().is_ok());
+        if is_digit && player.is_presenting && player.waits_for_answer() {
+            return Some(lesson::Command::CountHands(key.to_owned()).into());
+        }
+        // Some presentation remotes press the arrows. A host page may have told its readers that they go by events.
+        let has_remote = player.is_presenting && player.has_scenario();
+        let is_our_lesson = self.screen.location.site.is_some()
+            && self.screen.detail(player) != Detail::Tools
+            && matches!(self.screen.mode(player), Mode::Lesson(_));
         let key = match key {
-            // Some presentation remotes press these.
-            "ArrowRight" | "ArrowDown" if self.player.is_presenting && self.player.has_scenario() => {
-                "PageDown"
-            }
-            "ArrowLeft" | "ArrowUp" if self.player.is_presenting && self.player.has_scenario() => "PageUp",
+            "ArrowRight" if has_remote || is_our_lesson => "PageDown",
+            "ArrowLeft" if has_remote || is_our_lesson => "PageUp",
+            "ArrowDown" if has_remote => "PageDown",
+            "ArrowUp" if has_remote => "PageUp",
             key => key,
         };
         let commands = with_keys();

@@ -34,12 +34,37 @@ fn group(command: &Command) -> usize {
     }
 }
 
-/// The actions that are in sight at once. Beginners only crash and restart, and a task has what its solution uses.
+/// The actions that are in sight at once.
 pub(super) fn common(cx: &ViewContext, host: &Host, on: &Callback<Command>) -> Html {
-    use server::Command::{Do, Request, TypeRequest};
+    use server::Command::{Request, TypeRequest};
+    let requests = offers::buttons(cx, Some(host.id()), on);
+    let (commands, has_field) = common_commands(cx, host, !requests.is_empty());
+    html! {
+        <>
+            { cx.buttons(commands, on) }
+            { requests.into_iter().collect::<Html>() }
+            if has_field {
+                { request::form(cx, Request, on.reform(|text| TypeRequest(text).into()), on) }
+            }
+        </>
+    }
+}
+
+/// Whether a server's menu fits into one short row. That of a task has no *More* for the rest.
+pub(crate) fn has_short_menu(cx: &ViewContext, id: ServerId) -> bool {
+    const MAX_BUTTONS: usize = 2;
+    let Some(host) = cx.player.world().host(id) else { return true };
+    let requests = offers::buttons(cx, Some(id), &Callback::noop()).len();
+    let (commands, has_field) = common_commands(cx, host, requests != 0);
+    cx.controls_of_task().is_none() || !has_field && commands.len() + requests <= MAX_BUTTONS
+}
+
+/// The common commands, and whether there is a field for a request. Beginners only crash and restart, and a task has what its
+/// solution uses.
+fn common_commands(cx: &ViewContext, host: &Host, has_requests: bool) -> (Vec<Command>, bool) {
+    use server::Command::{Do, Request};
     let runs = Command::from(Do(if host.server().is_some() { Crash } else { Restart }));
     let (mut all, mut asks) = (vec![Do(TimeOut).into(), runs.clone()], true);
-    let requests = offers::buttons(cx, Some(host.id()), on);
     if cx.screen.detail(cx.player) == Detail::Tools {
         all.push(Do(if host.is_paused() { Resume } else { Pause }).into());
     } else if let Some(mut ids) = cx.controls_of_task() {
@@ -49,19 +74,11 @@ pub(super) fn common(cx: &ViewContext, host: &Host, on: &Callback<Command>) -> H
         }
         all.extend(rare(cx, host));
         all.retain(|command| ids.contains(&command.id()));
-        asks = ids.contains(&Request.control().id) && requests.is_empty();
+        asks = ids.contains(&Request.control().id) && !has_requests;
     } else if cx.screen.detail(cx.player) == Detail::Values {
         (all, asks) = (vec![runs], false);
     }
-    html! {
-        <>
-            { cx.buttons(all, on) }
-            { requests.into_iter().collect::<Html>() }
-            if asks {
-                { request::form(cx, Request, on.reform(|text| TypeRequest(text).into()), on) }
-            }
-        </>
-    }
+    (all, asks)
 }
 
 /// Whether to show an action: a repair only while its fault is there, and a fault only while it isn't.

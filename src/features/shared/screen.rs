@@ -208,10 +208,8 @@ impl Screen {
             Panel::Transport,
             Panel::Timeline,
         ];
-        let is_free_play = !player.has_scenario()
-            && !player.is_presenting
-            && !player.has_guests()
-            && self.panels.shows(Panel::Caption);
+        let is_free_play =
+            !player.has_scenario() && !player.has_guests() && self.panels.shows(Panel::Caption);
         self.panels.only(match self.detail(player) {
             Detail::Tools => return self.panels,
             _ if player.scene != Scene::Frame => &all[..1],

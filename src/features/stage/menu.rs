@@ -14,10 +14,10 @@ const ROW: f64 = 48.0;
 
 /// The style that puts a menu beside a server, towards the middle. It stays within the picture, so it covers neither the logs
 /// nor the main button. Without room at either side, it goes to the other half of the picture.
-pub(crate) fn beside_server(cx: &FeatureContext<State>, server: ServerId) -> String {
+pub(crate) fn beside_server(cx: &FeatureContext<State>, server: ServerId) -> Option<String> {
     let Some((width, height)) = cx.state.size.map(|(width, height)| (f64::from(width), f64::from(height)))
     else {
-        return String::new();
+        return None;
     };
     let ring = ring(StageInputs::of(cx));
     let ([left, top, whole_width, whole_height], at) = (ring.view_box(), ring.position(server));
@@ -34,5 +34,11 @@ pub(crate) fn beside_server(cx: &FeatureContext<State>, server: ServerId) -> Str
         if 0.0 <= above { above } else { y * height + PLATE * scale },
     ];
     let y = if within == left { y } else { 1.0 - y.round() };
-    format!("--x:{}px;--y:{}%;--row-x:{}px;--row-y:{}px", px(within), px(100.0 * y), px(row[0]), px(row[1]))
+    Some(format!(
+        "--x:{}px;--y:{}%;--row-x:{}px;--row-y:{}px",
+        px(within),
+        px(100.0 * y),
+        px(row[0]),
+        px(row[1])
+    ))
 }

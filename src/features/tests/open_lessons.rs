@@ -569,7 +569,7 @@ fn check_every_way(stride: usize) {
         let mut page = open();
         assert_eq!((page.player.lesson(), page.player.completion_code()), (Some(lesson.name), None));
         read_through(&mut page);
-        if !page.player.has_open_task() {
+        if !page.player.is_at_task() || !page.player.has_solution() {
             check_accepted(&page, "shown answers");
             let mut page = open();
             answer_through(&mut page, 1);

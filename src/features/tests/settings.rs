@@ -9,7 +9,7 @@ use crate::features::shared::classes::Extent;
 use crate::features::shared::controls;
 use crate::features::shared::options::ATTRIBUTES;
 use crate::features::shared::panels::Panels;
-use crate::layout::{Drawings, classes, layout};
+use crate::layout::{Drawings, layout};
 use crate::link::{Packing, SessionLink};
 
 /// A lesson with a question.
@@ -140,7 +140,7 @@ fn check(name: &str, value: &str) {
         }
         ("paused", "true" | "false") => assert_eq!(passes_us(query) == 0, value == "true"),
         ("present", "true" | "false") => {
-            assert_eq!(classes(&open(&format!("{QUIZ}&{query}"))).contains("in-class"), value == "true");
+            assert_eq!(open(&format!("{QUIZ}&{query}")).player.is_presenting, value == "true");
         }
         ("speed", "one of auto") => assert_eq!(open("speed=auto").player.speed(), open("").player.speed()),
         ("speed", ratio) => {

@@ -45,7 +45,6 @@ pub(crate) fn transport(cx: &FeatureContext<State>, on: &Callback<Command>) -> H
             if cx.screen.allowed.allows("speed") {
                 <div class="transport speed">
                     { speeds(cx.player.speed(), has_tools, on) }
-                    { (!has_tools).then(|| switch(cx.player.speed(), on)) }
                 </div>
             }
         </>
@@ -87,17 +86,6 @@ const NAMED_SPEEDS: [(Speed, &str); 3] = [
     (Speed::AUTO, translatable("auto")),
     (Speed::REAL, translatable("real")),
 ];
-
-/// The named speeds, side by side. A phone has only room for the menu.
-fn switch(chosen: Speed, on: &Callback<Command>) -> Html {
-    html! {
-        <div class="speeds" role="group" aria-label={translated("Speed")}>
-            for (speed, name) in NAMED_SPEEDS {
-                <button type="button" aria-pressed={(speed == chosen).to_string()} onclick={click(time::Command::SetSpeed(speed), on)}>{ translated(name) }</button>
-            }
-        </div>
-    }
-}
 
 /// The menu of all speeds, or else of the named ones and the chosen one.
 fn speeds(chosen: Speed, has_all: bool, on: &Callback<Command>) -> Html {

@@ -229,7 +229,7 @@ fn each_step(name: &str, mut check: impl FnMut(&mut Page, &str)) {
 fn at_step(name: &str, beginning: &str) -> PictureView {
     let mut found = None;
     each_step(name, |page, _| {
-        if found.is_none() && crate::features::lesson::step::said(&page.player, 0).starts_with(beginning) {
+        if found.is_none() && crate::features::lesson::step::said(&page.player).starts_with(beginning) {
             found = Some(view(page));
         }
     });

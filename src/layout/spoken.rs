@@ -1,22 +1,25 @@
-//! The caption: the latest important event, or how things stand.
+//! What screen readers get instead of the picture.
 
-use player::{Commits, Situation};
+use player::Commits;
 
-use super::playing::is_calm;
 use crate::features::prelude::*;
-use crate::ui::memo;
-use crate::words::{Explained, Looks, marked};
 
-/// The announcements for screen readers.
-pub(crate) fn spoken(player: &Player) -> Html {
+/// The latest important event.
+pub(super) fn announcements(player: &Player) -> Html {
     let caption = &player.caption;
     // A new element is announced even if the text is the same.
     html! { <div class="unseen" aria-live="polite"><p key={caption.announcement_count()}>{ caption.spoken() }</p></div> }
 }
 
+/// The cluster in words, unless they would answer a question or are too technical.
+pub(crate) fn summary(cx: &ViewContext) -> Option<String> {
+    let is_plain = cx.screen.detail(cx.player) == Detail::Values;
+    (!cx.player.hides_commits() && !is_plain && !cx.player.has_guests()).then(|| overview(&cx.player.run))
+}
+
 /// A summary for visitors who arrive without seeing the stage: *Five servers. S2 leads term 1. One entry is
 /// committed.*
-pub(crate) fn summary(run: &Experiment) -> String {
+fn overview(run: &Experiment) -> String {
     let world = run.world();
     let servers = match world.hosts().len() {
         1 => tr!("One server"),
@@ -36,32 +39,6 @@ fn number(number: u64) -> String {
     WORDS.get(number as usize - 2).map_or_else(|| text::thousands(number), |word| translated(word).to_owned())
 }
 
-/// The visitor's request, or else how things stand. Only the tools and a class get each event, unless the list of events has it.
-pub(super) fn latest(cx: &ViewContext) -> Html {
-    let (player, is_calm) = (cx.player, is_calm(cx));
-    let situation = || {
-        let situation = Situation::of(player.world());
-        (situation.headline(), situation.detail())
-    };
-    let violation =
-        player.run.judges().violations().first().filter(|_| is_calm).map(scenario::narrate_verdict);
-    let (headline, detail) = match violation.as_ref().or(player.headline()) {
-        // The reason stands beside the learner's code.
-        _ if player.has_guests() => match player.mistaken_guest() {
-            Some((server, mistake)) => (scenario::narrate_mistake(server, mistake).headline, String::new()),
-            None => (situation().0, String::new()),
-        },
-        _ if let Some(request) = player.request_status() => {
-            (request.headline(), request.detail(Situation::of(player.world())))
-        }
-        _ if is_calm && violation.is_none() => situation(),
-        Some(_) if cx.screen.lists_events(player) => situation(),
-        Some(sentence) => (sentence.headline.clone(), sentence.detail.clone()),
-        None => beginning(player.world().hosts().len()),
-    };
-    memo(draw, (if is_calm { tr!("{}.", headline) } else { headline }, detail, Looks::of(player.world())))
-}
-
 fn committed(run: &Experiment) -> String {
     let has_entries = run.world().hosts().iter().any(|host| 0 < host.log().last_index().0);
     match Commits::of(run).last().0 {
@@ -70,30 +47,6 @@ fn committed(run: &Experiment) -> String {
         0 => tr!("No entry is committed."),
         1 => tr!("One entry is committed."),
         many => tr!("{} entries are committed.", number(many)),
-    }
-}
-
-fn draw((headline, detail, looks): &(String, String, Looks)) -> Html {
-    html! {
-        <Explained>
-            <div class="headline" data-caption="">{ looks.text(headline) }</div>
-            <p class="detail">{ marked(detail) }</p>
-        </Explained>
-    }
-}
-
-fn beginning(servers: usize) -> (String, String) {
-    match servers {
-        1 => (
-            tr!("One server has just started"),
-            tr!("It is a majority of one, so it elects itself when its timer expires."),
-        ),
-        servers => (
-            tr!("{servers} servers have just started, and there is no leader yet"),
-            tr!(
-                "The first server whose timer expires asks the others for their votes. The rings show the timers."
-            ),
-        ),
     }
 }
 
@@ -106,7 +59,7 @@ mod tests {
     #[test]
     fn the_summary_has_the_leader_and_the_number_of_committed_entries() {
         let mut page = Page::new(&Options::default(), 1, Vec::new());
-        assert_eq!(summary(&page.player.run), "Five servers. There is no leader. No entry is committed.");
+        assert_eq!(overview(&page.player.run), "Five servers. There is no leader. No entry is committed.");
         page.update(
             Command::Time(time::Command::To(time::Step::Next(experiment::Landmark::Election))),
             &mut Vec::new(),
@@ -121,11 +74,11 @@ mod tests {
         );
         let leader = page.player.world().leader().expect("there is a leader");
         let expected = format!("Five servers. {leader} leads term 1. One entry is committed.");
-        assert_eq!(summary(&page.player.run), expected);
+        assert_eq!(overview(&page.player.run), expected);
         for server in raft::ServerSet::first(5).iter() {
             let crash = sim::Action::Server(server, sim::ServerAction::Crash);
             page.act(crash);
         }
-        assert_eq!(summary(&page.player.run), "Five servers. There is no leader. One entry is committed.");
+        assert_eq!(overview(&page.player.run), "Five servers. There is no leader. One entry is committed.");
     }
 }

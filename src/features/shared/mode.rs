@@ -1,0 +1,123 @@
+//! Where the visitor is. This is decided here, once: the frame's text, buttons and style follow from it.
+
+use player::{Player, Scene};
+
+use super::panels::Panel;
+use super::screen::{Detail, Screen};
+use crate::features::Tab;
+
+/// Where the visitor is.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Mode {
+    /// On the start page.
+    Welcome,
+    /// In free play, with its four actions.
+    Playing,
+    /// At a run without steps or actions: a learner's servers, a log, or the few panels that a host page has chosen.
+    Watching,
+    /// Playing with the cluster of a question, while its lesson waits.
+    Trying,
+    /// In a lesson, or in any other scenario with something to read.
+    Lesson(Phase),
+}
+
+/// Where the reader of a lesson is.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Phase {
+    /// At a sentence, or on the way to the next one.
+    Reading,
+    /// Time waits for the answer to a question.
+    Asked,
+    /// The run shows, or has shown, whether the answer is right.
+    Answered,
+    /// A wrong answer plays on.
+    Detour,
+    /// The wrong answer has played to its end.
+    Refuted,
+    /// The reader has changed the cluster so that the lesson can't go on.
+    OffCourse,
+    /// The reader works on a task.
+    Task,
+    /// The reader has broken a rule of the task.
+    Failed,
+    /// The task is solved, and its moves can be replayed with the missing rule.
+    Solved,
+    /// The moves play again.
+    Replaying,
+    /// There is nothing left to do.
+    Finished,
+}
+
+impl Mode {
+    /// Its name in the frame's `data-mode`.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Mode::Welcome => "welcome",
+            Mode::Playing => "playing",
+            Mode::Watching => "watching",
+            Mode::Trying => "trying",
+            Mode::Lesson(Phase::Reading) => "reading",
+            Mode::Lesson(Phase::Asked) => "asked",
+            Mode::Lesson(Phase::Answered) => "answered",
+            Mode::Lesson(Phase::Detour) => "detour",
+            Mode::Lesson(Phase::Refuted) => "refuted",
+            Mode::Lesson(Phase::OffCourse) => "off-course",
+            Mode::Lesson(Phase::Task) => "task",
+            Mode::Lesson(Phase::Failed) => "failed",
+            Mode::Lesson(Phase::Solved) => "solved",
+            Mode::Lesson(Phase::Replaying) => "replaying",
+            Mode::Lesson(Phase::Finished) => "finished",
+        }
+    }
+}
+
+impl Phase {
+    fn of(player: &Player) -> Phase {
+        if player.waits_for_answer() {
+            Phase::Asked
+        } else if player.is_at_end_of_detour() {
+            Phase::Refuted
+        } else if player.replay_offer().is_some() {
+            Phase::Solved
+        } else if player.has_diverged() {
+            if player.is_at_task() { Phase::Failed } else { Phase::OffCourse }
+        } else if !player.has_next_step() {
+            if player.has_reached_goals() { Phase::Finished } else { Phase::Task }
+        } else if player.quiz().is_some() {
+            Phase::Answered
+        } else if player.is_on_detour() {
+            Phase::Detour
+        } else if player.is_replaying_moves() {
+            Phase::Replaying
+        } else {
+            Phase::Reading
+        }
+    }
+}
+
+impl Screen {
+    /// Where the visitor is.
+    pub fn mode(&self, player: &Player) -> Mode {
+        if player.scene == Scene::Welcome {
+            Mode::Welcome
+        } else if !self.panels.shows(Panel::Caption) {
+            Mode::Watching
+        } else if player.is_trying() {
+            Mode::Trying
+        } else if player.has_words() {
+            Mode::Lesson(Phase::of(player))
+        } else if self.offers_actions(player) {
+            Mode::Playing
+        } else {
+            Mode::Watching
+        }
+    }
+
+    fn offers_actions(&self, player: &Player) -> bool {
+        // A host page that hides the card doesn't want buttons for the actions on a server.
+        let has_panels = self.panels.shows(Panel::Card)
+            && self.panels.shows(Panel::Tab(Tab::Logs))
+            && self.open_panel() != Tab::Logs;
+        !player.has_guests() && (self.detail(player) != Detail::Tools || has_panels && !player.shows_trace())
+    }
+}

@@ -1,0 +1,146 @@
+//! The one frame for the start page, lessons, free play, presenting and embedding. Its children are the areas of one grid, which
+//! `www/styles/playground/frame.css` arranges by the room that it has.
+
+use super::drawings::{Drawings, PaneSlot};
+use super::{drawer, screens, spoken};
+use crate::features::lesson::desk::deciding;
+use crate::features::lesson::step::live;
+use crate::features::prelude::*;
+use crate::features::time::transport;
+use crate::features::{logs, look, server, stage};
+use crate::ui::{drawn, style};
+
+/// The frame for where the visitor is.
+pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html {
+    let (player, mode) = (cx.player, cx.screen.mode(cx.player));
+    let (has_tools, tabs) = (cx.screen.detail(player) == Detail::Tools, drawer::tabs(cx));
+    // It is beside the stage, or in the panel on narrow screens. The style sheet decides.
+    let compares = cx.screen.tab == Tab::Compare || cx.screen.tools.shows_both_runs;
+    let beside = (compares && has_tools && player.comparison().is_some()).then(|| stage::beside(cx, on));
+    let (card, entry) = (drawings.show(PaneSlot::Card, cx), drawings.show(PaneSlot::Entry, cx));
+    let class = classes(cx, mode, !tabs.is_empty());
+    let (popup, after_logs) = if tabs.is_empty() {
+        (popup(cx, card), entry)
+    } else {
+        let (cards, panel) = (html! { <>{ card }{ entry }</> }, drawings.show(PaneSlot::Panel, cx));
+        (None, drawer::drawer(cx, tabs, cards, panel, beside.clone().unwrap_or_default(), on))
+    };
+    let size = format!("--rows:{};--foot-lines:{}", player.world().hosts().len(), logs::foot_lines(cx));
+    // A prerendered frame has no style property. `xtask/site/places.mjs` writes a rule for each such attribute.
+    let prerendered = (!cfg!(target_arch = "wasm32")).then(|| size.clone());
+    let wrong = player.mistaken_guest().map(|(server, _)| server.number().to_string());
+    html! {
+        <div {class} ~style={style(size)} data-style={prerendered} data-mode={mode.name()} data-wrong={wrong}>
+            if player.is_presenting {
+                <div class="end-presenting">{ button(look::Command::EndPresenting, None, on) }</div>
+            } else {
+                { drawings.show(PaneSlot::Header, cx) }
+            }
+            <div class="guide">{ screens::guide(cx, mode, on) }</div>
+            if has_tools {
+                { stage::toolbar(&cx.for_feature(), mode == Mode::Playing, on) }
+            }
+            { cluster(cx, drawings.show(PaneSlot::Stage, cx), beside) }
+            { popup }
+            // A server doesn't see the other logs, and they would give its decision away.
+            if shows_logs(cx) && deciding(player).is_none() {
+                <div class="board">{ drawings.show(PaneSlot::Logs, cx) }</div>
+            }
+            { after_logs }
+            { bottom(cx, drawings, on) }
+        </div>
+    }
+}
+
+/// The kind of screen, and the areas that it has.
+fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
+    let player = cx.player;
+    let (kind, has_desk) = match mode {
+        Mode::Welcome => ("welcome", false),
+        Mode::Playing => ("playing", false),
+        Mode::Watching => ("watching", false),
+        Mode::Trying | Mode::Lesson(_) => ("led", player.has_decisions()),
+    };
+    let detail = match cx.screen.detail(player) {
+        Detail::Values => Some("for-beginners"),
+        Detail::Logs => None,
+        Detail::Tools => Some("with-tools"),
+    };
+    let states = [
+        (player.is_presenting, "present"),
+        (player.has_guests(), "guests"),
+        (has_desk || shows_logs(cx), "with-board"),
+        (has_desk, "with-desk"),
+        (has_drawer, "with-drawer"),
+        (has_card(cx), "with-card"),
+        (player.has_solution() && !player.has_own_buttons(), "with-taps"),
+        (player.spotlight.evidence().is_some(), "with-evidence"),
+    ];
+    classes!("frame", kind, detail, states.map(|(holds, class)| holds.then_some(class)).to_vec())
+}
+
+/// A lesson without entries has no use for the logs.
+pub(crate) fn shows_logs(cx: &ViewContext) -> bool {
+    let player = cx.player;
+    let has_use =
+        !player.has_scenario() || cx.screen.detail(player) == Detail::Tools || player.expects_entries();
+    has_use && cx.screen.visible(player).shows(Panel::Tab(Tab::Logs))
+}
+
+/// The picture, and `beside` it that of another branch.
+fn cluster(cx: &ViewContext, picture: Html, beside: Option<Html>) -> Html {
+    let name = beside.is_some().then(|| stage::name_of_shown(cx.player));
+    html! {
+        <div role="group" class="stage" aria-label={translated("Cluster")}>
+            <h2 class="unseen">{ translated("Cluster") }</h2>
+            if let Some(summary) = spoken::summary(cx) {
+                <p class="unseen">{ summary }</p>
+            }
+            { stage::people(cx.player, live(cx.player)) }
+            <div class={classes!("pictures", name.is_some().then_some("compared"))}>{ name.clone() }{ picture }{ beside }</div>
+        </div>
+    }
+}
+
+fn has_card(cx: &ViewContext) -> bool {
+    let is_wanted = cx.player.selection().is_some() || cx.screen.detail(cx.player) == Detail::Tools;
+    let exists = cx.player.selected_server().is_some() || LazyFeature::of_card(cx.player).is_some();
+    is_wanted && exists && cx.screen.visible(cx.player).shows(Panel::Card)
+}
+
+/// The card of the selection, if there is no drawer for it. It never lies on the cluster: a server's menu takes a free place
+/// beside its server or else that of the buttons, and any other card takes that of the logs.
+fn popup(cx: &ViewContext, card: Html) -> Option<Html> {
+    if !has_card(cx) {
+        return None;
+    }
+    let (class, place) = match cx.player.selected_server() {
+        Some(id) if cx.screen.detail(cx.player) != Detail::Tools => {
+            match stage::beside_server(&cx.for_feature(), id) {
+                Some(place) if server::has_short_menu(cx, id) => ("popup server-menu beside-server", place),
+                Some(_) | None => ("popup server-menu", String::new()),
+            }
+        }
+        Some(_) | None => ("popup", String::new()),
+    };
+    Some(html! { <div {class} ~style={style(place)}>{ card }</div> })
+}
+
+/// The timeline and the playback.
+fn bottom(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html {
+    let shows = |panel| cx.screen.visible(cx.player).shows(panel);
+    html! {
+        if shows(Panel::Transport) || shows(Panel::Timeline) {
+            <div class="bottom">
+                <h2 class="unseen">{ translated("Playback") }</h2>
+                { drawings.show(PaneSlot::Timeline, cx) }
+                if shows(Panel::Transport) {
+                    { drawn("transport", transport::state(&cx.for_feature()), transport::transport(&cx.for_feature(), on)) }
+                    if cx.screen.detail(cx.player) == Detail::Tools {
+                        { transport::now(cx.player) }
+                    }
+                }
+            </div>
+        }
+    }
+}

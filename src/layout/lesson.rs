@@ -1,0 +1,44 @@
+//! The guide of a lesson. It has three places, each filled by one match on the [`Phase`]: the `caption` above the cluster, the
+//! reader's `turn` below the logs, and the `way` with the main button. `reserve` keeps the first two at one size.
+
+mod caption;
+mod end;
+mod reserve;
+mod turn;
+mod way;
+
+use crate::features::lesson::{self, question};
+use crate::features::prelude::*;
+use crate::features::shared::draw::labeled_button;
+
+/// The guide in one phase.
+pub(super) fn guide(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
+    html! {
+        <>
+            { caption::caption(cx, phase, on) }
+            { lesson::desk::desk(cx.player) }
+            { turn::turn(cx, phase, on) }
+            { way::way(cx, phase, on) }
+            { reserve::reserve(cx) }
+        </>
+    }
+}
+
+/// The guide while a beginner tries a question with the `actions` of free play.
+pub(super) fn trial(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> Html {
+    let player = cx.player;
+    let told = player.quiz().map(|quiz| {
+        html! { <>{ question::asked(player, &quiz) }{ question::graded(&quiz) }</> }
+    });
+    let back = labeled_button(lesson::Command::Next, translatable("Back to the lesson"), on);
+    html! {
+        <>
+            { caption::of_trial(player) }
+            // The place of the desk, so that the turn stays the same element and keeps the focus.
+            <></>
+            { turn::group(player, told.unwrap_or_default(), actions) }
+            { way::row(cx, way::play_or_pause(player, on), Html::default(), vec![back]) }
+            { reserve::reserve(cx) }
+        </>
+    }
+}

@@ -1,0 +1,205 @@
+//! What a lesson says above the cluster: a sentence, a question, or the verdict on its answer.
+
+use player::{Prompt, Quiz, QuizStage};
+
+use super::end::credit;
+use crate::features::lesson::question;
+use crate::features::lesson::step::{self, StepText, live, said};
+use crate::features::prelude::*;
+use crate::features::stage::state;
+use crate::layout::spoken::announcements;
+use crate::ui::{aloud, memo};
+use crate::words::Looks;
+
+/// What the caption has.
+#[derive(PartialEq, Debug)]
+enum Words {
+    /// A sentence of the lesson.
+    Sentence(String),
+    /// What happens, after the reader has changed the cluster. That changes faster than a screen reader can read.
+    Event(String),
+    Question(Quiz),
+    Verdict(Quiz),
+}
+
+fn words(cx: &ViewContext, phase: Phase) -> Words {
+    let player = cx.player;
+    match phase {
+        Phase::Task | Phase::Failed => Words::Sentence(said(player)),
+        Phase::Solved => Words::Sentence(player.replay_offer().unwrap_or_default()),
+        // The clients show how a story has ended.
+        Phase::Finished if player.is_hands_on_task() && player.names().are_given() => {
+            Words::Sentence(if player.shows_solution() { said(player) } else { credit(player).to_owned() })
+        }
+        Phase::Asked | Phase::Answered | Phase::OffCourse | Phase::Finished => match player.quiz() {
+            Some(quiz) if player.is_at_question() && quiz.stage == QuizStage::Decided => Words::Verdict(quiz),
+            Some(quiz) if player.is_at_question() => Words::Question(quiz),
+            Some(_) | None => narration(cx),
+        },
+        Phase::Reading | Phase::Detour | Phase::Refuted | Phase::Replaying => narration(cx),
+    }
+}
+
+/// A sentence stays while the cluster plays to the next one. Only a reader who has changed the cluster reads what follows from that.
+fn narration(cx: &ViewContext) -> Words {
+    let player = cx.player;
+    let plays_as_written = player.is_moving() && !player.can_undo() && !player.is_hands_on_task();
+    if plays_as_written || !is_between_steps(player) {
+        Words::Sentence(said(player))
+    } else {
+        Words::Event(event(cx))
+    }
+}
+
+fn is_between_steps(player: &Player) -> bool {
+    player.prompt() == Prompt::Event && (player.sentence().is_some() || player.is_over())
+}
+
+/// Whether the reader has no use for the technical words of the events.
+fn is_plain(cx: &ViewContext) -> bool {
+    cx.screen.detail(cx.player) == Detail::Values || cx.player.names().are_given()
+}
+
+/// What happens, in words that this reader knows.
+pub(super) fn event(cx: &ViewContext) -> String {
+    let (player, world) = (cx.player, cx.player.world());
+    if player.names().are_given() {
+        state::roles(world)
+    } else if player.is_hands_on_task() && player.is_for_beginners() {
+        state::sentence(world)
+    } else if is_plain(cx) {
+        state::event(world)
+    } else {
+        player.caption.shown().map_or_else(String::new, |sentence| tr!("{}.", sentence.headline))
+    }
+}
+
+/// The caption in one phase.
+pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
+    let player = cx.player;
+    // At the end, the last sentence returns, which was read before.
+    let is_unread = player.is_at_step() || player.sentence().is_none() || phase == Phase::Solved;
+    let (text, is_new, context) = match words(cx, phase) {
+        Words::Sentence(text) => (sentence(cx, text), is_unread, None),
+        Words::Event(text) => (sentence(cx, text), false, None),
+        Words::Question(quiz) => {
+            let before = step::said_before(player.run.scenario(), quiz.question.line);
+            (question::asked(player, &quiz), true, before)
+        }
+        Words::Verdict(quiz) => {
+            (question::verdict(player, &quiz), true, Some(lesson_line(quiz.question.text.as_str())))
+        }
+    };
+    let heard = if !is_plain(cx) {
+        announcements(player)
+    } else if player.is_hands_on_task() || is_between_steps(player) {
+        spoken(player, event(cx))
+    } else {
+        spoken(player, String::new())
+    };
+    let trace = player.shows_trace().then(|| cx.feature_view(LazyFeature::Traces, on));
+    group(text, if is_new { live(player) } else { "off" }, context, html! { <>{ trace }{ heard }</> })
+}
+
+/// The caption while a beginner tries a question.
+pub(super) fn of_trial(player: &Player) -> Html {
+    let words = if player.names().are_given() { state::roles } else { state::sentence }(player.world());
+    let hint = tr!("Or click a server or a message in the picture.");
+    group(plain_sentence(player, &words), "off", Some(hint), html! { <><></>{ spoken(player, words) }</> })
+}
+
+/// The text is the name of its group, so that a screen reader reads it if the focus goes there. It has read the `context` before.
+fn group(text: Html, live: &'static str, context: Option<String>, more: Html) -> Html {
+    html! {
+        <div class="caption">
+            <div class="lesson" role="group" aria-labelledby="sentence" tabindex="-1">
+                <div id="sentence" aria-live={live}>{ text }</div>
+                if let Some(context) = context {
+                    <p class="context" aria-hidden="true">{ context }</p>
+                }
+            </div>
+            { more }
+        </div>
+    }
+}
+
+fn sentence(cx: &ViewContext, text: String) -> Html {
+    if cx.screen.detail(cx.player) == Detail::Values {
+        return plain_sentence(cx.player, &text);
+    }
+    let (is_announced, looks) = (step::is_announced(cx.player), Looks::of(cx.player.world()));
+    memo(step::sentence, StepText { text, is_announced, looks })
+}
+
+/// A sentence without the glossary, whose explanations have words that beginners don't know.
+fn plain_sentence(player: &Player, text: &str) -> Html {
+    html! { <p class="sentence" data-sentence="" aria-atomic="true">{ Looks::of(player.world()).text(text) }</p> }
+}
+
+/// What happens, for screen readers. They only hear it when something is due.
+fn spoken(player: &Player, words: String) -> Html {
+    html! { <div class="unseen" aria-live={live(player)}>{ aloud(words, player.caption.announcement_count()) }</div> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::features::tests::{page, update};
+    use crate::features::{Page, time};
+
+    fn shown(page: &Page) -> Words {
+        let Mode::Lesson(phase) = page.screen.mode(&page.player) else { panic!("no lesson is open") };
+        words(&page.view_context(), phase)
+    }
+
+    /// What the caption shows, and what a screen reader hears besides, while a lesson plays from step to step.
+    fn read(name: &str) -> (Vec<Words>, Vec<String>) {
+        let mut page = page(&format!("scenario={name}"));
+        let (mut all, mut heard) = (vec![shown(&page)], Vec::new());
+        while page.player.has_next_step() {
+            page.update(page.next_without_answer(), &mut Vec::new());
+            loop {
+                all.push(shown(&page));
+                if page.player.prediction_score().1 == 0 {
+                    heard.push(event(&page.view_context()));
+                }
+                if !page.player.is_moving() {
+                    break;
+                }
+                update(&mut page, time::Command::Pass(16_667));
+            }
+        }
+        all.dedup();
+        (all, heard)
+    }
+
+    #[test]
+    fn a_sentence_stays_while_the_cluster_plays_to_the_next_one() {
+        for name in ["basics-3-leader", "election-first"] {
+            let text = lessons::Lesson::named(name).expect("it exists").text();
+            let said =
+                text.lines().filter_map(|line| Some(Words::Sentence(line.strip_prefix("say ")?.to_owned())));
+            let (mut shown, _) = read(name);
+            shown.retain(|words| matches!(words, Words::Sentence(_) | Words::Event(_)));
+            assert_eq!(shown, said.collect::<Vec<_>>());
+        }
+    }
+
+    #[test]
+    fn a_question_takes_the_place_of_the_sentence_and_the_verdict_that_of_the_question() {
+        use Words::{Question, Sentence, Verdict};
+        let (mut shown, _) = read("last-challenge");
+        shown.dedup_by_key(|words| std::mem::discriminant(words));
+        assert!(matches!(shown[..4], [Sentence(_), Question(_), Verdict(_), Sentence(_)]), "{shown:?}");
+    }
+
+    #[test]
+    fn between_the_steps_a_screen_reader_hears_what_happens_but_no_answer() {
+        let (_, heard) = read("basics-6-split");
+        assert!(
+            heard.iter().any(|words| words == "The network is split. S1 and S3 are leaders."),
+            "{heard:?}"
+        );
+        assert_eq!(heard.iter().find(|words| words.contains("can't") || words.contains("safe")), None);
+    }
+}

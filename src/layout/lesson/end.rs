@@ -1,0 +1,98 @@
+//! The end of a lesson: what to remember, and what comes next.
+
+use lessons::{Lesson, Stop};
+
+use crate::features::lesson::task;
+use crate::features::practice;
+use crate::features::prelude::*;
+use crate::features::shared::draw::labeled_button;
+
+pub(super) const SHOWN: &str =
+    translatable("That is one way. The task stays open until you solve it yourself. ");
+
+/// Who has solved the task.
+pub(super) fn credit(player: &Player) -> &'static str {
+    if player.shows_solution() { translated(SHOWN) } else { translated("✓ You did it. ") }
+}
+
+/// What to remember, and where to go on with it.
+pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let player = cx.player;
+    let known = player.reading().text().map_or_else(String::new, |text| lessons::translated_known(text));
+    // The caption of a story has the reader's own success.
+    let has_credit = player.is_hands_on_task() && (player.shows_solution() || !player.names().are_given());
+    let related = task::related(cx).map(|related| related.draw(cx, on));
+    let up_next = up_next(cx).map(|title| html! { <span class="hint">{ title }</span> });
+    html! {
+        <>
+            if !known.is_empty() && player.practice().is_none() {
+                if has_credit {
+                    <p class="credit">{ credit(player) }</p>
+                }
+                <p class="known"><small>{ translated("You now know") }</small>{ " " }{ known }</p>
+            }
+            <p class="related">{ related }{ up_next }</p>
+            // The site says it on its start page, on the map, and below each lesson.
+            if cx.screen.location.site.is_none() {
+                { cx.translation() }
+            }
+        </>
+    }
+}
+
+/// The title of what the main button leads to.
+pub(super) fn up_next(cx: &ViewContext) -> Option<String> {
+    let (_, next) = after(cx, cx.player.current_lesson()?)?;
+    Some(translated("Next: ").to_owned() + &Route::from(next).name())
+}
+
+/// What follows a lesson, with the words on its button. Only a reader on the site follows a path. Elsewhere it is the next
+/// lesson, and after the last one for beginners, the next one that isn't finished.
+fn after(cx: &ViewContext, lesson: &'static Lesson) -> Option<(&'static str, Stop)> {
+    let (player, progress) = (cx.player, &cx.player.progress);
+    let is_on_path = cx.screen.location.site.is_some() && !player.is_presenting && player.student().is_none();
+    if player.reviews_left() != 0 {
+        return None;
+    }
+    let (words, stop) = if player.is_review() {
+        (translated("Continue the course"), Stop::Lesson(progress.next()?))
+    } else if is_on_path {
+        match progress.path.after(Stop::Lesson(lesson))? {
+            stop @ Stop::Lesson(_) => (translated("Next lesson"), stop),
+            stop @ Stop::End => (translated("Finish"), stop),
+            stop @ Stop::Recap(_) => (translated("Finish the chapter"), stop),
+            stop => (translated("Next chapter"), stop),
+        }
+    } else if let Some(next) = lesson.next().filter(|next| next.is_basic() || !lesson.is_basic()) {
+        (translated("Next lesson"), Stop::Lesson(next))
+    } else {
+        (translated("More lessons"), Stop::Lesson(progress.next()?))
+    };
+    (cx.availability(Route::from(stop).command()) != Availability::Hidden).then_some((words, stop))
+}
+
+/// The way to the next lesson or question, if there is one.
+pub(super) fn onward(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
+    if cx.player.reviews_left() != 0 {
+        return Some(cx.button(practice::Command::Review, on));
+    }
+    if let Some(practice) = cx.player.practice() {
+        return Some(labeled_button(
+            practice::Command::Practice(practice),
+            translatable("Next question"),
+            on,
+        ));
+    }
+    match cx.player.current_lesson().and_then(|lesson| after(cx, lesson)) {
+        Some((words, next)) => Some(cx.link(next.into(), words, on)),
+        None if cx.screen.tools.has_drawn_logs => {
+            Some(cx.link(Route::Scene(Scene::Exam), translated("Back to your logs"), on))
+        }
+        None => cx
+            .screen
+            .location
+            .site
+            .as_ref()
+            .map(|_| cx.link(Route::Library(LibraryPage::Map), translated("More lessons"), on)),
+    }
+}

@@ -1,0 +1,230 @@
+//! Room for the longest step of a lesson, so that the cluster and the logs stay where they are from step to step.
+//!
+//! Only the browser knows how high a text is in the reader's font. So each text that the caption or the turn can have lies
+//! invisibly in its place, and the highest one sets the size. These *stand-ins* have their words in an attribute, where no
+//! search, selection or screen reader finds them. `www/styles/panels/lesson.css` draws them.
+
+use scenario::{AnswerKind, Instruction, QuizAnswer, QuizQuestion, Scenario, Statement, Text};
+use sim::Setting;
+
+use super::{end, turn, way};
+use crate::features::lesson::{question, step, task};
+use crate::features::prelude::*;
+use crate::features::shared::part::SharedValue;
+use crate::ui::memo;
+
+/// What the stand-ins depend on. It is the same in all steps.
+#[derive(PartialEq)]
+struct Outline {
+    scenario: SharedValue<Scenario>,
+    text: Rc<str>,
+    /// The title of what comes after the lesson.
+    up_next: Option<String>,
+    related: Option<&'static str>,
+    is_for_beginners: bool,
+    names_flaws: bool,
+    has_moves_in_way: bool,
+    has_toolbar: bool,
+}
+
+/// The stand-ins for the open scenario.
+pub(super) fn reserve(cx: &ViewContext) -> Option<Html> {
+    let outline = Outline {
+        scenario: SharedValue(cx.player.whole_scenario()?.clone()),
+        text: cx.player.reading().text()?.clone(),
+        up_next: end::up_next(cx),
+        related: task::related(cx).map(task::Related::label),
+        is_for_beginners: cx.player.is_for_beginners(),
+        names_flaws: turn::names_flaws(cx) && !cx.screen.tools.keeps_secret,
+        has_moves_in_way: way::has_moves(cx),
+        has_toolbar: turn::has_toolbar(cx) && cx.solution_uses_network(),
+    };
+    Some(memo(draw, outline))
+}
+
+fn draw(outline: &Outline) -> Html {
+    html! {
+        <>
+            <div class="reserve for-caption" aria-hidden="true">{ for captions(&outline.scenario.0) }</div>
+            <div class="reserve for-turn" aria-hidden="true">{ for outline.turns() }</div>
+        </>
+    }
+}
+
+/// A stand-in for a text with the class `like`.
+fn words(like: &'static str, text: String) -> Html {
+    html! { <p data-like={like} data-text={text} /> }
+}
+
+/// A stand-in for an element with the class `like`.
+fn group(like: &'static str, children: Vec<Html>) -> Html {
+    if children.is_empty() {
+        Html::default()
+    } else {
+        html! { <div data-like={like}>{ for children }</div> }
+    }
+}
+
+fn line(text: &Text) -> String {
+    lesson_line(text.as_str())
+}
+
+fn replies(question: &QuizQuestion) -> impl Iterator<Item = String> {
+    let all = question.replies.iter().map(|(.., reply)| reply).chain(&question.other_reply);
+    all.map(|reply| translated("Not quite. ").to_owned() + &line(reply))
+}
+
+fn captions(scenario: &Scenario) -> Vec<Html> {
+    let mut all = Vec::new();
+    for statement in scenario.statements() {
+        if let Statement::Say(text) = statement {
+            all.push(words("sentence", line(text)));
+        }
+    }
+    for question in scenario.questions() {
+        let before = step::said_before(scenario, question.line).map(|before| words("context", before));
+        all.push(group("caption", vec![words("asked", line(&question.text)), before.unwrap_or_default()]));
+        let praise = question.reason.as_ref().map(|reason| translated("Right. ").to_owned() + &line(reason));
+        for verdict in replies(&question).chain(praise) {
+            all.push(group(
+                "caption",
+                vec![words("sentence", verdict), words("context", line(&question.text))],
+            ));
+        }
+    }
+    all
+}
+
+impl Outline {
+    fn turns(&self) -> Vec<Html> {
+        let mut all = vec![vec![self.flaws("flawed")], vec![self.ending()]];
+        for question in self.scenario.0.questions() {
+            all.push(vec![self.flaws("flawed optional"), self.answers(&question)]);
+            all.push(vec![graded(&question, 1), words("text", translated(question::CHANGE).to_owned())]);
+            for reply in replies(&question) {
+                all.push(self.after_wrong_answer(&question, &reply));
+                if !question.detours.is_empty() {
+                    all.push(vec![words("known", reply)]);
+                }
+            }
+        }
+        if self.has_task() {
+            all.extend(self.task());
+        }
+        all.into_iter().map(|blocks| group("turn", blocks)).collect()
+    }
+
+    fn has_task(&self) -> bool {
+        self.scenario.0.statements().any(|statement| matches!(statement, Statement::Goal(_)))
+    }
+
+    fn flaws(&self, like: &'static str) -> Html {
+        let mut flaws: Vec<_> = self.scenario.0.setup.flaws().iter().collect();
+        for statement in self.scenario.0.statements() {
+            if let Statement::Do(Instruction::Set(Setting::Flaw(flaw, true))) = statement {
+                flaws.push(*flaw);
+            }
+        }
+        if self.names_flaws && !flaws.is_empty() {
+            words(like, step::wrong_on_purpose(&flaws))
+        } else {
+            Html::default()
+        }
+    }
+
+    fn answers(&self, question: &QuizQuestion) -> Html {
+        let mut labels = choices(question);
+        if let AnswerKind::Server | AnswerKind::Servers = question.kind {
+            labels.extend(
+                ServerSet::first(self.scenario.0.setup.servers).iter().map(|server| server.to_string()),
+            );
+        }
+        let like = if question::has_long_choices(question) { "quiz long" } else { "quiz" };
+        group(like, labels.into_iter().map(|label| words("answer", label)).collect())
+    }
+
+    fn after_wrong_answer(&self, question: &QuizQuestion, reply: &str) -> Vec<Html> {
+        let mut blocks = vec![graded(question, 2)];
+        blocks.extend(question.reason.as_ref().map(|reason| words("text", line(reason))));
+        let with_next_step = self.is_for_beginners && self.scenario.0.is_decided_at_once(question);
+        if with_next_step {
+            blocks.push(words("text", reply.to_owned()));
+        }
+        let later = self.scenario.0.lines.iter().filter(|line| question.decision.0 < line.number);
+        if later.filter(|line| line.statement.is_step()).count() <= usize::from(with_next_step) {
+            blocks.push(self.ending());
+        }
+        blocks
+    }
+
+    /// The task with each hint, and at each dead end.
+    fn task(&self) -> Vec<Vec<Html>> {
+        let (scenario, mut goals, mut all) = (&self.scenario.0, Vec::new(), Vec::new());
+        for at in &scenario.lines {
+            let is_rule = matches!(at.statement, Statement::Never(_)) && !self.is_for_beginners;
+            if is_rule || matches!(at.statement, Statement::Goal(_)) {
+                goals.push(words("goal", scenario.label_of(at.number).map(line).unwrap_or_default()));
+            }
+        }
+        let (goals, row) = (group("goals", goals), group("moves", vec![words("offer", String::new())]));
+        let moves = scenario.all_buttons().map(|(label, _)| words("offer", line(label)));
+        let moves = if self.has_moves_in_way { row.clone() } else { group("moves", moves.collect()) };
+        let toolbar = if self.has_toolbar { row } else { Html::default() };
+        let open = |text| {
+            vec![
+                self.flaws("flawed optional"),
+                goals.clone(),
+                words("text", text),
+                toolbar.clone(),
+                moves.clone(),
+            ]
+        };
+        all.push(open(turn::longest_advice()));
+        for statement in scenario.statements() {
+            match statement {
+                Statement::Hint(hint) => all.push(open(translated("Hint: ").to_owned() + &line(hint))),
+                Statement::DeadEnd(_, text) => all.push(vec![goals.clone(), words("known", line(text))]),
+                _ => {}
+            }
+        }
+        all
+    }
+
+    fn ending(&self) -> Html {
+        let known = lessons::translated_known(&self.text);
+        if known.is_empty() {
+            return Html::default();
+        }
+        let mut blocks = vec![words("known", format!("{} {known}", translated("You now know")))];
+        if self.has_task() {
+            blocks.push(words("text", translated(end::SHOWN).to_owned()));
+        }
+        let related = self.related.map(|label| words("link", translated(label).to_owned()));
+        let up_next = self.up_next.clone().map(|title| words("hint", title));
+        blocks.push(group("related", related.into_iter().chain(up_next).collect()));
+        group("turn", blocks)
+    }
+}
+
+/// The words of the answers that aren't servers or numbers.
+fn choices(question: &QuizQuestion) -> Vec<String> {
+    let label = |answer| question::words(question, answer);
+    match question.kind {
+        AnswerKind::Choice => {
+            (0..).zip(&question.choices).map(|(index, _)| label(QuizAnswer::Choice(index))).collect()
+        }
+        AnswerKind::YesOrNo => vec![label(QuizAnswer::Yes), label(QuizAnswer::No)],
+        AnswerKind::Server => vec![label(QuizAnswer::None)],
+        AnswerKind::Number | AnswerKind::Servers => vec![label(QuizAnswer::None), tr!("Answer")],
+    }
+}
+
+/// The longest answers, with their marks.
+fn graded(question: &QuizQuestion, count: usize) -> Html {
+    let mut labels = choices(question);
+    while count < labels.len() {
+        let shortest = (0..labels.len()).min_by_key(|index| language::width(&labels[*index]));
+        labels.remove(shortest.unwrap_or(0));
+    }
+    group("graded", labels.into_iter().map(|label| words("grade", format!("✕ {label}"))).collect())
+}

@@ -1,0 +1,135 @@
+//! The reader's turn, below the logs: the answers to choose from, what has become of one, a task, or what to remember.
+
+use player::{Quiz, QuizStage};
+
+use super::{caption, end, way};
+use crate::features::lesson::step::{self, OFF_COURSE, live};
+use crate::features::lesson::{class, code, desk, question, task};
+use crate::features::prelude::*;
+use crate::features::shared::context::Slot;
+use crate::features::stage::{plain, timers};
+use crate::features::{server, stage};
+
+const CLICK: &str = translatable("Click or tap a server for its actions.");
+
+/// The turn in one phase.
+pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
+    let (player, nothing) = (cx.player, Html::default);
+    let setback = |words: String| html! { <><p class="known">{ words }</p>{ step::results(cx, on) }</> };
+    let flaws = || if names_flaws(cx) { step::flaws(cx) } else { nothing() };
+    let (told, rest) = match phase {
+        Phase::Reading | Phase::Detour | Phase::Replaying => (nothing(), flaws()),
+        Phase::Asked => {
+            (picture_in_words(cx), html! { <>{ flaws() }{ class::answers(&cx.for_feature(), on) }</> })
+        }
+        Phase::Answered => (answer(cx, on), nothing()),
+        Phase::Refuted => (refutation(player), nothing()),
+        Phase::OffCourse => (setback(translated(OFF_COURSE).to_owned()), nothing()),
+        Phase::Task => (task::hint(player), html! { <>{ flaws() }{ open_task(cx, on) }</> }),
+        Phase::Failed => (setback(task::broken_rule(player)), task::progress(player)),
+        Phase::Solved => (html! { <p class="credit">{ end::credit(player) }</p> }, code(cx, on)),
+        Phase::Finished => {
+            (html! { <>{ answer(cx, on) }{ end::known(cx, on) }{ step::results(cx, on) }</> }, code(cx, on))
+        }
+    };
+    group(player, told, rest)
+}
+
+/// A screen reader announces what is `told`. That element is always there, because it only reads what changes in it.
+pub(super) fn group(player: &Player, told: Html, rest: Html) -> Html {
+    html! {
+        <div class="turn" role="group" aria-label={translated("Your turn")} tabindex="-1">
+            <div class="told" aria-live={live(player)}>{ told }</div>
+            { rest }
+        </div>
+    }
+}
+
+/// Whether the turn says what is wrong with Raft. Beginners don't know Raft yet, so their lesson says in its own words what the
+/// servers do. So does one in which the reader breaks a rule.
+pub(super) fn names_flaws(cx: &ViewContext) -> bool {
+    cx.screen.detail(cx.player) != Detail::Values
+        && !cx.player.has_own_buttons()
+        && !cx.player.has_decisions()
+}
+
+/// What a question is about, for screen readers.
+fn picture_in_words(cx: &ViewContext) -> Html {
+    let is_plain = cx.screen.detail(cx.player) == Detail::Values;
+    let words = if is_plain { Some(plain::drawn(cx.player)) } else { desk::in_words(cx.player) };
+    html! { <p class="unseen">{ words }</p> }
+}
+
+/// The reader's answer beside the right one, and what the caption doesn't say about them.
+fn answer(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let Some(quiz) = cx.player.quiz() else { return Html::default() };
+    let explanation = match quiz.stage {
+        QuizStage::Open | QuizStage::Answered => question::pending(cx.player, &quiz),
+        QuizStage::Decided if cx.player.is_at_question() => reason(cx, &quiz, on),
+        // Beginners read some verdicts with the next sentence.
+        QuizStage::Decided => html! { <>{ question::verdict(cx.player, &quiz) }{ reason(cx, &quiz, on) }</> },
+    };
+    html! { <>{ question::graded(&quiz) }{ class::votes(&cx.for_feature()) }{ explanation }</> }
+}
+
+/// Why the right answer is right: in the lesson's words, or else by the rule that has decided.
+fn reason(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> Html {
+    if quiz.question.reason.is_some() || cx.screen.detail(cx.player) == Detail::Values {
+        question::reason_after_reply(cx.player)
+    } else if Need::REASONS.is_missing() {
+        cx.slot(Slot::Loading, on)
+    } else {
+        question::rule(cx.player, quiz).unwrap_or_default()
+    }
+}
+
+fn refutation(player: &Player) -> Html {
+    html! { <p class="known verdict-of-detour"><b>{ translated("Not quite. ") }</b>{ player.reply_of_detour() }</p> }
+}
+
+/// The goals of a task, how it stands, and what the reader solves it with.
+fn open_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let buttons = if way::has_moves(cx) {
+        html! { <div class="task">{ for way::help(cx, on) }</div> }
+    } else {
+        html! { <div class="moves">{ for server::offers::buttons(cx, None, on) }</div> }
+    };
+    html! {
+        <>
+            { task::progress(cx.player) }
+            <p class="state">{ state(cx) }</p>
+            if has_toolbar(cx) {
+                { stage::toolbar(&cx.for_feature(), false, on) }
+            }
+            { buttons }
+        </>
+    }
+}
+
+/// Whether a task gets the tools for the network that its solution uses.
+pub(super) fn has_toolbar(cx: &ViewContext) -> bool {
+    cx.screen.detail(cx.player) == Detail::Logs && !cx.player.has_own_buttons()
+}
+
+/// How to begin, and then what goes on. A hint takes its place.
+fn state(cx: &ViewContext) -> String {
+    let (player, world) = (cx.player, cx.player.world());
+    if player.hint().is_some() || player.has_own_buttons() {
+        String::new()
+    } else if player.caption.shown().is_some() && !player.is_at_step() {
+        caption::event(cx)
+    } else if way::has_moves(cx) {
+        String::new()
+    } else if cx.is_task_with(stage::Command::Cut) {
+        tr!("Click or tap a link to cut it, or a server for its actions.")
+    } else if world.hosts().iter().any(|host| timers::is_long(world, host)) {
+        longest_advice()
+    } else {
+        translated(CLICK).to_owned()
+    }
+}
+
+/// How to begin a task in which no timer expires by itself.
+pub(super) fn longest_advice() -> String {
+    tr!("{} Some election timers are very long here.", translated(CLICK))
+}

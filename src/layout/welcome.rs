@@ -1,0 +1,78 @@
+//! The guide of the start page: what Raft is for, where to begin, and what goes on in the cluster.
+
+use lessons::Path;
+use player::Audience;
+
+use crate::features::lesson::review::due;
+use crate::features::lesson::step::live;
+use crate::features::prelude::*;
+use crate::features::stage::state;
+use crate::features::time;
+use crate::ui::aloud;
+use crate::words::Looks;
+
+const RAFT: &str = translatable(
+    "Raft is a way to keep the same data on several servers, so that it survives when some of them crash.",
+);
+
+pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    html! {
+        <>
+            <div class="caption lesson" role="group" aria-labelledby="sentence" tabindex="-1">
+                <p class="motto">
+                    <span>{ translated("Servers crash.") }</span>{ language::gap() }<span>{ translated("Raft keeps the data.") }</span>
+                </p>
+                <p id="sentence" class="sentence" data-sentence="">{ translated(RAFT) }</p>
+            </div>
+            <div class="turn" role="group" aria-label={translated("Your turn")} tabindex="-1">
+                // It is always there, so that no link of the first picture gets another place in the tree.
+                <div class="told" aria-live={live(cx.player)}>{ due(cx.player, on) }</div>
+                { choices(cx, on) }
+            </div>
+            { narration(cx.player, on) }
+        </>
+    }
+}
+
+fn choices(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let progress = &cx.player.progress;
+    let next = Route::from(progress.next_stop());
+    let (learn, about) = match progress.has_begun() {
+        true => (translated("Continue"), next.name()),
+        false => (translated("Learn Raft"), tr!("a story in {} minutes", Path::Story.minutes())),
+    };
+    let choice = |route, words, about: &str| html! { <div class="choice">{ cx.link(route, words, on) }<small>{ about }</small></div> };
+    let audience = |audience| {
+        let route = Route::Scene(Scene::For(audience));
+        cx.link(route, translated(route.command().control().label), on)
+    };
+    html! {
+        <>
+            { choice(next, learn, &about) }
+            { choice(Route::Playground, translated("Let me play"), translated("go on with this cluster")) }
+            <p class="audiences">{ for Audience::ALL.map(audience) }</p>
+            { cx.translation() }
+        </>
+    }
+}
+
+/// Below the cluster: what goes on, and then what follows from the visitor's tap.
+fn narration(player: &Player, on: &Callback<Command>) -> Html {
+    let words = match player.world().leader() {
+        Some(leader) if !player.can_undo() => {
+            tr!("{leader} copies each write to the others. What if it crashes?")
+        }
+        _ => state::sentence(player.world()),
+    };
+    html! {
+        <>
+            <div class="narration">
+                <p aria-hidden={player.can_undo().then_some("true")}>{ Looks::of(player.world()).text(&words) }</p>
+                { button(if player.is_playing() { time::Command::Pause } else { time::Command::Play }, None, on) }
+            </div>
+            <div class="unseen" aria-live={live(player)}>
+                { player.can_undo().then(|| aloud(words, player.caption.announcement_count())) }
+            </div>
+        </>
+    }
+}
