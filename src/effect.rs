@@ -2,6 +2,8 @@
 
 use player::{Player, Selected, SessionSource};
 use raft::Flaw;
+use web_sys::HtmlElement;
+use yew::Callback;
 
 use crate::link::SessionLink;
 
@@ -17,8 +19,8 @@ pub enum SideEffect {
     Copy(String),
     /// Save a file.
     Save(Download),
-    /// Save a picture of the page.
-    SavePicture(Picture),
+    /// Save a picture of the page with this function, which reports a failure as a sentence. A part brings it.
+    SavePicture(fn(&HtmlElement, &Picture, Callback<&'static str>), Picture),
     /// Make a link for a session.
     Pack(String),
     /// Unpack the session of a link.

@@ -1,11 +1,13 @@
 //! The few browser features that the page uses, each cleaned up when it is dropped.
 
+pub(crate) mod file;
 pub(crate) mod focus;
 pub(crate) mod frames;
 pub mod keyboard;
 pub mod learner;
 pub(crate) mod listener;
 pub mod panic;
+pub(crate) mod picture;
 pub(crate) mod preferences;
 pub(crate) mod reply;
 pub(crate) mod scroll;
@@ -20,6 +22,11 @@ use yew::Callback;
 
 /// Random seeds are short, so that they are easy to read out.
 const MAX_FRESH_SEED: u32 = 999_999;
+
+/// A new element.
+pub(crate) fn create<T: JsCast>(tag: &str) -> Option<T> {
+    document()?.create_element(tag).ok()?.dyn_into().ok()
+}
 
 /// A random seed.
 pub(crate) fn fresh_seed() -> u64 {

@@ -1,54 +1,20 @@
-//! Saving and opening files.
+//! Opening files.
 
 use experiment::SessionError;
-use js_sys::{Array, Uint8Array};
+use js_sys::Uint8Array;
 use player::text::short;
 use player::{FileChunk, IncomingLog};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
-    Blob, BlobPropertyBag, ClipboardEvent, DragEvent, Event, EventTarget, FileList, HtmlAnchorElement,
-    HtmlInputElement, HtmlTextAreaElement, Url,
+    Blob, ClipboardEvent, DragEvent, Event, EventTarget, FileList, HtmlInputElement, HtmlTextAreaElement,
 };
 use yew::Callback;
 
 use super::pack;
-use crate::effect::Download;
 use crate::features::{Command, files};
-use crate::platform::{document, when_done};
-
-/// Downloads a file.
-pub(crate) fn save(file: &Download) {
-    if let Some(blob) = blob(file) {
-        save_blob(&file.name, &blob);
-    }
-}
-
-/// The file as a blob.
-pub(crate) fn blob(Download { kind, text, .. }: &Download) -> Option<Blob> {
-    let options = BlobPropertyBag::new();
-    options.set_type(kind);
-    Blob::new_with_str_sequence_and_options(&Array::of1(&text.as_str().into()), &options).ok()
-}
-
-/// Downloads a blob as a file with this name.
-pub(crate) fn save_blob(name: &str, blob: &Blob) {
-    let link = create::<HtmlAnchorElement>("a");
-    if let (Some(link), Ok(address)) = (link, Url::create_object_url_with_blob(blob)) {
-        link.set_href(&address);
-        link.set_download(name);
-        link.click();
-        // This only fails for invalid addresses.
-        let _ = Url::revoke_object_url(&address);
-    }
-}
-
-fn create<T: JsCast>(tag: &str) -> Option<T> {
-    document()?.create_element(tag).ok()?.dyn_into().ok()
-}
-
-// ── Opening ──
+use crate::platform::{create, document, when_done};
 
 /// Lets the visitor choose a file, and opens it.
 pub(crate) fn pick(on: &Callback<Command>) {

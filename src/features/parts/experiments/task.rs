@@ -13,6 +13,7 @@ use super::{Job, State, job};
 use crate::effect::{Download, Picture, PictureFormat};
 use crate::features::prelude::*;
 use crate::features::shared::screen::Redraw;
+use crate::platform::picture::save_picture;
 
 /// Where an exhaustive search began.
 pub(super) struct ExplorationStart {
@@ -132,7 +133,7 @@ impl State {
 
     pub(super) fn save_curves(&self, screen: &mut Screen) {
         let picture = Picture { selector: ".curves svg", name: self.file_name(), form: PictureFormat::Svg };
-        screen.effects.push(SideEffect::SavePicture(picture));
+        screen.effects.push(save_picture(picture));
     }
 
     pub(super) fn save_values(&self, screen: &mut Screen) {

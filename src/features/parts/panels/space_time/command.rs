@@ -5,6 +5,7 @@ use super::state::Pixel;
 use crate::effect::{Picture, PictureFormat};
 use crate::features::prelude::*;
 use crate::features::shared::screen::Redraw;
+use crate::platform::picture::save_picture;
 
 commands! {
     "space-time", "Space–time" {
@@ -74,7 +75,7 @@ impl CommandHandler<State> for Command {
             Command::Heartbeats => state.hides_routine = !state.hides_routine,
             Command::Save => {
                 let (selector, name, form) = (".drawing", "raft-space-time".to_owned(), PictureFormat::Svg);
-                screen.effects.push(SideEffect::SavePicture(Picture { selector, name, form }));
+                screen.effects.push(save_picture(Picture { selector, name, form }));
             }
             Command::Measure(width, height) => state.size = (width.max(1), height),
             Command::BeginAt(time) => state.pan_to(time, player),

@@ -4,6 +4,7 @@ use super::{DIALOG, State};
 use crate::effect::{Download, Picture, PictureFormat};
 use crate::features::embed;
 use crate::features::prelude::*;
+use crate::platform::picture::save_picture;
 
 const TOO_LONG: &str = "The link is too long. Save a file instead";
 
@@ -91,8 +92,8 @@ impl CommandHandler<State> for Command {
                     screen.effects.push(SideEffect::Save(Download { name, kind: "text/plain", text }));
                 }
             }
-            Command::SaveSvg => screen.effects.push(SideEffect::SavePicture(stage(PictureFormat::Svg))),
-            Command::SavePng => screen.effects.push(SideEffect::SavePicture(stage(PictureFormat::Png))),
+            Command::SaveSvg => screen.effects.push(save_picture(stage(PictureFormat::Svg))),
+            Command::SavePng => screen.effects.push(save_picture(stage(PictureFormat::Png))),
         }
     }
 }

@@ -10,28 +10,30 @@ use web_sys::{
 };
 use yew::Callback;
 
-use crate::app::file;
-use crate::effect::{Download, Picture, PictureFormat};
-use crate::features::{Command, notices};
-use crate::platform::{document, window};
+use crate::effect::{Download, Picture, PictureFormat, SideEffect};
+use crate::platform::{document, file, window};
 
 const NOT_THERE: &str = "There is no picture to save. Open it first";
 const NOT_DRAWN: &str = "This browser could not create the picture. Save it as SVG instead";
 
+/// The side effect that saves a picture.
+pub(crate) fn save_picture(picture: Picture) -> SideEffect {
+    SideEffect::SavePicture(save, picture)
+}
+
 /// Saves a picture inside `root`, or tells the visitor why that is not possible.
-pub(crate) fn save(root: &HtmlElement, picture: &Picture, on: &Callback<Command>) {
+fn save(root: &HtmlElement, picture: &Picture, notify: Callback<&'static str>) {
     let Some((text, width, height)) = to_svg(root, picture.selector) else {
-        return on.emit(Command::Notices(notices::Command::Notify(NOT_THERE)));
+        return notify.emit(NOT_THERE);
     };
     let file = Download { name: picture.file_name(), kind: "image/svg+xml", text };
     match picture.form {
         PictureFormat::Svg => file::save(&file),
         PictureFormat::Png => {
-            let on = on.clone();
             yew::platform::spawn_local(async move {
                 match png(&file, width, height).await {
                     Ok(blob) => file::save_blob(&file.name, &blob),
-                    Err(_) => on.emit(Command::Notices(notices::Command::Notify(NOT_DRAWN))),
+                    Err(_) => notify.emit(NOT_DRAWN),
                 }
             });
         }
@@ -212,7 +214,7 @@ fn style(element: &Element) -> Option<CssStyleDeclaration> {
 
 #[cfg(test)]
 mod tests {
-    use crate::app::picture::portable_color;
+    use super::portable_color;
 
     #[test]
     fn colors_are_written_in_a_form_that_every_program_understands() {
