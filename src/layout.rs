@@ -10,10 +10,12 @@ mod frame;
 mod lesson;
 mod narrator;
 mod playing;
-mod screens;
+mod run;
+pub(crate) mod screens;
 mod spoken;
 mod timeline;
 mod tray;
+mod verdict;
 mod welcome;
 
 use crate::features::opening::overlay;

@@ -7,6 +7,7 @@
 // src/bin/prerender.rs. URL is where the site is published.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { isFileOfViews } from "../www/element/views.js";
 import { piecesOf } from "./language/pieces.mjs";
 import { TRANSLATED } from "./language/po.mjs";
 import { oneFile } from "./one_file.mjs";
@@ -24,9 +25,9 @@ const [{ first, parts, sandbox, glue }, tools] = await Promise.all([programIn(sp
 const [styles, wholeCatalogs, unversioned] = [programStyles(), catalogs(), publicFiles()];
 /** @type {Record<string, Buffer>} */
 const wasm = { "playground_bg.wasm": first, ...parts };
-// The sandbox can't download further translations.
-const ofSandbox = sandbox.map((name) => wasm[name]);
-const pieces = TRANSLATED.map((language) => piecesOf(language, ofSandbox, parts, LESSONS));
+// The sandbox can't download further translations, and those of the views are too few for a request of their own.
+const early = [...sandbox, ...Object.keys(parts).filter((name) => isFileOfViews(name))].map((name) => wasm[name]);
+const pieces = TRANSLATED.map((language) => piecesOf(language, early, parts, LESSONS));
 
 /** The files of the program, by the names that the scripts know. */
 const program = {

@@ -12,6 +12,7 @@ use crate::features::Part;
 use crate::features::loading::DownloadFailure;
 use crate::features::shared::need::Need;
 use crate::features::shared::part::DownloadError;
+use crate::layout::screens;
 
 /// The error message for the host page.
 pub(crate) const FAILED: &str = "A part of Raft Playground could not be downloaded.";
@@ -45,6 +46,7 @@ pub(crate) async fn load_all(needs: impl IntoIterator<Item = Need>) -> Result<()
     for need in needs.into_iter().filter(Need::is_missing) {
         match need {
             Need::Part(part) => part.load().await?,
+            Need::Views(views) => screens::load(views).await?,
             Need::Lesson(lesson) => load_lesson(lesson).await?,
         }
     }

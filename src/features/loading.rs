@@ -94,6 +94,10 @@ impl State {
         (self.failure, self.has_retried, screen.is_unpacking) = (None, false, false);
     }
 
+    fn has_banner(&self) -> bool {
+        !self.held.is_empty() || self.missing.iter().any(|need| matches!(need, Need::Views(_)))
+    }
+
     /// Whether a session or a file waits, which the visitor would have to bring again.
     pub(super) fn holds_data(&self) -> bool {
         self.held.iter().any(|(command, _)| matches!(command, AnyCommand::Sessions(_) | AnyCommand::Files(_)))
@@ -106,21 +110,23 @@ impl State {
     }
 }
 
-/// The loading status above the page, while a command waits.
+/// The loading status above the page, while a command waits or the frame lacks views.
 pub(crate) fn banner(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
-    if cx.state.held.is_empty() { Html::default() } else { status(cx, "opening", on) }
+    if cx.state.has_banner() { status(cx, "opening", on) } else { Html::default() }
 }
 
 /// The loading status in place of a view whose part hasn't arrived.
 pub(crate) fn placeholder(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
-    if cx.state.held.is_empty() { status(cx, "placeholder", on) } else { Html::default() }
+    if cx.state.has_banner() { Html::default() } else { status(cx, "placeholder", on) }
 }
 
 /// The progress or the error of a download. The style sheet hides it for the first 200 ms, in which most downloads end.
 fn status(cx: &FeatureContext<State>, class: &'static str, on: &Callback<AnyCommand>) -> Html {
     let what = match cx.state.missing.first() {
         Some(Need::Part(part)) => translated(part.words()),
-        _ => translated("the lesson"),
+        Some(Need::Views(Views::Playing)) => translated("the playground"),
+        Some(Need::Views(Views::Details)) => translated("the details"),
+        Some(Need::Views(Views::Lesson) | Need::Lesson(_)) | None => translated("the lesson"),
     };
     let cannot = if cx.state.has_retried { tr!("Still can't load {what}") } else { tr!("Can't load {what}") };
     let (state, role, sentence) = match cx.state.failure {

@@ -1,7 +1,8 @@
 //! The parts of the program that are downloaded when they are first used, with a folder for each.
 //!
-//! The first wasm file has what a lesson and free play need. Everything else is a *part*, and the text of each lesson is
+//! The first wasm file has what both a lesson and free play need. Everything else is a *part*, and the text of each lesson is
 //! downloaded on demand, too. `features!` in `src/features.rs` declares the parts, and `docs/size.md` lists their sizes.
+//! The [views](super::shared::views) of lessons, of free play and of *Details* are parts, too, but have no features of their own.
 //!
 //! The first file declares a part's commands and panels, but has no path to its code. It gets function pointers from the
 //! part's `entry!`, which waits for the download, so no call can reach a part that is missing. `cargo xtask dist` builds

@@ -22,6 +22,7 @@ pub(crate) use super::shared::pane::{Follows, Pane, PanelEntry};
 pub(crate) use super::shared::panels::{Panel, ScenarioTab};
 pub(crate) use super::shared::route::Route;
 pub(crate) use super::shared::screen::{Detail, Screen};
+pub(crate) use super::shared::views::Views;
 pub(crate) use super::{Command, LazyFeature, Part, Tab};
 pub(crate) use crate::effect::{Focus, SideEffect};
 pub(crate) use crate::text;

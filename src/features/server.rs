@@ -10,7 +10,7 @@ use crate::features::prelude::*;
 use crate::features::shared::typed::Typed;
 
 pub(crate) use actions::has_short_menu;
-pub(crate) use card::server_card;
+pub(crate) use card::{server_card, server_state};
 pub use command::{Command, ServerSetting};
 
 /// Why a command is unavailable while no server is selected.

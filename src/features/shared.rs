@@ -7,7 +7,7 @@
 //! | a feature's hooks, and what it sees | `feature`, `context`, [`screen`], [`mode`] |
 //! | commands, their controls and keys | [`command`], [`availability`], [`controls`], [`keys`] |
 //! | the host page's options and locks | [`options`], [`panels`], [`allowed`], `lists`, `session` |
-//! | loading on first use | [`part`], [`need`] |
+//! | loading on first use | [`part`], [`need`], [`views`] |
 //! | when to redraw | `pane`, `pace` |
 //! | views and inputs | `draw`, `art`, `card`, `classes`, `editor`, `request`, `local`, [`filter`] |
 //! | settings of the simulated world | [`dial`], [`quantity`], `typed` |
@@ -43,3 +43,4 @@ pub mod route;
 pub mod screen;
 pub(crate) mod session;
 pub(crate) mod typed;
+pub mod views;

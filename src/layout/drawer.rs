@@ -27,7 +27,7 @@ const GROUPS: [(&str, &[Option<Tab>]); 5] = [
 ];
 
 /// A tab, with the commands that open its panels.
-type Group = (&'static str, Vec<Command>);
+pub(super) type Group = (&'static str, Vec<Command>);
 
 /// A tab with only this panel.
 fn own_tab(panel: &Command) -> Group {

@@ -12,7 +12,7 @@
 use experiment::Landmark;
 use player::Named;
 
-use super::{bar, timeline, tray};
+use super::{bar, screens, tray};
 use crate::features::prelude::*;
 use crate::features::shared::classes::Extent;
 use crate::features::shared::pane::Drawing;
@@ -65,7 +65,7 @@ impl PaneSlot {
                     .shows(Panel::Tab(Tab::Logs))
                     .then_some(("entry", tray::ENTRY));
             }
-            PaneSlot::Timeline => ("tape", timeline::PANE),
+            PaneSlot::Timeline => ("tape", screens::of_playing()?.timeline),
             PaneSlot::Header => ("header", bar::PANE),
             PaneSlot::Card => ("card", tray::PANE),
             PaneSlot::Panel => of(Some(cx.screen.open_panel()).filter(|tab| *tab != Tab::Logs)?),

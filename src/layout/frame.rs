@@ -2,28 +2,34 @@
 //! `www/styles/playground/frame.css` arranges by the room that it has.
 
 use super::drawings::{Drawings, PaneSlot};
-use super::{drawer, screens, spoken};
+use super::{screens, spoken};
 use crate::features::lesson::desk::deciding;
 use crate::features::lesson::step::live;
 use crate::features::prelude::*;
-use crate::features::time::transport;
 use crate::features::{logs, look, server, stage};
-use crate::ui::{drawn, style};
+use crate::ui::style;
 
 /// The frame for where the visitor is.
 pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html {
     let (player, mode) = (cx.player, cx.screen.mode(cx.player));
-    let (has_tools, tabs) = (cx.screen.detail(player) == Detail::Tools, drawer::tabs(cx));
+    let details = screens::of_details(cx);
+    let tabs = details.map_or_else(Vec::new, |details| (details.tabs)(cx));
     // It is beside the stage, or in the panel on narrow screens. The style sheet decides.
     let compares = cx.screen.tab == Tab::Compare || cx.screen.tools.shows_both_runs;
-    let beside = (compares && has_tools && player.comparison().is_some()).then(|| stage::beside(cx, on));
+    let beside = if compares && player.comparison().is_some() {
+        details.map(|details| (details.beside)(cx, on))
+    } else {
+        None
+    };
     let (card, entry) = (drawings.show(PaneSlot::Card, cx), drawings.show(PaneSlot::Entry, cx));
     let class = classes(cx, mode, !tabs.is_empty());
-    let (popup, after_logs) = if tabs.is_empty() {
-        (popup(cx, card), entry)
-    } else {
+    let (popup, after_logs) = if let Some(details) = details
+        && !tabs.is_empty()
+    {
         let (cards, panel) = (html! { <>{ card }{ entry }</> }, drawings.show(PaneSlot::Panel, cx));
-        (None, drawer::drawer(cx, tabs, cards, panel, beside.clone().unwrap_or_default(), on))
+        (None, (details.drawer)(cx, tabs, cards, panel, beside.clone().unwrap_or_default(), on))
+    } else {
+        (popup(cx, card), entry)
     };
     let size = format!("--rows:{};--foot-lines:{}", player.world().hosts().len(), logs::foot_lines(cx));
     // A prerendered frame has no style property. `xtask/site/places.mjs` writes a rule for each such attribute.
@@ -37,8 +43,8 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
                 { drawings.show(PaneSlot::Header, cx) }
             }
             <div class="guide">{ screens::guide(cx, mode, on) }</div>
-            if has_tools {
-                { stage::toolbar(&cx.for_feature(), mode == Mode::Playing, on) }
+            if let Some(details) = details {
+                { (details.toolbar)(&cx.for_feature(), mode == Mode::Playing, on) }
             }
             { cluster(cx, drawings.show(PaneSlot::Stage, cx), beside) }
             { popup }
@@ -47,7 +53,9 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
                 <div class="board">{ drawings.show(PaneSlot::Logs, cx) }</div>
             }
             { after_logs }
-            { bottom(cx, drawings, on) }
+            if let Some(playing) = screens::of_playing() {
+                { (playing.playback)(cx, drawings.show(PaneSlot::Timeline, cx), on) }
+            }
         </div>
     }
 }
@@ -124,23 +132,4 @@ fn popup(cx: &ViewContext, card: Html) -> Option<Html> {
         Some(_) | None => ("popup", String::new()),
     };
     Some(html! { <div {class} ~style={style(place)}>{ card }</div> })
-}
-
-/// The timeline and the playback.
-fn bottom(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command>) -> Html {
-    let shows = |panel| cx.screen.visible(cx.player).shows(panel);
-    html! {
-        if shows(Panel::Transport) || shows(Panel::Timeline) {
-            <div class="bottom">
-                <h2 class="unseen">{ translated("Playback") }</h2>
-                { drawings.show(PaneSlot::Timeline, cx) }
-                if shows(Panel::Transport) {
-                    { drawn("transport", transport::state(&cx.for_feature()), transport::transport(&cx.for_feature(), on)) }
-                    if cx.screen.detail(cx.player) == Detail::Tools {
-                        { transport::now(cx.player) }
-                    }
-                }
-            </div>
-        }
-    }
 }

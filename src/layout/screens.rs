@@ -1,15 +1,112 @@
-//! The kinds of screens. Each draws its own guide: the text and the buttons around the cluster.
+//! The kinds of screens, and what each draws into the frame.
+//!
+//! Each kind of [`Views`] is a part. The frame calls them only through the tables in this file, so the first file has none of
+//! their code. Until a table has arrived, its places are empty, and `loading::banner` says why.
 
-use super::{lesson, playing, welcome};
+use std::cell::Cell;
+
+use super::{drawer, lesson, playing, run, timeline, verdict, welcome};
 use crate::features::prelude::*;
+use crate::features::shared::part::{DownloadError, entry};
+use crate::features::{server, stage};
 
-/// The guide for where the visitor is.
-pub(super) fn guide(cx: &ViewContext, mode: Mode, on: &Callback<Command>) -> Html {
-    match mode {
-        Mode::Welcome => welcome::guide(cx, on),
-        Mode::Playing => playing::guide(cx, playing::actions(cx, on), on),
-        Mode::Watching => playing::guide(cx, Html::default(), on),
-        Mode::Trying => lesson::trial(cx, playing::actions(cx, on), on),
-        Mode::Lesson(phase) => lesson::guide(cx, phase, on),
+type On = Callback<Command>;
+type View = fn(&ViewContext, &On) -> Html;
+
+/// What [`Views::Lesson`] draws.
+struct LessonViews {
+    welcome: View,
+    guide: fn(&ViewContext, Phase, &On) -> Html,
+    trial: fn(&ViewContext, Html, &On) -> Html,
+}
+
+const LESSON: LessonViews =
+    LessonViews { welcome: welcome::guide, guide: lesson::guide, trial: lesson::trial };
+
+/// What [`Views::Playing`] draws.
+pub(super) struct PlayingViews {
+    guide: fn(&ViewContext, Html, &On) -> Html,
+    actions: View,
+    pub(super) sizes: View,
+    pub(super) verdict: fn(&Player, &On) -> Html,
+    pub(super) timeline: Pane,
+    pub(super) playback: fn(&ViewContext, Html, &On) -> Html,
+}
+
+const PLAYING: PlayingViews = PlayingViews {
+    guide: playing::guide,
+    actions: playing::actions,
+    sizes: run::sizes,
+    verdict: verdict::verdict,
+    timeline: timeline::PANE,
+    playback: timeline::playback,
+};
+
+/// What [`Views::Details`] draws.
+pub(super) struct DetailViews {
+    pub(super) run: fn(&ViewContext, Html, &On) -> Html,
+    pub(super) stamp: View,
+    pub(super) toolbar: fn(&FeatureContext<stage::State>, bool, &On) -> Html,
+    pub(super) beside: View,
+    pub(super) server_state: fn(&Player, &Host) -> Html,
+    pub(super) tabs: fn(&ViewContext) -> Vec<drawer::Group>,
+    pub(super) drawer: fn(&ViewContext, Vec<drawer::Group>, Html, Html, Html, &On) -> Html,
+}
+
+const DETAILS: DetailViews = DetailViews {
+    run: run::run,
+    stamp: run::stamp,
+    toolbar: stage::toolbar,
+    beside: stage::beside,
+    server_state: server::server_state,
+    tabs: drawer::tabs,
+    drawer: drawer::drawer,
+};
+
+entry! { fn load_lesson() -> &'static LessonViews, in lesson { &LESSON } }
+entry! { fn load_playing() -> &'static PlayingViews, in playing { &PLAYING } }
+entry! { fn load_details() -> &'static DetailViews, in details { &DETAILS } }
+
+thread_local! {
+    static LOADED_LESSON: Cell<Option<&'static LessonViews>> = const { unless_split(&LESSON) };
+    static LOADED_PLAYING: Cell<Option<&'static PlayingViews>> = const { unless_split(&PLAYING) };
+    static LOADED_DETAILS: Cell<Option<&'static DetailViews>> = const { unless_split(&DETAILS) };
+}
+
+/// A program in one file has its tables from the start.
+const fn unless_split<T>(table: &T) -> Cell<Option<&T>> {
+    Cell::new(if cfg!(feature = "split") { None } else { Some(table) })
+}
+
+/// Downloads views, for all playgrounds on the page.
+pub(crate) async fn load(views: Views) -> Result<(), DownloadError> {
+    match views {
+        Views::Lesson => LOADED_LESSON.set(Some(load_lesson().await?)),
+        Views::Playing => LOADED_PLAYING.set(Some(load_playing().await?)),
+        Views::Details => LOADED_DETAILS.set(Some(load_details().await?)),
     }
+    views.set_arrived(true);
+    Ok(())
+}
+
+/// The views of free play, once they have arrived.
+pub(super) fn of_playing() -> Option<&'static PlayingViews> {
+    LOADED_PLAYING.get()
+}
+
+/// The views of *Details*, if that is open and they have arrived.
+pub(super) fn of_details(cx: &ViewContext) -> Option<&'static DetailViews> {
+    if cx.screen.detail(cx.player) == Detail::Tools { LOADED_DETAILS.get() } else { None }
+}
+
+/// The guide for where the visitor is: the text and the buttons around the cluster.
+pub(super) fn guide(cx: &ViewContext, mode: Mode, on: &On) -> Option<Html> {
+    let (lesson, playing) = (LOADED_LESSON.get(), of_playing());
+    Some(match mode {
+        Mode::Welcome => (lesson?.welcome)(cx, on),
+        Mode::Playing => (playing?.guide)(cx, (playing?.actions)(cx, on), on),
+        Mode::Watching => (playing?.guide)(cx, Html::default(), on),
+        Mode::Trying => (lesson?.trial)(cx, (playing?.actions)(cx, on), on),
+        Mode::Lesson(phase) => (lesson?.guide)(cx, phase, on),
+    })
 }

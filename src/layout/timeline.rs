@@ -1,8 +1,29 @@
-//! The timeline, with what other features mark on it.
+//! The timeline, with what other features mark on it, and the playback.
 
 use crate::features::prelude::*;
 use crate::features::shared::pane::{Backdrop, Drawing};
 use crate::features::time::timeline::{Here, TimelinePanel, TimelineView, cursor, here};
+use crate::features::time::transport;
+use crate::ui::drawn;
+
+/// The timeline and the playback.
+pub(super) fn playback(cx: &ViewContext, timeline: Html, on: &Callback<Command>) -> Html {
+    let shows = |panel| cx.screen.visible(cx.player).shows(panel);
+    html! {
+        if shows(Panel::Transport) || shows(Panel::Timeline) {
+            <div class="bottom">
+                <h2 class="unseen">{ translated("Playback") }</h2>
+                { timeline }
+                if shows(Panel::Transport) {
+                    { drawn("transport", transport::state(&cx.for_feature()), transport::transport(&cx.for_feature(), on)) }
+                    if cx.screen.detail(cx.player) == Detail::Tools {
+                        { transport::now(cx.player) }
+                    }
+                }
+            </div>
+        }
+    }
+}
 
 pub(super) const PANE: Pane = Pane::new(Follows::Time, |cx, _| {
     Drawing::Moving(Box::new(TimelineBackdrop(

@@ -1,5 +1,6 @@
 //! The cards of what is selected. They are in the drawer, or else lie on the frame.
 
+use super::screens;
 use crate::features::look;
 use crate::features::prelude::*;
 use crate::features::server::server_card;
@@ -10,7 +11,10 @@ pub(super) const PANE: Pane = Pane::new(Follows::Time, |cx, on| {
         Some(_) if cx.player.hides_commits() && cx.screen.detail(cx.player) == Detail::Tools => Some(html! {
             <div class="card"><div class="card-top">{ answer_first() }{ button(look::Command::Close, None, on) }</div></div>
         }),
-        Some(host) => Some(server_card(&cx.for_feature(), host, on)),
+        Some(host) => {
+            let state = screens::of_details(cx).map(|details| (details.server_state)(cx.player, host));
+            Some(server_card(&cx.for_feature(), host, state, on))
+        }
         None => LazyFeature::of_card(cx.player).map(|card| cx.feature_view(card, on)),
     };
     card.map_or_else(Html::default, |card| html! { <div class="tray">{ card }</div> }).into()

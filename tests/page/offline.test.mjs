@@ -116,6 +116,18 @@ if (IS_WHOLE)
     assert.match((await result(page)).message, /\p{sc=Han}/u);
   });
 
+test("after a visit to a lesson, free play works offline, too", async () => {
+  const { host, page } = await visitor(browser);
+  await open(page, `${host.url}learn/election-first/`);
+  await until(page, async () => {
+    const files = await Promise.all((await caches.keys()).map(async (name) => (await caches.open(name)).keys()));
+    return files.flat().some(({ url }) => url.includes("playground-playing."));
+  });
+  host.isDown = true;
+  await page.goto(`${host.url}playground/`);
+  await page.locator("[data-control=send]").waitFor();
+});
+
 test("a new version is used from the next visit on, and leaves an open tab its parts", async () => {
   const { host, page, context } = await visitor(browser, { isCached: true });
   await open(page, `${host.url}tools/world/?paused`);

@@ -39,15 +39,56 @@ async function hold(page, files) {
   return release;
 }
 
-test("an embedded lesson downloads only its own text, also while it is played to its end", async () => {
+test("an embedded lesson downloads only its views and its own text, also while it is played to its end", async () => {
   const { page, downloads, errors } = await embed('scenario="log-figure-8"');
   await ready(page);
   await page.locator("[data-server='2']").first().click();
   await page.locator(".card").waitFor();
   await page.evaluate(() => document.querySelector("raft-playground").seek("end"));
   await pass(page, 10_000);
-  assert.deepEqual(downloads, ["log-figure-8"]);
+  assert.deepEqual(downloads, ["lesson", "log-figure-8"]);
   assert.deepEqual(errors, []);
+});
+
+test("the first picture stays until the views have arrived, so no placeholder shows", async () => {
+  const { page, errors } = await newPage(browser, { firstVisit: true });
+  const release = await hold(page, fileOf("lesson"));
+  await page.goto(`${site.url}learn/log-figure-8/`, { waitUntil: "commit" });
+  await page.locator("raft-playground .app").waitFor();
+  await until(page, () => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("_bg.wasm")));
+  // This only waits for the start that the element has begun.
+  await page.evaluate((address) => import(address).then((program) => program.start()), site.url + PROGRAM);
+  assert.equal(await page.locator(".mount, .placeholder").count(), 0);
+  release();
+  await ready(page);
+  assert.deepEqual(errors, []);
+});
+
+test("if the views of the first screen fail, the visitor can try again", async () => {
+  const { page } = await embed('scenario="election-first"', (page) => page.route(fileOf("lesson"), (route) => route.abort()));
+  await page.getByText("could not be loaded").waitFor();
+  await page.unroute(fileOf("lesson"));
+  await named(page, "Try again").click();
+  await control(page, "next-sentence").waitFor();
+});
+
+test("Let me play waits for the views of free play, and can be tried again", async () => {
+  const { page } = await newPage(browser, { firstVisit: true });
+  await page.route(fileOf("playing"), (route) => route.abort());
+  await page.goto(site.url);
+  await ready(page);
+  await control(page, "let-me-play").click();
+  await page.getByRole("alert").getByText("Can't load the playground").waitFor();
+  await page.unroute(fileOf("playing"));
+  await control(page, "retry-download").click();
+  await control(page, "send").waitFor();
+});
+
+test("a playground that hasn't started gets its views with the program of another one, because print doesn't wait", async () => {
+  const { page } = await openPage(
+    '<raft-playground loading="click"></raft-playground><raft-playground loading="click" scenario="election-first"></raft-playground>',
+  );
+  await Promise.all([page.waitForResponse(fileOf("lesson")), page.getByRole("button", { name: "Start" }).first().click()]);
 });
 
 test("the style of the parts changes nothing else, so nothing jumps when it arrives", async () => {
@@ -85,7 +126,7 @@ test("the site's own page fetches the likely parts by itself, and no tool for sp
   await ready(page);
   await elapse(page, 1_000);
   await last;
-  for (const name of ["story-1-one-server.raft", "-library.", "-panels."])
+  for (const name of ["story-1-one-server.raft", "-playing.", "-details.", "-library.", "-panels."])
     assert.ok(
       asked.some((url) => url.includes(name)),
       name,
@@ -144,7 +185,7 @@ test("a question fetches the reason for its answer, which appears also if it arr
   release();
   await page.getByText("Along the way: S1 has crashed.").waitFor();
   assert.deepEqual(
-    downloads.filter((name) => !["tools", "chunk"].includes(name)),
+    downloads.filter((name) => !["tools", "chunk", "playing", "lesson"].includes(name)),
     ["cards"],
   );
   assert.deepEqual(errors, []);

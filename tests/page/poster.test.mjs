@@ -216,10 +216,10 @@ test("a tap before the program has arrived is marked as heard until it takes eff
 test("the page loads each byte once", async () => {
   const { page } = await newPage(browser, { realFrames: true, firstVisit: true, prefetches: true });
   const asked = [];
-  page.on("request", (request) => asked.push(new URL(request.url()).pathname.replace(/app-\w+\//, "")));
+  page.on("request", (request) => asked.push(new URL(request.url()).pathname.replace(/app-\w+\/|\.\w+(?=\.wasm)/g, "")));
   await page.goto(site.url);
   await ready(page);
-  assert.deepEqual(asked.sort(), ["/", "/panels.css", "/playground.js", "/playground_bg.wasm", "/raft-playground.js"]);
+  assert.deepEqual(asked.sort(), ["/", "/panels.css", "/playground-lesson.wasm", "/playground.js", "/playground_bg.wasm", "/raft-playground.js"]);
 });
 
 test("a page that was slow to arrive asks for the program before its scripts are there", async () => {

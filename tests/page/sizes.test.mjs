@@ -16,6 +16,7 @@ site.pages.set(
   "/a-course.html",
   '<script type="module" src="raft-playground.js"></script><raft-playground scenario="log-figure-8"></raft-playground>',
 );
+site.pages.set("/a-cluster.html", '<script type="module" src="raft-playground.js"></script><raft-playground></raft-playground>');
 /** The one limit for every way to a lesson or to free play. */
 const ENTRANCE_KB = 620;
 const sizes = new Map();
@@ -79,6 +80,30 @@ test("the text of a lesson is requested while the first file is on its way, and 
     await close();
   }
 });
+
+for (const [path, views] of [
+  ["", ["lesson"]],
+  ["a-course.html", ["lesson"]],
+  ["?scenario=log-figure-8", ["lesson"]],
+  ["learn/story-1-one-server/", ["lesson"]],
+  ["zh/learn/log-figure-8/", ["lesson"]],
+  ["a-cluster.html", ["playing"]],
+  ["playground/", ["playing"]],
+  ["?panels=caption,logs", ["details", "playing"]],
+]) {
+  test(`/${path} requests only the views of ${views.join(" and ")}, once, while the first file is on its way`, async () => {
+    const { page, close } = await newPage(browser, { firstVisit: true });
+    const parts = [];
+    page.on("request", (request) => parts.push(...(request.url().match(/(?<=\/playground-)[\w-]+(?=\.(\w+\.wasm|css))/g) ?? [])));
+    const requested = Promise.all(views.map((name) => page.waitForRequest(`**/playground-${name}.*.wasm`)));
+    await page.route("**/playground_bg.wasm", (route) => requested.then(() => route.continue()));
+    await page.goto(site.url + path, { waitUntil: "commit" });
+    await page.locator("raft-playground .app [data-server]").first().waitFor({ state: "attached" });
+    await ready(page);
+    assert.deepEqual(parts.sort(), views);
+    await close();
+  });
+}
 
 test("the style of a lesson's figures waits until its text is in sight, except without scripts", async () => {
   for (const javaScriptEnabled of [true, false]) {

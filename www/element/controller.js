@@ -22,6 +22,7 @@ import { poster } from "./screens.js";
 import { SETTINGS } from "./setting-names.js";
 import { Settings } from "./settings.js";
 import { whenNear } from "./sight.js";
+import { firstViews } from "./views.js";
 import { WriteRun } from "./write-run.js";
 /** @import { ControllerClass } from "./facade.js" */
 /** @import { Run } from "./run.js" */
@@ -215,6 +216,15 @@ class Controller {
     printLink.update(undefined);
     this.#waiting = new AbortController();
     if (settings.loading === "lazy" || sessions.atRemoval) whenNear(host, start, this.#waiting.signal);
+    // If this fails, the start tries again.
+    this.#prepareForPrint(this.#waiting.signal).catch(() => {});
+  }
+
+  /** Print doesn't wait for views, so they are downloaded once another playground has the program. @param {AbortSignal} signal */
+  async #prepareForPrint(signal) {
+    const { loader, settings } = this.#context;
+    const program = await loader.whenLoaded(settings.language);
+    if (!signal.aborted) await Promise.all(firstViews(settings).map(program.prepare_views));
   }
 
   // ── Runs ──

@@ -38,6 +38,10 @@ export const instanceNumber = (attempt, language) => attempt * LANGUAGES.length 
 export class Loader {
   /** Whether a program has loaded. Later playgrounds share its version for as long as its files are there. */
   hasLoaded = false;
+  /** @type {Record<string, (value?: unknown) => void>} */
+  #onLoad = {};
+  /** For each language, a promise that its program has loaded. */
+  #loaded = Object.fromEntries(LANGUAGES.map((tag) => [tag, new Promise((resolve) => (this.#onLoad[tag] = resolve))]));
 
   /** @param {ProgramFiles} files */
   constructor(files) {
@@ -47,6 +51,12 @@ export class Loader {
     this.style = new Cached(() => fetchSheet(files.style));
     this.panels = new Cached(() => fetchSheet(files.panels));
     this.tools = new Cached(() => fetchSheet(files.tools));
+  }
+
+  /** The program, once a playground has loaded it. @param {string} language */
+  async whenLoaded(language) {
+    await this.#loaded[language];
+    return this.programs[language].get();
   }
 
   /** Makes the next run download everything again. @param {string} language */
@@ -59,6 +69,7 @@ export class Loader {
     const program = await this.files.load(attempt, language);
     program.number_instance(instanceNumber(attempt, language));
     this.hasLoaded = true;
+    this.#onLoad[language]();
     return program;
   }
 }

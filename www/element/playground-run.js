@@ -11,6 +11,7 @@ import { documentParsed, INTERFACE_VERSION, Run, shownSeed } from "./run.js";
 import { loading, sheetsHiding } from "./screens.js";
 import { SETTINGS } from "./setting-names.js";
 import { watchSight } from "./sight.js";
+import { firstViews } from "./views.js";
 /** @import { Playground, Program, RunContext, StartOptions } from "./types.js" */
 
 /** The program sends this event to the window when it panics. */
@@ -93,7 +94,7 @@ export class PlaygroundRun extends Run {
     return playground;
   }
 
-  /** Downloads the program, its styles, and what it needs for the first rendering: the text of the lesson, or the reader for logs. */
+  /** Downloads the program, its styles, and what it needs for the first rendering, such as its views and the text of the lesson. */
   async #download() {
     const { isInWriteRaft, loader, picturePanels, pictureStyle, root, settings, upgrade } = this.context;
     if (!globalThis.WebAssembly) throw new Error("This browser does not support WebAssembly.");
@@ -101,12 +102,14 @@ export class PlaygroundRun extends Run {
     await root.early?.painted;
     if (!loader.hasLoaded) await upgrade(this, false);
     this.signal.throwIfAborted();
+    const views = firstViews(settings);
     const prepared = loader.programs[this.language].get().then(async (program) => {
-      await program.prepare(settings.query(SETTINGS), settings.scenarioText, isInWriteRaft());
+      const others = program.prepare(settings.query(SETTINGS), settings.scenarioText, isInWriteRaft());
+      await Promise.all([others, ...views.map(program.prepare_views)]);
       return program;
     });
-    // The program could only ask for the lesson once it has arrived itself.
-    if (!loader.hasLoaded && settings.lesson) loader.files.preloadLesson?.(settings.lesson, this.language);
+    // The program could only ask for them once it has arrived itself.
+    if (!loader.hasLoaded) loader.files.preload?.(views, settings.lesson, this.language);
     const [program, style, panels] = await Promise.all([
       prepared,
       pictureStyle ?? loader.style.get(),

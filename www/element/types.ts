@@ -18,6 +18,7 @@ export interface Program {
     onEvent: (type: string, json: string) => void,
   ): Playground;
   prepare(query: string, text: string | undefined, forGuests: boolean): Promise<void>;
+  prepare_views(name: string): Promise<void>;
   settings(): string[];
   locked(query: string): string[];
   lessons(): string[];
@@ -79,8 +80,8 @@ export interface Playground {
 export interface ProgramFiles {
   /** `attempt` is 0 at first, and higher after a panic or a failed download. Each attempt and language is another instance. */
   load(attempt: number, language: string): Promise<Program>;
-  /** Begins to download the text of a lesson that the program is going to ask for. */
-  preloadLesson?(name: string, language: string): void;
+  /** Begins to download the views and the text of a lesson that the program is going to ask for. */
+  preload?(views: string[], lesson: string | undefined, language: string): void;
   /** The style of the first picture. */
   style: string | URL;
   /** The style of the rest of the first file. */

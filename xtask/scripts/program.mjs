@@ -1,6 +1,7 @@
 // The program as it ships: the first file and the parts, and the scripts that start them.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { VIEWS } from "../../www/element/views.js";
 import { asScript, bundle } from "../esbuild.mjs";
 import { read } from "../site/html.mjs";
 import { digestOfFiles } from "../version.mjs";
@@ -18,10 +19,11 @@ export async function programIn(split) {
   const digest = digestOfFiles([first, ...others]).slice(0, 6);
   /** @param {string} stem */
   const nameOf = (stem) => `playground-${stem.replace(/^split_/, "").replace("_", "-")}.${digest}.wasm`;
-  // Write Raft has a style of its own.
+  // Write Raft has a style of its own, and that of the views comes with the first file.
+  const unstyled = ["sandbox", ...VIEWS];
   const loaders = Object.entries(parts).map(
     ([part, stems]) =>
-      `export const __wasm_split_load_${part} = loaderOf(${JSON.stringify(stems.map(nameOf))}${part === "sandbox" ? ", false" : ""});`,
+      `export const __wasm_split_load_${part} = loaderOf(${JSON.stringify(stems.map(nameOf))}${unstyled.includes(part) ? ", false" : ""});`,
   );
   const modules = {
     "bindgen.js": read(join(split, "playground.js")),

@@ -3,6 +3,7 @@
 import { copyFileSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
 import { gzipSync } from "node:zlib";
+import { isFileOfViews } from "../../www/element/views.js";
 import { hashOf } from "../../www/service-worker/hash.js";
 import { bundle } from "../esbuild.mjs";
 import { digestOfFiles } from "../version.mjs";
@@ -74,7 +75,7 @@ export async function listingOf(contents, version, places, code) {
     version,
     build: digestOfFiles([code, ...contents.values()]).slice(0, 8),
     hashes: Object.fromEntries(await Promise.all(hashes)),
-    program: paths.filter((path) => path.startsWith(version) && PROGRAM.test(path)),
+    program: paths.filter((path) => path.startsWith(version) && (PROGRAM.test(path) || isFileOfViews(path))),
     languages: Object.fromEntries(LANGUAGES.map(({ folder }, index) => [folder, copies[index]])),
   };
 }

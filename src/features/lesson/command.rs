@@ -108,9 +108,18 @@ impl CommandHandler<State> for Command {
     }
 
     fn needs(&self, cx: &FeatureContext<State>) -> Vec<Need> {
+        let (lesson, playing) = (Need::Views(Views::Lesson), Need::Views(Views::Playing));
         match self {
-            Command::Open(name) => Vec::from_iter(Lesson::named(name).map(Need::Lesson)),
-            Command::OpenText(text) => cx.screen.allowed.needs_for_text(text),
+            Command::Open(name) => {
+                Lesson::named(name).map_or_else(Vec::new, |named| vec![Need::Lesson(named), lesson])
+            }
+            Command::OpenText(text) => {
+                let mut needs = cx.screen.allowed.needs_for_text(text);
+                needs.push(lesson);
+                needs
+            }
+            Command::Leave => vec![playing],
+            Command::TryIt if cx.player.is_for_beginners() => vec![playing],
             _ => Vec::new(),
         }
     }

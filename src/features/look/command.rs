@@ -121,6 +121,8 @@ impl CommandHandler<State> for Command {
             Command::Open(tab) | Command::OpenByKey(tab) | Command::PlayWith(tab) => cx.screen.needs_for(tab),
             Command::ShowTools => cx.screen.needs_for(cx.screen.open_panel()),
             Command::Browse(_) => vec![Need::Part(Part::Library)],
+            Command::Play => vec![Need::Views(Views::Playing)],
+            Command::Show(Scene::Welcome) => vec![Need::Views(Views::Lesson)],
             Command::Show(scene) => Vec::from_iter(LazyFeature::of_scene(scene).map(LazyFeature::need)),
             Command::EnterCard => Vec::from_iter(LazyFeature::of_card(cx.player).map(LazyFeature::need)),
             _ => Vec::new(),

@@ -25,6 +25,11 @@ impl Page {
         !self.features.loading.held.is_empty()
     }
 
+    /// Whether the views of the current screen are on their way.
+    pub(crate) fn awaits_views(&self) -> bool {
+        self.is_loading() && !self.shown_views().into_iter().all(Views::have_arrived)
+    }
+
     /// The downloads to start now. Each one must end with [`loading::Command::Ended`](crate::features::loading::Command::Ended).
     pub fn start_downloads(&mut self) -> Vec<Need> {
         // The reader of a question soon needs the reason for its answer. Nothing waits for that yet.
@@ -58,6 +63,7 @@ impl Page {
         lesson
             .map(Need::Lesson)
             .into_iter()
+            .chain([Views::Lesson, Views::Playing, Views::Details].map(Need::Views))
             .chain(readers.iter().copied().chain(parts).map(Need::Part))
             .filter(Need::is_missing)
     }
@@ -131,11 +137,27 @@ impl Page {
         (matters && !is_given).then_some(Need::REASONS)
     }
 
+    /// The views that the frame draws now.
+    fn shown_views(&self) -> Vec<Views> {
+        if LazyFeature::of_scene(self.player.scene).is_some() {
+            return Vec::new();
+        }
+        let mut views = match self.screen.mode(&self.player) {
+            Mode::Welcome | Mode::Lesson(_) => vec![Views::Lesson],
+            Mode::Playing | Mode::Watching => vec![Views::Playing],
+            Mode::Trying => vec![Views::Lesson, Views::Playing],
+        };
+        if self.screen.detail(&self.player) == Detail::Tools {
+            views.extend(Views::OF_TOOLS);
+        }
+        views
+    }
+
     /// Recomputes the downloads that the waiting commands and the visible views need.
     pub(super) fn update_missing(&mut self) {
         let (screen, mut missing) = (&self.screen, Vec::new());
-        let panel =
-            Some(screen.open_panel()).filter(|tab| screen.visible(&self.player).shows(Panel::Tab(*tab)));
+        let panel = Some(screen.open_panel())
+            .filter(|tab| *tab != Tab::Logs && screen.visible(&self.player).shows(Panel::Tab(*tab)));
         let card =
             LazyFeature::of_card(&self.player).filter(|_| screen.visible(&self.player).shows(Panel::Card));
         let has_logs = screen.visible(&self.player).shows(Panel::Tab(Tab::Logs));
@@ -147,6 +169,7 @@ impl Page {
         ];
         let mut needs: Vec<Need> =
             self.features.loading.held.iter().flat_map(|(command, _)| command.needs(self)).collect();
+        needs.extend(self.shown_views().into_iter().map(Need::Views));
         needs.extend(views.into_iter().flatten().map(LazyFeature::need));
         needs.extend(panel.map_or_else(Vec::new, |tab| screen.needs_for(tab)));
         needs.extend(self.reason_need().filter(|_| self.player.is_at_decision()));

@@ -29,6 +29,10 @@ commands! {
 }
 
 impl CommandHandler<State> for Command {
+    fn needs(&self, _: &FeatureContext<State>) -> Vec<Need> {
+        vec![Need::Views(Views::Lesson)]
+    }
+
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         let answered = player.prediction_score().1;
         match self {

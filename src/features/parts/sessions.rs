@@ -25,7 +25,9 @@ impl CommandHandler<State> for Command {
             true => Vec::from_iter(Need::of_text(text)),
             false => cx.screen.allowed.needs_for_text(text),
         };
-        needs.extend(Player::lesson_in_session(text).map(Need::Lesson));
+        if let Some(lesson) = Player::lesson_in_session(text) {
+            needs.extend([Need::Lesson(lesson), Need::Views(Views::Lesson)]);
+        }
         // Only the part that has written a practice question can translate it.
         if language::tag() != "en" && text.lines().any(|line| line.starts_with("practice ")) {
             needs.push(Need::Part(Part::Practice));

@@ -12,43 +12,15 @@ use crate::features::shared::card::{card, section};
 use crate::features::shared::dial::WorldSetting;
 use crate::ui::CardFact;
 
-/// The card of a server. Without the tools it is a menu, which has only the actions.
-pub(crate) fn server_card(cx: &FeatureContext<State>, host: &Host, on: &Callback<Command>) -> Html {
+/// The card of a server. Without its `state` it is a menu, which has only the actions.
+pub(crate) fn server_card(
+    cx: &FeatureContext<State>,
+    host: &Host,
+    state: Option<Html>,
+    on: &Callback<Command>,
+) -> Html {
     let (world, id) = (cx.player.world(), host.id());
-    // What the latest step has changed is highlighted.
-    let marked = |title, facts: fn(&Host, &World) -> Vec<CardFact>| {
-        let (mut now, before) =
-            (facts(host, world), cx.player.changed().before(id).map(|then| facts(then, world)));
-        for fact in &mut now {
-            fact.changed = before.as_ref().is_some_and(|before| !before.contains(fact));
-        }
-        section(title, &now)
-    };
     let detail = cx.screen.detail(cx.player);
-    let details = match host.server() {
-        _ if detail != Detail::Tools => None,
-        // The log of a learner's server has nothing else.
-        Some(server) if cx.player.has_guests() => Some(section(
-            translatable("memory"),
-            &[
-                CardFact::new("votedFor", server_name(host.vote())),
-                CardFact::new("commitIndex", Commits::of(&cx.player.run).known_to(server).to_string()),
-            ],
-        )),
-        None if cx.player.has_guests() => Some(marked(translatable("memory"), memory)),
-        Some(server) => Some(html! {
-            <>
-                if let Role::Leader(leader) = server.role() {
-                    { followers::table(leader, host.local_time(world.now())) }
-                }
-                { marked(translatable("memory"), memory) }{ marked(translatable("disk"), disk) }
-                { section(translatable("timers"), &timers(world, host, server)) }
-            </>
-        }),
-        None => Some(
-            html! { <>{ marked(translatable("disk"), disk) }{ marked(translatable("memory"), memory) }</> },
-        ),
-    };
     let conditions = [
         (host.is_paused(), translatable(" · paused")),
         (is_cut_off(world, id), translatable(" · cut off")),
@@ -74,12 +46,49 @@ pub(crate) fn server_card(cx: &FeatureContext<State>, host: &Host, on: &Callback
         host.term(),
         actions::common(&cx.view, host, on),
         actions::more(cx, host, on),
-        details,
+        state,
         close,
     )
 }
 
 // ── State ──
+
+/// What a server has in its memory and on its disk, and its timers.
+pub(crate) fn server_state(player: &Player, host: &Host) -> Html {
+    let world = player.world();
+    // What the latest step has changed is highlighted.
+    let marked = |title, facts: fn(&Host, &World) -> Vec<CardFact>| {
+        let (mut now, before) =
+            (facts(host, world), player.changed().before(host.id()).map(|then| facts(then, world)));
+        for fact in &mut now {
+            fact.changed = before.as_ref().is_some_and(|before| !before.contains(fact));
+        }
+        section(title, &now)
+    };
+    match host.server() {
+        // The log of a learner's server has nothing else.
+        Some(server) if player.has_guests() => section(
+            translatable("memory"),
+            &[
+                CardFact::new("votedFor", server_name(host.vote())),
+                CardFact::new("commitIndex", Commits::of(&player.run).known_to(server).to_string()),
+            ],
+        ),
+        None if player.has_guests() => marked(translatable("memory"), memory),
+        Some(server) => html! {
+            <>
+                if let Role::Leader(leader) = server.role() {
+                    { followers::table(leader, host.local_time(world.now())) }
+                }
+                { marked(translatable("memory"), memory) }{ marked(translatable("disk"), disk) }
+                { section(translatable("timers"), &timers(world, host, server)) }
+            </>
+        },
+        None => {
+            html! { <>{ marked(translatable("disk"), disk) }{ marked(translatable("memory"), memory) }</> }
+        }
+    }
+}
 
 fn memory(host: &Host, _: &World) -> Vec<CardFact> {
     let Some(server) = host.server() else {

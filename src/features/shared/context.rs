@@ -31,14 +31,13 @@ pub(crate) trait FeatureState {
     fn of(page: &Page) -> &Self;
 }
 
-/// A view of one feature that another one embeds without importing it.
+/// A view of one feature that another one embeds without importing it. Only parts do, so the first file has none of these.
 #[derive(Clone, Copy)]
 pub(crate) enum Slot {
     Catch,
     Causes,
     Console,
     DueReviews,
-    Loading,
     Symbols,
 }
 
@@ -59,9 +58,14 @@ impl<'a> ViewContext<'a> {
         slot.draw(self.page, on)
     }
 
+    /// The loading status in place of a view whose part hasn't arrived.
+    pub(crate) fn placeholder(&self, on: &Callback<Command>) -> Html {
+        self.page.placeholder(on)
+    }
+
     /// The view of a feature in a part, or a placeholder until that has arrived.
     pub(crate) fn feature_view(&self, feature: LazyFeature, on: &Callback<Command>) -> Html {
-        self.feature_view_if_loaded(feature, on).unwrap_or_else(|| self.slot(Slot::Loading, on))
+        self.feature_view_if_loaded(feature, on).unwrap_or_else(|| self.placeholder(on))
     }
 
     /// The view of a feature in a part; `None` until that has arrived.

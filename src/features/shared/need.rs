@@ -3,6 +3,7 @@
 use lessons::Lesson;
 use scenario::Scenario;
 
+use super::views::Views;
 use crate::features::Part;
 
 /// Something to download before a command can run or a view can be drawn.
@@ -10,6 +11,8 @@ use crate::features::Part;
 pub enum Need {
     /// A part of the program.
     Part(Part),
+    /// The views of a kind of screen.
+    Views(Views),
     /// The text of a lesson.
     Lesson(&'static Lesson),
 }
@@ -32,6 +35,7 @@ impl Need {
     pub(crate) fn is_missing(&self) -> bool {
         match self {
             Need::Part(part) => part.constructor().is_none(),
+            Need::Views(views) => !views.have_arrived(),
             Need::Lesson(lesson) => lesson.loaded_text().is_none(),
         }
     }

@@ -8,7 +8,7 @@ use language::{tr, translated};
 use player::{ANSWER_FIRST, Player};
 use yew::{Callback, Html, html};
 
-use super::context::{Slot, ViewContext};
+use super::context::ViewContext;
 use super::need::Need;
 use crate::control::Control;
 use crate::features::{Command, LazyFeature};
@@ -76,7 +76,7 @@ impl Pane {
             PaneSource::Function(draw) => draw(cx, on),
             PaneSource::Lazy(feature) => match cx.page.features.loaded(feature) {
                 Some(state) => state.drawing(cx, on),
-                None => cx.slot(Slot::Loading, on).into(),
+                None => cx.placeholder(on).into(),
             },
         }
     }

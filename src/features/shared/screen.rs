@@ -15,6 +15,7 @@ use super::need::Need;
 use super::pace::SteadyPace;
 use super::panels::{Panel, Panels, ScenarioTab};
 use super::route::Route;
+use super::views::Views;
 use crate::effect::{Focus, SideEffect};
 use crate::features::{Command, Part, Tab};
 use crate::text::short;
@@ -248,10 +249,11 @@ impl Screen {
         if self.tab == Tab::Logs { self.panels.first_in_drawer() } else { self.tab }
     }
 
-    /// The parts that draw a panel.
+    /// The parts that draw a panel, and the drawer around it.
     pub(crate) fn needs_for(&self, tab: Tab) -> Vec<Need> {
         let is_catching = tab == Tab::Scenario && self.tools.scenario_tab == ScenarioTab::Catch;
-        tab.entry().pane.need().into_iter().chain(is_catching.then_some(Need::Part(Part::Catch))).collect()
+        let own = tab.entry().pane.need().into_iter().chain(is_catching.then_some(Need::Part(Part::Catch)));
+        own.chain(Views::OF_TOOLS.map(Need::Views)).collect()
     }
 
     /// Whether a panel is open.

@@ -9,7 +9,7 @@ use crate::features::prelude::*;
 use crate::features::shared::options::Options;
 use crate::features::{ARRIVED, Page, all, console, help, lesson, look, plan, server, time};
 
-/// A page that has only its first file.
+/// A page that has only its first file and the views.
 fn first_file(query: &str) -> Page {
     ARRIVED.with(|arrived| arrived.iter().for_each(|part| part.set(None)));
     Page::new(&Options::parse(query).0, 1, Vec::new())
@@ -52,8 +52,49 @@ fn a_lesson_and_free_play_need_no_part() {
 #[test]
 fn no_lesson_needs_a_part_for_its_first_step() {
     for lesson in lessons::LESSONS {
-        assert_eq!(first_file(&format!("scenario={}", lesson.name)).start_downloads(), [], "{}", lesson.name);
+        let mut page = with_views(Views::Lesson, &format!("scenario={}", lesson.name));
+        assert_eq!(page.start_downloads(), [], "{}", lesson.name);
     }
+}
+
+/// A page that has only its first file and these views.
+fn with_views(own: Views, query: &str) -> Page {
+    for views in [Views::Lesson, Views::Playing, Views::Details] {
+        views.set_arrived(views == own);
+    }
+    first_file(query)
+}
+
+#[test]
+fn free_play_needs_only_its_own_views() {
+    assert_eq!(with_views(Views::Playing, "").start_downloads(), []);
+}
+
+#[test]
+fn a_command_that_leads_to_the_other_kind_of_screen_waits_for_its_views() {
+    let ways: [(Views, &str, Command, Views); 4] = [
+        (Views::Playing, "", lesson::Command::Open("election-first").into(), Views::Lesson),
+        (Views::Playing, "", lesson::Command::OpenText("say Hello.".to_owned()).into(), Views::Lesson),
+        (Views::Lesson, "scenario=election-first", lesson::Command::Leave.into(), Views::Playing),
+        (Views::Lesson, "scenario=election-first", look::Command::Play.into(), Views::Playing),
+    ];
+    for (own, query, command, other) in ways {
+        let mut page = with_views(own, query);
+        update(&mut page, command.clone());
+        assert_eq!(page.player.has_scenario(), own == Views::Lesson, "{command:?}");
+        assert_eq!(page.start_downloads(), [Need::Views(other)], "{command:?}");
+        other.set_arrived(true);
+        update(&mut page, loading::Command::Ended(Need::Views(other), Ok(())));
+        assert_eq!(page.player.has_scenario(), other == Views::Lesson, "{command:?}");
+    }
+}
+
+#[test]
+fn a_screen_that_no_command_has_announced_downloads_its_views() {
+    let mut page = with_views(Views::Lesson, "scenario=election-first");
+    page.change(Player::leave_scenario);
+    assert!(page.awaits_views());
+    assert_eq!(page.start_downloads(), [Need::Views(Views::Playing)]);
 }
 
 /// Goes on in a lesson until the player is in this state.

@@ -6,7 +6,6 @@ use super::{caption, end, way};
 use crate::features::lesson::step::{self, OFF_COURSE, live};
 use crate::features::lesson::{class, code, desk, question, task};
 use crate::features::prelude::*;
-use crate::features::shared::context::Slot;
 use crate::features::stage::{plain, timers};
 use crate::features::{server, stage};
 
@@ -77,7 +76,7 @@ fn reason(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> Html {
     if quiz.question.reason.is_some() || cx.screen.detail(cx.player) == Detail::Values {
         question::reason_after_reply(cx.player)
     } else if Need::REASONS.is_missing() {
-        cx.slot(Slot::Loading, on)
+        cx.placeholder(on)
     } else {
         question::rule(cx.player, quiz).unwrap_or_default()
     }

@@ -15,8 +15,8 @@ export const style = css(poster.content.querySelector("style")?.textContent ?? "
 export const panels = css(textOf("panels.css"));
 /** It comes with the parts. */
 export const tools = undefined;
-/** The lessons are in the file. */
-export const preloadLesson = undefined;
+/** The views and the lessons are in the file. */
+export const preload = undefined;
 
 /** @param {string} name a file of the program */
 export async function fetchFile(name) {

@@ -1,5 +1,6 @@
 // Loads the program from a web server. The single file has load-inline.js instead.
 
+import { isFileOfViews } from "../views.js";
 import { ADDRESSES, VERSION } from "./addresses.js";
 import { importFrom } from "./import.js";
 /** @import { Program } from "../types.js" */
@@ -45,9 +46,17 @@ const preloaded = new Map();
 const lessonFiles = (name, language) =>
   ["", ...(language === "en" ? [] : [`.${language}.txt`])].map((end) => new URL(`lessons/${name}.raft${end}`, ADDRESSES["playground.js"]));
 
-/** Requests a lesson while the program is still on its way. @param {string} name @param {string} language */
-export function preloadLesson(name, language) {
-  for (const { href } of VERSION ? lessonFiles(name, language) : []) {
+/**
+ * Requests views and a lesson while the program is still on its way.
+ *
+ * @param {string[]} views
+ * @param {string | undefined} lesson
+ * @param {string} language
+ */
+export function preload(views, lesson, language) {
+  const parts = Object.keys(ADDRESSES).filter((name) => isFileOfViews(name, views));
+  const texts = VERSION && lesson ? lessonFiles(lesson, language) : [];
+  for (const { href } of [...parts.map((name) => ADDRESSES[name]), ...texts]) {
     if (preloaded.has(href)) continue;
     const response = fetch(href);
     preloaded.set(href, response);
@@ -60,11 +69,17 @@ export function preloadLesson(name, language) {
 }
 
 /** @param {URL} address */
-function fetchLesson(address) {
+function takePreloaded(address) {
   const early = preloaded.get(address.href);
   preloaded.delete(address.href);
-  return early ?? (isPrinting ? fetchAtOnce(address) : fetch(address));
+  return early;
 }
+
+/** @param {URL} address */
+const fetchLesson = (address) => takePreloaded(address) ?? (isPrinting ? fetchAtOnce(address) : fetch(address));
+
+/** @param {string} name */
+const fetchPart = (name) => takePreloaded(ADDRESSES[name]) ?? fetchFile(name);
 
 /**
  * Loads the first file of the program, which downloads its other parts when it needs them.
@@ -88,7 +103,7 @@ export async function load(attempt = 0, language = "en") {
     return file;
   };
   const part = (/** @type {string} */ name) =>
-    withTexts([name, `${name}.${language}.txt`].filter((file) => file in ADDRESSES).map(fetchFile));
+    withTexts([name, `${name}.${language}.txt`].filter((file) => file in ADDRESSES).map(fetchPart));
   const lesson = (/** @type {string} */ name) => withTexts(lessonFiles(name, language).map(fetchLesson));
   // `cargo xtask serve` builds the program in one file.
   if (!program.start) await program.default({ module_or_path: first });

@@ -1,0 +1,150 @@
+//! The bar's menu that says whether all guarantees hold.
+
+use check::{Judges, Property, Verdict};
+use player::{WrongDecision, broken, broken_later, mistakes};
+use scenario::{Sentence, narrate_mistake, narrate_verdict};
+
+use crate::features::evidence;
+use crate::features::prelude::*;
+use crate::ui::menu;
+
+/// A broken guarantee, or a wrong decision.
+struct Alert {
+    /// *Election Safety broken*, or only *broken* if it is still to come.
+    short: String,
+    headline: String,
+    detail: String,
+    at: Time,
+    control: Command,
+}
+
+/// A guarantee that is broken now: the index of the first violation, and their number.
+fn now(violations: &[Verdict], (index, count): (usize, usize)) -> Alert {
+    let first = &violations[index];
+    let Sentence { headline, detail, .. } = narrate_verdict(first);
+    let control = Command::Evidence(evidence::Command::Broken(index));
+    let short = tr!("{} broken", translated(first.property.name()));
+    Alert { short, headline, detail: with_repeat_count(&detail, count), at: first.at, control }
+}
+
+/// A guarantee that will be broken.
+fn later((property, moment): (Property, Moment)) -> Alert {
+    let headline = tr!("{} will be broken on this branch", translated(property.name()));
+    let control = Command::Evidence(evidence::Command::BrokenLater(moment));
+    Alert { short: tr!("broken"), headline, detail: String::new(), at: moment.at, control }
+}
+
+/// A wrong decision of another implementation.
+fn decided(wrong: &WrongDecision) -> Alert {
+    let Sentence { headline, detail, .. } = narrate_mistake(wrong.server, wrong.mistake);
+    let control = Command::Evidence(evidence::Command::GoToBreak(wrong.moment));
+    Alert { short: tr!("mistake"), headline, detail, at: wrong.moment.at, control }
+}
+
+/// What Raft doesn't allow: broken guarantees, now or later on this branch, and the first wrong decision in a log.
+pub(super) fn verdict(player: &Player, on: &Callback<Command>) -> Html {
+    let run = &player.run;
+    let violations = run.judges().violations();
+    let mut broken: Vec<Alert> = broken(violations).into_iter().map(|found| now(violations, found)).collect();
+    let mut later: Vec<Alert> = broken_later(run).into_iter().map(later).collect();
+    // What is broken follows from it.
+    if let Some(wrong) = mistakes(run).next() {
+        let list = if wrong.moment <= run.moment() { &mut broken } else { &mut later };
+        list.insert(0, decided(&wrong));
+    }
+    let doubt = doubt(player).filter(|_| broken.is_empty());
+    let (class, short) = match (broken.first(), later.first()) {
+        (Some(first), _) => ("broken", format!("✕ {}", first.short)),
+        (None, _) if let Some((short, _)) = doubt => ("unread", short.to_owned()),
+        (None, Some(_)) => ("safe", tr!("✓ safe so far")),
+        (None, None) => ("safe", tr!("✓ safe")),
+    };
+    let name = html! {
+        <>
+            <span data-verdict={class}>{ short }</span>
+            if let Some(next) = later.first() {
+                <span class="later">{ tr!("✕ {} at {}", next.short, text::seconds(next.at)) }</span>
+            } else if class != "unread" {
+                <small>{ tr!("{} properties", Property::ALL.len()) }</small>
+            }
+        </>
+    };
+    let events = text::events(player.world().events());
+    let details = html! {
+        <ul>
+            if let Some((_, why)) = doubt {
+                <li>{ why }</li>
+            } else if broken.is_empty() {
+                // In the bar itself, this number would cause a new layout of the page several times a second.
+                <li><b>{ translated("✓ All guarantees hold so far") }</b>{ tr!(", after {events}") }</li>
+            }
+            for found in broken.iter().chain(&later) {
+                { violation(found, on) }
+            }
+            if class != "unread" && broken.is_empty() && later.is_empty() {
+                for property in Property::ALL {
+                    <li>{ holds(property, run.judges()) }</li>
+                }
+            }
+        </ul>
+    };
+    menu(classes!("verdict", class), name, details)
+}
+
+/// Why a log can't be called safe although nothing is proven: in short, and as a sentence.
+fn doubt(player: &Player) -> Option<(&'static str, &'static str)> {
+    let world = player.world();
+    if player.run.director().warnings().next().is_some() {
+        let why =
+            translated("No run of Raft leads to the state that was set, so its guarantees don't apply.");
+        return Some((translated("? impossible start"), why));
+    }
+    let trace = world.setup().trace.as_ref().filter(|_| world.is_replaying())?;
+    let is_in_file =
+        player.log().is_some_and(|(log, shown)| matches!(log.suspicions.get(shown), Some(Some(_))));
+    if is_in_file || !world.suspicions().is_empty() {
+        return Some((
+            translated("? suspicious"),
+            translated("A decision is wrong, unless something happened that the log doesn't show."),
+        ));
+    }
+    (!trace.has_decisions()).then_some((
+        translated("? nothing checked"),
+        translated("The events of this log have no decision, so there is nothing to check."),
+    ))
+}
+
+/// *✓ Election Safety, §5.2*. For some keys, the answers to clients can't be checked.
+fn holds(property: Property, judges: &Judges) -> String {
+    let (name, section) = (translated(property.name()), translated(property.section()));
+    let unjudged: Vec<String> = judges.unjudged().map(|key| key.to_string()).collect();
+    if property != Property::Linearizability || unjudged.is_empty() {
+        return tr!("✓ {name}, {section}");
+    }
+    let symbol = if unjudged.len() < judges.keys().count() { '✓' } else { '–' };
+    tr!("{symbol} {name}, {section}, not checked for {}", language::list(&unjudged))
+}
+
+fn with_repeat_count(detail: &str, count: usize) -> String {
+    match count {
+        1 => detail.to_owned(),
+        2 => tr!("{detail} It happened once more."),
+        count => tr!("{detail} It happened {} more times.", count - 1),
+    }
+}
+
+/// A button that goes to a violation and shows the evidence.
+fn violation(Alert { headline, detail, at, control, .. }: &Alert, on: &Callback<Command>) -> Html {
+    let description = control.control();
+    html! {
+        <li>
+            <button type="button" class="violation" data-control={description.id} title={translated(description.help)}
+                onclick={click(control, on)}>
+                <b>{ "✕ " }{ headline }</b><time>{ text::seconds(*at) }</time>
+                if !detail.is_empty() {
+                    <small>{ detail }</small>
+                }
+            </button>
+        </li>
+    }
+}
