@@ -133,9 +133,12 @@ pub(crate) fn asked(player: &Player, quiz: &Quiz) -> Html {
 /// The rule that has decided the question.
 pub(crate) fn rule(player: &Player, quiz: &Quiz) -> Option<Html> {
     let reason = right(quiz).and(player.reason_of_answer())?;
-    Some(
-        html! { <p class="rule">{ translated("Along the way: ") }<b>{ tr!("{}.", reason.headline) }</b>{ language::gap() }{ &reason.detail }{ language::gap() }{ source(reason.source) }</p> },
-    )
+    Some(html! {
+        <p class="rule">
+            { translated("Along the way: ") }<b>{ tr!("{}.", reason.headline) }</b>{ language::gap() }
+            <span>{ &reason.detail }{ language::gap() }</span>{ source(reason.source) }
+        </p>
+    })
 }
 
 /// Whether the answers are sentences, which get a line each.

@@ -175,11 +175,12 @@ pub(crate) fn position(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -
     }
 }
 
-/// How the scenario has ended. Our lessons say that themselves, so their readers only get it with the tools.
+/// How the scenario has ended. Our lessons say that themselves, so their readers get only the main result, with the tools.
 pub(crate) fn results(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let is_ours = cx.player.current_lesson().is_some() || cx.player.practice().is_some();
-    let is_wanted = !is_ours || cx.screen.detail(cx.player) == Detail::Tools;
-    let conclusions = if is_wanted { conclusions(cx.player) } else { Vec::new() };
+    let mut conclusions = conclusions(cx.player);
+    if cx.player.current_lesson().is_some() || cx.player.practice().is_some() {
+        conclusions.truncate(usize::from(cx.screen.detail(cx.player) == Detail::Tools));
+    }
     conclusions.iter().map(|conclusion| draw_conclusion(cx, conclusion, on)).collect()
 }
 

@@ -86,6 +86,9 @@ pub(crate) struct Cell {
 /// A lesson's logs don't fold up to this length, which a phone can show.
 const MAX_UNFOLDED: u64 = 14;
 
+/// The narrow columns that fit beside the cluster on a phone, while the drawer is open.
+const HALF_A_PHONE: u64 = 6;
+
 /// So that empty logs look like logs.
 const MIN_COLUMNS: u64 = 3;
 
@@ -238,19 +241,20 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
         let (single, narrow) = all.partition(has_label);
         // A first picture can't know the room, and must not change when the program does. Values need some of it.
         let has_values = logs.iter().any(|log| !machine(log.host, cx.player.names()).is_empty());
-        return Wanted {
-            last,
-            focus: Vec::new(),
-            single,
-            narrow,
-            room: MAX_UNFOLDED - if has_values { 2 } else { 0 },
-        };
+        let usual = MAX_UNFOLDED - if has_values { 2 } else { 0 };
+        let room = if cx.state.room < HALF_A_PHONE { HALF_A_PHONE } else { usual };
+        return Wanted { last, focus: Vec::new(), single, narrow, room };
     }
     let room = cx.state.room;
     let opened =
         chosen.into_iter().flat_map(|index| (0..OPENED).filter_map(move |before| index.checked_sub(before)));
     let older = framed.first().copied().filter(|index| index + 3 <= last);
-    let latest = newest(if room < 13 { 2 } else { 3 } - u64::from(older.is_some()));
+    let wide = match room {
+        ..HALF_A_PHONE => 1,
+        HALF_A_PHONE..13 => 2,
+        13.. => 3,
+    };
+    let latest = newest(wide - u64::from(older.is_some()));
     let focus = chosen.into_iter().chain(framed.first().copied()).chain(latest).collect();
     let single = framed.iter().copied().chain(opened).chain(newest(3)).collect();
     Wanted { last, focus, single, narrow: Vec::new(), room }

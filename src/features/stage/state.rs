@@ -124,7 +124,11 @@ fn crashed_prefix(world: &World) -> String {
 }
 
 fn without_leader(world: &World, groups: &[ServerSet], problem: &str) -> String {
-    match with(world, Status::Candidate).iter().next() {
+    let candidates = with(world, Status::Candidate);
+    if 1 < candidates.len() {
+        return [problem, gap(), &tr!("{}.", tr!("{} ask for votes", text::servers(candidates)))].concat();
+    }
+    match candidates.iter().next() {
         Some(candidate) => tr!("{problem} {candidate} asks the others to vote for it."),
         None if groups.iter().any(|group| has_quorum(world, *group)) => {
             tr!("{problem} The network is split, and only the larger side can choose one.")
@@ -238,6 +242,14 @@ mod tests {
             page.update(time::Command::NextEvent, &mut Vec::new());
         }
         panic!("it never says “{words}”, but “{}”", sentence(page.player.world()));
+    }
+
+    #[test]
+    fn two_candidates_are_both_named() {
+        let mut page = Page::new(&Options::default(), 1, Vec::new());
+        let [_, said] = [4, 5]
+            .map(|number| act(&mut page, sim::Action::Server(ServerId::new(number), ServerAction::TimeOut)));
+        assert!(said.ends_with(" S4 and S5 ask for votes."), "{said}");
     }
 
     #[test]

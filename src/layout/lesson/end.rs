@@ -29,7 +29,7 @@ pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 if has_credit {
                     <p class="credit">{ credit(player) }</p>
                 }
-                <p class="known"><small>{ translated("You now know") }</small>{ " " }{ known }</p>
+                <p class="known"><small>{ translated("You now know") }{ translated(": ") }</small>{ known }</p>
             }
             <p class="related">{ related }{ up_next }</p>
             // The site says it on its start page, on the map, and below each lesson.

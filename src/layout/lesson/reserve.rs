@@ -13,6 +13,12 @@ use crate::features::prelude::*;
 use crate::features::shared::part::SharedValue;
 use crate::ui::memo;
 
+/// The letters of the longest rule that decides a question of our lessons: whole, and without its details.
+const MAX_RULE: usize = 250;
+const MAX_SHORT_RULE: usize = 130;
+/// Those of the longest result, which names the broken guarantees.
+const MAX_RESULT: usize = 130;
+
 /// What the stand-ins depend on. It is the same in all steps.
 #[derive(PartialEq)]
 struct Outline {
@@ -25,6 +31,7 @@ struct Outline {
     names_flaws: bool,
     has_moves_in_way: bool,
     has_toolbar: bool,
+    has_result: bool,
 }
 
 /// The stand-ins for the open scenario.
@@ -38,6 +45,7 @@ pub(super) fn reserve(cx: &ViewContext) -> Option<Html> {
         names_flaws: turn::names_flaws(cx) && !cx.screen.tools.keeps_secret,
         has_moves_in_way: way::has_moves(cx),
         has_toolbar: turn::has_toolbar(cx) && cx.solution_uses_network(),
+        has_result: cx.screen.detail(cx.player) == Detail::Tools,
     };
     Some(memo(draw, outline))
 }
@@ -54,6 +62,11 @@ fn draw(outline: &Outline) -> Html {
 /// A stand-in for a text with the class `like`.
 fn words(like: &'static str, text: String) -> Html {
     html! { <p data-like={like} data-text={text} /> }
+}
+
+/// A stand-in for a text that only the run knows.
+fn unknown(like: &'static str, letters: usize) -> Html {
+    words(like, "term ".repeat(letters / 5))
 }
 
 /// A stand-in for an element with the class `like`.
@@ -102,7 +115,11 @@ impl Outline {
             all.push(vec![self.flaws("flawed optional"), self.answers(&question)]);
             all.push(vec![graded(&question, 1), words("text", translated(question::CHANGE).to_owned())]);
             for reply in replies(&question) {
-                all.push(self.after_wrong_answer(&question, &reply));
+                all.extend(
+                    self.explanations(&question)
+                        .into_iter()
+                        .map(|blocks| self.decided(&question, &reply, blocks)),
+                );
                 if !question.detours.is_empty() {
                     all.push(vec![words("known", reply)]);
                 }
@@ -143,9 +160,21 @@ impl Outline {
         group(like, labels.into_iter().map(|label| words("answer", label)).collect())
     }
 
-    fn after_wrong_answer(&self, question: &QuizQuestion, reply: &str) -> Vec<Html> {
-        let mut blocks = vec![graded(question, 2)];
-        blocks.extend(question.reason.as_ref().map(|reason| words("text", line(reason))));
+    /// The graded answers with the lesson's reason. Without one, the run finds a rule.
+    fn explanations(&self, question: &QuizQuestion) -> Vec<Vec<Html>> {
+        if question.reason.is_some() || self.is_for_beginners {
+            let reason = question.reason.as_ref().map(|reason| words("text", line(reason)));
+            return vec![vec![graded(question, 2), reason.unwrap_or_default()]];
+        }
+        vec![
+            vec![graded(question, 1), unknown("rule", MAX_RULE)],
+            vec![graded(question, 2), unknown("rule", MAX_SHORT_RULE)],
+            vec![graded(question, 2), unknown("rule optional", MAX_RULE)],
+        ]
+    }
+
+    /// An explanation, with what else the step of a verdict can have.
+    fn decided(&self, question: &QuizQuestion, reply: &str, mut blocks: Vec<Html>) -> Vec<Html> {
         let with_next_step = self.is_for_beginners && self.scenario.0.is_decided_at_once(question);
         if with_next_step {
             blocks.push(words("text", reply.to_owned()));
@@ -195,13 +224,17 @@ impl Outline {
         if known.is_empty() {
             return Html::default();
         }
-        let mut blocks = vec![words("known", format!("{} {known}", translated("You now know")))];
+        let mut blocks =
+            vec![words("known", [translated("You now know"), translated(": "), &known].concat())];
         if self.has_task() {
             blocks.push(words("text", translated(end::SHOWN).to_owned()));
         }
         let related = self.related.map(|label| words("link", translated(label).to_owned()));
         let up_next = self.up_next.clone().map(|title| words("hint", title));
         blocks.push(group("related", related.into_iter().chain(up_next).collect()));
+        if self.has_result {
+            blocks.push(unknown("text", MAX_RESULT));
+        }
         group("turn", blocks)
     }
 }

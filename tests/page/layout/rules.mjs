@@ -32,6 +32,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   const MIN_MARGIN = 8;
   /** A link is long, and the tool *Cut* does the same with two servers. */
   const MIN_LINK = 24;
+  /** There the logs are as small as their letters allow. */
+  const MIN_CELL_BESIDE_DRAWER = 12;
   /** In a lower picture, links lie on each other. */
   const FLAT_RING = 280;
   /** From this width of the start page on: the ring's share of the window's height, and the gap to its sentence. */
@@ -194,6 +196,10 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
       if (isInSight && !target.matches("td") && !isHit(element, x, y))
         add(`covered target: ${name} under ${nameOf(root.elementFromPoint(x, y) ?? playground)}`, thickness(box) / 2);
       const fault = `small target: ${name}`;
+      if (target.matches("td") && one(".drawer")) {
+        addBeyond(0.5, MIN_CELL_BESIDE_DRAWER - thickness(box), fault);
+        continue;
+      }
       if (minTarget - thickness(box) <= (found.get(fault) ?? 0.5)) continue;
       const isAllInSight = isInSight && (excess(box, now) < -minTarget || reach.bottom <= now.bottom);
       const size = isAllInSight ? sizeByPressing(element, box) : Math.max(sizeByPressing(element, box), sizeByStyles(element, box));
@@ -237,7 +243,9 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   function wordsAreInSight() {
     const texts = textsIn(WORDS);
     for (const { element, lines, now } of texts) {
-      for (const line of lines) requireBox(element, line, now, nameOf(element.closest(WORDS)));
+      // In a lesson, a card has the place of the buttons and of the words among them.
+      const mayCover = (cover) => cover.closest(CARDS) && element.closest(".turn");
+      for (const line of lines) requireBox(element, line, now, nameOf(element.closest(WORDS)), mayCover);
     }
     for (const block of mode() in WORDS_OF_MODE ? all(WORDS_OF_MODE[mode()]) : []) {
       if (block.textContent.trim() && !texts.some(({ element }) => block.contains(element))) add(`hidden: ${nameOf(block)}`);
@@ -264,7 +272,9 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     const areNeeded = one(".logs td.cell") && mode() !== "welcome" && !sight.shown(".desk").length;
     // A long log scrolls sideways, so its name and its last entry stand for its row.
     const parts = ".logs [data-log] > :is(th, td.named, :nth-last-child(1 of .cell))";
-    if (sight.shown(parts).length) requireAll(all(parts));
+    // Free play has nothing but the cluster and the logs, and a message's card must not lie on the cluster.
+    const mayCover = (cover) => cover.closest(CARDS) && mode() === "playing" && one(".msg.selected");
+    if (sight.shown(parts).length) requireAll(all(parts), mayCover);
     else if (areNeeded) add("hidden: the logs");
   }
 

@@ -26,7 +26,7 @@ pub struct EmbedSettings {
     pub theme: Theme,
     /// The width in pixels, as typed; empty for the full width.
     pub width: String,
-    /// The height in pixels, as typed.
+    /// The height in pixels, as typed; empty for what the playground needs.
     pub height: String,
 }
 
@@ -61,7 +61,8 @@ pub const PRESETS: [(&str, &[&str]); 4] = [
 ];
 
 /// Useful sizes: name, width and height.
-pub const SIZES: [(&str, &str, &str); 4] = [
+pub const SIZES: [(&str, &str, &str); 5] = [
+    ("As large as it needs", "", ""),
     ("Small: 320 × 240", "320", "240"),
     ("Medium: 640 × 420", "640", "420"),
     ("Full width × 420", "", "420"),
@@ -81,8 +82,8 @@ impl Default for EmbedSettings {
             autoplay: false,
             speed: Speed::default(),
             theme: Theme::Auto,
-            width: "640".to_owned(),
-            height: "420".to_owned(),
+            width: String::new(),
+            height: String::new(),
         }
     }
 }
@@ -95,7 +96,9 @@ impl EmbedSettings {
     /// If the typed width or height is invalid.
     pub fn size(&self) -> Result<Size, String> {
         let width = if self.width.is_empty() { None } else { Some(pixels("width", &self.width, WIDTHS)?) };
-        Ok(Size { width, height: pixels("height", &self.height, HEIGHTS)? })
+        let height =
+            if self.height.is_empty() { None } else { Some(pixels("height", &self.height, HEIGHTS)?) };
+        Ok(Size { width, height })
     }
 
     /// Shows or hides a panel.

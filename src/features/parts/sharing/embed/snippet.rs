@@ -43,9 +43,12 @@ pub enum Reproduction {
 pub struct Size {
     /// `None` for the full width.
     pub width: Option<u16>,
-    /// The height.
-    pub height: u16,
+    /// The height; `None` for what the playground needs.
+    pub height: Option<u16>,
 }
+
+/// An iframe can't take the height that it needs. This one is enough at any width.
+const FRAME_HEIGHT: u16 = 680;
 
 /// The format of the code.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -95,7 +98,8 @@ impl Snippet {
     pub fn style(&self) -> String {
         let Size { width, height } = self.size;
         let width = width.map_or_else(|| "100%".to_owned(), |width| format!("{width}px"));
-        format!("width:{width};max-width:100%;height:{height}px")
+        let height = height.map(|height| format!(";height:{height}px")).unwrap_or_default();
+        format!("width:{width};max-width:100%{height}")
     }
 
     fn tag(&self) -> String {
@@ -122,6 +126,7 @@ impl Snippet {
     fn frame(&self) -> String {
         let Size { width, height } = self.size;
         let width = width.map_or_else(|| "100%".to_owned(), |width| width.to_string());
+        let height = height.unwrap_or(FRAME_HEIGHT);
         let (address, title) = (escape_html(&self.address()), escape_html(&self.title));
         format!(
             "<iframe src=\"{address}\" title=\"{title}\" width=\"{width}\" height=\"{height}\" \

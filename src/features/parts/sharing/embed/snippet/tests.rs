@@ -9,7 +9,7 @@ fn snippet(reproduction: Reproduction) -> Snippet {
         title: "A \"first\" [election] <of> S1 & S2, at 2.4 s".to_owned(),
         settings: vec![("panels", "why transport".to_owned()), ("autoplay", String::new())],
         reproduction,
-        size: Size { width: Some(640), height: 420 },
+        size: Size { width: Some(640), height: Some(420) },
     }
 }
 
@@ -76,6 +76,8 @@ fn the_full_width_is_a_hundred_percent() {
     let mut snippet = snippet(Reproduction::Link("r1z.A".to_owned()));
     snippet.size.width = None;
     assert_eq!(snippet.style(), "width:100%;max-width:100%;height:420px");
+    snippet.size.height = None;
+    assert_eq!(snippet.style(), "width:100%;max-width:100%");
     assert!(snippet.write(Form::Frame).contains(" width=\"100%\" height=\"420\""));
     assert!(snippet.write(Form::Tag).contains("<raft-playground link=\"r1z.A\" panels"));
 }
@@ -171,7 +173,7 @@ proptest! {
         let (expected, notices) = Options::parse(&query(all));
         prop_assert_eq!(notices, [""; 0]);
         let title = title.replace(char::is_control, " ");
-        let snippet = Snippet { page, title, settings, reproduction, size: Size { width, height: 300 } };
+        let snippet = Snippet { page, title, settings, reproduction, size: Size { width, height: Some(300) } };
         for form in Form::ALL {
             let text = snippet.write(form);
             let (options, notices) = Options::parse(&read_again(form, &text));
