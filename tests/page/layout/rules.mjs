@@ -87,6 +87,9 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
       .flatMap((text) => text.lines.map((line) => ({ ...text, box: common(line, text.now) })))
       .filter(({ box }) => SLACK < thickness(box));
     const areBothSeen = (one, other) => [one, other].every(({ element }) => !coversOf(element, common(one.box, other.box)).length);
+    /** Whether a line of a drawing stands on a filled shape, which hides an earlier line there. */
+    const isOnShape = ({ element: { previousElementSibling: shape }, box }, earlier) =>
+      shape?.matches("rect") && getComputedStyle(shape).fill.startsWith("rgb(") && sight.excess(common(box, earlier.box), boxOf(shape)) <= 0;
     const figures = shown(".server .body, .client :is(.face, .head)")
       .map((element) => ({ element, box: boxOf(element), owner: element.closest(".server, .client") }))
       .filter(({ element, box }) => SLACK < overlap(box, drawn.get(element).now));
@@ -95,7 +98,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
       if (cover) add(`covered: ${quote(line)} under ${nameOf(cover.element)}`, cover.depth);
       for (const other of lines.slice(place + 1)) {
         const depth = overlap(line.box, other.box);
-        if (SLACK < depth && areBothSeen(line, other)) add(`text on text: ${quote(line)}, ${quote(other)}`, depth);
+        if (SLACK < depth && areBothSeen(line, other) && !isOnShape(other, line)) add(`text on text: ${quote(line)}, ${quote(other)}`, depth);
       }
       for (const figure of figures) {
         const depth = Math.min(depthInCircle(line.box, figure.box), overlap(line.box, drawn.get(figure.element).now));
