@@ -174,8 +174,8 @@ mod tests {
 
     use super::*;
 
-    /// Both lines after some statements, in a cluster of five that S1 leads.
-    fn after(statements: &str) -> String {
+    /// The world after some statements, in a cluster of five that S1 leads.
+    fn after(statements: &str) -> World {
         let text = format!("servers 5\nseed 1\nelect S1\nwait 100ms\n{}", statements.replace("; ", "\n"));
         let mut run = Experiment::new(Scenario::parse(&text).unwrap()).unwrap();
         run.run(Time::from_micros(60_000_000), 100_000, |run| run.director().has_ended());
@@ -184,8 +184,7 @@ mod tests {
             "{statements}: {:?}",
             run.failures()
         );
-        let situation = Situation::of(run.world());
-        format!("{}. {}", situation.headline(), situation.detail())
+        run.world().clone()
     }
 
     #[test]
@@ -214,7 +213,44 @@ mod tests {
             ),
             (&format!("crash S2; {write}; {write}; restart S2"), "S1 leads term 1. S2 is behind"),
         ] {
-            assert!(after(statements).starts_with(beginning), "{statements}: {}", after(statements));
+            let world = after(statements);
+            let situation = Situation::of(&world);
+            let lines = format!("{}. {}", situation.headline(), situation.detail());
+            assert!(lines.starts_with(beginning), "{statements}: {lines}");
+            if let Situation::Led(leader, _, remark) = situation {
+                assert!(is_true_remark(remark, leader, &world), "{statements}");
+                assert_eq!(
+                    is_true_remark(remark, leader, &after("wait 1ms")),
+                    remark == Remark::None,
+                    "{statements}"
+                );
+            }
+        }
+    }
+
+    /// Whether a remark is true now, and what it promises happens if no more goes wrong.
+    fn is_true_remark(remark: Remark, leader: ServerId, world: &World) -> bool {
+        let mut later = world.clone();
+        later.run_until(world.now() + Duration::from_millis(1_000), &mut Vec::new());
+        let (now, then) = (|id| world.host(id).unwrap(), |id| later.host(id).unwrap());
+        let (all, committed) = (ServerSet::first(5), now(leader).last_commit_index());
+        let crashed: ServerSet = all.iter().filter(|id| world.server(*id).is_none()).collect();
+        let has_cut = all.iter().any(|one| all.without(one).iter().any(|other| world.link(one, other).cut));
+        match remark {
+            Remark::Conflict(follower, index) => {
+                let [own, led, last] =
+                    [now(follower), now(leader), then(follower)].map(|host| host.log().term_at(index));
+                own.is_some() && own != led && last == led
+            }
+            Remark::Behind(follower) => {
+                now(follower).log().last_index() < committed && committed <= then(follower).log().last_index()
+            }
+            Remark::Unaware(follower) => {
+                !now(follower).log().is_empty() && now(follower).last_commit_index() < committed
+            }
+            Remark::Crashed(servers) => servers == crashed && (1..=2).contains(&crashed.len()),
+            Remark::Cut => has_cut,
+            Remark::None => crashed.is_empty() && !has_cut,
         }
     }
 
@@ -254,13 +290,14 @@ mod tests {
             Situation::NoLeader(servers) => {
                 servers == crashed && world.leader().is_none() && later.leader().is_some()
             }
-            Situation::Led(leader, latest, _) => {
+            Situation::Led(leader, latest, remark) => {
                 let hears = |other: &ServerId| {
                     !crashed.contains(*other) && (*other == leader || !world.link(leader, *other).cut)
                 };
                 is(leader, Status::Leader)
                     && term(leader) == Some(latest)
                     && 3 <= ServerSet::first(5).iter().filter(hears).count()
+                    && is_true_remark(remark, leader, world)
             }
         }
     }

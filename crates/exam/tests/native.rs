@@ -88,8 +88,8 @@ fn reached(seed: u64) -> Vec<Logs> {
     found
 }
 
-/// Checks the logs of these runs, and plays each `sample`th history.
-fn check_runs(seeds: u64, sample: usize) {
+/// Checks the logs of these runs, and plays each `sample`th history. More than `min_permille` of them must get one.
+fn check_runs(seeds: u64, sample: usize, min_permille: usize) {
     let (mut all, mut found) = (0, 0);
     for logs in (0..seeds).flat_map(reached) {
         all += 1;
@@ -110,18 +110,18 @@ fn check_runs(seeds: u64, sample: usize) {
             }
         }
     }
-    assert!(1_000 < all && 95 * all <= 100 * found, "{found} of {all}");
+    assert!(1_000 < all && min_permille * all < 1_000 * found, "{found} of {all}");
 }
 
 #[test]
 fn logs_of_random_runs_are_never_impossible_and_nearly_all_get_a_history_that_plays() {
-    check_runs(21, 40);
+    check_runs(21, 40, 990);
 }
 
 #[test]
 #[ignore = "slow"]
 fn sweep_logs_of_many_runs_are_never_impossible_and_nearly_all_get_a_history() {
-    check_runs(500, 40);
+    check_runs(500, 40, 999);
 }
 
 #[test]
