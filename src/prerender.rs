@@ -138,7 +138,7 @@ fn Document(DocumentProps { content }: &DocumentProps) -> Html {
 }
 
 /// A view as HTML.
-fn render(content: Html) -> String {
+pub(crate) fn render(content: Html) -> String {
     let renderer = yew::LocalServerRenderer::<Document>::with_props(DocumentProps { content });
     match pin!(renderer.hydratable(false).render()).poll(&mut Context::from_waker(Waker::noop())) {
         Poll::Ready(html) => html,

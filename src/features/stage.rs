@@ -1,54 +1,36 @@
 //! The picture of the cluster: clients, servers, links and messages, with tools for partitions and links.
 //!
-//! `picture` composes the stage from `inputs`, and `ring` has its geometry. Only messages in a step's `focus` have words.
-//! All words stand on a `plate`, which takes the first free place in the `space`. There is no other drawing of a cluster.
+//! `picture` composes the stage from `inputs`, which decide what this visitor sees. `geometry` says where things stand, and
+//! `servers`, `clients`, `messages` and `network` draw them. There is no other drawing of a cluster.
 
-mod arc;
-mod bar;
 mod beside;
 mod clients;
 mod command;
-mod flights;
 mod focus;
+mod geometry;
 mod inputs;
-mod islands;
 mod legend;
-mod links;
-mod menu;
-mod message;
-mod offers;
-mod pad;
+mod messages;
+mod network;
 mod picture;
-pub(crate) mod plain;
-mod plate;
-mod replies;
-mod ring;
-mod server;
-mod space;
+mod servers;
 pub(crate) mod state;
-mod tally;
-pub(crate) mod timers;
-mod tools;
-mod traces;
-mod traffic;
-mod trails;
-mod trajectory;
-mod wording;
 
 use player::Dropped;
 use sim::BranchId;
 
 use crate::features::prelude::*;
 
-use traffic::Traffic;
+use messages::traffic::Traffic;
 
-pub(crate) use bar::toolbar;
 pub(crate) use beside::{beside, name_of_shown};
 pub(crate) use clients::people;
 pub use command::Command;
 pub(crate) use legend::symbols;
-pub(crate) use menu::beside_server;
+pub(crate) use network::bar::toolbar;
 pub(crate) use picture::PANE;
+pub(crate) use servers::menu::beside_server;
+pub(crate) use servers::{plain, timers};
 
 /// The state of the stage: the tool, the chosen link and the recent traffic.
 #[derive(Default)]
@@ -58,11 +40,11 @@ pub struct State {
     /// The chosen link, with the lower number first.
     pub(super) link: Option<(ServerId, ServerId)>,
     traffic: Traffic,
-    /// The size of the picture in pixels, once the browser has measured it.
+    /// The size in pixels that the picture is laid out for.
     size: Option<(u32, u32)>,
     /// Whether `size` is that of the first picture, and the browser is yet to measure the real one.
     is_prerendered: bool,
-    /// The real size, while the picture keeps the shape of the first one.
+    /// The real size. It is larger than `size` while the picture keeps the shape of the first one.
     measured: Option<(u32, u32)>,
     /// For how long this reader has watched timers.
     timers_seen_us: u64,
@@ -74,13 +56,10 @@ pub struct State {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Tool {
     /// Clicks select the servers of one side of a partition.
-    Part(ServerSet),
+    Partition(ServerSet),
     /// A line cuts the links that it crosses. Selecting two servers cuts the link between them.
     Cut(Option<ServerId>),
 }
-
-/// The height of the flattest cluster that a first picture has. It serves all lower stages, too.
-pub(crate) const LOWEST_SHAPE: u32 = 150;
 
 /// The label of a timer stays until the reader has watched timers run for this long.
 const TIMER_LABEL_US: u64 = 10_000_000;
@@ -104,9 +83,6 @@ impl Feature for State {
 
     fn tick(&mut self, elapsed_us: u64, player: &mut Player, screen: &mut Screen) {
         self.traffic.now = player.world().now();
-        if player.has_scenario() && player.is_moving() {
-            self.size = self.measured.take().or(self.size);
-        }
         if self.timers_seen_us < TIMER_LABEL_US && player.is_moving() && inputs::has_timers(player, screen) {
             self.timers_seen_us += elapsed_us;
             screen.preferences.has_changed |= TIMER_LABEL_US <= self.timers_seen_us;

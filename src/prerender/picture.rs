@@ -25,6 +25,9 @@ use crate::layout::{Drawings, PaneSlot, layout, shows_logs, summary};
 /// The seed of the first visit: S1 is elected in the first election, without a rival.
 const SEED: u64 = 198;
 
+/// The width of the stage on a small phone. A shape is only ever enlarged, so that its words stay readable.
+const PHONE_WIDTH: u32 = 344;
+
 /// The start page, with the settings that `index.html` has.
 pub fn start_page() -> String {
     let element = include_str!("../../index.html")
@@ -43,7 +46,7 @@ pub fn start_page() -> String {
     let template =
         |Shape { width, height, html }| format!("<template data-size=\"{width} {height}\">{html}</template>");
     let picture = first_picture(&page, Some(SEED));
-    shapes_for(&mut page, &[(600, 440), (440, 340), (350, 290), (350, 220)])
+    shapes_for(&mut page, &[(720, 560), (480, 380), (PHONE_WIDTH, 290), (PHONE_WIDTH, 200)])
         .into_iter()
         .map(template)
         .fold(picture, |all, next| all + &next)
@@ -77,12 +80,12 @@ pub struct Shape {
     html: String,
 }
 
-/// The ring gets flatter on a low stage, whose size only the browser knows. So the page has some shapes to choose from, and
+/// The layout depends on the size of the stage, which only the browser knows. So the page has some shapes to choose from, and
 /// the program keeps the chosen one until the size changes.
 pub(super) fn shapes(page: &mut Page) -> Vec<Shape> {
-    let on_phone =
-        [520, 470, 420, 370, 330, 290, 260, 230, 200, 175, stage::LOWEST_SHAPE].map(|height| (374, height));
-    shapes_for(page, &[&[(740, 520), (600, 380), (420, 440)][..], &on_phone].concat())
+    let wide = [(1000, 740), (720, 520), (620, 400), (420, 440)];
+    let on_phone = [460, 390, 330, 280, 235, 195, 150, 115, 80, 48].map(|height| (PHONE_WIDTH, height));
+    shapes_for(page, &[&wide[..], &on_phone].concat())
 }
 
 fn shapes_for(page: &mut Page, sizes: &[(u32, u32)]) -> Vec<Shape> {

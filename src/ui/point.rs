@@ -1,10 +1,11 @@
-//! Points and arrows in SVG pictures.
+//! Points, rectangles and arrows in SVG pictures.
 
 use std::fmt::{self, Write};
+use std::ops::{Add, Div, Mul, Sub};
 
 use yew::AttrValue;
 
-/// A point on the stage. The origin is in the center, and y grows downwards.
+/// A point, a direction or a size. y grows downwards.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Vector {
     pub(crate) x: f64,
@@ -13,33 +14,71 @@ pub(crate) struct Vector {
 
 pub(crate) const ORIGIN: Vector = Vector { x: 0.0, y: 0.0 };
 
+/// Shorter lengths are rounding errors.
+const EPSILON: f64 = 0.001;
+
+pub(crate) const fn vector(x: f64, y: f64) -> Vector {
+    Vector { x, y }
+}
+
+impl Add for Vector {
+    type Output = Vector;
+
+    fn add(self, other: Vector) -> Vector {
+        vector(self.x + other.x, self.y + other.y)
+    }
+}
+
+impl Sub for Vector {
+    type Output = Vector;
+
+    fn sub(self, other: Vector) -> Vector {
+        vector(self.x - other.x, self.y - other.y)
+    }
+}
+
+impl Mul<f64> for Vector {
+    type Output = Vector;
+
+    fn mul(self, factor: f64) -> Vector {
+        vector(self.x * factor, self.y * factor)
+    }
+}
+
+impl Div<f64> for Vector {
+    type Output = Vector;
+
+    fn div(self, divisor: f64) -> Vector {
+        vector(self.x / divisor, self.y / divisor)
+    }
+}
+
 impl Vector {
-    pub(crate) fn plus(self, other: Vector, times: f64) -> Vector {
-        Vector { x: self.x + times * other.x, y: self.y + times * other.y }
-    }
-
-    pub(crate) fn minus(self, other: Vector) -> Vector {
-        self.plus(other, -1.0)
-    }
-
     /// The point after this part of the way to another one.
     pub(crate) fn towards(self, other: Vector, part: f64) -> Vector {
-        self.plus(other.minus(self), part)
+        self + (other - self) * part
     }
 
     pub(crate) fn dot(self, other: Vector) -> f64 {
         self.x * other.x + self.y * other.y
     }
 
+    pub(crate) fn length(self) -> f64 {
+        self.dot(self).sqrt()
+    }
+
     pub(crate) fn distance(self, other: Vector) -> f64 {
-        let way = self.minus(other);
-        way.dot(way).sqrt()
+        (self - other).length()
     }
 
     /// The unit vector in this direction.
     pub(crate) fn unit(self) -> Vector {
-        let length = self.dot(self).sqrt().max(0.001);
-        Vector { x: self.x / length, y: self.y / length }
+        self / self.length().max(EPSILON)
+    }
+
+    /// Rotated clockwise by the angle that has this cosine and sine.
+    pub(crate) fn rotated(self, (cos, sin): (f64, f64)) -> Vector {
+        vector(self.x * cos - self.y * sin, self.x * sin + self.y * cos)
     }
 
     /// The direction, turned to the right.
@@ -49,9 +88,72 @@ impl Vector {
 
     /// The distance to the line between two points.
     pub(crate) fn distance_to_line(self, from: Vector, to: Vector) -> f64 {
-        let way = to.minus(from);
-        let along = self.minus(from).dot(way) / way.dot(way).max(0.001);
-        self.distance(from.plus(way, along.clamp(0.0, 1.0)))
+        let way = to - from;
+        let along = (self - from).dot(way) / way.dot(way).max(EPSILON);
+        self.distance(from + way * along.clamp(0.0, 1.0))
+    }
+}
+
+/// A rectangle whose sides are parallel to the axes.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct Rect {
+    pub(crate) center: Vector,
+    pub(crate) size: Vector,
+}
+
+impl Rect {
+    pub(crate) const fn new(center: Vector, size: Vector) -> Rect {
+        Rect { center, size }
+    }
+
+    /// The top left corner.
+    pub(crate) fn min(self) -> Vector {
+        self.center - self.size / 2.0
+    }
+
+    /// The bottom right corner.
+    pub(crate) fn max(self) -> Vector {
+        self.center + self.size / 2.0
+    }
+
+    /// With a margin on each side.
+    pub(crate) fn inflated(self, margin: f64) -> Rect {
+        Rect::new(self.center, self.size + vector(margin, margin) * 2.0)
+    }
+
+    pub(crate) fn contains(self, other: Rect) -> bool {
+        let (away, slack) = (other.center - self.center, (self.size - other.size) / 2.0);
+        away.x.abs() <= slack.x + EPSILON && away.y.abs() <= slack.y + EPSILON
+    }
+
+    /// Rectangles that only touch don't overlap.
+    pub(crate) fn overlaps(self, other: Rect) -> bool {
+        let (away, reach) = (other.center - self.center, (self.size + other.size) / 2.0);
+        away.x.abs() + EPSILON < reach.x && away.y.abs() + EPSILON < reach.y
+    }
+
+    /// Its point that is nearest to another one.
+    pub(crate) fn nearest(self, to: Vector) -> Vector {
+        // `f64::clamp` would link the printing of floats, for its panic.
+        let (min, max) = (self.min(), self.max());
+        vector(to.x.min(max.x).max(min.x), to.y.min(max.y).max(min.y))
+    }
+
+    /// The distance to a point, which is zero inside.
+    pub(crate) fn distance(self, to: Vector) -> f64 {
+        self.nearest(to).distance(to)
+    }
+
+    /// Moved by the shortest way into another rectangle.
+    pub(crate) fn moved_into(self, outer: Rect) -> Rect {
+        Rect::new(Rect::new(outer.center, outer.size - self.size).nearest(self.center), self.size)
+    }
+}
+
+/// Left, top, width and height, as in a `viewBox`.
+impl fmt::Display for Rect {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", self.min(), self.size)
     }
 }
 
@@ -60,6 +162,11 @@ impl fmt::Display for Vector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", px(self.x), px(self.y))
     }
+}
+
+/// The corners of a polygon or a polyline, for SVG.
+pub(crate) fn points(corners: &[Vector]) -> String {
+    corners.iter().map(Vector::to_string).collect::<Vec<_>>().join(" ")
 }
 
 /// A number with one decimal, for SVG.
@@ -92,17 +199,27 @@ pub(crate) fn draw_arrow(path: &mut String, [from, to]: [Vector; 2], head: Optio
     go('M', from);
     go('L', to);
     if let Some((length, half)) = head {
-        let heading = to.minus(from).unit();
-        let (neck, aside) = (to.plus(heading, -length), heading.turned());
-        go('M', neck.plus(aside, -half));
+        let heading = (to - from).unit();
+        let (neck, aside) = (to - heading * length, heading.turned());
+        go('M', neck - aside * half);
         go('L', to);
-        go('L', neck.plus(aside, half));
+        go('L', neck + aside * half);
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::px;
+    use super::*;
+
+    #[test]
+    fn a_rectangle_moves_into_another_by_the_shortest_way() {
+        let outer = Rect::new(ORIGIN, vector(100.0, 60.0));
+        let inner = Rect::new(vector(55.0, 5.0), vector(20.0, 10.0));
+        assert!(outer.overlaps(inner) && !outer.contains(inner));
+        assert_eq!(inner.moved_into(outer).to_string(), "30 0 20 10");
+        assert!(outer.contains(inner.moved_into(outer)));
+        assert_eq!([outer.distance(vector(53.0, -34.0)), outer.distance(ORIGIN)], [5.0, 0.0]);
+    }
 
     #[test]
     fn coordinates_have_one_decimal() {

@@ -3,8 +3,8 @@
 use player::servers::{all_servers, is_any_cut};
 use sim::{LinkAction, Links};
 
-use super::tools::{around, change_links, cut_across, partition, toggle_between};
-use super::{LOWEST_SHAPE, State, Tool};
+use super::network::tools::{around, change_links, cut_across, partition, toggle_between};
+use super::{State, Tool};
 use crate::features::prelude::*;
 
 commands! {
@@ -40,7 +40,7 @@ commands! {
         Pick(ServerId);
         /// The picture has this width and height, in pixels.
         Resize(u32, u32) = IDLE;
-        /// The first picture was drawn for this size. The cluster keeps that shape until it moves or its size changes, so that it doesn't jump.
+        /// The first picture was drawn for this size. The cluster keeps that shape until its size changes, so that it doesn't jump.
         KeepShape(u32, u32) = IDLE;
         /// Cancel the tool and deselect the link.
         Clear;
@@ -56,11 +56,11 @@ impl CommandHandler<State> for Command {
             )
         };
         match (self, cx.state.tool) {
-            (Command::Choose, Some(Tool::Part(_))) | (Command::Cut, Some(Tool::Cut(_))) => {
+            (Command::Choose, Some(Tool::Partition(_))) | (Command::Cut, Some(Tool::Cut(_))) => {
                 Availability::Hidden
             }
             (Command::Choose | Command::Cut, _) => alone(),
-            (Command::Part, Some(Tool::Part(chosen))) => {
+            (Command::Part, Some(Tool::Partition(chosen))) => {
                 let is_some = !chosen.is_empty() && chosen != all_servers(cx.player.world());
                 let how = translatable(
                     "Select one or more servers, but not all. Click them or press their numbers",
@@ -87,14 +87,14 @@ impl CommandHandler<State> for Command {
     fn run(self, state: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
             Command::Send => player.send(player.selected_server()),
-            Command::Choose => state.tool = Some(Tool::Part(ServerSet::EMPTY)),
+            Command::Choose => state.tool = Some(Tool::Partition(ServerSet::EMPTY)),
             Command::Cut => state.tool = Some(Tool::Cut(None)),
             Command::Resize(width, height) => {
                 // A tap on the first picture may have opened the drawer before the first measurement.
-                let fits = state.size.is_some_and(|(_, kept)| kept <= height.max(LOWEST_SHAPE));
+                let fits = state.size.is_some_and(|kept| kept.0 <= width && kept.1 <= height);
                 state.measured = Some((width, height));
                 if !(std::mem::take(&mut state.is_prerendered) && fits) {
-                    state.size = state.measured.take();
+                    state.size = state.measured;
                 }
             }
             Command::KeepShape(width, height) => {
@@ -104,7 +104,7 @@ impl CommandHandler<State> for Command {
             Command::Clear => (state.tool, state.link) = (None, None),
             Command::Pick(server) => state.use_tool(server, player),
             Command::Part => {
-                if let Some(Tool::Part(chosen)) = state.tool.take() {
+                if let Some(Tool::Partition(chosen)) = state.tool.take() {
                     partition(chosen, player);
                 }
             }

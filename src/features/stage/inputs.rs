@@ -3,10 +3,11 @@
 use player::servers::needs_leader;
 use player::traffic::is_routine_reply;
 use player::{Changed, Dropped, Highlight};
+use raft::ClientId;
 use scenario::Symbol;
 use sim::{Flight, MessageId};
 
-use super::traffic::Traffic;
+use super::messages::traffic::Traffic;
 use super::{State, Tool};
 use crate::features::prelude::*;
 use crate::features::shared::pace::SteadyPace;
@@ -15,7 +16,10 @@ use crate::platform::keyboard;
 /// How far a message travels that will be lost, in thousandths of its path.
 pub(super) const LOST_AFTER: u64 = 600;
 
-/// Everything that the stage depends on.
+/// For a projector, this makes 18 pixels of the smallest letters.
+const PRESENTED_ZOOM: f64 = 1.5;
+
+/// Everything that the stage depends on. What the mode of the page means for the picture is decided here.
 #[derive(Clone, Copy)]
 pub(crate) struct StageInputs<'a> {
     /// What applies to all pictures: the time, and the open lesson.
@@ -34,13 +38,28 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) traffic: Option<&'a Traffic>,
     /// The changes of the latest step, to be highlighted.
     pub(crate) changed: Option<&'a Changed>,
-    /// Whether beginners see the servers.
+    /// Whether the words are those of beginners, who know no terms and entries.
     pub(crate) is_plain: bool,
-    pub(crate) has_tools: bool,
+    pub(crate) contents: Contents,
+    pub(crate) routine: Routine,
+    /// Whether votes, copies and the servers of a side are counted. That could answer an open question.
+    pub(crate) has_counts: bool,
+    /// Whether the sides of a partition have labels.
+    pub(crate) labels_sides: bool,
+    /// Whether slow and lossy links have labels.
+    pub(crate) labels_faults: bool,
+    /// The client that sends the visitor's requests, if the visitor can send any.
+    pub(crate) visitor: Option<ClientId>,
+    /// Whether the leader has a button that crashes it.
+    pub(crate) offers_crash: bool,
+    /// Whether a partition has buttons that heal it.
+    pub(crate) offers_healing: bool,
     /// Whether each crashed server has a button that restarts it.
     pub(crate) offers_restart: bool,
     pub(crate) links: LinkUse,
     pub(crate) has_timers: bool,
+    /// Whether timers are drawn even if a task has made them too long to wait for.
+    pub(crate) has_long_timers: bool,
     /// Whether the reader is yet to meet a timer.
     pub(crate) explains_timers: bool,
     pub(crate) has_delays: bool,
@@ -48,6 +67,30 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) sites: &'a [String],
     /// The size of the picture in pixels, once the browser has measured it.
     pub(crate) size: Option<(u32, u32)>,
+    /// How much the picture is enlarged at least, with its words.
+    pub(crate) min_zoom: f64,
+}
+
+/// What a server shows besides its name and its role.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Contents {
+    Term,
+    /// A large server also has the value in its state machine.
+    TermAndValue,
+    /// Its latest values as cells, for beginners who see no logs.
+    Cells,
+    /// Its latest safe value, on the start page.
+    SafeValue,
+}
+
+/// How heartbeats and their replies are drawn.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Routine {
+    /// Heartbeats are dots. What one sees of them is the timer that they reset.
+    WithoutReplies,
+    Dots,
+    /// As any other message, because the visitor has written the servers.
+    Worded,
 }
 
 /// What a click on a link does.
@@ -76,6 +119,7 @@ pub(super) fn has_timers(player: &Player, screen: &Screen) -> bool {
 impl<'a> StageInputs<'a> {
     /// A player's world, without any tools.
     pub(crate) fn at(player: &'a Player) -> StageInputs<'a> {
+        let can_send = player.is_free() || player.is_hands_on_task();
         StageInputs {
             player,
             run: &player.run,
@@ -89,7 +133,16 @@ impl<'a> StageInputs<'a> {
             traffic: None,
             changed: None,
             is_plain: false,
-            has_tools: false,
+            contents: Contents::Term,
+            routine: if player.has_scenario() { Routine::Dots } else { Routine::WithoutReplies },
+            has_counts: !player.waits_for_answer(),
+            labels_sides: true,
+            labels_faults: true,
+            visitor: (can_send && !player.has_guests() && !player.world().is_replaying())
+                .then_some(player.request.client),
+            offers_crash: false,
+            offers_healing: false,
+            has_long_timers: false,
             offers_restart: false,
             links: LinkUse::None,
             has_timers: true,
@@ -97,6 +150,7 @@ impl<'a> StageInputs<'a> {
             has_delays: true,
             sites: &[],
             size: None,
+            min_zoom: if player.is_presenting { PRESENTED_ZOOM } else { 1.0 },
         }
     }
 
@@ -105,8 +159,34 @@ impl<'a> StageInputs<'a> {
         let (state, player, screen) = (cx.state, cx.player, cx.screen);
         let is_fast =
             player.is_playing() && (!player.current_speed().is_readable() || player.is_fast_forwarding());
-        let (is_plain, has_tools) =
-            (screen.detail(player) == Detail::Values, screen.detail(player) == Detail::Tools);
+        let (base, detail) = (StageInputs::at(player), screen.detail(player));
+        let (is_plain, has_tools) = (detail == Detail::Values, detail == Detail::Tools);
+        let (is_welcome, has_guests) = (player.scene == Scene::Welcome, player.has_guests());
+        let plays_freely = player.is_free() && !has_guests && !player.shows_trace();
+        let is_story = is_plain && player.names().are_given();
+        let contents = if is_welcome {
+            Contents::SafeValue
+        } else if is_plain {
+            Contents::Cells
+        } else if plays_freely {
+            Contents::TermAndValue
+        } else {
+            Contents::Term
+        };
+        let routine = if has_guests {
+            Routine::Worded
+        } else if has_tools {
+            Routine::Dots
+        } else {
+            base.routine
+        };
+        let links = if matches!(state.tool, Some(Tool::Cut(_))) || cx.view.is_task_with(super::Command::Cut) {
+            LinkUse::Offered
+        } else if has_tools || state.tool.is_some() || state.link.is_some() {
+            LinkUse::Hidden
+        } else {
+            LinkUse::None
+        };
         StageInputs {
             pace: screen.pace,
             reduced_motion: screen.reduced_motion,
@@ -114,33 +194,32 @@ impl<'a> StageInputs<'a> {
             link: state.link,
             dropped: state.dropped(&player.run),
             traffic: is_fast.then_some(&state.traffic),
-            changed: Some(player.changed()),
+            changed: has_tools.then(|| player.changed()),
             is_plain,
-            has_tools,
-            offers_restart: player.is_free()
-                && !player.has_guests()
-                && !player.shows_trace()
-                && !player.is_presenting
+            contents,
+            routine,
+            labels_sides: !has_guests && !is_story,
+            labels_faults: !has_guests,
+            offers_crash: is_welcome,
+            // Otherwise *Heal* is one of the four actions, or a lesson does it.
+            offers_healing: has_tools || player.is_hands_on_task() && !is_plain,
+            offers_restart: plays_freely
                 && screen.visible(player).shows(Panel::Caption)
                 && screen.allowed.allows("restart"),
-            links: match state.tool {
-                Some(Tool::Cut(_)) => LinkUse::Offered,
-                _ if cx.view.is_task_with(super::Command::Cut) => LinkUse::Offered,
-                tool if has_tools || tool.is_some() || state.link.is_some() => LinkUse::Hidden,
-                _ => LinkUse::None,
-            },
+            links,
+            has_long_timers: has_tools,
             has_timers: has_timers(player, screen),
             explains_timers: state.timers_seen_us < super::TIMER_LABEL_US,
             has_delays: screen.draws(Symbol::Delays, player),
             sites: &screen.tools.sites,
             size: state.size,
-            ..StageInputs::at(player)
+            ..base
         }
     }
 
     pub(super) fn has_chosen(self, server: ServerId) -> bool {
         match self.tool {
-            Some(Tool::Part(chosen)) => chosen.contains(server),
+            Some(Tool::Partition(chosen)) => chosen.contains(server),
             Some(Tool::Cut(first)) => first == Some(server),
             None => false,
         }
@@ -159,7 +238,7 @@ pub(super) fn is_singled_out(id: MessageId, flight: &Flight, inputs: StageInputs
     inputs.selection == Some(Selected::Message(id))
         || inputs.highlight.number(id).is_some()
         || flight.held.is_some()
-        || inputs.player.has_guests()
+        || inputs.routine == Routine::Worded
 }
 
 /// The visible messages in the order of sending: all of them, or at high speeds only those that do not move.
@@ -173,23 +252,18 @@ pub(super) fn visible(inputs: StageInputs<'_>) -> Vec<(MessageId, &Flight)> {
     let world = inputs.run.world();
     for (id, flight) in world.flights() {
         let flight = world.logged_flight(id).unwrap_or(flight);
-        let is_shown = match () {
-            () if inputs.selection == Some(Selected::Message(id)) => true,
-            () if flight.waits => {
-                visible.iter().filter(|(_, other)| row(other) == row(flight)).count() < MAX_ROW_LENGTH
-                    || inputs.highlight.number(id).is_some()
-            }
-            // What one sees of a heartbeat is the timer that it resets.
-            () if !inputs.player.has_scenario()
-                && !inputs.has_tools
+        let is_shown = if flight.waits {
+            visible.iter().filter(|(_, other)| row(other) == row(flight)).count() < MAX_ROW_LENGTH
+                || inputs.highlight.number(id).is_some()
+        } else {
+            let is_left_out = inputs.routine == Routine::WithoutReplies
                 && !is_singled_out(id, flight, inputs)
-                && is_routine_reply(&flight.packet, world) =>
-            {
-                false
-            }
-            () => inputs.traffic.is_none() || flight.held.is_some(),
+                && is_routine_reply(&flight.packet, world);
+            !is_left_out && (inputs.traffic.is_none() || flight.held.is_some())
         };
-        visible.extend(is_shown.then_some((id, flight)));
+        if is_shown || inputs.selection == Some(Selected::Message(id)) {
+            visible.push((id, flight));
+        }
     }
     visible
 }

@@ -3,17 +3,15 @@
 
 use sim::{ServerAction, Setup, Status};
 
-use super::arc::{Left, arc, timeout};
 use super::focus::StepFocus;
+use super::geometry::{Layout, Needs, Plate, Space};
 use super::inputs::StageInputs;
-use super::message::{self, draw_message};
-use super::plate::Plate;
-use super::ring::{BODY, Ring};
-use super::server::{self, draw_server};
-use super::space::Space;
-use super::wording;
+use super::messages::message::{self, draw_message};
+use super::messages::wording::{self, Kind};
+use super::servers::arc::{Left, arc, timeout};
+use super::servers::server::{self, draw_server};
 use crate::features::prelude::*;
-use crate::ui::point::ORIGIN;
+use crate::ui::point::{ORIGIN, Vector, vector};
 
 /// The meaning of a symbol, and how to find it in a cluster.
 type Symbol = (&'static str, fn(&Player) -> Option<Html>);
@@ -28,13 +26,13 @@ const SYMBOLS: [Symbol; 7] = [
     }),
     (translatable("Crashed server."), |player| draw_host(player, Status::Crashed)),
     (translatable("An entry travels as the cell that it will become."), |player| {
-        draw_flight(player, "entry")
+        draw_flight(player, Kind::Entry)
     }),
     (translatable("Requests are dark. Click one for its name and its fields in the paper."), |player| {
-        draw_flight(player, "ask")
+        draw_flight(player, Kind::Request)
     }),
     (translatable("Replies are light. Without room for its words, a message is a dot."), |player| {
-        draw_flight(player, "yes")
+        draw_flight(player, Kind::Yes)
     }),
 ];
 
@@ -72,40 +70,47 @@ fn drawn() -> Vec<(Html, &'static str)> {
 /// A follower, if the cluster has a leader and no server has crashed yet.
 fn follower_to_crash(player: &Player) -> Option<ServerId> {
     let find = |status| player.world().hosts().iter().find(|host| host.status() == status).map(Host::id);
-    find(Status::Follower).filter(|_| find(Status::Leader).is_some() && find(Status::Crashed).is_none())
+    if find(Status::Leader).is_some() && find(Status::Crashed).is_none() {
+        find(Status::Follower)
+    } else {
+        None
+    }
+}
+
+/// One server at the origin.
+fn alone(server: ServerId) -> Layout {
+    /// A picture of this size has the scale of a symbol.
+    const PIXELS: Vector = vector(380.0, 380.0);
+    Needs::of([server].into_iter().collect()).fit(PIXELS)
 }
 
 /// The first server with this status.
 fn draw_host(player: &Player, status: Status) -> Option<Html> {
     let (world, inputs) = (player.world(), StageInputs::at(player));
     let host = world.hosts().iter().find(|host| host.status() == status)?;
-    let view = server::view(
-        host,
-        &Space::new(Ring::new([host.id()].into_iter().collect())),
-        &StepFocus::of(inputs),
-        None,
-        inputs,
-    );
-    let timer =
-        timeout(world, host).map(|left| arc("deadline", ORIGIN, BODY + 7.0, Left::Part(left.part()), 0));
+    let layout = alone(host.id());
+    let view = server::view(host, None, &mut Space::new(layout), &StepFocus::of(inputs), inputs);
+    let timer = timeout(world, host).map(|left| {
+        arc("deadline", ORIGIN, layout.shape.radii(status).timer, Left::Thousandths(left.part()), 0)
+    });
     Some(drawing(html! { <>{ timer }{ draw_server(&(view, Callback::noop())) }</> }))
 }
 
-/// The first message in flight with this class.
-fn draw_flight(player: &Player, class: &str) -> Option<Html> {
+/// The first message in flight with this kind.
+fn draw_flight(player: &Player, kind: Kind) -> Option<Html> {
     let world = player.world();
     let worded =
         world.flights().map(|(id, flight)| (id, flight, wording::of(&flight.packet, &player.run, false)));
-    let (id, flight, wording) = worded.into_iter().find(|(.., wording)| wording.class == class)?;
+    let (id, flight, wording) = worded.into_iter().find(|(.., wording)| wording.kind == kind)?;
     let words = wording.entry.as_ref().map_or(&wording.words, |(label, _)| label);
-    let plate = Plate::line(words, Ring::new(ServerSet::EMPTY));
+    let plate = Plate::line(words, alone(ServerId::new(1)));
     let view = message::view(id, flight, wording, Some(plate), false, StageInputs::at(player));
     Some(drawing(draw_message(&(view, Callback::noop()))))
 }
 
 /// An inert SVG that shows what is around the origin.
 fn drawing(content: Html) -> Html {
-    html! { <span class="symbol" inert=true><svg viewBox="-58 -60 116 112" font-size="15">{ content }</svg></span> }
+    html! { <span class="symbol" inert=true><svg viewBox="-58 -60 116 112" font-size="17">{ content }</svg></span> }
 }
 
 #[cfg(test)]

@@ -1,52 +1,48 @@
-//! The stage: the clients, the servers in a ring, and the messages between them.
+//! The stage: the clients, the servers, and the messages between them.
 
 use player::Named;
 use player::servers::all_servers;
+use sim::Status;
 
-use super::arc::{Left, Remaining, arc};
-use super::flights::Placement;
+use super::clients;
 use super::focus::StepFocus;
-use super::inputs::StageInputs;
-use super::islands::{Labels, NetworkSide};
-use super::links::LinksView;
-use super::message::{MessageView, draw_message};
-use super::offers::Offer;
-use super::pad::Pad;
-use super::ring::{BODY, LARGE_BODY, Ring, translate};
-use super::server::ServerView;
-use super::space::Space;
-use super::traces::LossView;
-use super::trails::trail;
-use super::{clients, flights, islands, links, offers, replies, server, tally, timers, traces};
+use super::geometry::{Layout, Needs, Space, translate};
+use super::inputs::{Contents, StageInputs};
+use super::messages::flights::{self, Placement};
+use super::messages::losses::{self, LossView};
+use super::messages::message::{MessageView, draw_message};
+use super::messages::trails::trail;
+use super::messages::{causes, replies};
+use super::network::links::{self, LinksView};
+use super::network::pad::Pad;
+use super::network::{islands, sides};
+use super::servers::arc::{Left, Remaining, arc, lease};
+use super::servers::offers::{self, Offer};
+use super::servers::server::{self, ServerView};
+use super::servers::{tally, timers};
 use crate::features::prelude::*;
 use crate::features::shared::pane::{Backdrop, Drawing};
-use crate::ui::point::{Vector, px};
+use crate::ui::point::{Vector, px, vector};
 use crate::ui::{keyed, memo, moving, use_size};
 
 /// The parts of the stage that only change when something happens.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Background {
-    ring: Ring,
+    layout: Layout,
     /// The sides of a partition, if there is one.
-    groups: Vec<NetworkSide>,
+    islands: Html,
     links: LinksView,
     servers: Vec<ServerView>,
-    /// What the labels of the sides show.
-    seen: Labels,
     /// Whether drawn lines cut links.
     cuts: bool,
-    /// Whether beginners see it.
-    is_plain: bool,
     focus: StepFocus,
-    /// The labels of links, the tallies, the clients and the explanation of a timer.
+    /// The labels of links and sides, the tallies, the clients and the explanation of a timer.
     labels: Html,
     /// The server whose timer is explained.
     taught: Option<ServerId>,
     /// The wires of the clients, and the arrows of one-way cuts.
     wires: Html,
     offers: Vec<Offer>,
-    /// Whether each gap of a partition has a button that heals it.
-    offers_healing: bool,
     /// The room that all this leaves for the messages.
     space: Space,
 }
@@ -74,105 +70,71 @@ pub(crate) struct PictureView {
 /// The size of a picture that isn't measured. Its words can be read on a phone.
 const UNMEASURED: (u32, u32) = (374, 300);
 
-/// The layout for the size of the picture.
-pub(super) fn ring(inputs: StageInputs<'_>) -> Ring {
-    let world = inputs.run.world();
-    let ring = Ring::new(all_servers(world)).with_clients(clients::present(inputs));
-    // A lease comes and goes, and the servers must not move each time.
-    let has_labels = inputs.is_plain && inputs.player.scene != Scene::Welcome
-        || world.setup().config.lease_reads
-        || world.hosts().iter().any(|host| !server::remarks(host, inputs).is_empty());
-    let (width, height) = inputs.size.unwrap_or(UNMEASURED);
-    let (width, height) = (f64::from(width), f64::from(height));
-    // For a projector or a very large screen, a smaller picture is enlarged with its words.
-    let zoom = match inputs.player.is_presenting {
-        true => (width / 374.0).min(height / 250.0).clamp(1.0, 1.7),
-        false => (width / 850.0).min(height / 560.0).max(1.0),
-    };
-    if has_labels { ring.with_labels() } else { ring }.fitted(width / zoom, height / zoom)
-}
+/// How far inside its leader's rim the arc of a lease runs.
+const LEASE_INSET: f64 = 3.0;
 
-/// In a small picture, more tallies would leave no room for the messages.
-const MAX_TALLIES: usize = 2;
+/// The layout for the size of the picture.
+pub(super) fn layout(inputs: StageInputs<'_>) -> Layout {
+    let needs = Needs {
+        // Other labels come and go, and the servers must not move each time.
+        has_labels: inputs.contents == Contents::Cells || !inputs.sites.is_empty(),
+        min_zoom: inputs.min_zoom,
+        ..Needs::of(all_servers(inputs.run.world()))
+    };
+    let (width, height) = inputs.size.unwrap_or(UNMEASURED);
+    clients::with_clients(needs, inputs).fit(vector(width.into(), height.into()))
+}
 
 /// The current background.
 pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
-    let world = inputs.run.world();
-    let (ring, groups, focus) = (ring(inputs), islands::groups(world), StepFocus::of(inputs));
-    let links = links::view(&groups, inputs);
-    let server = |host, votes, space: &mut Space| {
-        let view = server::view(host, space, &focus, votes, inputs);
-        view.areas.iter().for_each(|(at, half)| space.take(*at, *half));
-        view
-    };
-    let mut space = Space::new(ring);
-    // Otherwise *Heal* is one of the four actions, or a lesson does it.
-    let offers_healing = inputs.has_tools || inputs.player.is_hands_on_task() && !inputs.is_plain;
-    if !groups.is_empty() {
-        let buttons = if offers_healing { islands::buttons(ring, &groups) } else { Vec::new() };
-        islands::areas(ring, &groups).chain(buttons).for_each(|(at, half)| space.take(at, half));
-    }
-    // What stays longest is placed first, so that it doesn't jump.
-    let mut servers: Vec<_> = world.hosts().iter().map(|host| server(host, None, &mut space)).collect();
-    let (cuts, faults) = links::labels(&links, &mut space);
-    let offers = offers::place(&mut space, inputs);
-    let (counted, mut tallies) = (tally::tallies(inputs), Vec::new());
-    for one in &counted {
-        let drawn =
-            (counted.len() <= MAX_TALLIES || ring.is_large()).then(|| tally::draw(one, &mut space)).flatten();
-        let is_its =
-            |(host, _): &(&Host, _)| host.id() == one.server && host.status() == sim::Status::Candidate;
-        if let Some((host, view)) =
-            world.hosts().iter().zip(&mut servers).find(is_its).filter(|_| drawn.is_none())
-        {
-            *view = server(host, Some(one.lines[0].clone()), &mut space);
-        }
-        tallies.extend(drawn);
-    }
+    let (layout, sides, focus) = (layout(inputs), sides::groups(inputs.run.world()), StepFocus::of(inputs));
+    let (links, mut space) = (links::view(&sides, inputs), Space::new(layout));
+    // What is placed last is the first to be left out.
+    let servers = server::views(&mut space, &focus, inputs);
+    let mut offers = offers::place(&mut space, inputs);
+    let (cuts, faults) = links::labels(&links, &mut space, inputs);
+    let partition = islands::view(&sides, &mut space, inputs);
+    offers.extend(partition.buttons);
+    let tallies = tally::draw(&mut space, inputs);
     let (taught, explanation) =
         inputs.explains_timers.then(|| timers::explanation(&mut space, inputs)).flatten().unzip();
+    let figures = layout.clients.iter().map(|client| clients::figure(client, layout, inputs)).collect();
+    let labels = [partition.labels, faults, figures, tallies, explanation.unwrap_or_default()];
     Rc::new(Background {
-        ring,
+        layout,
+        islands: partition.ground,
         links,
         servers,
         focus,
-        labels: html! { <>{ faults }<g>{ clients::figures(ring, inputs) }</g><g>{ for tallies }</g><g>{ explanation }</g></> },
+        labels: labels.into_iter().map(|group| html! { <g>{ group }</g> }).collect(),
         taught,
-        wires: html! { <>{ cuts }{ clients::wires(ring, inputs) }</> },
+        wires: html! { <>{ cuts }{ clients::wires(layout, inputs) }</> },
         offers,
-        offers_healing,
         space,
-        seen: match inputs.is_plain {
-            _ if inputs.player.waits_for_answer() => Labels::Servers,
-            true => Labels::Share,
-            false => Labels::Everything,
-        },
         cuts: inputs.cuts(),
-        is_plain: inputs.is_plain,
-        groups,
     })
 }
 
 /// The moving parts, on a known background.
 pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> PictureView {
-    let (world, ring, mut space) = (inputs.run.world(), background.ring, background.space.clone());
+    let (world, layout, mut space) = (inputs.run.world(), background.layout, background.space.clone());
     let left = |(host, left): (&Host, Remaining)| (host.id(), left.on(host, world.now(), inputs.pace));
-    let leases = world.hosts().iter().filter_map(|host| Some((host, server::lease(world, host)?)));
+    let leases = world.hosts().iter().filter_map(|host| Some((host, lease(world, host)?)));
     PictureView {
         timers: timers::running(inputs).map(left).collect(),
         leases: leases.map(left).collect(),
         messages: flights::place(&mut space, &background.focus, inputs),
         replies: replies::draw(&replies::arrived(&background.focus, inputs), &mut space),
         losses: if inputs.traffic.is_none() {
-            traces::losses(&background.focus, inputs, &mut space)
+            losses::losses(&background.focus, inputs, &mut space)
         } else {
             Vec::new()
         },
         flows: match inputs.traffic {
-            Some(traffic) if !inputs.is_plain => traces::flows(traffic, ring),
+            Some(traffic) if !inputs.is_plain => traffic.flows(layout),
             _ => String::new(),
         },
-        chain: traces::draw_chain(&inputs.highlight.arrows, ring),
+        chain: causes::draw_chain(&inputs.highlight.arrows, layout),
         background,
     }
 }
@@ -181,40 +143,43 @@ pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> Pictu
 /// rendered when something happens to them.
 pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command>)) -> Html {
     let background = &view.background;
-    let ring = background.ring;
+    let layout = background.layout;
     let is_main = *is_main;
-    let view_box = ring.view_box().map(|number| px(number).to_string()).join(" ");
     let timer = |&(id, left): &(ServerId, Left)| {
         let class = if background.taught == Some(id) { "deadline taught" } else { "deadline" };
-        let is_follower =
-            background.servers.iter().any(|server| server.id == id && server.status == sim::Status::Follower);
+        let status = background
+            .servers
+            .iter()
+            .find(|server| server.id == id)
+            .map_or(Status::Follower, |server| server.status);
+        arc(class, layout.position(id), layout.shape.radii(status).timer, left, id.number())
+    };
+    let moved = |to: Vector| format!("translate({}px,{}px)", px(to.x), px(to.y));
+    let lease = |&(id, left): &(ServerId, Left)| {
         arc(
-            class,
-            ring.position(id),
-            if is_follower { BODY + 6.0 } else { LARGE_BODY + 4.0 },
+            "lease",
+            layout.position(id),
+            layout.shape.radii(Status::Leader).body - LEASE_INSET,
             left,
             id.number(),
         )
     };
-    let moved = |to: Vector| format!("translate({}px,{}px)", px(to.x), px(to.y));
-    let lease =
-        |&(id, left): &(ServerId, Left)| arc("lease", ring.position(id), LARGE_BODY - 3.0, left, id.number());
     html! {
         <div class={classes!("picture", background.cuts.then_some("cutting"))}>
             if !background.links.everywhere.is_empty() {
                 <p class="everywhere unseen">{ background.links.everywhere.clone() }</p>
             }
-            <svg viewBox={view_box} font-size={px(ring.letters)} role="group" aria-label={translated("Cluster")} aria-owns={is_main.then_some(LINKS)}>
+            <svg viewBox={layout.view.to_string()} font-size={px(layout.font_size)} role="group" aria-label={translated("Cluster")} aria-owns={is_main.then_some(LINKS)}>
                 { memo(below, (background.clone(), is_main, on.clone())) }
                 <path class="flow" d={view.flows.clone()} />
                 <g>{ for view.messages.iter().filter_map(|(message, at)| Some(keyed(message.id.0, trail, (at.clone(), message.trail()?)))) }</g>
-                { traces::draw_losses(&view.losses, true) }
+                { losses::draw_losses(&view.losses, true) }
                 <g>{ view.replies.clone() }</g>
                 <g>{ for view.timers.iter().map(timer) }</g>
                 { memo(servers, (background.clone(), on.clone())) }
                 <g>{ for view.leases.iter().map(lease) }</g>
                 { view.chain.clone() }
-                { traces::draw_losses(&view.losses, false) }
+                { losses::draw_losses(&view.losses, false) }
                 <g>
                     for (message, at) in view.messages.iter() {
                         { moving(message.id.0, translate(at.position), at.movement(|part| moved(at.way.at(part))), memo(draw_message, (message.clone(), on.clone()))) }
@@ -248,7 +213,7 @@ const LINKS: &str = "links";
 /// The parts below the messages: sides of a partition, and links. The picture of another branch is not the main
 /// one.
 fn below((background, is_main, on): &(Rc<Background>, bool, Callback<Command>)) -> Html {
-    let ring = background.ring;
+    let layout = background.layout;
     html! {
         <g>
             <defs>
@@ -256,15 +221,13 @@ fn below((background, is_main, on): &(Rc<Background>, bool, Callback<Command>)) 
                     <line class="hatch-line" y2="7" />
                 </pattern>
             </defs>
-            if !background.groups.is_empty() {
-                { memo(islands::draw_islands, (background.groups.clone(), background.seen, ring)) }
-            }
+            <g>{ background.islands.clone() }</g>
             <g id={is_main.then_some(LINKS)}>
-                { memo(links::draw_links, (background.links.clone(), ring, on.clone())) }
+                { memo(links::draw_links, (background.links.clone(), layout, on.clone())) }
             </g>
             <g>{ background.wires.clone() }</g>
             if background.cuts {
-                <Pad {ring} {on} />
+                <Pad {layout} {on} />
             }
         </g>
     }
@@ -282,14 +245,11 @@ fn servers((background, on): &(Rc<Background>, Callback<Command>)) -> Html {
 
 /// The parts above the messages: labels, clients and buttons.
 fn above((background, on): &(Rc<Background>, Callback<Command>)) -> Html {
-    let ring = background.ring;
+    let layout = background.layout;
     html! {
         <g>
-            if !background.groups.is_empty() {
-                { memo(islands::draw_labels, (background.groups.clone(), ring, background.is_plain, background.offers_healing.then(|| on.clone()))) }
-            }
             { background.labels.clone() }
-            <g>{ for background.offers.iter().map(|offer| offers::draw(offer, ring.letters, on)) }</g>
+            <g>{ for background.offers.iter().map(|offer| offers::draw(offer, layout, on)) }</g>
         </g>
     }
 }
@@ -308,7 +268,7 @@ struct StageBackdrop {
 /// The number of events, the leaders with a valid lease, and what the step names.
 fn depends_on(player: &Player) -> (u64, ServerSet, Named) {
     let world = player.world();
-    let holders = world.hosts().iter().filter(|host| server::lease(world, host).is_some());
+    let holders = world.hosts().iter().filter(|host| lease(world, host).is_some());
     (world.events(), holders.map(Host::id).collect(), player.named())
 }
 

@@ -1,240 +1,213 @@
-//! Where the servers and the clients stand. Lengths are in the units of the picture, in which a server always has one size.
+//! The places of the servers and the clients, and the ways between them.
 
 use raft::{ClientId, ServerId, ServerSet};
-use sim::Endpoint;
+use sim::{Endpoint, Status};
 
+use super::plate;
 use super::trajectory::Trajectory;
-use crate::ui::point::{ORIGIN, Vector};
+use crate::ui::point::{ORIGIN, Rect, Vector, vector};
 
-/// Cosine and sine of the angle between neighbours on a ring of 1 to 9.
-///
-/// This is a table because the functions would need more bytes than everything that is drawn with them.
-const TURNS: [(f64, f64); 9] = [
-    (1.0, 0.0),
-    (-1.0, 0.0),
-    (-0.5, 0.866_025_4),
-    (0.0, 1.0),
-    (0.309_017, 0.951_056_5),
-    (0.5, 0.866_025_4),
-    (0.623_489_8, 0.781_831_5),
-    (std::f64::consts::FRAC_1_SQRT_2, std::f64::consts::FRAC_1_SQRT_2),
-    (0.766_044_4, 0.642_787_6),
-];
+pub(super) const MAX_SERVERS: usize = 9;
+/// The radius of a follower.
+pub(crate) const BODY: f64 = 40.0;
+/// The radius of a client's portrait.
+const FACE: f64 = 29.0;
+/// The height of a client's name and status, in em.
+const CLIENT_WORDS: f64 = 2.9;
+/// The least distance between two things that must not touch.
+pub(super) const GAP: f64 = 2.0;
 
-/// The servers stand clockwise on a ring around the origin, starting at the top. The clients stand in a column left of it.
-#[derive(Clone, Copy, PartialEq)]
-pub(super) struct Ring {
-    pub(super) servers: ServerSet,
-    /// A bit for each client, by its number.
-    clients: u16,
-    /// Half its width and height.
-    radius: Vector,
-    /// Whether each server has room for a label on its outer side.
-    has_labels: bool,
-    /// The distance between the ring and the column, where the picture has room to spare.
-    gap: f64,
-    /// The width and the height of the picture.
-    size: Vector,
-    /// The size of its words. In a small picture they are larger, so that they stay readable.
-    pub(super) letters: f64,
+/// How the servers stand.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Shape {
+    /// Clockwise around the origin, starting at the top. Followers are smaller than the others.
+    Ring,
+    /// The same, but all have the size of a follower.
+    TightRing,
+    /// From left to right, all of one size. Messages travel on arcs above them.
+    Row,
 }
 
-/// The radius of a follower, of a server with another role, and of the plate around either.
-pub(super) const BODY: f64 = 40.0;
-pub(super) const LARGE_BODY: f64 = 50.0;
-pub(super) const PLATE: f64 = 51.0;
-/// The radius of a client.
-const FACE: f64 = 29.0;
-/// Half the width of a label.
-const LABEL_HALF_WIDTH: f64 = 60.0;
-/// Pixels for a unit: in a large picture, and on a phone. A follower's radius is then 50 and 26 pixels.
-const LARGE_SCALE: f64 = 1.25;
-const SMALL_SCALE: f64 = 0.65;
+/// The circles around the center of a server.
+pub(crate) struct Radii {
+    pub(crate) body: f64,
+    pub(crate) timer: f64,
+    /// It shows the selection, and takes the taps.
+    pub(crate) halo: f64,
+}
 
-impl Ring {
-    /// A ring that is yet to be fitted to a picture.
-    pub(super) fn new(servers: ServerSet) -> Ring {
-        Ring { servers, clients: 0, radius: ORIGIN, has_labels: false, gap: 0.0, size: ORIGIN, letters: 15.0 }
-    }
-
-    /// This ring with room for a label beside each server.
-    pub(super) fn with_labels(self) -> Ring {
-        Ring { has_labels: true, ..self }
-    }
-
-    /// This ring with a place for each of these clients.
-    pub(super) fn with_clients(self, clients: impl Iterator<Item = ClientId>) -> Ring {
-        let bits = clients.filter_map(|client| 1_u16.checked_shl(client.0));
-        Ring { clients: bits.fold(0, |all, bit| all | bit), ..self }
-    }
-
-    /// This ring in a picture of this many pixels. The servers are as large as they can be while a message fits between
-    /// them. In a smaller picture the ring gets flat or narrow, and only then do they shrink, and at last the clients leave.
-    pub(super) fn fitted(self, width: f64, height: f64) -> Ring {
-        let scales = |from: f64, until: f64| {
-            (0..)
-                .map(move |step| from - 0.025 * f64::from(step))
-                .take_while(move |scale| until - 0.01 < *scale)
-        };
-        let link = if self.servers.len() <= 5 { 76.0 } else { 48.0 };
-        let roomy = scales(LARGE_SCALE, SMALL_SCALE).filter(|scale| *scale < (width / 520.0).max(0.66));
-        let tries = roomy.map(|scale| (self, scale, 1.3, link));
-        let crowded = |ring, until| scales(SMALL_SCALE, until).map(move |scale| (ring, scale, 4.0, 4.0));
-        let alone = Ring { clients: 0, ..self };
-        let at = |ring: Ring, scale, stretch| {
-            ring.filling(Vector { x: width / scale, y: height / scale }, scale, stretch)
-        };
-        let found = tries.chain(crowded(self, 0.45)).chain(crowded(alone, 0.2)).find_map(
-            |(ring, scale, stretch, link)| Some(at(ring, scale, stretch)).filter(|ring| ring.has_room(link)),
-        );
-        found.unwrap_or_else(|| alone.filling(Vector { x: 800.0, y: 700.0 }, 0.2, 1.3))
-    }
-
-    /// This ring as large as a picture of this size allows, but no flatter or narrower than `max_stretch`.
-    fn filling(self, size: Vector, scale: f64, max_stretch: f64) -> Ring {
-        const MAX_RADIUS: f64 = 300.0;
-        let letters = ((7.5 + 6.5 * scale).max(12.0) / scale * 10.0).ceil().min(340.0) / 10.0;
-        let point = Ring { radius: ORIGIN, gap: 0.0, size, letters, ..self };
-        let room = size.minus(point.extent());
-        let span = Ring { radius: Vector { x: 1.0, y: 1.0 }, ..point }.extent().minus(point.extent());
-        let [x, y] = [(room.x, span.x), (room.y, span.y)]
-            .map(|(room, span)| (room / span.max(0.01)).clamp(0.0, MAX_RADIUS));
-        let radius = Vector { x: x.min(y * max_stretch).floor(), y: y.min(x * max_stretch).floor() };
-        let gap =
-            if self.clients == 0 { 0.0 } else { (room.x - radius.x * span.x).clamp(0.0, 150.0).floor() };
-        Ring { radius, gap, ..point }
-    }
-
-    /// Whether all is visible, no label touches another, and the servers are at least `link` apart.
-    fn has_room(self, link: f64) -> bool {
-        let are_clear = |one, other| {
-            let ((label, half), (beside, _)) = (self.label(one), self.label(other));
-            let is_free = !covers(label, half, self.position(other)) && are_apart(label, beside, half, half);
-            2.0 * PLATE + link <= self.position(one).distance(self.position(other))
-                && (!self.has_labels || is_free)
-        };
-        let spare = self.size.minus(self.extent());
-        -0.1 < spare.x.min(spare.y)
-            && self
-                .servers
-                .iter()
-                .all(|one| self.servers.without(one).iter().all(|other| are_clear(one, other)))
-    }
-
-    /// Whether there is room for longer words.
-    pub(super) fn is_large(self) -> bool {
-        self.letters < 15.5
-    }
-
-    /// How many lines of text fit into a server.
-    pub(super) fn lines(self) -> usize {
-        1 + usize::from(self.letters < 27.0) + usize::from(self.letters < 20.5)
-    }
-
-    /// The position of a server.
-    pub(super) fn position(self, server: ServerId) -> Vector {
-        let (cos, sin) = TURNS[(self.servers.len().clamp(1, 9) - 1) as usize];
-        let mut unit = Vector { x: 0.0, y: if self.servers.len() == 1 { 0.0 } else { -1.0 } };
-        for _ in self.servers.iter().take_while(|other| *other < server) {
-            unit = Vector { x: unit.x * cos - unit.y * sin, y: unit.x * sin + unit.y * cos };
+impl Shape {
+    pub(crate) fn radii(self, status: Status) -> Radii {
+        match (self, status) {
+            (Shape::Ring, Status::Follower) => Radii { body: BODY, timer: 46.0, halo: 51.0 },
+            (Shape::Ring, _) => Radii { body: 50.0, timer: 54.0, halo: 57.0 },
+            (Shape::TightRing | Shape::Row, _) => Radii { body: BODY, timer: 43.0, halo: 45.0 },
         }
-        Vector { x: self.radius.x * unit.x, y: self.radius.y * unit.y }
     }
 
-    fn positions(self) -> impl Iterator<Item = Vector> {
-        self.servers.iter().map(move |server| self.position(server))
+    /// How far labels and messages stay from the center of a server, whatever its role.
+    pub(crate) fn clearance(self) -> f64 {
+        self.radii(Status::Follower).halo
     }
 
-    /// How far a label of half this width moves to the right of its server, so that it stays visible.
-    pub(super) fn shift_of(self, server: ServerId, half_width: f64) -> f64 {
-        let ([left, _, width, _], x) = (self.view_box(), self.position(server).x);
-        x.min(left + width - half_width).max(left + half_width) - x
+    /// How far the island of a partition reaches from the center of a server.
+    pub(crate) fn shore(self) -> f64 {
+        self.radii(Status::Leader).halo + 1.0
+    }
+}
+
+/// Some clients, with a bit for each number.
+#[derive(Clone, Copy, PartialEq, Default, Debug)]
+pub(crate) struct ClientSet(u16);
+
+impl ClientSet {
+    pub(crate) fn insert(&mut self, client: ClientId) {
+        self.0 |= 1_u16.checked_shl(client.0).unwrap_or(0);
     }
 
-    /// The direction from a server to its label, which is away from the center: -1 for up, 1 for down.
-    pub(super) fn outward(self, server: ServerId) -> f64 {
-        if self.position(server).y < 1.0 { -1.0 } else { 1.0 }
+    pub(crate) fn len(self) -> u32 {
+        self.0.count_ones()
     }
 
-    /// The center of a server's label, with half its width and height.
-    pub(super) fn label(self, server: ServerId) -> (Vector, Vector) {
-        if !self.has_labels {
-            return (self.position(server), ORIGIN);
+    pub(crate) fn iter(self) -> impl Iterator<Item = ClientId> {
+        (0..u16::BITS).filter(move |number| self.0 & 1 << number != 0).map(ClientId)
+    }
+}
+
+/// What is drawn of each client. It depends on the height that each has.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum ClientStyle {
+    /// A portrait, with the name and the status below it.
+    Figure,
+    /// The name and the status.
+    Words,
+    /// Only the name.
+    Name,
+}
+
+impl ClientStyle {
+    /// The radius of the portrait.
+    pub(crate) fn face(self) -> f64 {
+        if self == ClientStyle::Figure { FACE } else { 0.0 }
+    }
+
+    pub(super) fn height(self, font_size: f64) -> f64 {
+        match self {
+            ClientStyle::Figure | ClientStyle::Words => 2.0 * self.face() + CLIENT_WORDS * font_size,
+            ClientStyle::Name => plate::height(1, font_size),
         }
-        let half = Vector { x: LABEL_HALF_WIDTH, y: self.label_height() / 2.0 };
-        (self.position(server).plus(Vector { x: 0.0, y: PLATE + 1.0 + half.y }, self.outward(server)), half)
     }
+}
 
-    fn label_height(self) -> f64 {
-        if self.has_labels { 1.2 * self.letters + 8.0 } else { 0.0 }
-    }
-
-    /// The side of a server that is away from the center: -1 for left, 1 for right.
-    pub(super) fn side(self, server: ServerId) -> f64 {
-        if self.position(server).x < -1.0 { -1.0 } else { 1.0 }
-    }
-
-    // ── Clients ──
-
+/// The servers, and a column of clients left of them, in a picture of a certain size.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct Layout {
+    pub(crate) shape: Shape,
+    /// The visible area.
+    pub(crate) view: Rect,
+    /// In a small picture it is larger, so that words stay readable.
+    pub(crate) font_size: f64,
+    pub(crate) servers: ServerSet,
+    /// Their centers, in the order of their numbers.
+    pub(super) centers: [Vector; MAX_SERVERS],
     /// The clients that have a place, from the top.
-    pub(super) fn clients(self) -> impl Iterator<Item = ClientId> {
-        (0..u16::BITS).filter(move |number| self.clients & 1 << number != 0).map(ClientId)
+    pub(crate) clients: ClientSet,
+    pub(crate) client_style: ClientStyle,
+    /// The area that the clients share.
+    pub(crate) column: Rect,
+}
+
+impl Layout {
+    /// Whether there is room for longer words.
+    pub(crate) fn is_large(&self) -> bool {
+        const MAX_FONT_SIZE: f64 = 15.5;
+        self.font_size < MAX_FONT_SIZE
     }
 
-    /// The width of a client's name and status.
-    pub(super) fn column(self) -> f64 {
-        if self.clients == 0 { 0.0 } else { (6.3 * self.letters).max(125.0) }
+    /// How many lines of text fit into a leader.
+    pub(crate) fn lines(&self) -> usize {
+        const MAX_FONT_SIZE_OF_TWO: f64 = 26.0;
+        match self.shape {
+            Shape::Ring => 3 + usize::from(self.is_large()),
+            Shape::TightRing | Shape::Row => 1 + usize::from(self.font_size < MAX_FONT_SIZE_OF_TWO),
+        }
     }
 
-    /// The radius of each client, and the height of the words below it. In a crowd there is no room for any.
-    pub(super) fn client_size(self) -> (f64, f64) {
-        let (each, words) =
-            ((self.view_box()[3] - 4.0) / f64::from(self.clients.count_ones().max(1)), 2.9 * self.letters);
-        if 2.0 * FACE + words <= each { (FACE, words) } else { (FACE.min(each / 2.0 - 2.0), 0.0) }
+    /// The center of a server.
+    pub(crate) fn position(&self, server: ServerId) -> Vector {
+        let index = self.servers.iter().take_while(|other| *other < server).count();
+        self.centers[index.min(MAX_SERVERS - 1)]
     }
 
-    /// The position of a client. The column is centered on the leftmost server, as far as the picture allows.
-    pub(super) fn client(self, client: ClientId) -> Vector {
-        let ([_, top, _, height], (face, words)) = (self.view_box(), self.client_size());
-        let leftmost = self.positions().reduce(|one, other| if other.x < one.x - 1.0 { other } else { one });
-        let others = f64::from(self.clients.count_ones().max(1) - 1);
-        let step =
-            (2.0 * face + words + self.letters).min((height - 2.0 * face - words - 4.0) / others.max(1.0));
-        let first = (leftmost.map_or(0.0, |at| at.y) - others * step / 2.0)
-            .min(top + height - face - words - others * step - 2.0)
-            .max(top + face + 2.0);
-        let above = self.clients().take_while(|other| *other < client).count() as f64;
-        Vector { x: -self.half_width() - self.gap - self.column() / 2.0, y: first + above * step }
+    pub(crate) fn positions(&self) -> &[Vector] {
+        &self.centers[..self.servers.len() as usize]
     }
 
-    /// What the clients take up: the center of each face and of the words below it, with half the size.
-    pub(super) fn client_areas(self) -> impl Iterator<Item = (Vector, Vector)> {
-        let (face, words) = self.client_size();
-        self.clients().map(move |client| self.client(client)).flat_map(move |at| {
-            let below = Vector { x: at.x, y: at.y + face + words / 2.0 };
-            [
-                (at, Vector { x: face, y: face }),
-                (below, Vector { x: self.column() / 2.0 - 8.0, y: words / 2.0 }),
-            ]
+    /// The distance from a point to the nearest center of these servers.
+    pub(crate) fn distance(&self, from: Vector, servers: ServerSet) -> f64 {
+        servers.iter().map(|server| self.position(server).distance(from)).fold(f64::MAX, f64::min)
+    }
+
+    /// The direction from a server that leads away from the messages.
+    pub(crate) fn away(&self, server: ServerId) -> Vector {
+        match self.shape {
+            // For a server in the middle, that is up.
+            Shape::Ring | Shape::TightRing => (self.position(server) - vector(0.0, 1.0)).unit(),
+            Shape::Row => vector(0.0, 1.0),
+        }
+    }
+
+    /// Whether a point is away from the links: outside the ring, or below the row.
+    pub(crate) fn is_outside(&self, point: Vector) -> bool {
+        let all = self.positions();
+        if self.shape == Shape::Row {
+            return 0.0 <= point.y;
+        }
+        (0..all.len()).any(|index| {
+            (point - all[index]).dot((all[(index + 1) % all.len()] - all[index]).turned()) <= 0.0
         })
     }
 
-    // ── Ways ──
+    /// The usual place of a label: above or below its server.
+    pub(crate) fn label(&self, server: ServerId, size: Vector) -> Rect {
+        let offset = (self.shape.clearance() + 1.0 + size.y / 2.0).copysign(self.away(server).y);
+        Rect::new(self.position(server) + vector(0.0, offset), size).moved_into(self.view.inflated(-1.0))
+    }
+
+    /// How wide a label can be if each server is to have one.
+    pub(crate) fn max_label_width(&self) -> f64 {
+        match (self.shape, self.positions()) {
+            (Shape::Row, [first, second, ..]) => second.x - first.x,
+            _ => self.view.size.x,
+        }
+    }
+
+    /// What a client takes up.
+    pub(crate) fn client_area(&self, client: ClientId) -> Rect {
+        let each = self.column.size.y / f64::from(self.clients.len().max(1));
+        let above = self.clients.iter().take_while(|other| *other < client).count() as f64;
+        let center = vector(self.column.center.x, self.column.min().y + (above + 0.5) * each);
+        Rect::new(center, vector(self.column.size.x, self.client_style.height(self.font_size)))
+    }
+
+    /// The center of a client's portrait. Without one, this is the top of its words.
+    pub(crate) fn client(&self, client: ClientId) -> Vector {
+        let area = self.client_area(client);
+        vector(area.center.x, area.min().y + self.client_style.face())
+    }
 
     /// Whether a server or a client has a place.
-    pub(super) fn has(self, end: Endpoint) -> bool {
+    pub(crate) fn has(&self, end: Endpoint) -> bool {
         match end {
             Endpoint::Server(server) => self.servers.contains(server),
-            Endpoint::Client(client) => self.clients().any(|other| other == client),
+            Endpoint::Client(client) => self.clients.iter().any(|other| other == client),
         }
     }
 
     /// The path of a message.
-    pub(super) fn way(self, from: Endpoint, to: Endpoint) -> Trajectory {
+    pub(crate) fn way(&self, from: Endpoint, to: Endpoint) -> Trajectory {
         match (from, to) {
-            (Endpoint::Server(from), Endpoint::Server(to)) => {
-                Trajectory::between(self.position(from), self.position(to), BODY)
-            }
+            (Endpoint::Server(from), Endpoint::Server(to)) => self.link(from, to),
             (Endpoint::Client(client), Endpoint::Server(server)) => self.wire(client, server),
             (Endpoint::Server(server), Endpoint::Client(client)) => self.wire(client, server).reversed(),
             // Clients do not send messages to each other.
@@ -242,80 +215,41 @@ impl Ring {
         }
     }
 
+    /// From the rim of one server to that of another.
+    pub(crate) fn link(&self, from: ServerId, to: ServerId) -> Trajectory {
+        /// The part of the room above a row that even the shortest arc takes.
+        const MIN_RISE: f64 = 0.4;
+        /// An arc is no higher than this part of its width.
+        const MAX_STEEPNESS: f64 = 0.45;
+        let (from, to) = (self.position(from), self.position(to));
+        if self.shape != Shape::Row {
+            return Trajectory::between(from, to, BODY);
+        }
+        // Words must fit on the highest arc.
+        let room = -self.view.min().y - BODY - plate::height(1, self.font_size) / 2.0 - 2.0 * GAP;
+        let (width, widest) = (from.distance(to), (-2.0 * self.centers[0].x).max(1.0));
+        let rise = room.max(2.0 * GAP) * (MIN_RISE + (1.0 - MIN_RISE) * width / widest);
+        let top = vector(0.0, -BODY);
+        Trajectory::arc(from + top, to + top, rise.min(MAX_STEEPNESS * width))
+    }
+
     /// From a client to a server, past the other servers and within the picture.
-    pub(super) fn wire(self, client: ClientId, server: ServerId) -> Trajectory {
-        let others: Vec<Vector> = self.servers.without(server).iter().map(|id| self.position(id)).collect();
-        let [_, top, _, height] = self.view_box();
-        Trajectory::around(self.client(client), self.position(server), |at| {
-            let inside = (at.y - top).min(top + height - at.y);
-            others.iter().map(|other| at.distance(*other) - PLATE).fold(inside, f64::min)
+    pub(crate) fn wire(&self, client: ClientId, server: ServerId) -> Trajectory {
+        let start = match self.client_style {
+            ClientStyle::Figure => self.client(client),
+            ClientStyle::Words | ClientStyle::Name => {
+                vector(self.column.max().x, self.client_area(client).center.y)
+            }
+        };
+        let (end, clearance) = (self.position(server), self.shape.clearance());
+        Trajectory::around(start, end, |at| {
+            let inside = self.view.size.y / 2.0 - (at.y - self.view.center.y).abs();
+            // It would rather pass behind a server than leave the picture.
+            if inside < 0.0 {
+                return f64::MIN;
+            }
+            let others = self.positions().iter().filter(|other| **other != end);
+            others.map(|other| at.distance(*other) - clearance).fold(inside, f64::min)
         })
     }
-
-    // ── The picture ──
-
-    /// The visible area: left, top, width, height.
-    pub(super) fn view_box(self) -> [f64; 4] {
-        let (extent, top) = (self.extent(), self.positions().next().map_or(0.0, |first| first.y));
-        let spare = self.size.minus(extent);
-        let [x, y] = [spare.x, spare.y].map(|spare| spare.max(0.0));
-        [self.half_width() - extent.x - x / 2.0, top - self.edge() - y / 2.0, extent.x + x, extent.y + y]
-    }
-
-    /// Half the width of the servers with their labels.
-    fn half_width(self) -> f64 {
-        self.positions().map(|at| at.x).fold(0.0, f64::max)
-            + if self.has_labels { LABEL_HALF_WIDTH + 4.0 } else { PLATE + 7.0 }
-    }
-
-    /// The width and the height of all that has a place.
-    fn extent(self) -> Vector {
-        let (top, bottom) =
-            self.positions().fold((0.0, 0.0), |(top, bottom), at| (at.y.min(top), at.y.max(bottom)));
-        let below = if 1 < self.servers.len() { self.edge() } else { PLATE + 3.0 };
-        Vector {
-            x: self.column() + self.gap + 2.0 * self.half_width(),
-            y: bottom - top + self.edge() + below,
-        }
-    }
-
-    /// From the middle of the topmost server to the edge.
-    fn edge(self) -> f64 {
-        PLATE + 3.0 + self.label_height()
-    }
-
-    /// An area larger than what can be visible.
-    pub(super) fn pad(self) -> [f64; 4] {
-        let [left, top, width, height] = self.view_box();
-        [left - width, top - height, 3.0 * width, 3.0 * height]
-    }
 }
-
-/// Whether a rectangle with this center and half this size lies within an area.
-pub(super) fn is_within([left, top, width, height]: [f64; 4], at: Vector, half: Vector) -> bool {
-    left <= at.x - half.x
-        && at.x + half.x <= left + width
-        && top <= at.y - half.y
-        && at.y + half.y <= top + height
-}
-
-/// Whether a rectangle with this center and half this size covers a part of a server.
-pub(super) fn covers(at: Vector, half: Vector, server: Vector) -> bool {
-    let away = server.minus(at);
-    let beyond = Vector { x: (away.x.abs() - half.x).max(0.0), y: (away.y.abs() - half.y).max(0.0) };
-    beyond.distance(ORIGIN) < PLATE - 2.0
-}
-
-/// Whether two rectangles of these sizes do not overlap.
-pub(super) fn are_apart(one: Vector, other: Vector, half: Vector, other_half: Vector) -> bool {
-    let away = one.minus(other);
-    half.x + other_half.x <= away.x.abs() || half.y + other_half.y <= away.y.abs()
-}
-
-/// Moves a drawing from the origin to a point.
-pub(super) fn translate(point: Vector) -> String {
-    format!("translate({point})")
-}
-
-#[cfg(test)]
-mod tests;

@@ -1,48 +1,59 @@
 //! Words on a plate: the one shape of messages, roles, tallies and all other labels in the picture.
 
-use super::ring::{Ring, translate};
+use super::layout::Layout;
 use crate::features::prelude::*;
-use crate::ui::point::{Vector, px};
+use crate::ui::point::{ORIGIN, Rect, Vector, px, vector};
+
+/// In em: the height of a line, and how far its baseline is below its middle.
+const LINE_HEIGHT: f64 = 1.2;
+pub(crate) const BASELINE: f64 = 0.35;
+/// Between the words and the edge.
+const PADDING: Vector = vector(8.0, 4.0);
 
 /// Lines of text, of which the first is bold.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) struct Plate {
-    pub(super) lines: Vec<String>,
-    /// Half its width and height.
-    pub(super) half: Vector,
-    line_height: f64,
+pub(crate) struct Plate {
+    pub(crate) lines: Vec<String>,
+    pub(crate) size: Vector,
+    font_size: f64,
+}
+
+/// The height of a plate with this many lines.
+pub(super) fn height(lines: usize, font_size: f64) -> f64 {
+    lines as f64 * LINE_HEIGHT * font_size + 2.0 * PADDING.y
 }
 
 impl Plate {
-    pub(super) fn new(lines: Vec<String>, ring: Ring) -> Plate {
-        let widths = lines
-            .iter()
-            .enumerate()
-            .map(|(index, line)| width_of(line) * if index == 0 { 1.0 } else { 0.94 });
-        let (width, line_height) = (widths.fold(1.0, f64::max) * ring.letters, 1.2 * ring.letters);
-        let half = Vector { x: width / 2.0 + 8.0, y: lines.len() as f64 * line_height / 2.0 + 4.0 };
-        Plate { lines, half, line_height }
+    pub(crate) fn new(lines: Vec<String>, layout: Layout) -> Plate {
+        /// The width of regular letters, as a part of that of bold ones.
+        const REGULAR: f64 = 0.94;
+        let width =
+            |(index, line): (usize, &String)| max_width(line) * if index == 0 { 1.0 } else { REGULAR };
+        let (widest, font_size) = (lines.iter().enumerate().map(width).fold(1.0, f64::max), layout.font_size);
+        let size = vector(widest * font_size + 2.0 * PADDING.x, height(lines.len(), font_size));
+        Plate { lines, size, font_size }
     }
 
-    pub(super) fn line(words: impl Into<String>, ring: Ring) -> Plate {
-        Plate::new(vec![words.into()], ring)
+    pub(crate) fn line(words: impl Into<String>, layout: Layout) -> Plate {
+        Plate::new(vec![words.into()], layout)
     }
 
     /// The middle of a line, from the middle of the plate.
-    pub(super) fn y(&self, line: usize) -> f64 {
-        (line as f64 - (self.lines.len() - 1) as f64 / 2.0) * self.line_height
+    pub(crate) fn y(&self, line: usize) -> f64 {
+        (line as f64 - (self.lines.len() - 1) as f64 / 2.0) * LINE_HEIGHT * self.font_size
     }
 
     /// Around the origin.
-    pub(super) fn draw(&self) -> Html {
-        self.draw_with(self.half.y.min(16.0), Html::default())
+    pub(crate) fn draw(&self) -> Html {
+        const MAX_CORNER: f64 = 16.0;
+        self.draw_with((self.size.y / 2.0).min(MAX_CORNER), Html::default())
     }
 
     /// As a cell of a log, around the origin. Its foot has the color of its term, and the second line.
-    pub(super) fn draw_as_cell(&self) -> Html {
+    pub(crate) fn draw_as_cell(&self) -> Html {
         const CORNER: f64 = 7.0;
-        let Vector { x, y } = self.half;
-        let top = if self.lines.len() == 1 { y - CORNER } else { 1.5 };
+        let Vector { x, y } = self.size / 2.0;
+        let top = if self.lines.len() == 1 { y - CORNER } else { 1.0 };
         let [left, right, inner, side, bottom] = [-x, x, x - CORNER, y - CORNER, y].map(px);
         let foot = format!(
             "M{left} {}H{right}V{side}Q{right} {bottom} {inner} {bottom}H-{inner}Q{left} {bottom} {left} {side}z",
@@ -52,36 +63,56 @@ impl Plate {
     }
 
     fn draw_with(&self, corner: f64, behind_words: Html) -> Html {
-        let Vector { x, y } = self.half;
         html! {
             <>
-                <rect class="box" x={px(-x)} y={px(-y)} width={px(2.0 * x)} height={px(2.0 * y)} rx={px(corner)} />
+                { rectangle("box", Rect::new(ORIGIN, self.size), corner) }
                 { behind_words }
                 for (index, line) in self.lines.iter().enumerate() {
-                    <text y={px(self.y(index) + 0.29 * self.line_height)}>{ line }</text>
+                    <text y={px(self.y(index) + BASELINE * self.font_size)}>{ line }</text>
                 }
             </>
         }
     }
 
     /// As a label. Screen readers get the same facts from the servers and links.
-    pub(super) fn label(&self, class: impl Into<Classes>, at: Vector) -> Html {
-        html! { <g class={classes!("plate", class.into())} transform={translate(at)} aria-hidden="true">{ self.draw() }</g> }
+    pub(crate) fn label(&self, class: &'static str, at: Vector) -> Html {
+        html! { <g class={classes!("plate", class)} transform={translate(at)} aria-hidden="true">{ self.draw() }</g> }
     }
 }
 
-/// The width of a text, in em. The browser can't be asked, because the first picture is drawn without one. This suits a wide font.
-fn width_of(text: &str) -> f64 {
+/// A rectangle whose corners have this radius.
+pub(crate) fn rectangle(class: &'static str, area: Rect, corner: f64) -> Html {
+    let (min, size) = (area.min(), area.size);
+    html! { <rect {class} x={px(min.x)} y={px(min.y)} width={px(size.x)} height={px(size.y)} rx={px(corner)} /> }
+}
+
+/// Moves a drawing from the origin to a point.
+pub(crate) fn translate(point: Vector) -> String {
+    format!("translate({point})")
+}
+
+/// The width of a text in a wide font, in em. The browser can't be asked, because the first picture is drawn without one.
+fn max_width(text: &str) -> f64 {
+    const NARROW: f64 = 0.4;
+    const LATIN: f64 = 0.67;
     let letter = |letter: char| match letter {
-        ' ' | ',' | '.' | ':' | '\'' | 'f' | 'i' | 'j' | 'l' | 'r' | 't' => 0.4,
-        letter if letter.is_ascii() => 0.67,
+        ' ' | ',' | '.' | ':' | '\'' | 'f' | 'i' | 'j' | 'l' | 'r' | 't' => NARROW,
+        '!'..='~' => LATIN,
         _ => 1.0,
     };
     text.chars().map(letter).sum()
 }
 
-/// A centered line without a plate, with its baseline at `y`. If letters of this size would need more than `room`, they get narrower.
-pub(super) fn fitted_line(class: &'static str, words: String, y: f64, letters: f64, room: f64) -> Html {
-    let length = (room < 0.86 * width_of(&words) * letters).then(|| px(room));
-    html! { <text {class} y={px(y)} lengthAdjust={length.is_some().then_some("spacingAndGlyphs")} textLength={length}>{ words }</text> }
+/// The width of a text in most fonts.
+pub(crate) fn usual_width(text: &str, font_size: f64) -> f64 {
+    const PART_OF_MAX: f64 = 0.86;
+    PART_OF_MAX * max_width(text) * font_size
+}
+
+/// A line of a server or a client, centered at the height `y`. If its letters would need more than `room`, they get narrower.
+pub(crate) fn fitted_line(class: &'static str, words: String, y: f64, font_size: f64, room: f64) -> Html {
+    let length = (room < usual_width(&words, font_size)).then(|| px(room));
+    let adjust = length.is_some().then_some("spacingAndGlyphs");
+    let y = px(y + BASELINE * font_size);
+    html! { <text {class} {y} font-size={px(font_size)} lengthAdjust={adjust} textLength={length}>{ words }</text> }
 }

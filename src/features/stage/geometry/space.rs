@@ -1,107 +1,155 @@
-//! The room that is left in the picture. Nothing is placed by hand: each label takes the first free place.
+//! The room that is left in the picture. There is one way to place a label: list the places that suit it, the best first, and
+//! [`Space::place`] takes the first free one.
 
-use super::ring::{PLATE, Ring, are_apart, covers, is_within};
+use super::layout::{ClientStyle, GAP, Layout};
 use super::trajectory::Trajectory;
 use crate::features::prelude::*;
-use crate::ui::point::Vector;
+use crate::ui::point::{Rect, Vector, vector};
 
 /// A picture with its servers, and what was placed in it.
 #[derive(Clone, PartialEq)]
-pub(super) struct Space {
-    pub(super) ring: Ring,
-    view_box: [f64; 4],
-    servers: Vec<Vector>,
-    /// The center of each rectangle, and half its size.
-    taken: Vec<(Vector, Vector)>,
+pub(crate) struct Space {
+    pub(crate) layout: Layout,
+    taken: Vec<Rect>,
 }
 
 /// The places along a path that are tried are this many thousandths apart.
 const STEP: u64 = 25;
 
 impl Space {
-    pub(super) fn new(ring: Ring) -> Space {
-        let servers = ring.servers.iter().map(|server| ring.position(server)).collect();
-        Space { ring, view_box: ring.view_box(), servers, taken: ring.client_areas().collect() }
+    /// A picture with only its servers.
+    pub(crate) fn without_clients(layout: Layout) -> Space {
+        Space { layout, taken: Vec::new() }
     }
 
-    pub(super) fn take(&mut self, at: Vector, half: Vector) {
-        self.taken.push((at, half));
+    pub(crate) fn new(layout: Layout) -> Space {
+        let mut space = Space::without_clients(layout);
+        let face = 2.0 * layout.client_style.face();
+        for client in layout.clients.iter() {
+            let Rect { center, size } = layout.client_area(client);
+            space.taken.push(Rect::new(center + vector(0.0, face / 2.0), size - vector(0.0, face)));
+            if layout.client_style == ClientStyle::Figure {
+                space.taken.push(Rect::new(layout.client(client), vector(face, face)));
+            }
+        }
+        space
     }
 
-    /// Whether a rectangle is within the picture, and covers nothing.
-    pub(super) fn is_free(&self, at: Vector, half: Vector) -> bool {
-        is_within(self.view_box, at, half)
-            && self.servers.iter().all(|server| !covers(at, half, *server))
-            && self.taken.iter().all(|(other, size)| are_apart(at, *other, half, *size))
+    /// Whether an area is within the picture, and covers nothing. It may lie on the server at `own`.
+    fn is_free(&self, area: Rect, own: Option<Vector>) -> bool {
+        let clearance = self.layout.shape.clearance() - 1.0;
+        self.layout.view.contains(area)
+            && self.layout.positions().iter().all(|at| clearance <= area.distance(*at) || Some(*at) == own)
+            && self.taken.iter().all(|other| !other.overlaps(area))
     }
 
-    /// Whether a rectangle on the rim of a server is within the picture, and covers nothing that belongs to another one.
-    pub(super) fn is_free_on(&self, server: ServerId, at: Vector, half: Vector) -> bool {
-        let own = self.ring.position(server);
-        is_within(self.view_box, at, half)
-            && self.servers.iter().all(|other| *other == own || !covers(at, half, *other))
-            && self.taken.iter().all(|(other, size)| {
-                other.y == at.y && other.distance(own) < 2.0 * PLATE || are_apart(at, *other, half, *size)
-            })
+    fn take_first(&mut self, places: &[Rect], own: Option<Vector>) -> Option<Vector> {
+        let area = *places.iter().find(|area| self.is_free(**area, own))?;
+        self.taken.push(area);
+        Some(area.center)
     }
 
-    /// Takes the first free place around a server, at least `gap` away from it. Messages fly inside the ring, so the
-    /// outside comes first.
-    pub(super) fn beside(&mut self, server: ServerId, half: Vector, gap: f64) -> Option<Vector> {
-        self.around(server, half, gap, 12)
+    /// Takes the first of these places that is free, and returns its center.
+    pub(crate) fn place(&mut self, places: &[Rect]) -> Option<Vector> {
+        self.take_first(places, None)
     }
 
-    /// Takes the first free place beside a server that is outside the ring, at least `gap` away from it.
-    pub(super) fn outside(&mut self, server: ServerId, half: Vector, gap: f64) -> Option<Vector> {
-        self.around(server, half, gap, 6)
-    }
+    // ── At a server ──
 
-    fn around(&mut self, server: ServerId, half: Vector, gap: f64, max_turns: u8) -> Option<Vector> {
+    /// The places around a server that are at least `gap` away from it, and that `suits` accepts. Those away from the messages
+    /// come first.
+    pub(crate) fn around(
+        &self,
+        server: ServerId,
+        size: Vector,
+        gap: f64,
+        suits: &dyn Fn(Rect) -> bool,
+    ) -> Vec<Rect> {
         /// Cosine and sine of a 24th of a turn.
-        const TURN: Vector = Vector { x: 0.965_925_8, y: 0.258_819 };
-        let center = self.ring.position(server);
-        let outward = Vector { y: center.y - 1.0, ..center }.unit();
-        let mut turn = Vector { x: 1.0, y: 0.0 };
-        for _ in 0..=max_turns {
-            for (gap, side) in [gap, gap + 22.0].into_iter().flat_map(|gap| [(gap, 1.0), (gap, -1.0)]) {
-                let heading = Vector { x: outward.x * turn.x, y: outward.y * turn.x };
-                let heading = heading.plus(outward.turned(), side * turn.y);
-                let reach = |part: f64, half: f64| half * (1.6 * part).clamp(-1.0, 1.0);
-                let beyond = Vector { x: reach(heading.x, half.x), y: reach(heading.y, half.y) };
-                let at = center.plus(heading, PLATE + gap).plus(beyond, 1.0);
-                if self.is_free(at, half) {
-                    self.take(at, half);
-                    return Some(at);
+        const TURN: (f64, f64) = (0.965_925_8, 0.258_819);
+        const HALF_CIRCLE: usize = 12;
+        /// How much further out the second place in each direction is.
+        const FURTHER: f64 = 22.0;
+        /// With this factor, a label in a diagonal direction faces its server with a corner.
+        const TO_CORNER: f64 = 1.6;
+        let (layout, center) = (&self.layout, self.layout.position(server));
+        let (mut headings, mut places) = ([layout.away(server); 2], Vec::new());
+        for _ in 0..=HALF_CIRCLE {
+            for gap in [gap, gap + FURTHER] {
+                for heading in headings {
+                    let near = Rect::new(center + heading * (layout.shape.clearance() + gap), size);
+                    let far =
+                        near.center + vector(heading.x * size.x, heading.y * size.y) * (TO_CORNER / 2.0);
+                    let area = Rect::new(near.nearest(far), size).moved_into(layout.view.inflated(-GAP));
+                    if suits(area) {
+                        places.push(area);
+                    }
                 }
             }
-            turn = Vector { x: turn.x * TURN.x - turn.y * TURN.y, y: turn.x * TURN.y + turn.y * TURN.x };
+            headings = [headings[0].rotated(TURN), headings[1].rotated((TURN.0, -TURN.1))];
         }
-        None
+        places
     }
 
+    /// Whether a label there is seen to belong to these servers: no other server and no client is nearer.
+    pub(crate) fn belongs_to(&self, servers: ServerSet, area: Rect) -> bool {
+        let layout = &self.layout;
+        let own = layout.distance(area.center, servers);
+        own < layout.distance(area.center, layout.servers.difference(servers))
+            && layout.clients.iter().all(|client| own < layout.client(client).distance(area.center))
+    }
+
+    /// Takes the first free place beside a server that `suits` accepts.
+    pub(crate) fn beside(
+        &mut self,
+        server: ServerId,
+        size: Vector,
+        suits: &dyn Fn(Rect) -> bool,
+    ) -> Option<Vector> {
+        /// This leaves room for the halo of a leader.
+        const DISTANCE: f64 = 6.0;
+        let own = ServerSet::from_iter([server]);
+        self.place(&self.around(server, size, DISTANCE, &|area| self.belongs_to(own, area) && suits(area)))
+    }
+
+    /// Takes a place on the lower or the upper rim of a server that has this radius.
+    pub(crate) fn on_rim(&mut self, server: ServerId, radius: f64, size: Vector) -> Option<Vector> {
+        /// How far a tag reaches into its server. The words in there begin further in.
+        const OVERLAP: f64 = 9.0;
+        let center = self.layout.position(server);
+        let places = [1.0, -1.0].map(|side| {
+            let mut area = Rect::new(center + vector(0.0, side * (radius - OVERLAP + size.y / 2.0)), size);
+            area.center.x = area.moved_into(self.layout.view.inflated(-GAP)).center.x;
+            area
+        });
+        self.take_first(&places, Some(center))
+    }
+
+    // ── On a path ──
+
     /// The free place on a path that is nearest to the wanted one, in thousandths.
-    pub(super) fn along(&self, way: Trajectory, half: Vector, wanted: u64) -> Option<u64> {
+    pub(crate) fn along(&self, way: Trajectory, size: Vector, wanted: u64) -> Option<u64> {
         let around =
             (0..=1_000 / STEP).flat_map(|step| [wanted.wrapping_sub(step * STEP), wanted + step * STEP]);
-        around.filter(|part| *part <= 1_000).find(|part| self.is_free(way.at(*part), half))
+        around.filter(|part| *part <= 1_000).find(|part| self.is_free(Rect::new(way.at(*part), size), None))
     }
 
     /// Takes the free place on a path that is nearest to the wanted one, and returns it in thousandths.
-    pub(super) fn take_along(&mut self, way: Trajectory, half: Vector, wanted: u64) -> Option<u64> {
-        let part = self.along(way, half, wanted)?;
-        self.take(way.at(part), half);
+    pub(crate) fn take_along(&mut self, way: Trajectory, size: Vector, wanted: u64) -> Option<u64> {
+        let part = self.along(way, size, wanted)?;
+        self.place(&[Rect::new(way.at(part), size)])?;
         Some(part)
     }
 
     /// Takes the free place on a path that is nearest to its middle.
-    pub(super) fn on(&mut self, way: Trajectory, half: Vector) -> Option<Vector> {
-        self.take_along(way, half, 500).map(|part| way.at(part))
+    pub(crate) fn on(&mut self, way: Trajectory, size: Vector) -> Option<Vector> {
+        self.take_along(way, size, 500).map(|part| way.at(part))
     }
 
     /// The free stretch of a path around its middle, in thousandths.
-    pub(super) fn stretch(&self, way: Trajectory, half: Vector) -> Option<[u64; 2]> {
-        let middle = self.along(way, half, 500)? / STEP;
-        let is_free = |step: &u64| self.is_free(way.at(step * STEP), half);
+    pub(crate) fn stretch(&self, way: Trajectory, size: Vector) -> Option<[u64; 2]> {
+        let middle = self.along(way, size, 500)? / STEP;
+        let is_free = |step: &u64| self.is_free(Rect::new(way.at(step * STEP), size), None);
         let ends = [
             (0..=middle).rev().take_while(is_free).last(),
             (middle..=1_000 / STEP).take_while(is_free).last(),

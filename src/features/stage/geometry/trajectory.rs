@@ -1,29 +1,35 @@
-//! The path of a message: straight between two servers, and bent where a client's wire has to pass others.
+//! The path of a message: straight in a ring, an arc above a row, and bent where a client's wire has to pass others.
 
 use crate::text::thousandths;
-use crate::ui::point::Vector;
+use crate::ui::point::{Rect, Vector};
 
 /// A quadratic curve.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub(super) struct Trajectory {
-    pub(super) start: Vector,
-    pub(super) end: Vector,
+pub(crate) struct Trajectory {
+    pub(crate) start: Vector,
+    pub(crate) end: Vector,
     /// How far its control point is to the right of its middle, as a part of its length.
     bend: f64,
 }
 
 impl Trajectory {
     /// The straight line between two points, shortened at both ends.
-    pub(super) fn between(from: Vector, to: Vector, margin: f64) -> Trajectory {
-        let heading = to.minus(from).unit();
-        Trajectory { start: from.plus(heading, margin), end: to.plus(heading, -margin), bend: 0.0 }
+    pub(crate) fn between(from: Vector, to: Vector, margin: f64) -> Trajectory {
+        let inset = (to - from).unit() * margin;
+        Trajectory { start: from + inset, end: to - inset, bend: 0.0 }
+    }
+
+    /// An arc between two points at one height, whose middle is `rise` above them.
+    pub(crate) fn arc(start: Vector, end: Vector, rise: f64) -> Trajectory {
+        Trajectory { start, end, bend: if start == end { 0.0 } else { 2.0 * rise / (start.x - end.x) } }
     }
 
     /// The path with the least bend that has enough `room` at each of its points, or else the roomiest.
-    pub(super) fn around(start: Vector, end: Vector, room: impl Fn(Vector) -> f64) -> Trajectory {
+    pub(crate) fn around(start: Vector, end: Vector, room: impl Fn(Vector) -> f64) -> Trajectory {
         const ENOUGH: f64 = 12.0;
+        const BEND_STEP: f64 = 0.05;
         let mut best = (f64::MIN, Trajectory { start, end, bend: 0.0 });
-        for bend in (0..=14).flat_map(|step| [0.05, -0.05].map(|side| side * f64::from(step))) {
+        for bend in (0..=14).flat_map(|step| [-BEND_STEP, BEND_STEP].map(|side| side * f64::from(step))) {
             let way = Trajectory { start, end, bend };
             let least = (1..16).map(|step| room(way.at(step * 1_000 / 16))).fold(f64::MAX, f64::min);
             if ENOUGH <= least {
@@ -35,36 +41,41 @@ impl Trajectory {
         best.1
     }
 
-    pub(super) fn reversed(self) -> Trajectory {
+    pub(crate) fn reversed(self) -> Trajectory {
         Trajectory { start: self.end, end: self.start, bend: -self.bend }
     }
 
-    /// A little shorter and to the right, so that arrows in both directions can pass.
-    pub(super) fn lane(self) -> Trajectory {
-        let Trajectory { start, end, .. } = Trajectory::between(self.start, self.end, 12.0);
-        let aside = |at: Vector| at.plus(self.heading().turned(), 8.0);
+    /// A straight path gets a little shorter and moves to the right, so that arrows in both directions can pass.
+    pub(crate) fn lane(self) -> Trajectory {
+        const INSET: f64 = 12.0;
+        const OFFSET: f64 = 8.0;
+        if !self.is_straight() {
+            return self;
+        }
+        let Trajectory { start, end, .. } = Trajectory::between(self.start, self.end, INSET);
+        let aside = |at: Vector| at + self.heading().turned() * OFFSET;
         Trajectory { start: aside(start), end: aside(end), ..self }
     }
 
-    pub(super) fn is_straight(self) -> bool {
+    pub(crate) fn is_straight(self) -> bool {
         self.bend == 0.0
     }
 
-    pub(super) fn length(self) -> f64 {
+    pub(crate) fn length(self) -> f64 {
         self.start.distance(self.end)
     }
 
     /// The direction from its start to its end, as a unit vector.
-    pub(super) fn heading(self) -> Vector {
-        self.end.minus(self.start).unit()
+    pub(crate) fn heading(self) -> Vector {
+        (self.end - self.start).unit()
     }
 
-    fn control(self) -> Vector {
-        self.start.towards(self.end, 0.5).plus(self.heading().turned(), self.bend * self.length())
+    pub(crate) fn control(self) -> Vector {
+        self.start.towards(self.end, 0.5) + self.heading().turned() * (self.bend * self.length())
     }
 
     /// The point after this part of the path, in thousandths.
-    pub(super) fn at(self, thousandths: u64) -> Vector {
+    pub(crate) fn at(self, thousandths: u64) -> Vector {
         let part = thousandths as f64 / 1_000.0;
         if self.is_straight() {
             return self.start.towards(self.end, part);
@@ -73,13 +84,30 @@ impl Trajectory {
         self.start.towards(control, part).towards(control.towards(self.end, part), part)
     }
 
+    /// Points along it, from end to end.
+    pub(crate) fn points(self) -> impl Iterator<Item = Vector> {
+        const PIECES: u64 = 10;
+        (0..PIECES + 1).map(move |piece| self.at(piece * 1_000 / PIECES))
+    }
+
+    /// Whether it stays at least `margin` away from an area.
+    pub(crate) fn avoids(self, area: Rect, margin: f64) -> bool {
+        self.points().all(|point| margin <= area.distance(point))
+    }
+
     /// As the data of an SVG path.
-    pub(super) fn path(self) -> String {
-        format!("M{}Q{} {}", self.start, self.control(), self.end)
+    pub(crate) fn path(self) -> String {
+        self.path_until(1_000)
+    }
+
+    /// The same for its first part, in thousandths.
+    pub(crate) fn path_until(self, thousandths: u64) -> String {
+        let control = self.start.towards(self.control(), thousandths as f64 / 1_000.0);
+        format!("M{}Q{control} {}", self.start, self.at(thousandths))
     }
 
     /// The transform that lays a drawing, which runs from the origin to the right, along a straight path.
-    pub(super) fn transform(self) -> String {
+    pub(crate) fn transform(self) -> String {
         let Vector { x, y } = self.heading();
         let (cos, sin) = (thousandths(x), thousandths(y));
         format!("matrix({cos} {sin} {} {cos} {})", thousandths(-y), self.start)

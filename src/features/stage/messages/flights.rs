@@ -5,34 +5,33 @@ use player::traffic::{is_heartbeat, is_routine};
 use raft::{Body, Message};
 use sim::{Flight, MessageId, Packet};
 
-use super::focus::StepFocus;
-use super::inputs::{LOST_AFTER, StageInputs, is_singled_out, progress, visible};
 use super::message::{self, MessageView};
-use super::plate::Plate;
-use super::ring::are_apart;
-use super::space::Space;
-use super::trajectory::Trajectory;
 use super::wording::{self, Wording};
 use crate::features::prelude::*;
 use crate::features::shared::pace::SteadyPace;
+use crate::features::stage::focus::StepFocus;
+use crate::features::stage::geometry::{Plate, Space, Trajectory};
+use crate::features::stage::inputs::{LOST_AFTER, Routine, StageInputs, is_singled_out, progress, visible};
 use crate::ui::Movement;
-use crate::ui::point::Vector;
+use crate::ui::point::{Rect, Vector, vector};
 
 /// More words can't be read at a glance.
 const MAX_WORDED: usize = 4;
 /// Words keep to this part of their way, in thousandths, because the ends are crowded.
 const MIDDLE: [u64; 2] = [300, 800];
-/// Half the size of a dot, with its margin.
-const DOT: Vector = Vector { x: 8.0, y: 8.0 };
+/// The size of a dot, with its margin.
+const DOT: Vector = vector(16.0, 16.0);
+/// What its margin adds to the size of a plate.
+const MARGIN: Vector = vector(4.0, 4.0);
 
 /// Where a message is.
 #[derive(Clone, PartialEq)]
-pub(super) struct Placement {
-    pub(super) way: Trajectory,
+pub(crate) struct Placement {
+    pub(crate) way: Trajectory,
     /// Its position, or where it starts if the browser moves it.
-    pub(super) position: Vector,
+    pub(crate) position: Vector,
     /// How much of its way lies behind it there, in thousandths.
-    pub(super) behind: u64,
+    pub(crate) behind: u64,
     /// If the browser moves it: some times of the document timeline, each with the part of the way that lies behind it then.
     schedule: Vec<(f64, u64)>,
 }
@@ -43,7 +42,7 @@ impl Placement {
     }
 
     /// The movement of a drawing that has this transform after each part of the way.
-    pub(super) fn movement(&self, transform: impl Fn(u64) -> String) -> Option<Movement> {
+    pub(crate) fn movement(&self, transform: impl Fn(u64) -> String) -> Option<Movement> {
         let places = self.schedule.iter().map(|(at, part)| (*at, transform(*part).into()));
         (!self.schedule.is_empty()).then(|| Movement(places.collect()))
     }
@@ -54,7 +53,7 @@ struct Glide<'a> {
     flight: &'a Flight,
     way: Trajectory,
     stretch: [u64; 2],
-    half: Vector,
+    size: Vector,
 }
 
 impl Glide<'_> {
@@ -72,15 +71,15 @@ impl Glide<'_> {
         part.min(self.stretch[1]).max(self.stretch[0])
     }
 
-    fn at(&self, time: Time) -> Vector {
-        self.way.at(self.behind(time))
+    fn area(&self, time: Time) -> Rect {
+        Rect::new(self.way.at(self.behind(time)), self.size)
     }
 
     /// Whether it will touch another one.
     fn meets(&self, other: &Glide<'_>, now: Time) -> bool {
         let left = self.flight.arrives.min(other.flight.arrives).since(now).as_micros();
         let mut times = (0..=4).map(|quarter| now + Duration::from_micros(left * quarter / 4));
-        times.any(|time| !are_apart(self.at(time), other.at(time), self.half, other.half))
+        times.any(|time| self.area(time).overlaps(other.area(time)))
     }
 
     fn placement(&self, pace: Option<SteadyPace>, now: Time) -> Placement {
@@ -137,12 +136,15 @@ fn is_quiet(id: MessageId, flight: &Flight, focus: &StepFocus, inputs: StageInpu
 
 /// The texts that a message can have, the longest first.
 fn texts(flight: &Flight, wording: &Wording, focus: &StepFocus, inputs: StageInputs<'_>) -> Vec<Vec<String>> {
-    let second = match &wording.entry {
-        // A reader who is the server knows that the message waits for them.
-        _ if flight.held.is_some() && inputs.player.you().is_none() => Some(tr!("held")),
-        _ if flight.waits => Some(tr!("waiting")),
-        Some((_, term)) => (!inputs.is_plain).then(|| tr!("term {term}")),
-        None => wording::check(&flight.packet, &focus.entries),
+    // A reader who is the server knows that the message waits for them.
+    let second = if flight.held.is_some() && inputs.player.you().is_none() {
+        Some(tr!("held"))
+    } else if flight.waits {
+        Some(tr!("waiting"))
+    } else if let Some((_, term)) = &wording.entry {
+        (!inputs.is_plain).then(|| tr!("term {term}"))
+    } else {
+        wording::check(&flight.packet, &focus.entries)
     };
     let first = || wording.entry.as_ref().map_or(&wording.words, |(label, _)| label).clone();
     let whole = second.map(|second| vec![first(), second]);
@@ -150,22 +152,22 @@ fn texts(flight: &Flight, wording: &Wording, focus: &StepFocus, inputs: StageInp
 }
 
 /// Places the visible messages.
-pub(super) fn place(
+pub(crate) fn place(
     space: &mut Space,
     focus: &StepFocus,
     inputs: StageInputs<'_>,
 ) -> Vec<(MessageView, Placement)> {
-    let (world, ring, bare) = (inputs.run.world(), space.ring, Space::new(space.ring));
+    let (world, layout, bare) = (inputs.run.world(), space.layout, Space::new(space.layout));
     // At a step of a lesson, messages make room for each other. Otherwise they keep their course, so that nothing jumps,
     // not even when time stops.
     let is_arranged = inputs.reduced_motion || inputs.player.is_at_step() && !inputs.player.is_free();
     let (mut placed, mut glides, mut worded) = (Vec::new(), Vec::<Glide<'_>>::new(), 0);
     for (id, flight, wording) in by_rank(focus, is_arranged, inputs) {
         let (from, to) = (flight.packet.from(), flight.packet.to());
-        if !ring.has(from) || !ring.has(to) {
+        if !layout.has(from) || !layout.has(to) {
             continue;
         }
-        let (way, wanted) = (ring.way(from, to), progress(world.now(), inputs, id, flight));
+        let (way, wanted) = (layout.way(from, to), progress(world.now(), inputs, id, flight));
         let is_quiet = is_quiet(id, flight, focus, inputs);
         let texts = if worded < MAX_WORDED && !is_quiet {
             texts(flight, &wording, focus, inputs)
@@ -174,22 +176,23 @@ pub(super) fn place(
         };
         let glides_on = !is_arranged && !flight.waits && flight.held.is_none();
         let mut fit = |plate: Option<Plate>, beside: Option<ServerId>| {
-            let half = plate.as_ref().map_or(DOT, |plate| plate.half.plus(DOT, 0.25));
+            let size = plate.as_ref().map_or(DOT, |plate| plate.size + MARGIN);
             let [first, last] = if plate.is_some() && !flight.waits { MIDDLE } else { [0, 1_000] };
             let placement = match (beside, glides_on) {
-                (Some(server), _) => {
-                    Placement { position: space.beside(server, half, 4.0)?, ..Placement::still(way, 1_000) }
-                }
+                (Some(server), _) => Placement {
+                    position: space.beside(server, size, &|_| true)?,
+                    ..Placement::still(way, 1_000)
+                },
                 (None, true) => {
                     // A dot passes over labels.
-                    let [start, end] = if plate.is_some() { &*space } else { &bare }.stretch(way, half)?;
+                    let [start, end] = if plate.is_some() { &*space } else { &bare }.stretch(way, size)?;
                     let last = if flight.doomed { last.min(LOST_AFTER) } else { last };
                     // Where several leave one server, some begin further along.
                     let glide = |first: u64| Glide {
                         flight,
                         way,
                         stretch: [first.min(last), last].map(|part| part.clamp(start, end)),
-                        half,
+                        size,
                     };
                     let is_alone = |glide: &Glide<'_>| {
                         plate.is_none() || !glides.iter().any(|other| glide.meets(other, world.now()))
@@ -200,7 +203,7 @@ pub(super) fn place(
                     placement
                 }
                 (None, false) => {
-                    Placement::still(way, space.take_along(way, half, wanted.clamp(first, last))?)
+                    Placement::still(way, space.take_along(way, size, wanted.clamp(first, last))?)
                 }
             };
             Some((plate, placement))
@@ -208,13 +211,13 @@ pub(super) fn place(
         // The links of a learner's servers are short, and as a dot their snapshot would look like any message.
         let snapshot = match &flight.packet {
             Packet::Raft(Message { from: name, to, body: Body::InstallSnapshot(_), .. })
-                if inputs.player.has_guests() =>
+                if inputs.routine == Routine::Worded =>
             {
-                Some((Some(Plate::new(vec![wording.words.clone(), tr!("from {name}")], ring)), Some(*to)))
+                Some((Some(Plate::new(vec![wording.words.clone(), tr!("from {name}")], layout)), Some(*to)))
             }
             _ => None,
         };
-        let plates = texts.into_iter().map(|lines| (Some(Plate::new(lines, ring)), None));
+        let plates = texts.into_iter().map(|lines| (Some(Plate::new(lines, layout)), None));
         let found =
             plates.chain(snapshot).chain([(None, None)]).find_map(|(plate, beside)| fit(plate, beside));
         if found.is_none() && !is_singled_out(id, flight, inputs) && bare.along(way, DOT, wanted).is_none() {

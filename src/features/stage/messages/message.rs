@@ -3,26 +3,29 @@
 use raft::Term;
 use sim::{Endpoint, Flight, MessageId};
 
-use super::inputs::{StageInputs, press_handlers};
-use super::plate::Plate;
-use super::ring::translate;
-use super::wording::Wording;
+use super::causes::badge;
+use super::wording::{Kind, Wording};
 use crate::features::look;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
-use crate::ui::point::Vector;
+use crate::features::stage::geometry::Plate;
+use crate::features::stage::inputs::{StageInputs, press_handlers};
+use crate::ui::point::vector;
+
+/// How far the center of its number is from a message's plate.
+const BADGE_OFFSET: f64 = 9.0;
 
 /// A message in flight, except where it is.
 #[derive(Clone, PartialEq)]
-pub(super) struct MessageView {
-    pub(super) id: MessageId,
-    pub(super) flight: Flight,
+pub(crate) struct MessageView {
+    pub(crate) id: MessageId,
+    pub(crate) flight: Flight,
     words: String,
-    class: &'static str,
+    kind: Kind,
     /// Its words, if there is room for them.
-    pub(super) plate: Option<Plate>,
+    pub(crate) plate: Option<Plate>,
     /// Whether it is a gray dot without a trail.
-    pub(super) is_quiet: bool,
+    pub(crate) is_quiet: bool,
     /// The term of the entry that it brings.
     term: Option<Term>,
     is_selected: bool,
@@ -36,10 +39,10 @@ pub(super) struct MessageView {
     ends: [String; 2],
 }
 
-pub(super) fn view(
+pub(crate) fn view(
     id: MessageId,
     flight: &Flight,
-    Wording { words, class, entry, .. }: Wording,
+    Wording { words, kind, entry, .. }: Wording,
     plate: Option<Plate>,
     is_quiet: bool,
     inputs: StageInputs<'_>,
@@ -54,7 +57,7 @@ pub(super) fn view(
         id,
         flight: flight.clone(),
         words,
-        class,
+        kind,
         plate,
         is_quiet,
         term: entry.map(|(_, term)| term),
@@ -67,19 +70,19 @@ pub(super) fn view(
 
 impl MessageView {
     /// The class of its trail. A client's message has none, because it moves on the wire.
-    pub(super) fn trail(&self) -> Option<Classes> {
+    pub(crate) fn trail(&self) -> Option<Classes> {
         let has_trail = !self.is_quiet && matches!(self.flight.packet, sim::Packet::Raft(_));
         has_trail.then(|| self.term.map_or_else(Classes::new, |term| classes!("entry", term_class(term))))
     }
 }
 
 /// A message. A click opens its card, which has its name in the paper.
-pub(super) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Html {
+pub(crate) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Html {
     let MessageView { id, flight, plate, is_selected, .. } = view;
     let class = classes!(
         "msg",
         "plate",
-        view.class,
+        view.kind.class(),
         is_selected.then_some("selected"),
         view.term.map(term_class),
         view.is_quiet.then_some("quiet"),
@@ -87,29 +90,38 @@ pub(super) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Htm
         flight.waits.then_some("waits"),
     );
     let (onclick, onkeydown) = press_handlers(on, look::Command::SelectMessage(*id).into(), *is_selected);
-    let top = plate.as_ref().map_or(6.0, |plate| plate.half.y);
+    let shape = match (plate, view.term) {
+        (Some(plate), Some(_)) => plate.draw_as_cell(),
+        (Some(plate), None) => plate.draw(),
+        (None, _) => {
+            let r = if view.is_quiet { "4.5" } else { "7" };
+            html! { <circle class="box" {r} /> }
+        }
+    };
+    // On the left edge of its words, or in the place of its dot.
+    let left = plate.as_ref().map_or(0.0, |plate| plate.size.x / 2.0 + BADGE_OFFSET);
+    let number = view.number.map(|number| badge(vector(-left, 0.0), number));
     html! {
         // A message is no tab stop, because the focus would be lost when it arrives. The key `m` selects one.
         <g {class} tabindex="-1" role="button" aria-label={label(view)}
             aria-pressed={is_selected.to_string()} data-message={id.0.to_string()}
             data-kind={text::kind(&flight.packet)} {onclick} {onkeydown}>
-            <circle class="hit" r="22" />
-            if let Some(plate) = plate {
-                { if view.term.is_some() { plate.draw_as_cell() } else { plate.draw() } }
-            } else {
-                <circle class="box" r={if view.is_quiet { "4.5" } else { "7" }} />
-            }
-            { view.number.map(|number| badge(Vector { x: 0.0, y: -top - 10.0 }, number)) }
+            <circle class="hit" r="1.6em" />
+            { shape }
+            { number }
         </g>
     }
 }
 
 fn label(MessageView { flight, words, is_twice, is_plain, ends: [from, to], .. }: &MessageView) -> String {
-    let state = match () {
-        () if flight.held.is_some() => translatable(", held"),
-        () if flight.waits => translatable(", waiting for the paused server"),
-        () if *is_twice => translatable(", with a copy in flight"),
-        () => "",
+    let state = if flight.held.is_some() {
+        translatable(", held")
+    } else if flight.waits {
+        translatable(", waiting for the paused server")
+    } else if *is_twice {
+        translatable(", with a copy in flight")
+    } else {
+        ""
     };
     let what = if *is_plain {
         tr!("“{words}” from {from} to {to}")
@@ -117,9 +129,4 @@ fn label(MessageView { flight, words, is_twice, is_plain, ends: [from, to], .. }
         tr!("“{words}”: {}", text::message(flight))
     };
     what + translated(state)
-}
-
-/// A number in the highlighted chain of causes.
-pub(super) fn badge(at: Vector, number: u32) -> Html {
-    html! { <g class="lit" transform={translate(at)}><circle r="10" /><text y="4.5">{ number }</text></g> }
 }

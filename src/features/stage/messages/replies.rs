@@ -5,15 +5,14 @@ use experiment::{Landmark, News};
 use raft::{Body, LogIndex, Reason};
 use sim::Endpoint;
 
-use super::focus::StepFocus;
-use super::inputs::{StageInputs, visible};
-use super::plate::Plate;
-use super::space::Space;
 use super::trails::arrow;
 use crate::features::prelude::*;
+use crate::features::stage::focus::StepFocus;
+use crate::features::stage::geometry::{Plate, Space};
+use crate::features::stage::inputs::{StageInputs, visible};
 
 /// Who has said what to whom.
-pub(super) fn arrived(focus: &StepFocus, inputs: StageInputs<'_>) -> Vec<(ServerId, ServerId, String)> {
+pub(crate) fn arrived(focus: &StepFocus, inputs: StageInputs<'_>) -> Vec<(ServerId, ServerId, String)> {
     let (player, run, world) = (inputs.player, inputs.run, inputs.run.world());
     // In Write Raft, the picture stops before the wrong vote has left.
     if let Some((voter, sim::Mistake::GrantedVote { candidate, .. })) = player.mistaken_guest() {
@@ -86,11 +85,11 @@ fn is_named(focus: &StepFocus, index: LogIndex) -> bool {
 }
 
 /// The arrows, each with its words if the messages have left room for them.
-pub(super) fn draw(replies: &[(ServerId, ServerId, String)], space: &mut Space) -> Html {
+pub(crate) fn draw(replies: &[(ServerId, ServerId, String)], space: &mut Space) -> Html {
     let draw = |(from, to, words): &(ServerId, ServerId, String)| {
-        let way = space.ring.way(Endpoint::Server(*from), Endpoint::Server(*to)).lane();
-        let plate = Plate::line(words, space.ring);
-        (arrow("past", way), space.on(way, plate.half).map(|at| plate.label("said", at)).unwrap_or_default())
+        let way = space.layout.link(*from, *to).lane();
+        let plate = Plate::line(words, space.layout);
+        (arrow("past", way), space.on(way, plate.size).map(|at| plate.label("said", at)).unwrap_or_default())
     };
     let (arrows, labels): (Vec<Html>, Vec<Html>) = replies.iter().map(draw).unzip();
     arrows.into_iter().chain(labels).collect()

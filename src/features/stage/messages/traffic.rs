@@ -3,13 +3,15 @@
 use raft::Time;
 use sim::{Endpoint, Event, EventKind, Setup};
 
+use crate::features::stage::geometry::Layout;
+
 /// Recent traffic in each direction.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub(super) struct Traffic {
+pub(crate) struct Traffic {
     /// From each server to each other server; index 0 stands for the clients.
     rates: [[Rate; ENDPOINTS]; ENDPOINTS],
     /// The counts fade as time passes. After a jump back they start again.
-    pub(super) now: Time,
+    pub(crate) now: Time,
 }
 
 /// The traffic in one direction, and when its latest message was sent.
@@ -28,7 +30,7 @@ const MESSAGE_WEIGHT: u32 = 256;
 
 impl Traffic {
     /// Counts the messages of new events.
-    pub(super) fn record(&mut self, happened: &[Event]) {
+    pub(crate) fn record(&mut self, happened: &[Event]) {
         for event in happened {
             if let EventKind::Sent { packet, .. } = &event.kind {
                 let rate = &mut self.rates[index(packet.from())][index(packet.to())];
@@ -38,7 +40,7 @@ impl Traffic {
     }
 
     /// The width of the flow from one end to another, from 0 for none to 4.
-    pub(super) fn flow_width(&self, from: Endpoint, to: Endpoint) -> u8 {
+    pub(crate) fn flow_width(&self, from: Endpoint, to: Endpoint) -> u8 {
         match self.rates[index(from)][index(to)].weight(self.now) / (MESSAGE_WEIGHT / 2) {
             0 => 0,
             1..=4 => 1,
@@ -46,6 +48,26 @@ impl Traffic {
             15..=44 => 3,
             _ => 4,
         }
+    }
+
+    /// The traffic between servers as an SVG path, in wedges that are wide at the sender and pointed at the receiver.
+    pub(crate) fn flows(&self, layout: Layout) -> String {
+        /// Half the width of a wedge, for each step of `flow_width`.
+        const WIDTH_STEP: f64 = 2.3;
+        let mut path = String::new();
+        for from in layout.servers.iter() {
+            for to in layout.servers.iter() {
+                let width = self.flow_width(Endpoint::Server(from), Endpoint::Server(to));
+                if 0 < width {
+                    let way = layout.link(from, to).lane();
+                    let aside = (way.control() - way.start).turned() * (WIDTH_STEP * f64::from(width));
+                    let (there, back) = (way.control() + aside / 2.0, way.control() - aside / 2.0);
+                    path +=
+                        &format!("M{}Q{there} {}Q{back} {}z", way.start + aside, way.end, way.start - aside);
+                }
+            }
+        }
+        path
     }
 }
 

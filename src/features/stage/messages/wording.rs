@@ -6,21 +6,42 @@ use sim::{Answer, Ask, Endpoint, Operation, Packet};
 
 use crate::features::prelude::*;
 
-/// What a message says.
-pub(super) struct Wording {
-    pub(super) words: String,
-    /// Its classes: whether it asks, agrees or refuses.
-    pub(super) class: &'static str,
-    /// Fewer words, for a short link.
-    pub(super) short: Option<String>,
-    /// The label and the term of the cell that it brings. It is drawn as that cell.
-    pub(super) entry: Option<(String, Term)>,
+/// What a message does, which decides its look.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Kind {
+    Request,
+    Heartbeat,
+    Entry,
+    Yes,
+    No,
 }
 
-pub(super) fn of(packet: &Packet, run: &Experiment, is_plain: bool) -> Wording {
+impl Kind {
+    pub(super) fn class(self) -> &'static str {
+        match self {
+            Kind::Request => "ask",
+            Kind::Heartbeat => "ask heartbeat",
+            Kind::Entry => "entry",
+            Kind::Yes => "yes",
+            Kind::No => "no",
+        }
+    }
+}
+
+/// What a message says.
+pub(crate) struct Wording {
+    pub(crate) words: String,
+    pub(crate) kind: Kind,
+    /// Fewer words, for a short link.
+    pub(crate) short: Option<String>,
+    /// The label and the term of the cell that it brings. It is drawn as that cell.
+    pub(crate) entry: Option<(String, Term)>,
+}
+
+pub(crate) fn of(packet: &Packet, run: &Experiment, is_plain: bool) -> Wording {
     let (world, names) = (run.world(), Names(run.scenario()));
-    let asks = |words| Wording { words, class: "ask", short: None, entry: None };
-    let answers = |agrees, words| Wording { class: if agrees { "yes" } else { "no" }, ..asks(words) };
+    let asks = |words| Wording { words, kind: Kind::Request, short: None, entry: None };
+    let answers = |agrees, words| Wording { kind: if agrees { Kind::Yes } else { Kind::No }, ..asks(words) };
     let message = match packet {
         Packet::Raft(message) => message,
         Packet::Request { ask: Ask::Operation(operation), .. } => {
@@ -59,10 +80,10 @@ pub(super) fn of(packet: &Packet, run: &Experiment, is_plain: bool) -> Wording {
         Body::RequestVoteReply(reply) if reply.vote_granted => answers(true, tr!("Yes")),
         Body::RequestVoteReply(_) => answers(false, tr!("No")),
         Body::AppendEntries(request) if request.entries.is_empty() => {
-            Wording { class: "ask heartbeat", ..asks(tr!("Heartbeat")) }
+            Wording { kind: Kind::Heartbeat, ..asks(tr!("Heartbeat")) }
         }
         Body::AppendEntries(request) => Wording {
-            class: "entry",
+            kind: Kind::Entry,
             entry: cell(request, names, is_plain),
             ..asks(entries(request, names, is_plain))
         },
@@ -100,25 +121,33 @@ fn cell(request: &AppendEntries, names: Names<'_>, is_plain: bool) -> Option<(St
         Command::Client(_) if !World::is_filler(command) => {
             names.entry(command).unwrap_or_else(|| text::entry_label(command))
         }
-        _ if is_plain => tr!("Store this"),
-        _ => tr!("entry {index}"),
+        _ => {
+            if is_plain {
+                tr!("Store this")
+            } else {
+                tr!("entry {index}")
+            }
+        }
     };
     let others = request.entries.len() - 1;
     Some((if others == 0 { label } else { format!("{label} +{others}") }, *term))
 }
 
 fn entries(request: &AppendEntries, names: Names<'_>, is_plain: bool) -> String {
-    let mut entries = request.entries.iter();
-    match (entries.next(), request.entries.len()) {
-        (Some(entry), 1)
-            if matches!(entry.command, Command::Client(_)) && !World::is_filler(&entry.command) =>
-        {
-            tr!("Store {}", names.entry(&entry.command).unwrap_or_else(|| text::entry_label(&entry.command)))
-        }
+    let many = request.entries.len();
+    let only = if many == 1 { request.entries.last() } else { None };
+    if let Some(entry) = only
+        && matches!(entry.command, Command::Client(_))
+        && !World::is_filler(&entry.command)
+    {
+        tr!("Store {}", names.entry(&entry.command).unwrap_or_else(|| text::entry_label(&entry.command)))
+    } else if is_plain {
         // Beginners don't know entries yet.
-        _ if is_plain => tr!("Store this"),
-        (Some(entry), 1) => tr!("Store entry {}", entry.index),
-        (_, many) => tr!("Store {many} entries"),
+        tr!("Store this")
+    } else if let Some(entry) = only {
+        tr!("Store entry {}", entry.index)
+    } else {
+        tr!("Store {many} entries")
     }
 }
 
@@ -136,7 +165,7 @@ fn is_news(reply: &Message, matched: raft::LogIndex, world: &World) -> bool {
 }
 
 /// What else a heartbeat says, if the step is about the entry that it checks (§5.3).
-pub(super) fn check(packet: &Packet, entries: &[(ServerSet, u64)]) -> Option<String> {
+pub(crate) fn check(packet: &Packet, entries: &[(ServerSet, u64)]) -> Option<String> {
     let Packet::Raft(Message { body: Body::AppendEntries(request), .. }) = packet else { return None };
     let (index, term) = (request.prev_log_index, request.prev_log_term);
     let is_named = request.entries.is_empty() && entries.iter().any(|(_, named)| *named == index.0);

@@ -1,8 +1,8 @@
 //! The toolbar of the stage, with the controls for the network and the chosen link.
 
-use super::{State, Tool};
 use crate::features::prelude::*;
 use crate::features::shared::availability::CheckedCommand;
+use crate::features::stage::{State, Tool};
 use crate::features::{look, stage};
 use crate::ui::memo;
 
@@ -50,10 +50,10 @@ pub(crate) fn toolbar(cx: &FeatureContext<State>, has_actions: bool, on: &Callba
 
 fn hint(tool: Tool) -> String {
     match tool {
-        Tool::Part(chosen) if chosen.is_empty() => {
+        Tool::Partition(chosen) if chosen.is_empty() => {
             tr!("Select the servers of one side: click them or press their numbers.")
         }
-        Tool::Part(chosen) => tr!("{} | all others", text::servers(chosen)),
+        Tool::Partition(chosen) => tr!("{} | all others", text::servers(chosen)),
         Tool::Cut(None) => tr!("Draw a line across links or around servers, or press two numbers."),
         Tool::Cut(Some(first)) => tr!("{first} and …"),
     }

@@ -1,19 +1,14 @@
-//! The links between the servers. In a large cluster, one is drawn only if it is cut, has a fault, or can be tapped.
+//! The links between the servers. In a large cluster or a row, one is drawn only if it is cut, has a fault, or can be tapped.
 
 use raft::Pace;
-use sim::Endpoint;
 
-use super::inputs::{LinkUse, StageInputs, press_handlers};
-use super::islands::NetworkSide;
-use super::plate::Plate;
-use super::ring::{BODY, Ring};
-use super::space::Space;
-use super::trails::arrow;
-use super::trajectory::Trajectory;
+use super::sides::NetworkSide;
 use crate::features::prelude::*;
 use crate::features::shared::dial;
 use crate::features::stage;
-use crate::ui::point::{Vector, px};
+use crate::features::stage::geometry::{Layout, Plate, Shape, Space, Trajectory};
+use crate::features::stage::inputs::{LinkUse, StageInputs, press_handlers};
+use crate::features::stage::messages::trails::arrow;
 
 /// With more servers, idle links would fill the picture, and only the leader's have room for their round trips.
 const MAX_WITH_ALL_LINKS: usize = 5;
@@ -21,10 +16,10 @@ const NARROW_PX: u32 = 400;
 
 /// All links.
 #[derive(Clone, PartialEq, Default, Debug)]
-pub(super) struct LinksView {
-    pub(super) links: Vec<LinkView>,
+pub(crate) struct LinksView {
+    pub(crate) links: Vec<LinkView>,
     /// A note on the faults that most links share.
-    pub(super) everywhere: String,
+    pub(crate) everywhere: String,
     /// Whether the links can have the focus.
     reachable: bool,
     usage: LinkUse,
@@ -32,7 +27,7 @@ pub(super) struct LinksView {
 
 /// The link between two servers.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) struct LinkView {
+pub(crate) struct LinkView {
     /// From the lower number to the higher, and back.
     directions: [DirectionView; 2],
     /// Whether it connects two sides of a partition, whose gap shows that it is cut.
@@ -55,7 +50,7 @@ struct DirectionView {
 }
 
 /// The links of a world.
-pub(super) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView {
+pub(crate) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView {
     let world = inputs.run.world();
     let side = |host: &Host| groups.iter().position(|group| group.servers.contains(host.id()));
     let link = |(a, b): (&Host, &Host)| LinkView {
@@ -103,10 +98,9 @@ fn way(inputs: StageInputs<'_>, from: &Host, to: &Host) -> DirectionView {
     let world = inputs.run.world();
     let link = world.link(from.id(), to.id());
     // The distance between two regions is no fault.
-    let usual = link
-        .latency
-        .filter(|_| !inputs.sites.is_empty() || !inputs.has_delays)
-        .unwrap_or(world.setup().latency);
+    let tells_delay = inputs.sites.is_empty() && inputs.has_delays;
+    let usual =
+        if tells_delay { world.setup().latency } else { link.latency.unwrap_or(world.setup().latency) };
     let faults = dial::faults(link, usual);
     DirectionView { from: from.id(), to: to.id(), cut: link.cut, faults, snapshot: snapshot(from, to) }
 }
@@ -128,7 +122,7 @@ fn snapshot(from: &Host, to: &Host) -> Option<String> {
 
 impl LinkView {
     /// A description of the link for screen readers.
-    pub(super) fn label(&self) -> String {
+    pub(crate) fn label(&self) -> String {
         let [DirectionView { from: low, to: high, cut, .. }, back] = &self.directions;
         let cut = match (cut, back.cut) {
             (false, false) => tr!("intact"),
@@ -165,31 +159,30 @@ impl LinkView {
 }
 
 /// The line between two servers. A click cuts or heals the link.
-pub(super) fn draw_links((view, ring, on): &(LinksView, Ring, Callback<Command>)) -> Html {
+pub(crate) fn draw_links((view, layout, on): &(LinksView, Layout, Callback<Command>)) -> Html {
     let are_buttons = view.usage != LinkUse::None;
+    let draws_idle = layout.shape != Shape::Row && layout.servers.len() as usize <= MAX_WITH_ALL_LINKS;
+    let (role, label) = are_buttons.then_some(("group", translated("Links"))).unzip();
     html! {
-        <g class={(ring.servers.len() as usize <= MAX_WITH_ALL_LINKS).then_some("few-links")} role={are_buttons.then_some("group")} aria-label={are_buttons.then_some(translated("Links"))}>
+        <g class={draws_idle.then_some("few-links")} {role} aria-label={label}>
             for link in view.links.iter() {
-                { draw(link, *ring, view, on) }
+                { draw(link, *layout, view, on) }
             }
         </g>
     }
 }
 
-fn draw(link: &LinkView, ring: Ring, view: &LinksView, on: &Callback<Command>) -> Html {
+fn draw(link: &LinkView, layout: Layout, view: &LinksView, on: &Callback<Command>) -> Html {
     let DirectionView { from: low, to: high, .. } = link.directions[0];
-    let Trajectory { start, end, .. } = middle(ring, low, high);
     let (onclick, onkeydown) = press_handlers(on, stage::Command::ToggleLink(low, high).into(), false);
     let label = link.label();
-    let line = |class: &'static str, from: Vector, to: Vector| {
-        html! { <line {class} x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} /> }
-    };
+    let line = |class: &'static str| html! { <path {class} d={layout.link(low, high).path()} /> };
     if view.usage == LinkUse::None {
         // Only a cut is worth mentioning.
         let is_cut = link.directions.iter().any(|way| way.cut);
         return html! {
             <g class={link.class(view.usage)} role={is_cut.then_some("img")} aria-label={is_cut.then_some(label)} aria-hidden={(!is_cut).then_some("true")}>
-                { line("line", start, end) }
+                { line("line") }
             </g>
         };
     }
@@ -197,43 +190,38 @@ fn draw(link: &LinkView, ring: Ring, view: &LinksView, on: &Callback<Command>) -
         <g class={link.class(view.usage)} role="button" tabindex={if view.reachable { "0" } else { "-1" }} aria-label={label.clone()}
             data-link={format!("{}-{}", low.number(), high.number())} {onclick} {onkeydown}>
             <title>{ label }{ translated(". Click to cut or heal it") }</title>
-            { line("wire", ring.position(low), ring.position(high)) }
-            { line("line", start, end) }
+            { line("wire") }
+            { line("line") }
         </g>
     }
 }
 
-/// The line between the middles of two servers, from edge to edge.
-fn middle(ring: Ring, one: ServerId, other: ServerId) -> Trajectory {
-    Trajectory::between(ring.position(one), ring.position(other), BODY)
-}
-
 /// The arrows of one-way cuts, and the labels of cuts and faults, each where there is room. A screen reader gets them with the link.
-pub(super) fn labels(view: &LinksView, space: &mut Space) -> (Html, Html) {
-    let (ring, mut drawn) = (space.ring, Vec::new());
+pub(crate) fn labels(view: &LinksView, space: &mut Space, inputs: StageInputs<'_>) -> (Html, Html) {
+    let (layout, mut drawn) = (space.layout, Vec::new());
     let mut arrows = Vec::new();
     let mut put = |class: &'static str, way: Trajectory, words: &str, short: &str| {
         let plates = [words, short]
             .into_iter()
             .filter(|words| !words.is_empty())
-            .map(|words| Plate::line(words, ring));
+            .map(|words| Plate::line(words, layout));
         drawn.extend(
-            plates.into_iter().find_map(|plate| Some(plate.label(class, space.on(way, plate.half)?))),
+            plates.into_iter().find_map(|plate| Some(plate.label(class, space.on(way, plate.size)?))),
         );
     };
-    let own = |way: &DirectionView| ring.way(Endpoint::Server(way.from), Endpoint::Server(way.to)).lane();
+    let own = |way: &DirectionView| layout.link(way.from, way.to).lane();
     for link in view.links.iter().filter(|link| !link.crosses_partition) {
         let [forward, back] = &link.directions;
-        let both = middle(ring, forward.from, forward.to);
+        let both = layout.link(forward.from, forward.to);
         if forward.cut && back.cut {
             put("fault", both, &tr!("✕ cut"), "✕");
         } else if let Some(way) = link.directions.iter().find(|way| way.cut) {
             arrows.push(arrow("one-way", own(way)));
             put("fault", own(way), &tr!("✕ cut"), "✕");
         }
-        if forward.faults == back.faults {
+        if inputs.labels_faults && forward.faults == back.faults {
             put("fault slow", both, &forward.faults, "");
-        } else {
+        } else if inputs.labels_faults {
             for way in link.directions.iter().filter(|way| !way.faults.is_empty()) {
                 put("fault slow", own(way), &tr!("to {}: {}", way.to, way.faults), &way.faults);
             }
@@ -243,13 +231,11 @@ pub(super) fn labels(view: &LinksView, space: &mut Space) -> (Html, Html) {
             put("progress", own(way), way.snapshot.as_deref().unwrap_or_default(), "");
         }
     }
-    if !view.everywhere.is_empty() {
-        let plate = Plate::line(&view.everywhere, ring);
-        drawn.extend(
-            ring.servers
-                .iter()
-                .find_map(|server| Some(plate.label("fault slow", space.beside(server, plate.half, 2.0)?))),
-        );
+    if inputs.labels_faults && !view.everywhere.is_empty() {
+        let plate = Plate::line(&view.everywhere, layout);
+        drawn.extend(layout.servers.iter().find_map(|server| {
+            Some(plate.label("fault slow", space.beside(server, plate.size, &|_| true)?))
+        }));
     }
     (arrows.into_iter().collect(), html! { <g class="faults">{ for drawn }</g> })
 }

@@ -3,15 +3,15 @@
 use player::servers::{all_servers, is_any_cut};
 use sim::{ClusterAction, LinkAction, Links};
 
-use super::{State, Tool};
 use crate::features::prelude::*;
+use crate::features::stage::{State, Tool};
 
 impl State {
     /// Applies the tool to a server that was clicked, or whose number was pressed.
-    pub(super) fn use_tool(&mut self, server: ServerId, player: &mut Player) {
+    pub(crate) fn use_tool(&mut self, server: ServerId, player: &mut Player) {
         match &mut self.tool {
-            Some(Tool::Part(chosen)) if chosen.contains(server) => *chosen = chosen.without(server),
-            Some(Tool::Part(chosen)) => _ = chosen.insert(server),
+            Some(Tool::Partition(chosen)) if chosen.contains(server) => *chosen = chosen.without(server),
+            Some(Tool::Partition(chosen)) => _ = chosen.insert(server),
             Some(Tool::Cut(first)) => match first.take() {
                 None => *first = Some(server),
                 Some(first) if first == server => {}
@@ -21,7 +21,7 @@ impl State {
         }
     }
 
-    pub(super) fn toggle_link(&mut self, one: ServerId, other: ServerId, player: &mut Player) {
+    pub(crate) fn toggle_link(&mut self, one: ServerId, other: ServerId, player: &mut Player) {
         let (low, high) = (one.min(other), one.max(other));
         self.link = Some((low, high));
         toggle_between(low, high, true, player);
@@ -29,12 +29,12 @@ impl State {
 }
 
 /// The links between a group and the other servers.
-pub(super) fn around(group: ServerSet, world: &World) -> Links {
+pub(crate) fn around(group: ServerSet, world: &World) -> Links {
     Links { from: group, to: all_servers(world).difference(group), both_ways: true }
 }
 
 /// Separates a group from all other servers. Links that are already cut stay cut.
-pub(super) fn partition(group: ServerSet, player: &mut Player) {
+pub(crate) fn partition(group: ServerSet, player: &mut Player) {
     if is_any_cut(player.world()) {
         change_links(around(group, player.world()), LinkAction::Cut, player);
     } else {
@@ -44,7 +44,7 @@ pub(super) fn partition(group: ServerSet, player: &mut Player) {
 }
 
 /// Cuts the links that a line has crossed. If that splits the servers in two, it is a partition.
-pub(super) fn cut_across(crossed: &[(ServerId, ServerId)], player: &mut Player) {
+pub(crate) fn cut_across(crossed: &[(ServerId, ServerId)], player: &mut Player) {
     let all = all_servers(player.world());
     let is_crossed = |one, other| crossed.contains(&(one, other)) || crossed.contains(&(other, one));
     let beyond = |server| -> ServerSet { all.iter().filter(|other| is_crossed(server, *other)).collect() };
@@ -66,14 +66,14 @@ pub(super) fn cut_across(crossed: &[(ServerId, ServerId)], player: &mut Player) 
 }
 
 /// Cuts the link between two servers, or heals it if it was cut in any of these ways.
-pub(super) fn toggle_between(from: ServerId, to: ServerId, both_ways: bool, player: &mut Player) {
+pub(crate) fn toggle_between(from: ServerId, to: ServerId, both_ways: bool, player: &mut Player) {
     let [from, to] = [from, to].map(|server| ServerSet::from_iter([server]));
     let links = Links { from, to, both_ways };
     let is_cut = links.iter().any(|(from, to)| player.world().link(from, to).cut);
     change_links(links, if is_cut { LinkAction::Heal } else { LinkAction::Cut }, player);
 }
 
-pub(super) fn change_links(links: Links, action: LinkAction, player: &mut Player) {
+pub(crate) fn change_links(links: Links, action: LinkAction, player: &mut Player) {
     player.act(sim::Action::Links(links, action));
 }
 

@@ -6,9 +6,18 @@ use crate::features::shared::options::Options;
 use crate::features::stage::plain;
 use crate::features::{Command, Page, lesson, look, server, stage, time};
 
+#[cfg(not(target_arch = "wasm32"))]
+mod laws;
+
 fn view(page: &Page) -> PictureView {
     let inputs = StageInputs::of(&page.view_context().for_feature());
     super::view(background(inputs), inputs)
+}
+
+/// What screen readers are told about the sides of a partition.
+fn described_sides(page: &Page) -> Vec<String> {
+    let inputs = StageInputs::of(&page.view_context().for_feature());
+    sides::groups(page.player.world()).iter().map(|side| side.label(inputs)).collect()
 }
 
 fn page(query: &str) -> Page {
@@ -46,7 +55,7 @@ fn a_new_server_takes_its_place_in_the_ring() {
     assert_eq!((before.background.servers.len(), after.background.servers.len()), (3, 4));
     assert_eq!(page.player.notices.list(), []);
     let positions: Vec<_> =
-        after.background.servers.iter().map(|server| after.background.ring.position(server.id)).collect();
+        after.background.servers.iter().map(|server| after.background.layout.position(server.id)).collect();
     assert!(
         positions.iter().enumerate().all(|(i, position)| !positions[..i].contains(position)),
         "{positions:?}"
@@ -76,10 +85,21 @@ fn a_candidate_shows_the_votes_of_its_configuration() {
 
 #[test]
 fn timers_follow_the_clock_of_their_server() {
-    let page = page("servers=3&paused");
-    let timers = view(&page).timers;
-    assert_eq!(timers.len(), 3);
-    assert!(timers.iter().all(|(_, left)| matches!(left, Left::Part(0..=1_000))));
+    // The part of each timer that has run out after 50 ms, in thousandths.
+    let gone = |rate_of_s2| {
+        let mut page = page("servers=3&paused&load=0");
+        let rate = sim::ClockRate::new(rate_of_s2).unwrap();
+        page.act(sim::Action::Server(ServerId::new(2), ServerAction::SetClock(rate)));
+        page.player.run.run(Time::from_micros(50_000), 1_000, |_| false);
+        let gone = |(_, left): &(ServerId, Left)| match left {
+            Left::Thousandths(left) => 1_000 - left,
+            Left::Runs(_) => panic!("time stands still"),
+        };
+        view(&page).timers.iter().map(gone).collect::<Vec<_>>()
+    };
+    let (usual, fast) = (gone(1_000), gone(2_000));
+    assert_eq!((usual[0], usual[2]), (fast[0], fast[2]));
+    assert!(100 < usual[1] && fast[1].abs_diff(2 * usual[1]) <= 8, "{usual:?} and {fast:?}");
 }
 
 #[test]
@@ -129,8 +149,7 @@ fn both_sides_of_a_partition_are_labelled() {
     let leader = page.player.world().leader().unwrap();
     let parted = vec![[leader].into_iter().collect()];
     page.act(sim::Action::Cluster(sim::ClusterAction::Partition(parted)));
-    let labels: Vec<String> =
-        view(&page).background.groups.iter().map(|group| group.label(Labels::Everything)).collect();
+    let labels = described_sides(&page);
     assert_eq!(labels.len(), 2, "{labels:?}");
     let alone = format!("{leader}: cut off: 1 of 5, {leader} can't commit");
     assert!(labels.contains(&alone), "{labels:?}");
@@ -167,7 +186,7 @@ fn a_link_shows_its_cuts_and_faults() {
     act(&mut page, links(1, 2), loss(200));
     let label = view(&page).background.links.links[0].label();
     assert_eq!(label, "Link S1–S2: cut from S2 to S1; S1 to S2: 20 % lost");
-    assert_eq!(view(&page).background.groups, [], "they reach each other by way of S3");
+    assert_eq!(described_sides(&page), [""; 0], "they reach each other by way of S3");
     act(&mut page, sim::Links::ALL, loss(25));
     assert_eq!(view(&page).background.links.everywhere, "All links: 2.5 % lost");
     act(&mut page, links(1, 2), loss(200));
@@ -204,8 +223,7 @@ fn what_a_question_depends_on_is_told_as_well_as_drawn() {
     let label = view(&unsaved).background.servers[0].label.clone();
     assert_eq!(label, "S1, crashed, x=1, x=2 (not safe yet)");
     // The picture hides which side of a partition has a majority, and so do the words.
-    let split = view(&asked("basics-6-split")).background;
-    assert_eq!(split.groups[0].label(split.seen), "S1 and S2 can reach each other");
+    assert_eq!(described_sides(&asked("basics-6-split"))[0], "S1 and S2 can reach each other");
 }
 
 /// Calls `check` at each step of a lesson, with the name of the step. The first button answers each question.
@@ -263,42 +281,6 @@ fn a_new_leader_keeps_the_votes_that_it_got_as_gray_lines() {
     assert!(texts.contains(&"voted Yes".to_owned()), "{texts:?}");
 }
 
-/// No message lies on a server or on another one, and no tally stands beside an open question.
-fn holds_at_each_step_of(name: &str) {
-    each_step(name, |page, step| {
-        let inputs = StageInputs::of(&page.view_context().for_feature());
-        assert!(!page.player.waits_for_answer() || tally::tallies(inputs).is_empty(), "{step}");
-        for (width, height) in [(374, 150), (374, 260), (374, 480), (500, 540)] {
-            update(page, Command::Stage(stage::Command::Resize(width, height)));
-            let view = view(page);
-            let ring = view.background.ring;
-            let size = |message: &MessageView| message.plate.as_ref().map(|plate| plate.half);
-            for (index, (message, at)) in view.messages.iter().enumerate() {
-                let half = size(message).unwrap_or(crate::ui::point::ORIGIN);
-                let is_on = |server| stage::ring::covers(at.position, half, ring.position(server));
-                assert!(!ring.servers.iter().any(is_on), "{step}, {height} high: {:?}", message.flight);
-                for (other, there) in &view.messages[..index] {
-                    let sizes = size(message).zip(size(other));
-                    let are_apart =
-                        |(one, other)| stage::ring::are_apart(at.position, there.position, one, other);
-                    assert!(sizes.is_none_or(are_apart), "{step}, {height} high");
-                }
-            }
-        }
-    });
-}
-
-#[test]
-fn messages_lie_on_nothing_and_no_tally_answers_a_question() {
-    ["election-same-candidate", "log-figure-7", "basics-6-split"].into_iter().for_each(holds_at_each_step_of);
-}
-
-#[test]
-#[ignore = "slow"]
-fn sweep_messages_lie_on_nothing_and_no_tally_answers_a_question() {
-    lessons::LESSONS.iter().for_each(|lesson| holds_at_each_step_of(lesson.name));
-}
-
 #[test]
 fn a_timer_is_drawn_once_the_lesson_says_so_and_labeled_until_the_reader_has_met_it() {
     assert!(at_step("log-replication", "S1 adds the command").timers.is_empty());
@@ -322,8 +304,8 @@ fn a_timer_is_drawn_once_the_lesson_says_so_and_labeled_until_the_reader_has_met
 fn a_client_has_its_place_before_it_asks_so_that_no_server_moves() {
     let mut places = Vec::new();
     each_step("client-retry", |page, _| {
-        let ring = view(page).background.ring;
-        places.push((ring.clients().count(), ring.position(ServerId::new(2))));
+        let layout = view(page).background.layout;
+        places.push((layout.clients.len(), layout.position(ServerId::new(2))));
     });
     assert!(places[0].0 == 1 && places.iter().all(|place| *place == places[0]), "{places:?}");
 }
@@ -346,7 +328,7 @@ fn in_free_play_heartbeats_are_dots_and_an_entry_is_a_cell_with_its_term() {
 #[test]
 fn a_step_draws_the_lost_answer_the_requests_for_votes_and_the_refusals_that_it_speaks_of() {
     let losses = at_step("client-retry", "A client asked S1").losses;
-    assert_eq!(crate::features::tests::texts(traces::draw_losses(&losses, false)), ["✕ answer lost"]);
+    assert_eq!(crate::features::tests::texts(losses::draw_losses(&losses, false)), ["✕ answer lost"]);
     for (name, beginning, words) in
         [("election-first", "One timer", "Vote for me?"), ("election-missing-entry", "S3 asks", "voted No")]
     {

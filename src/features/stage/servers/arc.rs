@@ -2,40 +2,40 @@
 
 use raft::Timer;
 
-use super::ring::translate;
 use crate::features::prelude::*;
 use crate::features::shared::pace::SteadyPace;
+use crate::features::stage::geometry::translate;
 use crate::ui::point::{Vector, px};
 use crate::ui::{Movement, moving};
 
 /// The remaining part of a time.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub(super) enum Left {
-    /// In thousandths.
-    Part(u64),
+pub(crate) enum Left {
+    /// The arc stands still.
+    Thousandths(u64),
     /// The browser animates the whole arc, between these two times of the document timeline.
     Runs([f64; 2]),
 }
 
 /// A time that runs out on the clock of a server: what is left of it, and all of it.
 #[derive(Clone, Copy)]
-pub(super) struct Remaining {
-    pub(super) left: Duration,
-    pub(super) all: Duration,
+pub(crate) struct Remaining {
+    pub(crate) left: Duration,
+    pub(crate) all: Duration,
 }
 
 impl Remaining {
     /// The remaining part, in thousandths.
-    pub(super) fn part(self) -> u64 {
+    pub(crate) fn part(self) -> u64 {
         /// About a pixel of the arc.
         const STEP: u64 = 4;
         self.left.as_micros() * (1_000 / STEP) / self.all.as_micros().max(1) * STEP
     }
 
     /// The remaining part for the arc: an animation during steady playback, otherwise a fixed value.
-    pub(super) fn on(self, host: &Host, now: Time, pace: Option<SteadyPace>) -> Left {
+    pub(crate) fn on(self, host: &Host, now: Time, pace: Option<SteadyPace>) -> Left {
         let Some(pace) = pace else {
-            return Left::Part(self.part());
+            return Left::Thousandths(self.part());
         };
         let real = |local: Duration| local.as_micros() * 1_000 / u64::from(host.clock_rate().get());
         let end = now.as_micros() + real(self.left);
@@ -44,9 +44,12 @@ impl Remaining {
 }
 
 /// What is left of the election timeout, by the server's own clock. For a paused server this does not count.
-pub(super) fn timeout(world: &World, host: &Host) -> Option<Remaining> {
+pub(crate) fn timeout(world: &World, host: &Host) -> Option<Remaining> {
     // A trace doesn't tell when timers expire.
-    let server = host.server().filter(|_| !host.is_paused() && !world.is_replaying())?;
+    if host.is_paused() || world.is_replaying() {
+        return None;
+    }
+    let server = host.server()?;
     let Some((Timer::Election, ends)) = server.timer() else {
         return None;
     };
@@ -54,15 +57,24 @@ pub(super) fn timeout(world: &World, host: &Host) -> Option<Remaining> {
     Some(Remaining { left: ends.since(host.local_time(world.now())).min(all), all })
 }
 
+/// What is left of a leader's lease, by the leader's own clock.
+pub(crate) fn lease(world: &World, host: &Host) -> Option<Remaining> {
+    let (state, leader) = host.leading()?;
+    let now = host.local_time(world.now());
+    let (until, all) = (leader.lease(state, now)?, state.config().lease());
+    // More than all of it is left after the clock was set back.
+    Some(Remaining { left: until.since(now).min(all), all })
+}
+
 /// The remaining part of a time, as an arc around a server that starts at the top. A browser can't shorten a line by itself,
 /// but it can turn one. So both halves of the arc turn, each until it has disappeared behind the edge of its own side.
-pub(super) fn arc(class: &'static str, at: Vector, r: f64, left: Left, key: u8) -> Html {
+pub(crate) fn arc(class: &'static str, at: Vector, r: f64, left: Left, key: u8) -> Html {
     // Each half starts a little before its side and ends before the other one. So no gap is seen between them, and nothing
     // of a half that has disappeared.
     let way = format!("M-.6 -{r}A{r} {r} 0 0 1 .6 {r}", r = px(r));
     let half = |degrees: f64, turned: [&'static str; 3]| {
         let movement = match left {
-            Left::Part(_) => None,
+            Left::Thousandths(_) => None,
             Left::Runs([start, end]) => {
                 let times = [start, f64::midpoint(start, end), end];
                 Some(Movement(times.into_iter().zip(turned.map(AttrValue::Static)).collect()))
@@ -72,7 +84,7 @@ pub(super) fn arc(class: &'static str, at: Vector, r: f64, left: Left, key: u8) 
     };
     // The left half disappears first.
     let gone = match left {
-        Left::Part(part) => (1_000 - part) as f64 * 0.36,
+        Left::Thousandths(part) => (1_000 - part) as f64 * 360.0 / 1_000.0,
         Left::Runs(_) => 0.0,
     };
     html! {

@@ -1,44 +1,70 @@
 //! The place of a server's menu.
 
-use super::State;
-use super::inputs::StageInputs;
-use super::picture::ring;
-use super::ring::PLATE;
 use crate::features::prelude::*;
-use crate::ui::point::px;
+use crate::features::stage::geometry::{Layout, Space};
+use crate::features::stage::inputs::StageInputs;
+use crate::features::stage::{State, picture};
+use crate::ui::point::{Rect, Vector, px, vector};
 
-/// The width of a menu in pixels, as in the style sheet.
-const WIDTH: f64 = 232.0;
-/// The height of one that is a single row, as in free play. That stands above its server, or else below it.
-const ROW: f64 = 48.0;
+/// The size of a menu in pixels, as in the style sheet.
+const MENU_PX: Vector = vector(264.0, 48.0);
 
-/// The style that puts a menu beside a server, towards the middle. It stays within the picture, so it covers neither the logs
-/// nor the main button. Without room at either side, it goes to the other half of the picture.
+/// The style that puts the top left corner of a menu at its server, if there is room for it.
 pub(crate) fn beside_server(cx: &FeatureContext<State>, server: ServerId) -> Option<String> {
-    let Some((width, height)) = cx.state.size.map(|(width, height)| (f64::from(width), f64::from(height)))
-    else {
-        return None;
-    };
-    let ring = ring(StageInputs::of(cx));
-    let ([left, top, whole_width, whole_height], at) = (ring.view_box(), ring.position(server));
-    let scale = (width / whole_width).min(height / whole_height);
-    let (x, y) = (
-        width / 2.0 + (at.x - left - whole_width / 2.0) * scale,
-        0.5 + (at.y - top - whole_height / 2.0) * scale / height.max(1.0),
-    );
-    let left = if at.x < 1.0 { x + PLATE * scale } else { x - PLATE * scale - WIDTH };
-    let within = left.min(width - WIDTH).max(0.0);
-    let above = y * height - PLATE * scale - ROW;
-    let row = [
-        (x - WIDTH / 2.0).min(width - WIDTH).max(0.0),
-        if 0.0 <= above { above } else { y * height + PLATE * scale },
-    ];
-    let y = if within == left { y } else { 1.0 - y.round() };
-    Some(format!(
-        "--x:{}px;--y:{}%;--row-x:{}px;--row-y:{}px",
-        px(within),
-        px(100.0 * y),
-        px(row[0]),
-        px(row[1])
-    ))
+    let (width, height) = cx.state.measured?;
+    let layout = picture::layout(StageInputs::of(cx));
+    let corner = place(layout, vector(width.into(), height.into()), server)?.min();
+    Some(format!("--x:{}px;--y:{}px", px(corner.x), px(corner.y)))
+}
+
+/// The first place outward that is within a picture of this size and covers no server, in pixels.
+fn place(mut layout: Layout, pixels: Vector, server: ServerId) -> Option<Rect> {
+    // While the picture keeps the shape of the first one, the browser enlarges and centers it.
+    let scale = (pixels.x / layout.view.size.x).min(pixels.y / layout.view.size.y);
+    layout.view.size = pixels / scale;
+    let (mut space, shore) = (Space::without_clients(layout), layout.shape.shore());
+    let spares_halos = |area: Rect| layout.positions().iter().all(|at| shore - 1.0 <= area.distance(*at));
+    let places = space.around(server, MENU_PX / scale, shore - layout.shape.clearance(), &spares_halos);
+    Some(Rect::new((space.place(&places)? - layout.view.min()) * scale, MENU_PX))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::features::stage::geometry::Needs;
+
+    #[test]
+    fn a_menu_is_inside_the_picture_and_covers_no_server() {
+        let mut placed = 0;
+        for pixels in
+            [vector(346.0, 140.0), vector(378.0, 330.0), vector(700.0, 400.0), vector(1000.0, 760.0)]
+        {
+            for layout in (1..=9).map(|servers| Needs::of(ServerSet::first(servers)).fit(pixels)) {
+                let scale = pixels.x / layout.view.size.x;
+                let radius = layout.shape.radii(sim::Status::Leader).body * scale;
+                for menu in layout.servers.iter().filter_map(|server| place(layout, pixels, server)) {
+                    assert!(Rect::new(pixels / 2.0, pixels).contains(menu), "{menu} in {pixels}");
+                    assert!(
+                        layout
+                            .positions()
+                            .iter()
+                            .all(|at| radius < menu.distance((*at - layout.view.min()) * scale))
+                    );
+                    placed += 1;
+                }
+            }
+        }
+        assert!(60 < placed, "{placed}");
+    }
+
+    #[test]
+    fn each_of_five_servers_has_room_for_its_menu_on_a_laptop_and_none_in_a_low_row() {
+        for (pixels, expected) in [(vector(700.0, 440.0), 5), (vector(346.0, 90.0), 0)] {
+            let layout = Needs::of(ServerSet::first(5)).fit(pixels);
+            assert_eq!(
+                layout.servers.iter().filter_map(|server| place(layout, pixels, server)).count(),
+                expected
+            );
+        }
+    }
 }

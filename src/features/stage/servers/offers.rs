@@ -1,50 +1,73 @@
-//! The actions that stand at their servers: *Restart* at one that has crashed, and the invitation of the start page.
+//! The buttons in the picture, and those of them that stand at servers: *Restart*, and the invitation of the start page.
 
-use super::inputs::{StageInputs, press_handlers};
-use super::plate::Plate;
-use super::ring::translate;
-use super::space::Space;
 use crate::features::prelude::*;
 use crate::features::server;
-use crate::ui::point::{Vector, px};
+use crate::features::stage::geometry::{Layout, Plate, Shape, Space, rectangle, translate};
+use crate::features::stage::inputs::{StageInputs, press_handlers};
+use crate::ui::point::{Rect, Vector, vector};
 
-/// A button beside a server.
+/// A button that has its place.
 #[derive(Clone, PartialEq)]
-pub(super) struct Offer {
-    command: Command,
-    class: &'static str,
-    plate: Plate,
-    at: Vector,
+pub(crate) struct Offer {
+    pub(crate) command: Command,
+    pub(crate) class: &'static str,
+    /// Its name for screen readers, which may be longer than its words.
+    pub(crate) label: String,
+    pub(crate) plate: Plate,
+    pub(crate) at: Vector,
 }
 
-/// The buttons that find room. A server's menu has the same actions.
-pub(super) fn place(space: &mut Space, inputs: StageInputs<'_>) -> Vec<Offer> {
+/// The plate of a button. It is higher than that of a label, if there is room.
+pub(crate) fn plate(words: &str, layout: Layout) -> Plate {
+    const EXTRA_HEIGHT: f64 = 10.0;
+    let mut plate = Plate::line(words, layout);
+    if layout.shape == Shape::Ring {
+        plate.size.y += EXTRA_HEIGHT;
+    }
+    plate
+}
+
+/// The buttons at servers that find room. A server's menu has the same actions.
+pub(crate) fn place(space: &mut Space, inputs: StageInputs<'_>) -> Vec<Offer> {
     let world = inputs.run.world();
-    let crashed =
-        world.hosts().iter().filter(|host| inputs.offers_restart && host.server().is_none()).map(Host::id);
-    let restart = |id| (id, server::Command::RestartOne(id), "restart", tr!("Restart {}", id));
-    let crash = |id| (id, server::Command::CrashOne(id), "invites", tr!("Crash the leader"));
-    let invitation = world.leader().filter(|_| inputs.player.scene == Scene::Welcome).map(crash);
-    let place = |(server, command, class, words): (_, server::Command, _, String)| {
-        let mut plate = Plate::line(words, space.ring);
-        plate.half.y += 5.0;
-        let at = space.beside(server, plate.half, 4.0)?;
-        Some(Offer { command: command.into(), class, plate, at })
+    let offer = |host: &Host| {
+        let id = host.id();
+        let (command, class, label, short) = if inputs.offers_restart && host.server().is_none() {
+            (server::Command::RestartOne(id), "restart", tr!("Restart {}", id), tr!("Restart"))
+        } else if inputs.offers_crash && world.leader() == Some(id) {
+            (server::Command::CrashOne(id), "invites", tr!("Crash the leader"), tr!("Crash"))
+        } else {
+            return None;
+        };
+        let [long, short] = [&label, &short].map(|words| plate(words, space.layout));
+        let (plate, at) = if long.size.x <= space.layout.max_label_width()
+            && let Some(at) = space.beside(id, long.size, &|_| true)
+        {
+            (long, at)
+        } else {
+            let at = space.beside(id, short.size, &|_| true)?;
+            (short, at)
+        };
+        Some(Offer { command: command.into(), class, label, plate, at })
     };
-    invitation.into_iter().chain(crashed.map(restart)).filter_map(place).collect()
+    world.hosts().iter().filter_map(offer).collect()
 }
 
 /// A button, whose target is large enough for a finger.
-pub(super) fn draw(
-    Offer { command, class, plate, at }: &Offer,
-    letters: f64,
+pub(crate) fn draw(
+    Offer { command, class, label, plate, at }: &Offer,
+    layout: Layout,
     on: &Callback<Command>,
 ) -> Html {
+    /// In em. With the smallest letters, this is 44 pixels.
+    const TARGET: f64 = 3.7;
     let (onclick, onkeydown) = press_handlers(on, command.clone(), false);
-    let (x, y) = (plate.half.x, 1.9 * letters);
+    let least = TARGET * layout.font_size;
+    let target = Rect::new(*at, vector(plate.size.x.max(least), least)).moved_into(layout.view);
     html! {
-        <g class={classes!("plate", "action", *class)} role="button" tabindex="0" transform={translate(*at)} {onclick} {onkeydown}>
-            <rect class="hit" x={px(-x)} y={px(-y)} width={px(2.0 * x)} height={px(2.0 * y)} />
+        <g class={classes!("plate", "action", *class)} role="button" tabindex="0" aria-label={label.clone()}
+            transform={translate(*at)} {onclick} {onkeydown}>
+            { rectangle("hit", Rect::new(target.center - *at, target.size), 0.0) }
             { plate.draw() }
         </g>
     }

@@ -1,29 +1,28 @@
 //! A server as beginners see it: who leads, and which values it has stored. Terms, votes and roles appear in the lessons
 //! that explain them.
 
-use player::names::{Names, operation_in};
+use player::names::operation_in;
 use raft::{Entry, LogIndex, Term};
 use scenario::Symbol;
 use sim::{Key, Operation, Status};
 
 use super::arc::timeout;
-use super::plate::Plate;
-use super::ring::{Ring, translate};
 use crate::features::prelude::*;
-use crate::features::shared::classes::{committed_class, term_class};
-use crate::ui::point::Vector;
+use crate::features::stage::inputs::StageInputs;
 
 /// A value in the log of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct StoredValue {
     /// As in *x=7*.
     pub(crate) text: String,
-    index: LogIndex,
-    pub(super) term: Term,
+    /// Without the key, if the value has a name.
+    pub(super) short: String,
+    pub(super) index: LogIndex,
+    pub(crate) term: Term,
     /// How many servers have it.
-    pub(super) copies: u32,
+    pub(crate) copies: u32,
     /// Whether enough servers have stored it; `None` while a question asks about that.
-    pub(super) safe: Option<bool>,
+    pub(crate) safe: Option<bool>,
 }
 
 impl StoredValue {
@@ -31,7 +30,7 @@ impl StoredValue {
         let has = |host: &&Host| host.log().term_at(entry.index) == Some(entry.term);
         let copies = world.hosts().iter().filter(has).count() as u32;
         let safe = (!hides_commits).then_some(world.hosts().len() < 2 * copies as usize);
-        StoredValue { text, index: entry.index, term: entry.term, copies, safe }
+        StoredValue { short: text.clone(), text, index: entry.index, term: entry.term, copies, safe }
     }
 }
 
@@ -62,7 +61,9 @@ fn operations(host: &Host) -> impl Iterator<Item = (&Entry, Operation)> {
 }
 
 /// What the picture shows on a server. If the scenario names the values of a key, that is the one value that its log leads to.
-pub(super) fn stored(world: &World, host: &Host, names: Names<'_>, hides_commits: bool) -> Vec<StoredValue> {
+pub(super) fn stored(host: &Host, inputs: StageInputs<'_>) -> Vec<StoredValue> {
+    let (world, names, hides_commits) =
+        (inputs.run.world(), inputs.player.names(), inputs.player.hides_commits());
     let Some(key) = names.key() else { return values(world, host, hides_commits) };
     let mut latest = None;
     for (entry, operation) in operations(host).filter(|(_, operation)| operation.key() == key) {
@@ -73,14 +74,16 @@ pub(super) fn stored(world: &World, host: &Host, names: Names<'_>, hides_commits
         }
     }
     let text = names.state(key, latest.map(|(_, value)| value));
+    let short = latest
+        .map_or("?".to_owned(), |(_, value)| names.value(key, value).unwrap_or_else(|| value.to_string()));
     vec![match latest {
-        Some((entry, _)) => StoredValue::of(entry, text, world, hides_commits),
-        None => StoredValue { text, index: LogIndex::ZERO, term: Term::ZERO, copies: 0, safe: None },
+        Some((entry, _)) => StoredValue { short, ..StoredValue::of(entry, text, world, hides_commits) },
+        None => StoredValue { text, short, index: LogIndex::ZERO, term: Term::ZERO, copies: 0, safe: None },
     }]
 }
 
 /// A description of the server for screen readers.
-pub(super) fn label(host: &Host, values: &[StoredValue]) -> String {
+pub(crate) fn label(host: &Host, values: &[StoredValue]) -> String {
     let describe = |value: &StoredValue| match value.safe {
         Some(false) => tr!("{} (not safe yet)", value.text),
         _ => value.text.clone(),
@@ -114,31 +117,9 @@ pub(crate) fn drawn(player: &Player) -> String {
 }
 
 /// There is room for two values: the latest one, and the latest safe one before it.
-fn shown(values: &[StoredValue]) -> Vec<&StoredValue> {
-    let Some((latest, earlier)) = values.split_last() else { return Vec::new() };
-    let safe = earlier.iter().rfind(|value| value.safe == Some(true));
-    safe.or(earlier.last()).into_iter().chain([latest]).collect()
-}
-
-/// The latest values of a server as cells, above or below it. `known` is its commit index, unless a question asks about that.
-pub(super) fn cells(server: ServerId, values: &[StoredValue], known: Option<LogIndex>, ring: Ring) -> Html {
-    const GAP: f64 = 4.0;
-    let plates: Vec<_> =
-        shown(values).into_iter().map(|value| (value, Plate::line(&value.text, ring))).collect();
-    let all = plates.iter().map(|(_, plate)| 2.0 * plate.half.x + GAP).sum::<f64>() - GAP;
-    let (mut left, y) =
-        (ring.shift_of(server, all / 2.0) - all / 2.0, ring.label(server).0.y - ring.position(server).y);
-    let cell = |(value, plate): &(&StoredValue, Plate)| {
-        let at = Vector { x: left + plate.half.x, y };
-        left += 2.0 * plate.half.x + GAP;
-        let is_known = known.filter(|_| value.index != LogIndex::ZERO).map(|known| value.index <= known);
-        html! {
-            <g class={classes!("plate", "value", term_class(value.term), committed_class(is_known))} transform={translate(at)}>
-                { plate.draw_as_cell() }
-            </g>
-        }
-    };
-    html! { <g class="values">{ for plates.iter().map(cell) }</g> }
+pub(super) fn shown(values: &[StoredValue]) -> Option<(&StoredValue, Option<&StoredValue>)> {
+    let (latest, earlier) = values.split_last()?;
+    Some((latest, earlier.iter().rfind(|value| value.safe == Some(true)).or(earlier.last())))
 }
 
 #[cfg(test)]
@@ -159,7 +140,8 @@ mod tests {
             page.update(time::Command::NextEvent, &mut Vec::new());
         }
         let values = values(page.player.world(), &leader(&page), false);
-        let seen: Vec<_> = shown(&values).into_iter().map(|value| (&*value.text, value.safe)).collect();
+        let (latest, earlier) = shown(&values).unwrap();
+        let seen = [earlier.unwrap(), latest].map(|value| (&*value.text, value.safe));
         assert_eq!(seen, [("x=7", Some(true)), ("x=8", Some(false))]);
     }
 }

@@ -2,38 +2,35 @@
 //!
 //! A count can answer a question, so there is none while one is open.
 
-use player::names::Names;
 use raft::{Role, Term};
+use sim::Status;
 
-use super::inputs::StageInputs;
 use super::plain;
-use super::plate::Plate;
-use super::ring::translate;
-use super::space::Space;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
-use crate::ui::point::{Vector, px};
+use crate::features::stage::geometry::{Layout, Plate, Shape, Space, translate};
+use crate::features::stage::inputs::{Contents, StageInputs};
+use crate::ui::point::{Rect, Vector, px, vector};
 
 /// Some of the servers, counted.
 #[derive(PartialEq, Debug)]
-pub(super) struct Tally {
-    pub(super) server: ServerId,
+pub(crate) struct Tally {
+    pub(crate) server: ServerId,
     term: Term,
     /// How many count, and how many could.
-    pub(super) share: (u32, u32),
-    pub(super) lines: [String; 2],
+    pub(crate) share: (u32, u32),
+    pub(crate) lines: [String; 2],
 }
 
-pub(super) fn tallies(inputs: StageInputs<'_>) -> Vec<Tally> {
-    if inputs.player.waits_for_answer() || inputs.is_plain && inputs.run.world().hosts().len() == 1 {
+pub(crate) fn tallies(inputs: StageInputs<'_>) -> Vec<Tally> {
+    if !inputs.has_counts || inputs.is_plain && inputs.run.world().hosts().len() == 1 {
         return Vec::new();
     }
     let world = inputs.run.world();
     let mut tallies: Vec<Tally> = world.hosts().iter().flat_map(votes).collect();
-    tallies.extend(
-        copies(world, inputs.player.names())
-            .filter(|_| inputs.is_plain && inputs.player.scene != Scene::Welcome),
-    );
+    if inputs.contents == Contents::Cells {
+        tallies.extend(copies(inputs));
+    }
     tallies
 }
 
@@ -65,9 +62,10 @@ fn votes(host: &Host) -> Vec<Tally> {
 }
 
 /// The latest value of a server that isn't safe yet, as beginners see it.
-fn copies(world: &World, names: Names<'_>) -> Option<Tally> {
+fn copies(inputs: StageInputs<'_>) -> Option<Tally> {
+    let (world, names) = (inputs.run.world(), inputs.player.names());
     let all = world.hosts().len() as u32;
-    let latest = |host: &Host| Some((host.id(), plain::stored(world, host, names, false).pop()?));
+    let latest = |host: &Host| Some((host.id(), plain::stored(host, inputs).pop()?));
     let unsafe_values =
         world.hosts().iter().filter_map(latest).filter(|(_, value)| value.safe == Some(false));
     let (server, value) =
@@ -81,28 +79,60 @@ fn copies(world: &World, names: Names<'_>) -> Option<Tally> {
     Some(Tally { server, term: value.term, share: (value.copies, all), lines })
 }
 
+/// The tallies, each in the longest form that finds room at its server.
+pub(crate) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> Html {
+    /// In a small picture, more whole tallies would leave no room for the messages.
+    const MAX_WHOLE: usize = 2;
+    let tallies = tallies(inputs);
+    let has_room =
+        space.layout.shape != Shape::Row && (tallies.len() <= MAX_WHOLE || space.layout.is_large());
+    let draw = |tally: &Tally| {
+        if has_room && let Some(whole) = whole(tally, space) {
+            return Some(whole);
+        }
+        let radius = space.layout.shape.radii(Status::Candidate).body;
+        [tally.lines[0].clone(), tr!("{} of {}", tally.share.0, tally.share.1)].into_iter().find_map(
+            |words| {
+                let plate = Plate::line(words, space.layout);
+                if 1 < tallies.len() && space.layout.max_label_width() < plate.size.x {
+                    return None;
+                }
+                let at = space.on_rim(tally.server, radius, plate.size)?;
+                Some(plate.label("short-tally", at))
+            },
+        )
+    };
+    tallies.iter().filter_map(draw).collect()
+}
+
+/// Whether an area leaves room for the votes that come along the links of a server, and keeps away from the clients.
+fn is_out_of_the_way(area: Rect, server: ServerId, layout: Layout) -> bool {
+    const VOTE: Vector = vector(80.0, 28.0);
+    let covers_link = |other| area.overlaps(Rect::new(layout.link(server, other).at(500), VOTE));
+    let is_at_client = |client| area.inflated(layout.font_size).overlaps(layout.client_area(client));
+    !layout.servers.without(server).iter().any(covers_link) && !layout.clients.iter().any(is_at_client)
+}
+
 /// A tally beside its server, with a dot for each server; `None` if there is no room.
-pub(super) fn draw(tally: &Tally, space: &mut Space) -> Option<Html> {
+fn whole(tally: &Tally, space: &mut Space) -> Option<Html> {
+    /// The radius of a dot, as a part of the distance between two.
+    const DOT: f64 = 0.35;
     let &Tally { server, term, share: (some, all), ref lines } = tally;
-    let ring = space.ring;
-    let pitch = (0.95 * ring.letters).min(100.0 / f64::from(all.max(1)));
+    let layout = space.layout;
     // The first line has the dots.
-    let mut whole = Plate::new([String::new()].into_iter().chain(lines.clone()).collect(), ring);
-    whole.half.x = Plate::new(lines.to_vec(), ring).half.x.max(f64::from(all) * pitch / 2.0 + 8.0);
-    // The votes come along the links of its server, and need the room there.
-    let mut off_links = space.clone();
-    for other in ring.servers.without(server).iter() {
-        off_links.take(ring.position(server).towards(ring.position(other), 0.5), Vector { x: 40.0, y: 14.0 });
-    }
-    let at = off_links.beside(server, whole.half, 2.0)?;
-    space.take(at, whole.half);
+    let mut plate = Plate::new([String::new()].into_iter().chain(lines.clone()).collect(), layout);
+    plate.size.x = Plate::new(lines.to_vec(), layout).size.x;
+    let pitch = layout.font_size.min(plate.size.x / f64::from(all + 2));
+    let at = space.beside(server, plate.size, &|area| is_out_of_the_way(area, server, layout))?;
+    let dot = |index: u32| {
+        let class = classes!("pip", (index < some).then_some("yes"));
+        let x = (f64::from(index) - f64::from(all - 1) / 2.0) * pitch;
+        html! { <circle {class} r={px(DOT * pitch)} cx={px(x)} cy={px(plate.y(0) + 1.0)} /> }
+    };
     Some(html! {
         <g class={classes!("plate", "tally", term_class(term))} transform={translate(at)} aria-hidden="true">
-            { whole.draw() }
-            for index in 0..all {
-                <circle class={classes!("pip", (index < some).then_some("yes"))} r={px(0.36 * pitch)}
-                    cx={px((f64::from(index) - f64::from(all - 1) / 2.0) * pitch)} cy={px(whole.y(0) + 1.0)} />
-            }
+            { plate.draw() }
+            { for (0..all).map(dot) }
         </g>
     })
 }

@@ -1,82 +1,107 @@
+use raft::{ClientId, ServerId};
+use sim::Status;
+
 use super::*;
 
-const SIZES: [(f64, f64); 6] =
-    [(900.0, 700.0), (800.0, 340.0), (376.0, 248.0), (350.0, 130.0), (380.0, 480.0), (200.0, 500.0)];
-
-fn ring(servers: u8, clients: u32) -> Ring {
-    Ring::new(ServerSet::first(servers)).with_clients((1..=clients).map(ClientId))
+fn needs(servers: u8, clients: u32) -> Needs {
+    let mut needs = Needs { has_column: 0 < clients, ..Needs::of(ServerSet::first(servers)) };
+    (1..=clients).for_each(|client| needs.clients.insert(ClientId(client)));
+    needs
 }
 
-/// A follower's radius in a picture of this many pixels.
-fn radius_px(ring: Ring, width: f64, height: f64) -> f64 {
-    (BODY * height / ring.fitted(width, height).view_box()[3]).round()
-}
-
-#[test]
-fn the_ring_closes() {
-    for servers in 2..=9 {
-        let (ring, id) = (Ring { radius: Vector { x: 200.0, y: 200.0 }, ..ring(servers, 0) }, ServerId::new);
-        let [gap, first] = [servers, 2].map(|other| ring.position(id(1)).distance(ring.position(id(other))));
-        assert!((gap - first).abs() < 0.1, "{servers}: {gap} and {first}");
-    }
-}
-
-#[test]
-fn every_server_label_and_client_is_visible_and_covers_no_other() {
-    let rings = (1..=9).flat_map(|servers| [0, 1, 3, 10].map(|clients| ring(servers, clients)));
-    for ring in rings.flat_map(|ring| [ring, ring.with_labels()]) {
-        for (width, height) in SIZES {
-            let ring = ring.fitted(width, height);
-            let bodies = ring.positions().map(|at| (at, Vector { x: 0.7 * PLATE, y: 0.7 * PLATE }));
-            let labels = ring.servers.iter().map(|server| ring.label(server));
-            let all: Vec<_> =
-                bodies.chain(labels).chain(ring.client_areas()).filter(|(_, half)| 0.0 < half.y).collect();
-            let case = format!(
-                "{} servers, {} clients, {width}×{height}",
-                ring.servers.len(),
-                ring.clients().count()
-            );
-            for (index, (at, half)) in all.iter().enumerate() {
-                let half = half.minus(Vector { x: 0.1, y: 0.1 });
-                assert!(is_within(ring.view_box(), *at, half), "{case}: {at}");
-                assert!(
-                    all[..index].iter().all(|(other, size)| are_apart(*at, *other, half, *size)),
-                    "{case}: {at}"
-                );
+/// Calls `check` with many layouts, each with its size in pixels and its description.
+fn each_layout(check: impl Fn(Layout, Vector, &str)) {
+    for plain in (1..=9).flat_map(|servers| [0, 2, 10].map(|clients| needs(servers, clients))) {
+        for needs in [plain, Needs { has_labels: true, keeps_clients: true, ..plain }] {
+            for width in [200.0, 346.0, 480.0, 700.0, 1400.0] {
+                for pixels in
+                    [48.0, 90.0, 149.0, 150.0, 210.0, 330.0, 760.0].map(|height| vector(width, height))
+                {
+                    check(needs.fit(pixels), pixels, &format!("{needs:?} in {pixels}"));
+                }
             }
         }
     }
 }
 
 #[test]
-fn a_follower_has_a_radius_of_50_pixels_on_a_large_screen_and_of_26_on_a_phone() {
-    assert_eq!([radius_px(ring(5, 1), 850.0, 540.0), radius_px(ring(5, 1), 376.0, 248.0)], [50.0, 26.0]);
-}
-
-#[test]
-fn in_a_low_picture_the_ring_gets_flat_so_that_servers_keep_their_terms() {
-    for servers in 1..=7 {
-        assert!(2 <= ring(servers, 1).fitted(374.0, 150.0).lines(), "{servers}");
+fn the_ring_closes() {
+    for count in 2..=MAX_SERVERS {
+        let mut points = vec![ORIGIN; count];
+        unit_ring(&mut points);
+        assert!(
+            (points[0].distance(points[1]) - points[0].distance(points[count - 1])).abs() < 0.001,
+            "{count}"
+        );
     }
 }
 
 #[test]
-fn a_wire_passes_the_other_servers() {
-    for ring in (1..=7).flat_map(|servers| {
-        [(850.0, 540.0), (376.0, 248.0)].map(|(width, height)| ring(servers, 2).fitted(width, height))
-    }) {
-        for (client, server) in
-            ring.clients().flat_map(|client| ring.servers.iter().map(move |server| (client, server)))
+fn every_client_and_every_server_with_its_island_is_visible_and_touches_no_other() {
+    each_layout(|layout, _, case| {
+        let (reach, servers) = (layout.shape.shore() + 1.5, layout.positions());
+        for (index, at) in servers.iter().enumerate() {
+            assert!(layout.view.contains(Rect::new(*at, ORIGIN).inflated(reach)), "{case}");
+            assert!(servers[..index].iter().all(|other| 2.0 * reach < other.distance(*at)), "{case}");
+        }
+        let clients: Vec<Rect> = layout.clients.iter().map(|client| layout.client_area(client)).collect();
+        for (index, area) in clients.iter().enumerate() {
+            assert!(layout.view.contains(*area), "{case}");
+            assert!(servers.iter().all(|at| reach < area.distance(*at)), "{case}");
+            assert!(clients[..index].iter().all(|other| !other.overlaps(*area)), "{case}");
+        }
+    });
+}
+
+#[test]
+fn letters_have_12_pixels_and_targets_44_where_the_width_allows() {
+    each_layout(|layout, pixels, case| {
+        let scale = pixels.x / layout.view.size.x;
+        assert!(12.0 <= layout.font_size * scale, "{case}");
+        let target = 2.0 * layout.shape.radii(Status::Follower).halo * scale;
+        assert!(44.0 <= target || pixels.x < 47.0 * f64::from(layout.servers.len()), "{case}: {target}");
+    });
+}
+
+#[test]
+fn servers_shrink_then_the_client_leaves_and_then_the_ring_becomes_a_row() {
+    for (width, height, expected) in [
+        (1140.0, 810.0, (Shape::Ring, 75.0, 1)),
+        (760.0, 540.0, (Shape::Ring, 50.0, 1)),
+        (376.0, 248.0, (Shape::Ring, 26.0, 1)),
+        (376.0, 170.0, (Shape::TightRing, 26.0, 1)),
+        (200.0, 160.0, (Shape::TightRing, 24.0, 0)),
+        (346.0, 140.0, (Shape::Row, 26.0, 0)),
+        (346.0, 48.0, (Shape::Row, 20.0, 0)),
+    ] {
+        let layout = needs(5, 1).fit(vector(width, height));
+        let radius = (BODY * width / layout.view.size.x).round();
+        assert_eq!((layout.shape, radius, layout.clients.len()), expected, "{width}×{height}");
+    }
+}
+
+#[test]
+fn the_clients_of_a_story_stay_beside_a_row_on_a_phone() {
+    for (height, style) in
+        [(52.0, ClientStyle::Name), (90.0, ClientStyle::Words), (145.0, ClientStyle::Figure)]
+    {
+        let layout = Needs { keeps_clients: true, ..needs(5, 2) }.fit(vector(346.0, height));
+        assert_eq!((layout.clients.len(), layout.client_style), (2, style));
+    }
+}
+
+#[test]
+fn in_a_ring_a_wire_passes_the_other_servers() {
+    for servers in 1..=7 {
+        for layout in [vector(850.0, 540.0), vector(376.0, 248.0)].map(|pixels| needs(servers, 2).fit(pixels))
         {
-            let points = (0..=40).map(|step| ring.wire(client, server).at(25 * step));
-            let others = ring.servers.without(server);
-            let mut distances =
-                points.flat_map(|at| others.iter().map(move |other| at.distance(ring.position(other))));
-            assert!(
-                distances.all(|distance| BODY < distance),
-                "{client:?} to {server} of {}",
-                ring.servers.len()
-            );
+            for client in layout.clients.iter() {
+                for server in layout.servers.iter() {
+                    let (wire, others) = (layout.wire(client, server), layout.servers.without(server));
+                    let is_clear = (0..=40).all(|step| BODY < layout.distance(wire.at(25 * step), others));
+                    assert!(is_clear, "{client:?} to {server} of {servers}");
+                }
+            }
         }
     }
 }
@@ -85,6 +110,6 @@ fn a_wire_passes_the_other_servers() {
 fn servers_are_in_the_order_of_their_numbers() {
     let ids = [2, 5, 9].map(ServerId::new);
     let [some, all] =
-        [Ring::new(ids.into_iter().collect()), ring(3, 0)].map(|ring| ring.fitted(700.0, 500.0));
-    assert_eq!(ids.map(|id| some.position(id)), [1, 2, 3].map(|number| all.position(ServerId::new(number))));
+        [Needs::of(ids.into_iter().collect()), needs(3, 0)].map(|needs| needs.fit(vector(700.0, 500.0)));
+    assert_eq!(ids.map(|id| some.position(id)), all.positions());
 }

@@ -1,7 +1,6 @@
-use experiment::Experiment;
-use raft::Time;
-
 use super::*;
+use crate::features::stage::geometry::{BODY, Needs};
+use crate::ui::point::vector;
 
 const MAX_SERVERS: u8 = 9;
 
@@ -10,16 +9,12 @@ const fn groups_of(servers: u8) -> usize {
     if servers <= 6 { 3 } else { 2 }
 }
 
-fn ring(servers: u8) -> Ring {
-    Ring::new(ServerSet::first(servers)).fitted(700.0, 500.0)
-}
-
-fn group(servers: ServerSet) -> NetworkSide {
-    NetworkSide { servers, votes: (servers.len(), 9), quorum: QuorumStatus::NoLeader }
+fn layout(servers: u8) -> Layout {
+    Needs::of(ServerSet::first(servers)).fit(vector(700.0, 500.0))
 }
 
 /// All partitions of this many servers into at most this many groups.
-fn partitions(servers: u8, max: usize) -> Vec<Vec<NetworkSide>> {
+fn partitions(servers: u8, max: usize) -> Vec<Vec<ServerSet>> {
     let mut all: Vec<Vec<ServerSet>> = vec![Vec::new()];
     for id in ServerSet::first(servers).iter() {
         let joined = |groups: &Vec<ServerSet>| {
@@ -36,8 +31,7 @@ fn partitions(servers: u8, max: usize) -> Vec<Vec<NetworkSide>> {
         };
         all = all.iter().flat_map(joined).filter(|groups| groups.len() <= max).collect();
     }
-    let several = all.into_iter().filter(|groups| 1 < groups.len());
-    several.map(|groups| groups.into_iter().map(group).collect()).collect()
+    all.into_iter().filter(|groups| 1 < groups.len()).collect()
 }
 
 /// Whether a point lies within a polygon: a ray from it crosses the edges an odd number of times.
@@ -52,25 +46,22 @@ fn is_inside(corners: &[Vector], at: Vector) -> bool {
 #[test]
 fn an_island_contains_its_servers_and_touches_no_other() {
     for servers in 2..=MAX_SERVERS {
-        let ring = ring(servers);
+        let layout = layout(servers);
         for groups in partitions(servers, groups_of(servers)) {
-            for own in &groups {
-                let island = island(ring, own.servers, &groups);
-                let positions: Vec<Vector> = own.servers.iter().map(|server| ring.position(server)).collect();
+            for &own in &groups {
+                let island = island(layout, own, &groups);
+                let positions: Vec<Vector> = own.iter().map(|server| layout.position(server)).collect();
                 assert_eq!(island.discs, positions);
-                for other in ring.servers.difference(own.servers).iter() {
-                    let position = ring.position(other);
-                    let shore =
-                        |band: &Bridge| position.distance_to_line(band.from, band.to) - band.half_width;
+                for other in layout.servers.difference(own).iter() {
+                    let position = layout.position(other);
+                    let shore = |band: &Band| {
+                        position.distance_to_line(band.way.start, band.way.end) - band.half_width
+                    };
                     let near = island.bands.iter().map(shore).fold(f64::MAX, f64::min);
-                    assert!(BODY + 5.0 < near, "{other} of {servers}: {near} from {:?}", own.servers);
-                    assert!(
-                        !island.filled || !is_inside(&island.discs, position),
-                        "{other} in {:?}",
-                        own.servers
-                    );
+                    assert!(BODY + 5.0 < near, "{other} of {servers}: {near} from {:?}", own);
+                    assert!(!island.is_filled || !is_inside(&island.discs, position), "{other} in {:?}", own);
                     let apart = positions.iter().map(|own| own.distance(position)).fold(f64::MAX, f64::min);
-                    assert!(2.0 * (BODY + SHORE) < apart, "{other} of {servers}");
+                    assert!(2.0 * layout.shape.shore() < apart, "{other} of {servers}");
                 }
             }
         }
@@ -78,78 +69,59 @@ fn an_island_contains_its_servers_and_touches_no_other() {
 }
 
 #[test]
-fn every_island_has_a_label_that_covers_nothing() {
+fn every_island_has_a_label_on_its_own_side() {
     check_labels(2..=5);
 }
 
 #[test]
 #[ignore = "slow"]
-fn sweep_every_island_of_a_large_cluster_has_a_label_that_covers_nothing() {
+fn sweep_every_island_of_a_large_cluster_has_a_label_on_its_own_side() {
     check_labels(6..=MAX_SERVERS);
 }
 
 fn check_labels(sizes: std::ops::RangeInclusive<u8>) {
+    let lines = ["2 of 5", "S1 can't commit"].map(str::to_owned);
     for servers in sizes {
-        let ring = ring(servers);
+        let layout = layout(servers);
         for groups in partitions(servers, groups_of(servers)) {
-            let (names, half) = (Vec::from_iter(names(ring, &groups).iter().map(|name| name.0)), NAME);
-            assert_eq!(names.len(), groups.len());
-            for (index, name) in names.iter().enumerate() {
-                assert!(is_clear(ring, *name, half), "{servers}: {groups:?}");
-                let apart = names[..index].iter().all(|other| are_apart(*name, *other, half, half));
-                assert!(apart, "{servers}: {groups:?} at {names:?}");
+            let (mut space, tears) = (Space::new(layout), tears::between(&groups, layout));
+            for &own in &groups {
+                let placed = place_label(&island(layout, own, &groups), &lines, &tears, &mut space);
+                let (_, at) = placed.unwrap_or_else(|| panic!("{own:?} of {groups:?}"));
+                assert!(
+                    layout.distance(at, own) < layout.distance(at, layout.servers.difference(own)),
+                    "{groups:?}"
+                );
+                assert!(
+                    7 < servers || layout.is_outside(at),
+                    "messages pass the label of {own:?} in {groups:?}"
+                );
             }
         }
     }
 }
 
 #[test]
-fn with_up_to_seven_servers_no_message_passes_the_label_of_a_side() {
-    for ring in (3..=7).map(|servers| ring(servers).with_labels().fitted(700.0, 500.0)) {
-        for groups in partitions(ring.servers.len() as u8, 2) {
-            for (name, _) in names(ring, &groups) {
-                assert!(is_outside(ring, &[], name, NAME), "{groups:?} at {name}, {:?}", ring.view_box());
-            }
-        }
-    }
-}
-
-#[test]
-fn a_partition_can_be_healed_at_its_gap_unless_the_islands_cross() {
+fn a_partition_can_be_healed_at_its_tear_unless_the_islands_cross() {
     for servers in 2..=MAX_SERVERS {
-        let ring = ring(servers);
+        let layout = layout(servers);
         for groups in partitions(servers, 2) {
-            let gaps = gaps(ring, &groups);
-            let across = cross(ring, groups[0].servers, groups[1].servers);
-            assert_eq!(gaps.len(), usize::from(!across), "{servers}: {groups:?}");
-            for gap in gaps {
-                assert!(is_clear(ring, gap.heal, BUTTON), "{servers}: {groups:?} at {:?}", gap.heal);
-                let clear =
-                    names(ring, &groups).iter().all(|(name, _)| are_apart(*name, gap.heal, NAME, BUTTON));
-                assert!(clear, "{servers}: {groups:?}");
-            }
+            let buttons = tears::buttons(&tears::between(&groups, layout), &mut Space::new(layout));
+            assert_eq!(buttons.len(), usize::from(!cross(layout, groups[0], groups[1])), "{groups:?}");
         }
     }
 }
 
 #[test]
-fn a_side_counts_the_voters_although_a_new_server_knows_no_members_yet() {
-    let text = "servers 3\nelect S1\nrequest set x 1\nuntil C1 answered\nadd S4\npartition S1 | S2 S3 S4";
-    let mut run = Experiment::new(scenario::Scenario::parse(text).unwrap()).unwrap();
-    run.run(Time::from_micros(10_000_000), 10_000, |run| !sides(run.world()).is_empty());
-    assert_eq!(groups(run.world()).iter().map(NetworkSide::share).collect::<Vec<_>>(), ["1 of 4", "2 of 3"]);
-}
-
-#[test]
-fn the_line_of_a_partition_crosses_no_server_however_flat_the_ring_is() {
-    for (servers, (width, height)) in
-        (2..=MAX_SERVERS).flat_map(|n| [(700.0, 500.0), (700.0, 230.0), (260.0, 500.0)].map(|size| (n, size)))
-    {
-        let ring = Ring::new(ServerSet::first(servers)).fitted(width, height);
-        for Gap { corners, .. } in partitions(servers, 2).iter().flat_map(|groups| gaps(ring, groups)) {
-            for point in corners {
-                let is_clear = ring.servers.iter().all(|server| BODY < ring.position(server).distance(point));
-                assert!(is_clear, "{servers} servers in {width}×{height}: {point}");
+fn a_tear_crosses_no_server_however_flat_the_picture_is() {
+    for servers in 2..=MAX_SERVERS {
+        for pixels in [vector(700.0, 500.0), vector(700.0, 230.0), vector(260.0, 500.0), vector(346.0, 52.0)]
+        {
+            let layout = Needs::of(ServerSet::first(servers)).fit(pixels);
+            for tear in partitions(servers, 2).iter().flat_map(|groups| tears::between(groups, layout)) {
+                for point in tear.corners {
+                    assert!(BODY < layout.distance(point, layout.servers), "{servers} in {pixels}: {point}");
+                }
             }
         }
     }

@@ -1,0 +1,264 @@
+//! Fits the cluster into a picture. When room is short, the servers shrink, then the ring gets flat or narrow, then the clients
+//! leave, and at last the ring becomes a row.
+
+use raft::ServerSet;
+
+use super::layout::{BODY, ClientSet, ClientStyle, GAP, Layout, MAX_SERVERS, Shape};
+use super::plate;
+use crate::ui::point::{ORIGIN, Rect, Vector, vector};
+
+/// Cosine and sine of the angle between neighbours on a ring of 1 to 9.
+///
+/// This is a table because the functions would need more bytes than everything that is drawn with them.
+const TURNS: [(f64, f64); 9] = [
+    (1.0, 0.0),
+    (-1.0, 0.0),
+    (-0.5, 0.866_025_4),
+    (0.0, 1.0),
+    (0.309_017, 0.951_056_5),
+    (0.5, 0.866_025_4),
+    (0.623_489_8, 0.781_831_5),
+    (std::f64::consts::FRAC_1_SQRT_2, std::f64::consts::FRAC_1_SQRT_2),
+    (0.766_044_4, 0.642_787_6),
+];
+
+/// The radius of a follower in pixels: on a laptop, on a phone, when room is short, and the least that a finger can tap.
+const LARGE_PX: u32 = 50;
+const PHONE_PX: u32 = 26;
+const SMALL_PX: u32 = 23;
+const TAPPABLE_PX: u32 = 20;
+/// A lower picture has a row.
+const MIN_RING_HEIGHT_PX: f64 = 150.0;
+/// A larger picture is one of this size, enlarged with its words.
+const FULL_SIZE_PX: Vector = vector(760.0, 540.0);
+/// The font size on a phone and on a laptop. The first is 12 even if the size of the picture was rounded up.
+const MIN_FONT_PX: f64 = 12.15;
+const MAX_FONT_PX: f64 = 15.6;
+/// The width of the column of clients, in em. It has at least `MIN_COLUMN` units.
+const COLUMN: f64 = 6.3;
+const MIN_COLUMN: f64 = 125.0;
+/// The width of the room for a label, in em.
+const LABEL_WIDTH: f64 = 6.2;
+
+/// What needs room. The places of the servers depend on nothing that comes and goes within a lesson.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Needs {
+    pub(crate) servers: ServerSet,
+    pub(crate) clients: ClientSet,
+    /// Whether there are clients, or some may come.
+    pub(crate) has_column: bool,
+    /// Whether the story is about the clients, so that they stay as long as the servers can be tapped.
+    pub(crate) keeps_clients: bool,
+    /// Whether each server has a label.
+    pub(crate) has_labels: bool,
+    /// How much everything is enlarged at least.
+    pub(crate) min_zoom: f64,
+}
+
+/// A kind of ring.
+struct RingStyle {
+    shape: Shape,
+    /// The largest ratio of its width and its height.
+    max_stretch: f64,
+    /// The least distance between the centers of two servers.
+    min_distance: f64,
+}
+
+/// The words of a message fit between any two servers.
+const ROOMY: RingStyle = RingStyle { shape: Shape::Ring, max_stretch: 1.3, min_distance: 172.0 };
+/// The same for more than five servers, most of whose links cross the ring.
+const CROWDED: RingStyle = RingStyle { min_distance: 148.0, ..ROOMY };
+const FLAT: RingStyle = RingStyle { shape: Shape::Ring, max_stretch: 2.2, min_distance: 134.0 };
+const TIGHT: RingStyle = RingStyle { shape: Shape::TightRing, max_stretch: 4.0, min_distance: 100.0 };
+
+impl Needs {
+    /// Servers, and nothing else.
+    pub(crate) fn of(servers: ServerSet) -> Needs {
+        let clients = ClientSet::default();
+        Needs { servers, clients, has_column: false, keeps_clients: false, has_labels: false, min_zoom: 1.0 }
+    }
+
+    /// The layout for a picture of this many pixels.
+    pub(crate) fn fit(self, pixels: Vector) -> Layout {
+        /// A picture is at least this many radii wide, so that a few servers leave room for words.
+        const MIN_RADII: f64 = 13.0;
+        let zoom = (pixels.x / FULL_SIZE_PX.x).min(pixels.y / FULL_SIZE_PX.y).max(self.min_zoom);
+        // A hidden picture has no size.
+        let pixels = vector(pixels.x.max(1.0), pixels.y.max(1.0)) / zoom;
+        let alone = Needs { has_column: false, ..self };
+        let min_with_clients = if self.keeps_clients { TAPPABLE_PX } else { SMALL_PX };
+        let row = if f64::from(min_with_clients) <= self.widest_in_row(pixels) { self } else { alone };
+        if pixels.y < MIN_RING_HEIGHT_PX {
+            return row.row(pixels);
+        }
+        let largest = ((pixels.x / MIN_RADII) as u32).clamp(PHONE_PX, LARGE_PX);
+        // In a narrow picture, a row would have even smaller servers.
+        let smallest = TAPPABLE_PX.min(alone.widest_in_row(pixels) as u32 + 1);
+        let attempts = [
+            (self, if self.servers.len() <= 5 { &ROOMY } else { &CROWDED }, PHONE_PX, largest),
+            (self, &FLAT, PHONE_PX, PHONE_PX),
+            (self, &TIGHT, min_with_clients, PHONE_PX),
+            (if self.keeps_clients { row } else { alone }, &TIGHT, smallest, PHONE_PX),
+        ];
+        for (needs, style, min, max) in attempts {
+            for radius_px in (min..max + 1).rev() {
+                if let Some(layout) = needs.ring(style, pixels, radius_px.into()) {
+                    return layout;
+                }
+            }
+        }
+        row.row(pixels)
+    }
+
+    /// The sizes of a layout, with everything still at the origin.
+    fn scaled(self, shape: Shape, pixels: Vector, radius_px: f64) -> Layout {
+        let scale = radius_px / BODY;
+        let growth = (radius_px - f64::from(PHONE_PX)).max(0.0) / f64::from(LARGE_PX - PHONE_PX);
+        let font_size = (MIN_FONT_PX + growth * (MAX_FONT_PX - MIN_FONT_PX)) / scale;
+        let column = if self.has_column { (COLUMN * font_size).max(MIN_COLUMN) } else { 0.0 };
+        Layout {
+            shape,
+            view: Rect::new(ORIGIN, pixels / scale),
+            font_size,
+            servers: self.servers,
+            centers: [ORIGIN; MAX_SERVERS],
+            clients: ClientSet::default(),
+            client_style: ClientStyle::Figure,
+            column: Rect::new(ORIGIN, vector(column, 0.0)),
+        }
+    }
+
+    /// The largest ring of this style, if the picture has room for one.
+    fn ring(self, style: &RingStyle, pixels: Vector, radius_px: f64) -> Option<Layout> {
+        const MAX_RADIUS: f64 = 300.0;
+        /// Between the island of a partition and the edge of the picture.
+        const MARGIN: f64 = 7.0;
+        let mut layout = self.scaled(style.shape, pixels, radius_px);
+        let label = vector(LABEL_WIDTH * layout.font_size, plate::height(1, layout.font_size));
+        let mut edge = vector(1.0, 1.0) * (style.shape.shore() + MARGIN);
+        if self.has_labels {
+            edge = vector(edge.x.max(label.x / 2.0), style.shape.clearance() + label.y + 2.0 * GAP);
+        }
+        let room = layout.view.size - layout.column.size - edge * 2.0;
+        if room.x < 0.0 || room.y < 0.0 {
+            return None;
+        }
+        let bounds = unit_ring(&mut layout.centers[..self.servers.len() as usize]);
+        // One or two servers have no width, and `min` ignores the result of dividing by it.
+        let most = vector((room.x / bounds.size.x).min(MAX_RADIUS), (room.y / bounds.size.y).min(MAX_RADIUS));
+        let radius = vector(most.x.min(most.y * style.max_stretch), most.y.min(most.x * style.max_stretch));
+        for center in &mut layout.centers {
+            *center = vector(center.x * radius.x, center.y * radius.y);
+        }
+        layout.view.center.y = bounds.center.y * radius.y;
+        self.add_clients(&mut layout, bounds.size.x * radius.x + 2.0 * edge.x);
+
+        let are_clear = |one, other| {
+            let covers = || {
+                let own = layout.label(one, label);
+                own.distance(layout.position(other)) < style.shape.clearance()
+                    || own.overlaps(layout.label(other, label))
+            };
+            style.min_distance <= layout.position(one).distance(layout.position(other))
+                && !(self.has_labels && covers())
+        };
+        let has_room = self
+            .servers
+            .iter()
+            .all(|one| self.servers.without(one).iter().all(|other| are_clear(one, other)));
+        has_room.then_some(layout)
+    }
+
+    /// The largest radius in pixels that the width allows in a row.
+    fn widest_in_row(self, pixels: Vector) -> f64 {
+        let column = if self.has_column { COLUMN * MIN_FONT_PX } else { 0.0 };
+        radius_in_row((pixels.x - column) / f64::from(self.servers.len().max(1)))
+    }
+
+    /// A row. Spare height goes first to the servers' own labels, then to the arcs, and then to other labels below.
+    fn row(self, pixels: Vector) -> Layout {
+        const MAX_PITCH: f64 = 190.0;
+        /// The height of a label, and the height that the arcs need for words.
+        const LABEL_PX: f64 = 21.0;
+        const ARCS_PX: f64 = 32.0;
+        /// How far a tag on the rim of a server sticks out, in em.
+        const TAG: f64 = 0.8;
+        let label_px = if self.has_labels { LABEL_PX } else { 0.0 };
+        let least = f64::from(if self.has_labels { TAPPABLE_PX } else { SMALL_PX });
+        let wanted = radius_in_row(pixels.y - label_px - ARCS_PX).max(least).min(PHONE_PX.into());
+        let radius_px = wanted.min(radius_in_row(pixels.y)).min(self.widest_in_row(pixels));
+        let mut layout = self.scaled(Shape::Row, pixels, radius_px);
+
+        let count = f64::from(self.servers.len().max(1));
+        let pitch = ((layout.view.size.x - layout.column.size.x) / count).min(MAX_PITCH);
+        for (index, center) in layout.centers.iter_mut().enumerate() {
+            center.x = (index as f64 - (count - 1.0) / 2.0) * pitch;
+        }
+        let spare = layout.view.size.y - seat_in_row();
+        let (label, tag) = (plate::height(1, layout.font_size) + GAP, TAG * layout.font_size);
+        let arcs = if self.has_labels { 0.0 } else { ARCS_PX * BODY / radius_px };
+        let below = if label + arcs <= spare {
+            label.max(spare / 3.0)
+        } else if tag <= spare {
+            tag
+        } else {
+            spare / 2.0
+        };
+        layout.view.center.y = below - spare / 2.0;
+        self.add_clients(&mut layout, count * pitch);
+        layout
+    }
+
+    /// Puts the column left of servers of this width, level with the leftmost one, and centers both in the picture.
+    fn add_clients(self, layout: &mut Layout, width: f64) {
+        const MAX_DISTANCE: f64 = 150.0;
+        if !self.has_column {
+            return;
+        }
+        let (column, font_size) = (layout.column.size.x, layout.font_size);
+        let distance = (layout.view.size.x - width - column).min(MAX_DISTANCE);
+        layout.view.center.x = -(column + distance) / 2.0;
+
+        let count = f64::from(self.clients.len().max(1));
+        let most = layout.view.size.y / count;
+        let styles = [ClientStyle::Figure, ClientStyle::Words, ClientStyle::Name];
+        let Some(style) = styles.into_iter().find(|style| style.height(font_size) + GAP <= most) else {
+            return;
+        };
+        let leftmost =
+            layout.positions().iter().fold(ORIGIN, |best, at| if at.x < best.x - 1.0 { *at } else { best });
+        let height = style.height(font_size);
+        let below_face = if style == ClientStyle::Figure { height / 2.0 - style.face() } else { 0.0 };
+        let center = vector(-(width + column) / 2.0 - distance, leftmost.y + below_face);
+        let size = vector(column, count * most.min(height + font_size));
+        layout.column = Rect::new(center, size).moved_into(layout.view);
+        (layout.clients, layout.client_style) = (self.clients, style);
+    }
+}
+
+/// Spreads points on a circle of radius 1, and returns their bounds. A single one stays in the middle.
+fn unit_ring(points: &mut [Vector]) -> Rect {
+    if points.len() < 2 {
+        return Rect::new(ORIGIN, ORIGIN);
+    }
+    let (turn, mut next, mut max) = (TURNS[points.len() - 1], vector(0.0, -1.0), ORIGIN);
+    for point in points {
+        *point = next;
+        max = vector(max.x.max(next.x.abs()), max.y.max(next.y));
+        next = next.rotated(turn);
+    }
+    Rect::new(vector(0.0, (max.y - 1.0) / 2.0), vector(2.0 * max.x, max.y + 1.0))
+}
+
+/// The width and the height that a server needs in a row.
+fn seat_in_row() -> f64 {
+    2.0 * (Shape::Row.shore() + GAP)
+}
+
+/// The radius of a server that has this many pixels in a row.
+fn radius_in_row(pixels: f64) -> f64 {
+    pixels * BODY / seat_in_row()
+}
+
+#[cfg(test)]
+mod tests;

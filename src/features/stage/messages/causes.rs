@@ -1,0 +1,30 @@
+//! The highlighted chain of causes.
+
+use sim::Endpoint;
+
+use crate::features::prelude::*;
+use crate::features::stage::geometry::{Layout, translate};
+use crate::ui::point::{Vector, draw_arrow};
+
+/// The chain, as far as its messages have arrived.
+pub(crate) fn draw_chain(arrows: &[(Endpoint, Endpoint, u32)], layout: Layout) -> Html {
+    /// Its length, and half its width.
+    const HEAD: (f64, f64) = (12.0, 6.0);
+    let cause = |&(from, to, number): &(Endpoint, Endpoint, u32)| {
+        // The other branch may have fewer servers.
+        if from == to || !layout.has(from) || !layout.has(to) {
+            return None;
+        }
+        let way = layout.way(from, to).lane();
+        let mut path = way.path();
+        draw_arrow(&mut path, [way.at(990), way.end], Some(HEAD));
+        let at = layout.view.inflated(-layout.font_size).nearest(way.at(500));
+        Some(html! { <><path d={path} />{ badge(at, number) }</> })
+    };
+    html! { <g class="chain" aria-hidden="true">{ for arrows.iter().filter_map(cause) }</g> }
+}
+
+/// The number of a message in the chain.
+pub(super) fn badge(at: Vector, number: u32) -> Html {
+    html! { <g class="lit" transform={translate(at)}><circle r=".75em" /><text y=".35em">{ number }</text></g> }
+}

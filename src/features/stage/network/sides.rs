@@ -1,0 +1,106 @@
+//! The sides of a partition, and what each can do.
+
+use player::servers::{available, has_quorum, membership, sides};
+use raft::Flaw;
+use sim::Status;
+
+use crate::features::prelude::*;
+use crate::features::stage::inputs::StageInputs;
+
+/// A group of servers that can only reach each other.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct NetworkSide {
+    pub(crate) servers: ServerSet,
+    /// The number of running voters in the group, and of all voters.
+    votes: (u32, u32),
+    quorum: QuorumStatus,
+}
+
+/// What a group can do.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum QuorumStatus {
+    /// It has a majority, so it can elect a leader and commit entries.
+    Majority,
+    /// It has a leader, but cannot commit entries.
+    LeaderWithoutMajority(ServerId),
+    /// It has no majority, but because of a flaw, that may not matter.
+    Flawed,
+    /// It cannot elect a leader.
+    NoLeader,
+}
+
+/// The groups, if there are several.
+pub(crate) fn groups(world: &World) -> Vec<NetworkSide> {
+    sides(world).into_iter().map(|servers| group(world, servers)).collect()
+}
+
+fn group(world: &World, servers: ServerSet) -> NetworkSide {
+    let hosts = || world.hosts().iter().filter(move |host| servers.contains(host.id()));
+    let available = available(world, servers);
+    let leads = hosts().find(|host| host.status() == Status::Leader);
+    // A server that was just added knows no members yet.
+    let members = hosts().filter(|host| !host.membership().voters.is_empty());
+    let membership =
+        members.max_by_key(|host| host.term()).map_or_else(|| membership(world), Host::membership);
+    let voters = membership.voters.union(membership.outgoing);
+    let quorum = match (has_quorum(world, servers), leads) {
+        (true, _) => QuorumStatus::Majority,
+        (false, Some(_)) if world.setup().flaws().has(Flaw::CommitWithoutQuorum) => QuorumStatus::Flawed,
+        (false, Some(leader)) => QuorumStatus::LeaderWithoutMajority(leader.id()),
+        (false, None) => QuorumStatus::NoLeader,
+    };
+    NetworkSide { servers, votes: (available.intersection(voters).len(), voters.len()), quorum }
+}
+
+impl NetworkSide {
+    /// The number of voters in the group: *2 of 5*.
+    fn share(&self) -> String {
+        tr!("{} of {}", self.votes.0, self.votes.1)
+    }
+
+    fn quorum(&self) -> String {
+        match self.quorum {
+            QuorumStatus::Majority => tr!("majority"),
+            QuorumStatus::LeaderWithoutMajority(leader) => tr!("{leader} can't commit"),
+            QuorumStatus::Flawed => tr!("no majority"),
+            QuorumStatus::NoLeader => tr!("no leader"),
+        }
+    }
+
+    /// The lines of its label in the picture, if it has one.
+    pub(super) fn lines(&self, inputs: StageInputs<'_>) -> Vec<String> {
+        if !inputs.has_counts || !inputs.labels_sides {
+            return Vec::new();
+        }
+        vec![self.share(), if inputs.is_plain { tr!("servers") } else { self.quorum() }]
+    }
+
+    /// A description of the group for screen readers, with what can be seen of it.
+    pub(crate) fn label(&self, inputs: StageInputs<'_>) -> String {
+        let servers = text::servers(self.servers);
+        let share = if self.servers.len() == 1 { tr!("cut off: {}", self.share()) } else { self.share() };
+        if !inputs.has_counts {
+            tr!("{servers} can reach each other")
+        } else if inputs.is_plain {
+            tr!("{servers}: {share}")
+        } else {
+            tr!("{servers}: {share}, {}", self.quorum())
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_side_counts_the_voters_although_a_new_server_knows_no_members_yet() {
+        let text = "servers 3\nelect S1\nrequest set x 1\nuntil C1 answered\nadd S4\npartition S1 | S2 S3 S4";
+        let mut run = Experiment::new(scenario::Scenario::parse(text).unwrap()).unwrap();
+        run.run(Time::from_micros(10_000_000), 10_000, |run| !sides(run.world()).is_empty());
+        assert_eq!(
+            groups(run.world()).iter().map(NetworkSide::share).collect::<Vec<_>>(),
+            ["1 of 4", "2 of 3"]
+        );
+    }
+}

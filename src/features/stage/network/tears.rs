@@ -1,0 +1,139 @@
+//! The jagged lines between the sides of a partition, and the buttons that heal them.
+
+use super::islands::half_width;
+use crate::features::prelude::*;
+use crate::features::stage;
+use crate::features::stage::geometry::{Layout, Shape, Space};
+use crate::features::stage::servers::offers::{self, Offer};
+use crate::ui::point::{Rect, Vector, points, vector};
+
+/// The length of a tooth, and how far it sticks out to either side.
+const TOOTH: f64 = 15.0;
+const SWING: f64 = 4.5;
+
+/// A line between a group and other servers.
+pub(super) struct Tear {
+    group: ServerSet,
+    pub(super) corners: Vec<Vector>,
+}
+
+impl Tear {
+    /// A zigzag along a line, as far as that is within the picture and off the clients.
+    fn along(line: &[Vector], group: ServerSet, layout: Layout) -> Tear {
+        let (mut at, mut corners) = (line[0], Vec::new());
+        for next in line {
+            while TOOTH <= at.distance(*next) {
+                let heading = (*next - at).unit();
+                let corner = at + heading.turned() * if corners.len() % 2 == 0 { SWING } else { -SWING };
+                if layout.view.inflated(-2.0).distance(corner) == 0.0 && 0.0 < layout.column.distance(corner)
+                {
+                    corners.push(corner);
+                }
+                at = at + heading * TOOTH;
+            }
+        }
+        Tear { group, corners }
+    }
+
+    pub(super) fn avoids(&self, area: Rect) -> bool {
+        self.corners.iter().all(|corner| 0.0 < area.distance(*corner))
+    }
+
+    pub(super) fn draw(&self) -> Html {
+        html! { <polyline class="tear" points={points(&self.corners)} /> }
+    }
+}
+
+/// The tears around each group except the largest.
+pub(super) fn between(groups: &[ServerSet], layout: Layout) -> Vec<Tear> {
+    let main = groups.iter().max_by_key(|servers| servers.len());
+    let all: Vec<ServerId> = layout.servers.iter().collect();
+    let mut tears = Vec::new();
+    for &group in groups.iter().filter(|group| Some(*group) != main) {
+        if layout.shape != Shape::Row {
+            tears.extend(through_ring(group, &all, layout));
+            continue;
+        }
+        for pair in all.windows(2).filter(|pair| group.contains(pair[0]) != group.contains(pair[1])) {
+            let (x, reach) = (layout.link(pair[0], pair[1]).at(500).x, layout.shape.clearance());
+            tears.push(Tear::along(
+                &[vector(x, -reach), vector(x, layout.shape.shore() + TOOTH)],
+                group,
+                layout,
+            ));
+        }
+    }
+    tears
+}
+
+/// The tear around a group, if its servers are neighbors in the ring.
+fn through_ring(group: ServerSet, all: &[ServerId], layout: Layout) -> Option<Tear> {
+    const PIECES: u32 = 24;
+    /// How far it goes on outside the ring, as a part of the distance between the servers that it passes.
+    const OVERSHOOT: f64 = 0.25;
+    let size = all.len();
+    let member = |index: usize| group.contains(all[index % size]);
+    let begins = |index: &usize| member(*index) && !member(index + size - 1);
+    let first = (0..size).find(begins)?;
+    if 1 < (0..size).filter(begins).count() {
+        return None;
+    }
+    let last = first + group.len() as usize - 1;
+    let position = |index: usize| layout.position(all[index % size]);
+    let (before, after) = (position(first + size - 1), position(last + 1));
+    // Directions are square to the lines between servers: in a flat ring, those from its center are not.
+    let outward = |one: Vector, other: Vector| (one - other).turned();
+    let middle = if before == after { (position(first) - before).unit() } else { outward(before, after) };
+    // How far the islands on both sides extend towards the center.
+    let shore = layout.shape.shore();
+    let own = if first == last { shore } else { half_width(layout, position(first), position(last), group) };
+    let others = layout.servers.difference(group);
+    let theirs = if before == after { shore } else { half_width(layout, before, after, others) };
+    let (inner, outer) = (before.dot(middle) + theirs, position(first).dot(middle) - own);
+    // Through the gaps on both sides.
+    let gap = |one: Vector, other: Vector| {
+        let between = one.towards(other, 0.5);
+        (between, between + outward(one, other) * (OVERSHOOT * one.distance(other)))
+    };
+    let ((near, start), (far, end)) = (gap(before, position(first)), gap(position(last), after));
+    let between = near.towards(far, 0.5);
+    let bend = between + middle * ((inner + outer) / 2.0 - between.dot(middle));
+    let control = bend * 2.0 - between;
+    let mut line = vec![start];
+    for piece in 0..=PIECES {
+        let part = f64::from(piece) / f64::from(PIECES);
+        line.push(near.towards(control, part).towards(control.towards(far, part), part));
+    }
+    line.push(end);
+    Some(Tear::along(&line, group, layout))
+}
+
+/// A button for each group: on its tear and near the middle, or else beyond an end.
+pub(super) fn buttons(tears: &[Tear], space: &mut Space) -> Vec<Offer> {
+    let (mut buttons, mut served) = (Vec::new(), ServerSet::EMPTY);
+    for Tear { group, corners } in tears {
+        let (Some(first), Some(last)) = (corners.first(), corners.last()) else { continue };
+        let plate = offers::plate(translated("Heal"), space.layout);
+        let (middle, beyond) = (corners.len() / 2, (*last - *first).unit() * (plate.size.y / 2.0));
+        let area = |at| Rect::new(at, plate.size).moved_into(space.layout.view.inflated(-2.0));
+        let mut places = Vec::new();
+        for step in 0..=middle {
+            places.extend([area(corners[middle - step]), area(*corners.get(middle + step).unwrap_or(last))]);
+        }
+        places.extend([area(*last + beyond), area(*first - beyond)]);
+        if served != *group
+            && let Some(at) = space.place(&places)
+        {
+            let label = tr!("Heal all links between {} and the others", text::servers(*group));
+            buttons.push(Offer {
+                command: stage::Command::Rejoin(*group).into(),
+                class: "heal",
+                label,
+                plate,
+                at,
+            });
+            served = *group;
+        }
+    }
+    buttons
+}

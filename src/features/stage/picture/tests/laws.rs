@@ -1,0 +1,157 @@
+//! What holds for the picture in every size. It is read from the SVG, so a label that bypasses the `Space` is noticed.
+
+use super::*;
+use crate::ui::point::{ORIGIN, Rect};
+
+const SIZES: [(u32, u32); 10] = [
+    (346, 52),
+    (346, 90),
+    (346, 140),
+    (700, 110),
+    (200, 160),
+    (320, 200),
+    (378, 330),
+    (480, 430),
+    (700, 400),
+    (1000, 760),
+];
+
+/// The shapes of a picture.
+#[derive(Default)]
+struct Drawn {
+    /// Each with the classes of its group.
+    plates: Vec<(Rect, String)>,
+    /// The servers and the faces of the clients, each with its radius.
+    discs: Vec<(Vector, f64)>,
+    font_sizes: Vec<f64>,
+}
+
+fn svg(page: &Page) -> String {
+    crate::prerender::render(picture(&(view(page), false, Callback::noop())))
+}
+
+fn drawn(page: &Page) -> Drawn {
+    let (svg, mut drawn) = (svg(page), Drawn::default());
+    let mut groups = vec![(ORIGIN, "")];
+    for tag in svg.split('<') {
+        let value = |name: &str| tag.split_once(&format!(" {name}=\""))?.1.split('"').next();
+        let number = |name| value(name).unwrap().parse::<f64>().unwrap();
+        let (origin, group) = *groups.last().unwrap();
+        match (tag.split([' ', '>']).next().unwrap(), value("class").unwrap_or_default()) {
+            ("g", class) => {
+                let moved = value("transform")
+                    .and_then(|all| all.strip_prefix("translate(")?.strip_suffix(')')?.split_once(' '));
+                groups.push((
+                    origin + moved.map_or(ORIGIN, |(x, y)| vector(x.parse().unwrap(), y.parse().unwrap())),
+                    class,
+                ));
+            }
+            ("/g", _) => _ = groups.pop(),
+            ("rect", "box") => {
+                // Coordinates are rounded.
+                let area = Rect::new(origin, vector(number("width"), number("height"))).inflated(-0.2);
+                drawn.plates.push((area, group.to_owned()));
+            }
+            ("circle", "body" | "face") => drawn.discs.push((origin, number("r"))),
+            _ => drawn.font_sizes.extend(value("font-size").map(|_| number("font-size"))),
+        }
+    }
+    drawn
+}
+
+/// Checks the picture in each size, and returns where its servers are in pixels.
+fn check_sizes(page: &mut Page, moment: &str) -> Vec<Vec<Vector>> {
+    let check = |(width, height)| {
+        update(page, Command::Stage(stage::Command::Resize(width, height)));
+        let (case, Drawn { plates, discs, font_sizes }) =
+            (format!("{moment}, {width}×{height}"), drawn(page));
+        let layout = layout(StageInputs::of(&page.view_context().for_feature()));
+        let (scale, least) =
+            (f64::from(width) / layout.view.size.x, if page.player.is_presenting { 18.0 } else { 12.0 });
+        assert!(!discs.is_empty() && font_sizes.iter().all(|size| least <= size * scale), "{case}");
+        for (index, (area, class)) in plates.iter().enumerate() {
+            assert!(layout.view.contains(*area), "{case}: {class} is cut off");
+            let covered = discs.iter().filter(|(center, radius)| area.distance(*center) < *radius).count();
+            let is_on_rim = ["plate role", "plate short-tally"].contains(&class.as_str());
+            assert!(covered <= usize::from(is_on_rim), "{case}: {class} is on a server or a client");
+            for (other, other_class) in &plates[..index] {
+                assert!(!area.overlaps(*other), "{case}: {class} is on {other_class}");
+            }
+            let counts = class.contains("tally") || class.contains("island-name");
+            assert!(!(counts && page.player.waits_for_answer()), "{case}: {class} answers the question");
+        }
+        layout.positions().iter().map(|at| (*at - layout.view.min()) * scale).collect()
+    };
+    SIZES.map(check).into()
+}
+
+fn check_lesson(name: &str) {
+    let mut before = vec![Vec::new()];
+    each_step(name, |page, step| {
+        let places = check_sizes(page, step);
+        assert!(places == before || places[0].len() != before[0].len(), "{step}: a server has moved");
+        before = places;
+    });
+}
+
+#[test]
+fn in_a_lesson_no_label_is_covered_or_cut_off_and_no_server_moves() {
+    ["election-same-candidate", "log-figure-7", "basics-6-split", "story-1-one-server"]
+        .into_iter()
+        .for_each(check_lesson);
+}
+
+#[test]
+#[ignore = "slow"]
+fn sweep_in_every_lesson_no_label_is_covered_or_cut_off_and_no_server_moves() {
+    lessons::LESSONS.iter().for_each(|lesson| check_lesson(lesson.name));
+}
+
+/// Free play after a request, a split, a crash and a timeout.
+fn troubled(servers: u8) -> Page {
+    let mut page = page(&format!("servers={servers}&load=0"));
+    until(&mut page, |page| page.player.world().leader().is_some());
+    update(&mut page, Command::Stage(stage::Command::Send));
+    until(&mut page, |page| {
+        page.player.world().hosts().iter().all(|host| host.last_commit_index() != LogIndex::ZERO)
+    });
+    let leader = page.player.world().leader().unwrap();
+    let others: Vec<ServerId> = ServerSet::first(servers).without(leader).iter().collect();
+    update(&mut page, Command::Stage(stage::Command::Split(ServerSet::first(servers / 2))));
+    page.act(sim::Action::Server(others[0], ServerAction::Crash));
+    page.act(sim::Action::Server(others[others.len() - 1], ServerAction::TimeOut));
+    page
+}
+
+#[test]
+fn in_free_play_no_label_is_covered_or_cut_off_whether_presented_or_not() {
+    for servers in [3, 5, 9] {
+        let mut page = troubled(servers);
+        for event in 0..6 {
+            page.player.is_presenting = event % 2 == 0;
+            check_sizes(&mut page, &format!("{servers} servers, event {event}"));
+            update(&mut page, Command::Time(time::Command::NextEvent));
+        }
+    }
+}
+
+#[test]
+fn a_row_and_a_presented_ring_have_the_tear_the_votes_and_restart() {
+    let mut page = troubled(5);
+    for (width, height, is_presenting) in [(346, 90, false), (950, 680, true)] {
+        page.player.is_presenting = is_presenting;
+        update(&mut page, Command::Stage(stage::Command::Resize(width, height)));
+        for part in ["class=\"tear\"", "1 of 5", ">Restart"] {
+            assert!(svg(&page).contains(part), "{width}×{height}: {part}");
+        }
+    }
+}
+
+#[test]
+fn in_free_play_a_large_server_has_its_value_inside() {
+    let mut page = troubled(5);
+    for (width, height, expected) in [(700, 400, 4), (378, 330, 0)] {
+        update(&mut page, Command::Stage(stage::Command::Resize(width, height)));
+        assert_eq!(svg(&page).matches("x = 1").count(), expected);
+    }
+}

@@ -1,0 +1,11 @@
+//! The servers, and what stands at them: timers, values, tallies, buttons and the menu.
+
+pub(super) mod arc;
+pub(super) mod description;
+pub(super) mod labels;
+pub(super) mod menu;
+pub(super) mod offers;
+pub(crate) mod plain;
+pub(super) mod server;
+pub(super) mod tally;
+pub(crate) mod timers;

@@ -1,0 +1,149 @@
+//! A server in words: its role, what is unusual about it, and its description for screen readers.
+
+use player::servers::{is_cut_off, membership_for};
+use raft::{Role, Term};
+use sim::{ClockRate, Status};
+
+use super::arc::lease;
+use super::plain;
+use crate::features::prelude::*;
+use crate::features::stage::inputs::StageInputs;
+
+/// A server's role, or why it has none, or what is wrong with its disk after a crash.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Standing {
+    Usual(Status),
+    DiskEmpty,
+    TornWrite,
+    Paused,
+    PreCandidate,
+    NoMember,
+    Learner,
+    Witness,
+}
+
+impl Standing {
+    pub(super) fn of(host: &Host, world: &World) -> Standing {
+        if host.is_paused() {
+            return Standing::Paused;
+        }
+        let (held, membership) = (host.disk().held(), membership_for(host, world));
+        let is_blank = held.current_term == Term::ZERO && held.entries.is_empty() && held.snapshot.is_none();
+        match host.status() {
+            Status::Crashed if is_blank => Standing::DiskEmpty,
+            Status::Crashed if host.disk().torn().is_some() => Standing::TornWrite,
+            Status::Candidate if is_pre_candidate(host) => Standing::PreCandidate,
+            Status::Follower if !membership.all().contains(host.id()) => Standing::NoMember,
+            Status::Follower if !membership.is_voter(host.id()) => Standing::Learner,
+            Status::Follower if host.is_witness() => Standing::Witness,
+            status => Standing::Usual(status),
+        }
+    }
+
+    pub(super) fn words(self) -> String {
+        let english = translatable(match self {
+            Standing::Usual(status) => status.name(),
+            Standing::DiskEmpty => "disk empty",
+            Standing::TornWrite => "torn write",
+            Standing::Paused => "paused",
+            Standing::PreCandidate => "pre-candidate",
+            Standing::NoMember => "not a member",
+            Standing::Learner => "learner",
+            Standing::Witness => "witness",
+        });
+        translated(english).to_owned()
+    }
+
+    fn is_about_disk(self) -> bool {
+        matches!(self, Standing::DiskEmpty | Standing::TornWrite)
+    }
+}
+
+/// What its tag doesn't say: the state of a crashed disk, unusual settings, its lease and its region.
+pub(super) fn remarks(host: &Host, inputs: StageInputs<'_>) -> Vec<String> {
+    let world = inputs.run.world();
+    let standing = Standing::of(host, world);
+    let mut remarks = Vec::from_iter(inputs.sites.get(usize::from(host.id().number()) - 1).cloned());
+    if standing.is_about_disk() {
+        remarks.push(standing.words());
+    }
+    remarks.extend(notes(host, world));
+    remarks.extend(lease(world, host).map(|_| tr!("lease")));
+    remarks
+}
+
+fn role(host: &Host) -> Option<&Role> {
+    host.server().map(raft::Server::role)
+}
+
+/// Whether it is collecting pre-votes.
+fn is_pre_candidate(host: &Host) -> bool {
+    matches!(role(host), Some(Role::Candidate(candidate)) if candidate.is_pre_vote())
+}
+
+/// Its unusual settings, in a few words.
+fn notes(host: &Host, world: &World) -> Vec<String> {
+    let (id, membership, mut notes) = (host.id(), membership_for(host, world), Vec::new());
+    match (membership.outgoing.contains(id), membership.voters.contains(id)) {
+        (true, true) => notes.push(tr!("old + new")),
+        (true, false) => notes.push(tr!("old")),
+        (false, true) if membership.is_joint() => notes.push(tr!("new")),
+        (false, _) => {}
+    }
+    let is_apart = |other: &Host| other.server().is_some() && world.are_in_two_clusters(id, other.id());
+    if Some(0) < host.cluster() && world.hosts().iter().any(is_apart) {
+        notes.push(tr!("new cluster"));
+    }
+    if host.clock_rate() != ClockRate::TRUE {
+        notes.push(tr!("clock ×{}", text::decimal(host.clock_rate().get().into())));
+    }
+    if let Some(latency) = host.disk_latency() {
+        notes.push(tr!("disk {}", text::millis(latency.max)));
+    }
+    notes.extend(host.is_preferred().then(|| tr!("preferred")));
+    notes.extend(host.disk().corrupt().map(|index| match host.disk().has_corrupt_snapshot() {
+        true => tr!("snapshot corrupt"),
+        false => tr!("entry {index} corrupt"),
+    }));
+    notes
+}
+
+/// A description of the server for screen readers.
+pub(super) fn label(host: &Host, standing: Standing, inputs: StageInputs<'_>) -> String {
+    if inputs.is_plain {
+        return plain::label(host, &plain::stored(host, inputs));
+    }
+    let world = inputs.run.world();
+    let (id, numbers) = (host.id(), inputs.highlight.numbers_of(host.id()));
+    let (mut parts, status) = (vec![id.to_string()], host.status());
+    let name = || translated(status.name()).to_owned();
+    parts.extend(standing.is_about_disk().then(name));
+    parts.push(standing.words());
+    parts.extend(host.is_paused().then(name));
+    parts.push(tr!("term {}", host.term()));
+    if let Some(Role::Candidate(candidate)) = role(host)
+        && inputs.has_counts
+    {
+        parts.push(match (candidate.is_pre_vote(), candidate.granted().len()) {
+            (true, 1) => tr!("1 pre-vote"),
+            (true, votes) => tr!("{votes} pre-votes"),
+            (false, 1) => tr!("1 vote"),
+            (false, votes) => tr!("{votes} votes"),
+        });
+    }
+    parts.extend(lease(world, host).map(|_| tr!("has a lease")));
+    parts.extend(is_cut_off(world, id).then(|| tr!("cut off")));
+    parts.extend((!numbers.is_empty()).then(|| tr!("evidence {numbers}")));
+    parts.extend(notes(host, world));
+    parts.push(tr!("log {}", text::entries(host.log().last_index().0)));
+    let durable =
+        host.server().map_or(host.log().last_index(), |server| server.state().log().durable_index());
+    let unsynced = host.log().last_index().0.saturating_sub(durable.0);
+    parts.extend((unsynced != 0).then(|| tr!("{unsynced} not on disk yet")));
+    if let Some(server) = host.server()
+        && !inputs.player.hides_commits()
+    {
+        parts.push(tr!("committed {}", server.state().commit_index()));
+    }
+    parts.join(translated(", "))
+}

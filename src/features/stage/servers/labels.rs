@@ -1,0 +1,96 @@
+//! The labels of a server. Each takes a free place, and is drawn relative to the center of its server.
+
+use player::Commits;
+use raft::LogIndex;
+use sim::Status;
+
+use super::description;
+use super::plain::{self, StoredValue};
+use crate::features::prelude::*;
+use crate::features::shared::classes::{committed_class, term_class};
+use crate::features::stage::geometry::{Plate, Space, translate};
+use crate::features::stage::inputs::{Contents, StageInputs};
+use crate::ui::point::{Vector, vector};
+
+/// The label that outlasts its roles: its values for beginners, and otherwise what is unusual about it.
+pub(super) fn lasting(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
+    match inputs.contents {
+        Contents::Term | Contents::TermAndValue => remarks(host, space, inputs),
+        Contents::Cells => cells(host, space, inputs),
+        Contents::SafeValue => None,
+    }
+}
+
+/// Takes the usual place of a label, or else another one beside the server.
+fn place(server: ServerId, size: Vector, space: &mut Space) -> Option<Vector> {
+    let at =
+        space.place(&[space.layout.label(server, size)]).or_else(|| space.beside(server, size, &|_| true))?;
+    Some(at - space.layout.position(server))
+}
+
+/// As many of its remarks as there is room for.
+fn remarks(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
+    let remarks = description::remarks(host, inputs);
+    (0..remarks.len()).rev().find_map(|last| {
+        let plate = Plate::line(remarks[..=last].join(translated(", ")), space.layout);
+        Some(plate.label("notes", place(host.id(), plate.size, space)?))
+    })
+}
+
+/// Its latest values as cells. When room is short, there is only the last one, and then that in fewer words.
+fn cells(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
+    const GAP: f64 = 4.0;
+    let values = plain::stored(host, inputs);
+    let (latest, earlier) = plain::shown(&values)?;
+    let known = (!inputs.player.hides_commits()).then(|| Commits::of(inputs.run).known_at(host));
+    for (earlier, words) in [(earlier, &latest.text), (None, &latest.text), (None, &latest.short)] {
+        let last = Plate::line(words, space.layout);
+        let first = earlier.map(|value| (value, Plate::line(&value.text, space.layout)));
+        let size = last.size + vector(first.as_ref().map_or(0.0, |(_, plate)| plate.size.x + GAP), 0.0);
+        if size.x <= space.layout.max_label_width()
+            && let Some(at) = place(host.id(), size, space)
+        {
+            let first =
+                first.map(|(value, plate)| cell(value, &plate, at - (size - plate.size) / 2.0, known));
+            let last = cell(latest, &last, at + (size - last.size) / 2.0, known);
+            return Some(html! { <g class="values">{ first }{ last }</g> });
+        }
+    }
+    None
+}
+
+/// `known` is the server's commit index, unless a question asks about that.
+fn cell(value: &StoredValue, plate: &Plate, at: Vector, known: Option<LogIndex>) -> Html {
+    let is_known = if value.index == LogIndex::ZERO { None } else { known.map(|known| value.index <= known) };
+    let class = classes!("plate", "value", term_class(value.term), committed_class(is_known));
+    html! { <g {class} transform={translate(at)}>{ plate.draw_as_cell() }</g> }
+}
+
+/// A word or two on its rim.
+pub(super) fn tag(host: &Host, words: String, space: &mut Space) -> Option<Html> {
+    let plate = Plate::line(words, space.layout);
+    let at = space.on_rim(host.id(), space.layout.shape.radii(host.status()).body, plate.size)?;
+    Some(plate.label("role", at - space.layout.position(host.id())))
+}
+
+/// Its numbers in the evidence of a broken guarantee.
+pub(super) fn evidence(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
+    let numbers = inputs.highlight.numbers_of(host.id());
+    if numbers.is_empty() {
+        return None;
+    }
+    let plate = Plate::line(numbers, space.layout);
+    Some(plate.label("witness", place(host.id(), plate.size, space)?))
+}
+
+/// Its vote, in a story whose election is open or has two winners.
+pub(super) fn vote(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
+    let vote = host.vote().filter(|vote| *vote != host.id() && host.server().is_some())?;
+    let rivals = inputs.run.world().hosts().iter().filter(|other| other.term() == host.term());
+    let weight = |other: &Host| match other.status() {
+        Status::Candidate => 2,
+        status => u32::from(status == Status::Leader),
+    };
+    let is_story = inputs.player.has_own_buttons() || inputs.player.you().is_some();
+    (is_story && 1 < rivals.map(weight).sum::<u32>()).then(|| tr!("voted {vote}"))
+}
