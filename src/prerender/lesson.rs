@@ -6,6 +6,7 @@ use player::{Quiz, QuizStage};
 use yew::prelude::*;
 
 use super::{Site, picture};
+use crate::features::prelude::{Mode, Phase};
 use crate::features::lesson::{question, step};
 use crate::features::shared::draw::translation;
 use crate::features::shared::library_page::LibraryPage;
