@@ -6,8 +6,8 @@ use player::{Quiz, QuizStage};
 use yew::prelude::*;
 
 use super::{Site, picture};
-use crate::features::prelude::{Mode, Phase};
 use crate::features::lesson::{question, step};
+use crate::features::prelude::{Mode, Phase};
 use crate::features::shared::draw::translation;
 use crate::features::shared::library_page::LibraryPage;
 use crate::features::shared::route::Route;

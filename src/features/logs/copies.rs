@@ -112,9 +112,9 @@ impl Copies {
         };
         let pip = |pip| html! { <i class={classes!((pip < some).then_some("yes"), (pip == all / 2 + 1).then_some("beyond"))} /> };
         html! {
-            <p class={classes!("copies", term_class(term), (36 < language::width(&entry) + language::width(&count)).then_some("long"))}>
+            <p class={classes!("copies", term_class(term))}>
                 <span aria-hidden="true">{ for (0..all).map(pip) }</span>
-                <span>{ entry }{ translated(": ") }<b>{ count }</b></span>
+                <span>{ entry }{ translated(": ") }</span><b>{ count }</b>
             </p>
         }
     }

@@ -24,7 +24,14 @@ pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Ht
         Phase::Answered => (answer(cx, on), nothing()),
         Phase::Refuted => (refutation(player), nothing()),
         Phase::OffCourse => (setback(translated(OFF_COURSE).to_owned()), nothing()),
-        Phase::Task => (task::hint(player), html! { <>{ flaws() }{ open_task(cx, on) }</> }),
+        Phase::Task => {
+            // An author learns here that a line of their own has failed.
+            let results = player.current_lesson().is_none().then(|| step::results(cx, on));
+            (
+                html! { <>{ task::hint(player) }{ results }</> },
+                html! { <>{ flaws() }{ open_task(cx, on) }</> },
+            )
+        }
         Phase::Failed => (setback(task::broken_rule(player)), task::progress(player)),
         Phase::Solved => (html! { <p class="credit">{ end::credit(player) }</p> }, code(cx, on)),
         Phase::Finished => {

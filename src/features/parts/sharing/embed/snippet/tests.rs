@@ -76,8 +76,6 @@ fn the_full_width_is_a_hundred_percent() {
     let mut snippet = snippet(Reproduction::Link("r1z.A".to_owned()));
     snippet.size.width = None;
     assert_eq!(snippet.style(), "width:100%;max-width:100%;height:420px");
-    snippet.size.height = None;
-    assert_eq!(snippet.style(), "width:100%;max-width:100%");
     assert!(snippet.write(Form::Frame).contains(" width=\"100%\" height=\"420\""));
     assert!(snippet.write(Form::Tag).contains("<raft-playground link=\"r1z.A\" panels"));
 }
@@ -194,4 +192,12 @@ proptest! {
             prop_assert_eq!(found, expected);
         }
     }
+}
+
+#[test]
+fn without_a_height_an_element_takes_what_it_needs_and_a_frame_gets_enough() {
+    let mut snippet = snippet(Reproduction::Link("r1z.A".to_owned()));
+    snippet.size = Size { width: None, height: None };
+    assert_eq!(snippet.style(), "width:100%;max-width:100%");
+    assert!(snippet.frame().contains("height=\"680\""));
 }
