@@ -1,4 +1,4 @@
-//! Where things stand. Lengths are in the units of the picture, in which a follower always has the radius [`BODY`].
+//! Where things stand. Lengths are in the units of the picture, in which a follower always has the radius `BODY`.
 //!
 //! `fit` chooses a [`Layout`] for the size of the picture, which gives the servers and the clients their places. All words outside
 //! of them stand on a [`Plate`], which takes the first free place in the [`Space`], or is left out.
@@ -10,7 +10,9 @@ mod space;
 mod trajectory;
 
 pub(super) use fit::Needs;
-pub(super) use layout::{BODY, ClientSet, ClientStyle, Layout, Shape};
+#[cfg(test)]
+pub(super) use layout::BODY;
+pub(super) use layout::{ClientSet, ClientStyle, Layout, Shape};
 pub(super) use plate::{BASELINE, Plate, fitted_line, rectangle, translate, usual_width};
 pub(super) use space::Space;
 pub(super) use trajectory::Trajectory;

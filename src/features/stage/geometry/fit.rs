@@ -34,7 +34,7 @@ const FULL_SIZE_PX: Vector = vector(760.0, 540.0);
 /// The font size on a phone and on a laptop. The first is 12 even if the size of the picture was rounded up.
 const MIN_FONT_PX: f64 = 12.15;
 const MAX_FONT_PX: f64 = 15.6;
-/// The width of the column of clients, in em. It has at least `MIN_COLUMN` units.
+/// The width of the column of clients, in em. Beside a roomy ring it has at least `MIN_COLUMN` units.
 const COLUMN: f64 = 6.3;
 const MIN_COLUMN: f64 = 125.0;
 /// The width of the room for a label, in em.
@@ -115,7 +115,8 @@ impl Needs {
         let scale = radius_px / BODY;
         let growth = (radius_px - f64::from(PHONE_PX)).max(0.0) / f64::from(LARGE_PX - PHONE_PX);
         let font_size = (MIN_FONT_PX + growth * (MAX_FONT_PX - MIN_FONT_PX)) / scale;
-        let column = if self.has_column { (COLUMN * font_size).max(MIN_COLUMN) } else { 0.0 };
+        let least = if shape == Shape::Ring { MIN_COLUMN } else { 0.0 };
+        let column = if self.has_column { (COLUMN * font_size).max(least) } else { 0.0 };
         Layout {
             shape,
             view: Rect::new(ORIGIN, pixels / scale),
@@ -177,7 +178,7 @@ impl Needs {
 
     /// A row. Spare height goes first to the servers' own labels, then to the arcs, and then to other labels below.
     fn row(self, pixels: Vector) -> Layout {
-        const MAX_PITCH: f64 = 190.0;
+        const MAX_PITCH: f64 = 240.0;
         /// The height of a label, and the height that the arcs need for words.
         const LABEL_PX: f64 = 21.0;
         const ARCS_PX: f64 = 32.0;

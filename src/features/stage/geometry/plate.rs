@@ -105,13 +105,14 @@ fn max_width(text: &str) -> f64 {
 
 /// The width of a text in most fonts.
 pub(crate) fn usual_width(text: &str, font_size: f64) -> f64 {
-    const PART_OF_MAX: f64 = 0.86;
+    const PART_OF_MAX: f64 = 0.88;
     PART_OF_MAX * max_width(text) * font_size
 }
 
-/// A line of a server or a client, centered at the height `y`. If its letters would need more than `room`, they get narrower.
+/// A line of a server or a client, centered at the height `y`. If its letters might need more than `room`, they get narrower.
 pub(crate) fn fitted_line(class: &'static str, words: String, y: f64, font_size: f64, room: f64) -> Html {
-    let length = (room < usual_width(&words, font_size)).then(|| px(room));
+    let is_tight = room < max_width(&words) * font_size;
+    let length = is_tight.then(|| px(room.min(usual_width(&words, font_size))));
     let adjust = length.is_some().then_some("spacingAndGlyphs");
     let y = px(y + BASELINE * font_size);
     html! { <text {class} {y} font-size={px(font_size)} lengthAdjust={adjust} textLength={length}>{ words }</text> }

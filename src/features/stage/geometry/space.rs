@@ -54,6 +54,11 @@ impl Space {
         self.take_first(places, None)
     }
 
+    /// Keeps later labels off an area that something passes.
+    pub(crate) fn reserve(&mut self, area: Rect) {
+        self.taken.push(area);
+    }
+
     // ── At a server ──
 
     /// The places around a server that are at least `gap` away from it, and that `suits` accepts. Those away from the messages

@@ -233,5 +233,13 @@ pub(crate) fn place(
         let place = placed.partition_point(|(other, _): &(MessageView, _)| order(other) < order(&message));
         placed.insert(place, (message, placement));
     }
+    // The marks of lost messages keep off these words: where they stand, or all along their way.
+    for glide in glides {
+        let [from, to] =
+            if inputs.player.is_moving() { glide.stretch } else { [glide.behind(world.now()); 2] };
+        for part in [from, from.midpoint(to), to] {
+            space.reserve(Rect::new(glide.way.at(part), glide.size));
+        }
+    }
     placed
 }

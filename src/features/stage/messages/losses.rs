@@ -10,7 +10,7 @@ use super::trails::arrow;
 use super::wording;
 use crate::features::prelude::*;
 use crate::features::stage::focus::StepFocus;
-use crate::features::stage::geometry::{Plate, Space, Trajectory};
+use crate::features::stage::geometry::{Plate, Shape, Space, Trajectory};
 use crate::features::stage::inputs::{LOST_AFTER, StageInputs, progress};
 use crate::ui::point::Vector;
 
@@ -46,6 +46,7 @@ pub(crate) fn losses(focus: &StepFocus, inputs: StageInputs<'_>, space: &mut Spa
     let dropped = dropped.map(|Dropped { id, flight, at }| {
         (*id, &flight.packet, progress(*at, inputs, *id, flight), age(*at))
     });
+    let mut has_room = true;
     let place = |(id, packet, wanted, age): (MessageId, &Packet, u64, u64)| {
         let ends = [packet.from(), packet.to()];
         let way =
@@ -55,7 +56,9 @@ pub(crate) fn losses(focus: &StepFocus, inputs: StageInputs<'_>, space: &mut Spa
             && !focus.has_heartbeats
             && inputs.dropped.is_none_or(|dropped| dropped.id != id);
         let mut forms = Vec::new();
-        if !is_quiet {
+        if !is_quiet && has_room {
+            // In a small picture, one explains the others.
+            has_room = space.layout.shape == Shape::Ring;
             // While time runs, more than a word can't be read.
             if !inputs.player.is_moving() {
                 forms.push((vec![lost.clone(), words], true));
@@ -73,7 +76,7 @@ pub(crate) fn losses(focus: &StepFocus, inputs: StageInputs<'_>, space: &mut Spa
                 at,
                 plate,
                 has_words,
-                age: if inputs.player.is_at_step() { 0 } else { age },
+                age: if inputs.player.is_moving() { age } else { 0 },
             })
         })
     };

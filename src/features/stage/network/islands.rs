@@ -101,10 +101,14 @@ fn place_label(
 ) -> Option<(Plate, Vector)> {
     let layout = space.layout;
     let shore = layout.shape.shore();
+    // It is clearest at the server that is furthest from the other sides.
+    let strangers = layout.servers.difference(island.servers);
+    let furthest =
+        island.servers.iter().max_by_key(|id| layout.distance(layout.position(*id), strangers) as u32);
     for may_be_on_land in [false, layout.shape == Shape::Ring] {
         for last in (0..lines.len()).rev() {
             let plate = Plate::new(lines[..=last].to_vec(), layout);
-            for server in island.servers.iter() {
+            for server in furthest.into_iter().chain(island.servers.iter()) {
                 let is_off_land = |area: Rect| {
                     layout.positions().iter().all(|at| shore <= area.distance(*at))
                         && island.bands.iter().all(|band| band.way.avoids(area, band.half_width))

@@ -10,6 +10,8 @@ use crate::ui::point::{Rect, Vector, points, vector};
 /// The length of a tooth, and how far it sticks out to either side.
 const TOOTH: f64 = 15.0;
 const SWING: f64 = 4.5;
+/// The distance from the edge of the picture.
+const MARGIN: f64 = 2.0;
 
 /// A line between a group and other servers.
 pub(super) struct Tear {
@@ -21,11 +23,19 @@ impl Tear {
     /// A zigzag along a line, as far as that is within the picture and off the clients.
     fn along(line: &[Vector], group: ServerSet, layout: Layout) -> Tear {
         let (mut at, mut corners) = (line[0], Vec::new());
+        let clearance = layout.shape.clearance();
         for next in line {
             while TOOTH <= at.distance(*next) {
                 let heading = (*next - at).unit();
-                let corner = at + heading.turned() * if corners.len() % 2 == 0 { SWING } else { -SWING };
-                if layout.view.inflated(-2.0).distance(corner) == 0.0 && 0.0 < layout.column.distance(corner)
+                let mut corner = at + heading.turned() * if corners.len() % 2 == 0 { SWING } else { -SWING };
+                // In a flat ring, the line can graze a server.
+                if let Some(&server) =
+                    layout.positions().iter().find(|server| server.distance(corner) < clearance)
+                {
+                    corner = server + (corner - server).unit() * clearance;
+                }
+                if layout.view.inflated(-MARGIN).distance(corner) == 0.0
+                    && 0.0 < layout.column.distance(corner)
                 {
                     corners.push(corner);
                 }
@@ -55,12 +65,8 @@ pub(super) fn between(groups: &[ServerSet], layout: Layout) -> Vec<Tear> {
             continue;
         }
         for pair in all.windows(2).filter(|pair| group.contains(pair[0]) != group.contains(pair[1])) {
-            let (x, reach) = (layout.link(pair[0], pair[1]).at(500).x, layout.shape.clearance());
-            tears.push(Tear::along(
-                &[vector(x, -reach), vector(x, layout.shape.shore() + TOOTH)],
-                group,
-                layout,
-            ));
+            let (x, reach) = (layout.link(pair[0], pair[1]).at(500).x, layout.shape.clearance() + TOOTH);
+            tears.push(Tear::along(&[vector(x, -reach), vector(x, reach + SWING)], group, layout));
         }
     }
     tears
@@ -115,7 +121,7 @@ pub(super) fn buttons(tears: &[Tear], space: &mut Space) -> Vec<Offer> {
         let (Some(first), Some(last)) = (corners.first(), corners.last()) else { continue };
         let plate = offers::plate(translated("Heal"), space.layout);
         let (middle, beyond) = (corners.len() / 2, (*last - *first).unit() * (plate.size.y / 2.0));
-        let area = |at| Rect::new(at, plate.size).moved_into(space.layout.view.inflated(-2.0));
+        let area = |at| Rect::new(at, plate.size).moved_into(space.layout.view.inflated(-MARGIN));
         let mut places = Vec::new();
         for step in 0..=middle {
             places.extend([area(corners[middle - step]), area(*corners.get(middle + step).unwrap_or(last))]);

@@ -85,21 +85,24 @@ fn a_candidate_shows_the_votes_of_its_configuration() {
 
 #[test]
 fn timers_follow_the_clock_of_their_server() {
-    // The part of each timer that has run out after 50 ms, in thousandths.
+    // The part of each timer that runs out in 15 ms, in thousandths.
     let gone = |rate_of_s2| {
         let mut page = page("servers=3&paused&load=0");
         let rate = sim::ClockRate::new(rate_of_s2).unwrap();
         page.act(sim::Action::Server(ServerId::new(2), ServerAction::SetClock(rate)));
-        page.player.run.run(Time::from_micros(50_000), 1_000, |_| false);
-        let gone = |(_, left): &(ServerId, Left)| match left {
-            Left::Thousandths(left) => 1_000 - left,
-            Left::Runs(_) => panic!("time stands still"),
+        let left = |page: &Page| {
+            [0, 1, 2].map(|index| match view(page).timers[index].1 {
+                Left::Thousandths(left) => left,
+                Left::Runs(_) => panic!("time stands still"),
+            })
         };
-        view(&page).timers.iter().map(gone).collect::<Vec<_>>()
+        let (before, later) = (left(&page), page.player.world().now() + Duration::from_millis(15));
+        page.player.run.run(later, 1_000, |_| false);
+        [0, 1, 2].map(|index| before[index] - left(&page)[index])
     };
     let (usual, fast) = (gone(1_000), gone(2_000));
     assert_eq!((usual[0], usual[2]), (fast[0], fast[2]));
-    assert!(100 < usual[1] && fast[1].abs_diff(2 * usual[1]) <= 8, "{usual:?} and {fast:?}");
+    assert!(40 < usual[1] && fast[1].abs_diff(2 * usual[1]) <= 8, "{usual:?} and {fast:?}");
 }
 
 #[test]

@@ -124,12 +124,7 @@ pub(super) fn label(host: &Host, standing: Standing, inputs: StageInputs<'_>) ->
     if let Some(Role::Candidate(candidate)) = role(host)
         && inputs.has_counts
     {
-        parts.push(match (candidate.is_pre_vote(), candidate.granted().len()) {
-            (true, 1) => tr!("1 pre-vote"),
-            (true, votes) => tr!("{votes} pre-votes"),
-            (false, 1) => tr!("1 vote"),
-            (false, votes) => tr!("{votes} votes"),
-        });
+        parts.push(votes(candidate.granted().len(), candidate.is_pre_vote()));
     }
     parts.extend(lease(world, host).map(|_| tr!("has a lease")));
     parts.extend(is_cut_off(world, id).then(|| tr!("cut off")));
@@ -146,4 +141,14 @@ pub(super) fn label(host: &Host, standing: Standing, inputs: StageInputs<'_>) ->
         parts.push(tr!("committed {}", server.state().commit_index()));
     }
     parts.join(translated(", "))
+}
+
+/// A number of votes, in words.
+pub(super) fn votes(count: u32, is_pre_vote: bool) -> String {
+    match (is_pre_vote, count) {
+        (true, 1) => tr!("1 pre-vote"),
+        (true, votes) => tr!("{votes} pre-votes"),
+        (false, 1) => tr!("1 vote"),
+        (false, votes) => tr!("{votes} votes"),
+    }
 }

@@ -47,9 +47,12 @@ fn cells(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html
         let last = Plate::line(words, space.layout);
         let first = earlier.map(|value| (value, Plate::line(&value.text, space.layout)));
         let size = last.size + vector(first.as_ref().map_or(0.0, |(_, plate)| plate.size.x + GAP), 0.0);
-        if size.x <= space.layout.max_label_width()
-            && let Some(at) = place(host.id(), size, space)
+        // The cells of two neighbors must not look like one log.
+        let margin = if first.is_some() { space.layout.font_size } else { 0.0 };
+        if size.x + margin <= space.layout.max_label_width()
+            && let Some(at) = space.place(&[space.layout.label(host.id(), size)])
         {
+            let at = at - space.layout.position(host.id());
             let first =
                 first.map(|(value, plate)| cell(value, &plate, at - (size - plate.size) / 2.0, known));
             let last = cell(latest, &last, at + (size - last.size) / 2.0, known);

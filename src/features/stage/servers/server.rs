@@ -127,7 +127,7 @@ impl Words {
         inputs: StageInputs<'_>,
     ) -> Words {
         /// The width of the longest line, in radii.
-        const MAX_WIDTH: f64 = 1.8;
+        const MAX_WIDTH: f64 = 1.85;
         let (id, status, term) = (host.id(), host.status(), host.term());
         let fits = |words: &String| {
             usual_width(words, layout.font_size) <= MAX_WIDTH * layout.shape.radii(status).body

@@ -5,7 +5,7 @@
 use raft::{Role, Term};
 use sim::Status;
 
-use super::plain;
+use super::{description, plain};
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::features::stage::geometry::{Layout, Plate, Shape, Space, translate};
@@ -20,6 +20,8 @@ pub(crate) struct Tally {
     /// How many count, and how many could.
     pub(crate) share: (u32, u32),
     pub(crate) lines: [String; 2],
+    /// For a small picture.
+    short: String,
 }
 
 pub(crate) fn tallies(inputs: StageInputs<'_>) -> Vec<Tally> {
@@ -55,7 +57,13 @@ fn votes(host: &Host) -> Vec<Tally> {
             needs if membership.is_joint() => tr!("needs {needs} new"),
             needs => tr!("needs {needs}"),
         };
-        Tally { server: host.id(), term: host.term(), share: (some, all), lines: [has, needs] }
+        Tally {
+            server: host.id(),
+            term: host.term(),
+            share: (some, all),
+            lines: [has, needs],
+            short: description::votes(some, candidate.is_pre_vote()),
+        }
     };
     let old = membership.is_joint().then(|| tally(membership.outgoing, true));
     old.into_iter().chain([tally(membership.voters, false)]).collect()
@@ -76,7 +84,13 @@ fn copies(inputs: StageInputs<'_>) -> Option<Tally> {
         None => tr!("{} on {} of {all}", value.text, value.copies),
     };
     let lines = [count, tr!("not safe yet")];
-    Some(Tally { server, term: value.term, share: (value.copies, all), lines })
+    Some(Tally {
+        server,
+        term: value.term,
+        share: (value.copies, all),
+        lines,
+        short: tr!("{} of {}", value.copies, all),
+    })
 }
 
 /// The tallies, each in the longest form that finds room at its server.
@@ -91,16 +105,14 @@ pub(crate) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> Html {
             return Some(whole);
         }
         let radius = space.layout.shape.radii(Status::Candidate).body;
-        [tally.lines[0].clone(), tr!("{} of {}", tally.share.0, tally.share.1)].into_iter().find_map(
-            |words| {
-                let plate = Plate::line(words, space.layout);
-                if 1 < tallies.len() && space.layout.max_label_width() < plate.size.x {
-                    return None;
-                }
-                let at = space.on_rim(tally.server, radius, plate.size)?;
-                Some(plate.label("short-tally", at))
-            },
-        )
+        [&tally.lines[0], &tally.short].into_iter().find_map(|words| {
+            let plate = Plate::line(words, space.layout);
+            if 1 < tallies.len() && space.layout.max_label_width() < plate.size.x {
+                return None;
+            }
+            let at = space.on_rim(tally.server, radius, plate.size)?;
+            Some(plate.label("short-tally", at))
+        })
     };
     tallies.iter().filter_map(draw).collect()
 }
@@ -108,8 +120,10 @@ pub(crate) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> Html {
 /// Whether an area leaves room for the votes that come along the links of a server, and keeps away from the clients.
 fn is_out_of_the_way(area: Rect, server: ServerId, layout: Layout) -> bool {
     const VOTE: Vector = vector(80.0, 28.0);
+    /// Around a client's face. A plate in there would look like its speech bubble.
+    const HEADROOM: Vector = vector(80.0, 240.0);
     let covers_link = |other| area.overlaps(Rect::new(layout.link(server, other).at(500), VOTE));
-    let is_at_client = |client| area.inflated(layout.font_size).overlaps(layout.client_area(client));
+    let is_at_client = |client| area.overlaps(Rect::new(layout.client(client), HEADROOM));
     !layout.servers.without(server).iter().any(covers_link) && !layout.clients.iter().any(is_at_client)
 }
 
@@ -117,7 +131,7 @@ fn is_out_of_the_way(area: Rect, server: ServerId, layout: Layout) -> bool {
 fn whole(tally: &Tally, space: &mut Space) -> Option<Html> {
     /// The radius of a dot, as a part of the distance between two.
     const DOT: f64 = 0.35;
-    let &Tally { server, term, share: (some, all), ref lines } = tally;
+    let &Tally { server, term, share: (some, all), ref lines, .. } = tally;
     let layout = space.layout;
     // The first line has the dots.
     let mut plate = Plate::new([String::new()].into_iter().chain(lines.clone()).collect(), layout);

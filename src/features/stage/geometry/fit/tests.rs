@@ -70,7 +70,7 @@ fn servers_shrink_then_the_client_leaves_and_then_the_ring_becomes_a_row() {
         (760.0, 540.0, (Shape::Ring, 50.0, 1)),
         (376.0, 248.0, (Shape::Ring, 26.0, 1)),
         (376.0, 170.0, (Shape::TightRing, 26.0, 1)),
-        (200.0, 160.0, (Shape::TightRing, 24.0, 0)),
+        (200.0, 160.0, (Shape::TightRing, 25.0, 0)),
         (346.0, 140.0, (Shape::Row, 26.0, 0)),
         (346.0, 48.0, (Shape::Row, 20.0, 0)),
     ] {

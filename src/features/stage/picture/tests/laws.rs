@@ -141,7 +141,7 @@ fn a_row_and_a_presented_ring_have_the_tear_the_votes_and_restart() {
     for (width, height, is_presenting) in [(346, 90, false), (950, 680, true)] {
         page.player.is_presenting = is_presenting;
         update(&mut page, Command::Stage(stage::Command::Resize(width, height)));
-        for part in ["class=\"tear\"", "1 of 5", ">Restart"] {
+        for part in ["class=\"tear\"", "tally", ">Restart"] {
             assert!(svg(&page).contains(part), "{width}×{height}: {part}");
         }
     }
