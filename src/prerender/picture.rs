@@ -46,7 +46,7 @@ pub fn start_page() -> String {
     let template =
         |Shape { width, height, html }| format!("<template data-size=\"{width} {height}\">{html}</template>");
     let picture = first_picture(&page, Some(SEED));
-    shapes_for(&mut page, &[(720, 560), (480, 380), (PHONE_WIDTH, 290), (PHONE_WIDTH, 200)])
+    shapes_for(&mut page, &[(600, 500), (470, 400), (354, 340), (326, 250)])
         .into_iter()
         .map(template)
         .fold(picture, |all, next| all + &next)
@@ -83,8 +83,8 @@ pub struct Shape {
 /// The layout depends on the size of the stage, which only the browser knows. So the page has some shapes to choose from, and
 /// the program keeps the chosen one until the size changes.
 pub(super) fn shapes(page: &mut Page) -> Vec<Shape> {
-    let wide = [(1000, 740), (720, 520), (620, 400), (420, 440)];
-    let on_phone = [460, 390, 330, 280, 235, 195, 150, 115, 80, 48].map(|height| (PHONE_WIDTH, height));
+    let wide = [(900, 770), (670, 550), (640, 425), (475, 500), (560, 300)];
+    let on_phone = [420, 330, 280, 230, 190, 150, 120, 85, 48].map(|height| (PHONE_WIDTH, height));
     shapes_for(page, &[&wide[..], &on_phone].concat())
 }
 

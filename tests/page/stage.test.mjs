@@ -10,7 +10,7 @@ after(stop);
 async function freePlay(viewport) {
   const visit = await open("", { viewport, firstVisit: true });
   await named(visit.page, "Let me play").click();
-  await shows(visit.page, (root) => root.querySelector(".in-calm .client.served"));
+  await shows(visit.page, (root) => root.querySelector(".playing .client.served"));
   await drawn(visit.page);
   return visit;
 }

@@ -133,8 +133,8 @@
     stage.replaceChildren();
     /** @param {HTMLElement} shape */
     const sizeOf = (shape) => /** @type {string} */ (shape.dataset.size).split(" ").map(Number);
-    /** @param {number[]} size */
-    const fits = ([width, height]) => height <= stage.clientHeight && width <= stage.clientWidth;
+    /** The shapes for phones are the narrowest. @param {number[]} size */
+    const fits = ([width, height]) => height <= stage.clientHeight && width <= Math.max(stage.clientWidth, 344);
     const shape = shapes.find((shape) => fits(sizeOf(shape))) ?? /** @type {HTMLTemplateElement} */ (shapes.at(-1));
     stage.replaceWith(shape.content);
     return sizeOf(shape);

@@ -92,8 +92,10 @@ impl CommandHandler<State> for Command {
             Command::Resize(width, height) => {
                 // A tap on the first picture may have opened the drawer before the first measurement.
                 let fits = state.size.is_some_and(|kept| kept.0 <= width && kept.1 <= height);
+                // Enlarged to twice its size, a shape would have huge words and no room for them.
+                let is_close = state.size.is_some_and(|kept| width < 2 * kept.0 || height < 2 * kept.1);
                 state.measured = Some((width, height));
-                if !(std::mem::take(&mut state.is_prerendered) && fits) {
+                if !(std::mem::take(&mut state.is_prerendered) && fits && is_close) {
                     state.size = state.measured;
                 }
             }

@@ -90,12 +90,12 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
     let (layout, sides, focus) = (layout(inputs), sides::groups(inputs.run.world()), StepFocus::of(inputs));
     let (links, mut space) = (links::view(&sides, inputs), Space::new(layout));
     // What is placed last is the first to be left out.
-    let servers = server::views(&mut space, &focus, inputs);
+    let mut servers = server::views(&mut space, &focus, inputs);
     let mut offers = offers::place(&mut space, inputs);
     let (cuts, faults) = links::labels(&links, &mut space, inputs);
     let partition = islands::view(&sides, &mut space, inputs);
     offers.extend(partition.buttons);
-    let tallies = tally::draw(&mut space, inputs);
+    let tallies = tally::draw(&mut servers, &mut space, inputs);
     let (taught, explanation) =
         inputs.explains_timers.then(|| timers::explanation(&mut space, inputs)).flatten().unzip();
     let figures = layout.clients.iter().map(|client| clients::figure(client, layout, inputs)).collect();
@@ -164,6 +164,18 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
             id.number(),
         )
     };
+    let with_trail = |(message, at): &(MessageView, Placement)| {
+        Some(keyed(message.id.0, trail, (at.clone(), message.trail()?)))
+    };
+    let message = |(message, at): &(MessageView, Placement)| {
+        let drawing = memo(draw_message, (message.clone(), on.clone()));
+        moving(message.id.0, translate(at.position), at.movement(|part| moved(at.way.at(part))), drawing)
+    };
+    // Dots pass below all words.
+    let messages = |have_words: bool| {
+        let chosen = view.messages.iter().filter(|(message, _)| message.plate.is_some() == have_words);
+        html! { <g>{ for chosen.map(message) }</g> }
+    };
     html! {
         <div class={classes!("picture", background.cuts.then_some("cutting"))}>
             if !background.links.everywhere.is_empty() {
@@ -172,19 +184,16 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
             <svg viewBox={layout.view.to_string()} font-size={px(layout.font_size)} role="group" aria-label={translated("Cluster")} aria-owns={is_main.then_some(LINKS)}>
                 { memo(below, (background.clone(), is_main, on.clone())) }
                 <path class="flow" d={view.flows.clone()} />
-                <g>{ for view.messages.iter().filter_map(|(message, at)| Some(keyed(message.id.0, trail, (at.clone(), message.trail()?)))) }</g>
+                <g>{ for view.messages.iter().filter_map(with_trail) }</g>
                 { losses::draw_losses(&view.losses, true) }
+                { messages(false) }
                 <g>{ view.replies.clone() }</g>
                 <g>{ for view.timers.iter().map(timer) }</g>
                 { memo(servers, (background.clone(), on.clone())) }
                 <g>{ for view.leases.iter().map(lease) }</g>
                 { view.chain.clone() }
                 { losses::draw_losses(&view.losses, false) }
-                <g>
-                    for (message, at) in view.messages.iter() {
-                        { moving(message.id.0, translate(at.position), at.movement(|part| moved(at.way.at(part))), memo(draw_message, (message.clone(), on.clone()))) }
-                    }
-                </g>
+                { messages(true) }
                 { memo(above, (background.clone(), on.clone())) }
             </svg>
             if is_main {

@@ -31,6 +31,8 @@ const TAPPABLE_PX: u32 = 20;
 const MIN_RING_HEIGHT_PX: f64 = 150.0;
 /// A larger picture is one of this size, enlarged with its words.
 const FULL_SIZE_PX: Vector = vector(760.0, 540.0);
+/// The same for up to three servers.
+const FULL_SIZE_OF_FEW_PX: Vector = vector(660.0, 480.0);
 /// The font size on a phone and on a laptop. The first is 12 even if the size of the picture was rounded up.
 const MIN_FONT_PX: f64 = 12.15;
 const MAX_FONT_PX: f64 = 15.6;
@@ -82,7 +84,11 @@ impl Needs {
     pub(crate) fn fit(self, pixels: Vector) -> Layout {
         /// A picture is at least this many radii wide, so that a few servers leave room for words.
         const MIN_RADII: f64 = 13.0;
-        let zoom = (pixels.x / FULL_SIZE_PX.x).min(pixels.y / FULL_SIZE_PX.y).max(self.min_zoom);
+        /// From the back of a room, large servers matter more than that.
+        const MIN_RADII_ENLARGED: f64 = 10.5;
+        let is_enlarged = 1.0 < self.min_zoom;
+        let full = if self.servers.len() <= 3 { FULL_SIZE_OF_FEW_PX } else { FULL_SIZE_PX };
+        let zoom = (pixels.x / full.x).min(pixels.y / full.y).max(self.min_zoom);
         // A hidden picture has no size.
         let pixels = vector(pixels.x.max(1.0), pixels.y.max(1.0)) / zoom;
         let alone = Needs { has_column: false, ..self };
@@ -91,12 +97,18 @@ impl Needs {
         if pixels.y < MIN_RING_HEIGHT_PX {
             return row.row(pixels);
         }
-        let largest = ((pixels.x / MIN_RADII) as u32).clamp(PHONE_PX, LARGE_PX);
+        let radii = if is_enlarged { MIN_RADII_ENLARGED } else { MIN_RADII };
+        let largest = ((pixels.x / radii) as u32).clamp(PHONE_PX, LARGE_PX);
         // In a narrow picture, a row would have even smaller servers.
         let smallest = TAPPABLE_PX.min(alone.widest_in_row(pixels) as u32 + 1);
         let attempts = [
-            (self, if self.servers.len() <= 5 { &ROOMY } else { &CROWDED }, PHONE_PX, largest),
-            (self, &FLAT, PHONE_PX, PHONE_PX),
+            (
+                self,
+                if self.servers.len() <= 5 && !is_enlarged { &ROOMY } else { &CROWDED },
+                PHONE_PX,
+                largest,
+            ),
+            (self, &FLAT, PHONE_PX, if is_enlarged { largest } else { PHONE_PX }),
             (self, &TIGHT, min_with_clients, PHONE_PX),
             (if self.keeps_clients { row } else { alone }, &TIGHT, smallest, PHONE_PX),
         ];
@@ -230,7 +242,9 @@ impl Needs {
             layout.positions().iter().fold(ORIGIN, |best, at| if at.x < best.x - 1.0 { *at } else { best });
         let height = style.height(font_size);
         let below_face = if style == ClientStyle::Figure { height / 2.0 - style.face() } else { 0.0 };
-        let center = vector(-(width + column) / 2.0 - distance, leftmost.y + below_face);
+        // The leftmost of three is in the bottom corner.
+        let level = if layout.shape == Shape::Row { 0.0 } else { leftmost.y.min(layout.view.center.y) };
+        let center = vector(-(width + column) / 2.0 - distance, level + below_face);
         let size = vector(column, count * most.min(height + font_size));
         layout.column = Rect::new(center, size).moved_into(layout.view);
         (layout.clients, layout.client_style) = (self.clients, style);

@@ -17,6 +17,9 @@ pub(crate) struct Space {
 const STEP: u64 = 25;
 
 impl Space {
+    /// The usual gap around a server. It leaves room for the halo of a leader.
+    pub(crate) const BESIDE: f64 = 6.0;
+
     /// A picture with only its servers.
     pub(crate) fn without_clients(layout: Layout) -> Space {
         Space { layout, taken: Vec::new() }
@@ -111,10 +114,10 @@ impl Space {
         size: Vector,
         suits: &dyn Fn(Rect) -> bool,
     ) -> Option<Vector> {
-        /// This leaves room for the halo of a leader.
-        const DISTANCE: f64 = 6.0;
         let own = ServerSet::from_iter([server]);
-        self.place(&self.around(server, size, DISTANCE, &|area| self.belongs_to(own, area) && suits(area)))
+        self.place(
+            &self.around(server, size, Space::BESIDE, &|area| self.belongs_to(own, area) && suits(area)),
+        )
     }
 
     /// Takes a place on the lower or the upper rim of a server that has this radius.

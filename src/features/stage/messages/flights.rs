@@ -184,7 +184,7 @@ pub(crate) fn place(
                     ..Placement::still(way, 1_000)
                 },
                 (None, true) => {
-                    // A dot passes over labels.
+                    // A dot passes below labels.
                     let [start, end] = if plate.is_some() { &*space } else { &bare }.stretch(way, size)?;
                     let last = if flight.doomed { last.min(LOST_AFTER) } else { last };
                     // Where several leave one server, some begin further along.

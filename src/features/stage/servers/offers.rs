@@ -40,8 +40,9 @@ pub(crate) fn place(space: &mut Space, inputs: StageInputs<'_>) -> Vec<Offer> {
             return None;
         };
         let [long, short] = [&label, &short].map(|words| plate(words, space.layout));
+        // The long form says which server it means, so another one may be nearer.
         let (plate, at) = if long.size.x <= space.layout.max_label_width()
-            && let Some(at) = space.beside(id, long.size, &|_| true)
+            && let Some(at) = space.place(&space.around(id, long.size, Space::BESIDE, &|_| true))
         {
             (long, at)
         } else {

@@ -10,7 +10,7 @@ use crate::features::look;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::features::stage::focus::StepFocus;
-use crate::features::stage::geometry::{BASELINE, Layout, Shape, Space, fitted_line, translate, usual_width};
+use crate::features::stage::geometry::{BASELINE, Layout, Space, fitted_line, translate, usual_width};
 use crate::features::stage::inputs::{Contents, StageInputs, press_handlers};
 use crate::ui::point::{Vector, px};
 
@@ -26,6 +26,8 @@ pub(crate) struct ServerView {
     class: Classes,
     position: Vector,
     drawing: Html,
+    /// The tallies that have only found room on its rim.
+    pub(super) tallies: Vec<Html>,
 }
 
 /// Draws all servers. Their values and remarks get their places first, because they stay longer than tags.
@@ -67,7 +69,7 @@ pub(crate) fn view(
     let tag = if is_you {
         labels::tag(host, tr!("You"), space)
     } else {
-        let role = role_on_tag(standing, words.role.is_some(), layout, inputs);
+        let role = role_on_tag(standing, words.role.is_some(), inputs);
         role.or_else(|| labels::vote(host, inputs)).and_then(|words| labels::tag(host, words, space))
     };
     if is_you && tag.is_none() {
@@ -86,20 +88,14 @@ pub(crate) fn view(
         </>
     };
     let label = description::label(host, standing, inputs).into();
-    ServerView { id, status, term, is_selected, label, class, position, drawing }
+    ServerView { id, status, term, is_selected, label, class, position, drawing, tallies: Vec::new() }
 }
 
 /// What its tag says about its role. Most servers are followers, which need none, and a sign can stand for a leader or a crash.
-fn role_on_tag(
-    standing: Standing,
-    is_inside: bool,
-    layout: Layout,
-    inputs: StageInputs<'_>,
-) -> Option<String> {
-    // A small picture has no room for both a tag and a tally.
-    let has_tally = layout.shape != Shape::Ring && inputs.has_counts;
+fn role_on_tag(standing: Standing, is_inside: bool, inputs: StageInputs<'_>) -> Option<String> {
     match standing {
-        Standing::Usual(Status::Candidate) | Standing::PreCandidate if is_inside || has_tally => None,
+        // Its tally says the same.
+        Standing::Usual(Status::Candidate) | Standing::PreCandidate if is_inside || inputs.has_counts => None,
         Standing::Usual(Status::Candidate) if inputs.is_plain => Some(tr!("wants votes")),
         Standing::Usual(Status::Leader | Status::Follower | Status::Crashed)
         | Standing::DiskEmpty
@@ -204,6 +200,7 @@ pub(crate) fn draw_server((view, on): &(ServerView, Callback<Command>)) -> Html 
             data-server={view.id.number().to_string()} data-role={view.status.name()}
             data-term={view.term.to_string()} {onclick} {onkeydown}>
             { view.drawing.clone() }
+            { for view.tallies.iter().cloned() }
         </g>
     }
 }

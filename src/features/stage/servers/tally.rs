@@ -3,8 +3,8 @@
 //! A count can answer a question, so there is none while one is open.
 
 use raft::{Role, Term};
-use sim::Status;
 
+use super::server::ServerView;
 use super::{description, plain};
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
@@ -93,28 +93,35 @@ fn copies(inputs: StageInputs<'_>) -> Option<Tally> {
     })
 }
 
-/// The tallies, each in the longest form that finds room at its server.
-pub(crate) fn draw(space: &mut Space, inputs: StageInputs<'_>) -> Html {
+/// The tallies, each in the longest form that finds room at its server. Short ones become part of their server.
+pub(crate) fn draw(servers: &mut [ServerView], space: &mut Space, inputs: StageInputs<'_>) -> Html {
     /// In a small picture, more whole tallies would leave no room for the messages.
     const MAX_WHOLE: usize = 2;
     let tallies = tallies(inputs);
     let has_room =
         space.layout.shape != Shape::Row && (tallies.len() <= MAX_WHOLE || space.layout.is_large());
-    let draw = |tally: &Tally| {
+    let mut drawn = Vec::new();
+    for tally in &tallies {
         if has_room && let Some(whole) = whole(tally, space) {
-            return Some(whole);
+            drawn.push(whole);
+        } else if let Some(server) = servers.iter_mut().find(|server| server.id == tally.server) {
+            let radius = space.layout.shape.radii(server.status).body;
+            server.tallies.extend(on_rim(tally, radius, tallies.len() == 1, space));
         }
-        let radius = space.layout.shape.radii(Status::Candidate).body;
-        [&tally.lines[0], &tally.short].into_iter().find_map(|words| {
-            let plate = Plate::line(words, space.layout);
-            if 1 < tallies.len() && space.layout.max_label_width() < plate.size.x {
-                return None;
-            }
-            let at = space.on_rim(tally.server, radius, plate.size)?;
-            Some(plate.label("short-tally", at))
-        })
-    };
-    tallies.iter().filter_map(draw).collect()
+    }
+    drawn.into_iter().collect()
+}
+
+/// One line on the rim of a server, relative to its center. Unless it is alone, it leaves room for those of the neighbors.
+fn on_rim(tally: &Tally, radius: f64, is_alone: bool, space: &mut Space) -> Option<Html> {
+    [&tally.lines[0], &tally.short].into_iter().find_map(|words| {
+        let plate = Plate::line(words, space.layout);
+        if !is_alone && space.layout.max_label_width() < plate.size.x {
+            return None;
+        }
+        let at = space.on_rim(tally.server, radius, plate.size)?;
+        Some(plate.label("short-tally", at - space.layout.position(tally.server)))
+    })
 }
 
 /// Whether an area leaves room for the votes that come along the links of a server, and keeps away from the clients.
