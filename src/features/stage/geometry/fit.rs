@@ -3,8 +3,7 @@
 
 use raft::ServerSet;
 
-use super::layout::{BODY, ClientSet, ClientStyle, GAP, Layout, MAX_SERVERS, Shape};
-use super::plate;
+use super::layout::{BODY, ClientSet, ClientStyle, GAP, Layout, MAX_SERVERS, Shape, plate_height};
 use crate::ui::point::{ORIGIN, Rect, Vector, vector};
 
 /// Cosine and sine of the angle between neighbours on a ring of 1 to 9.
@@ -67,7 +66,7 @@ struct RingStyle {
 }
 
 /// The words of a message fit between any two servers.
-const ROOMY: RingStyle = RingStyle { shape: Shape::Ring, max_stretch: 1.3, min_distance: 172.0 };
+const ROOMY: RingStyle = RingStyle { shape: Shape::Ring, max_stretch: 1.3, min_distance: 178.0 };
 /// The same for more than five servers, most of whose links cross the ring.
 const CROWDED: RingStyle = RingStyle { min_distance: 148.0, ..ROOMY };
 const FLAT: RingStyle = RingStyle { shape: Shape::Ring, max_stretch: 2.2, min_distance: 134.0 };
@@ -99,17 +98,13 @@ impl Needs {
         }
         let radii = if is_enlarged { MIN_RADII_ENLARGED } else { MIN_RADII };
         let largest = ((pixels.x / radii) as u32).clamp(PHONE_PX, LARGE_PX);
+        let largest_if_short = if is_enlarged { largest } else { PHONE_PX };
         // In a narrow picture, a row would have even smaller servers.
         let smallest = TAPPABLE_PX.min(alone.widest_in_row(pixels) as u32 + 1);
         let attempts = [
-            (
-                self,
-                if self.servers.len() <= 5 && !is_enlarged { &ROOMY } else { &CROWDED },
-                PHONE_PX,
-                largest,
-            ),
-            (self, &FLAT, PHONE_PX, if is_enlarged { largest } else { PHONE_PX }),
-            (self, &TIGHT, min_with_clients, PHONE_PX),
+            (self, if self.servers.len() <= 5 { &ROOMY } else { &CROWDED }, PHONE_PX, largest),
+            (self, &FLAT, PHONE_PX, largest_if_short),
+            (self, &TIGHT, min_with_clients, largest_if_short),
             (if self.keeps_clients { row } else { alone }, &TIGHT, smallest, PHONE_PX),
         ];
         for (needs, style, min, max) in attempts {
@@ -147,7 +142,7 @@ impl Needs {
         /// Between the island of a partition and the edge of the picture.
         const MARGIN: f64 = 7.0;
         let mut layout = self.scaled(style.shape, pixels, radius_px);
-        let label = vector(LABEL_WIDTH * layout.font_size, plate::height(1, layout.font_size));
+        let label = vector(LABEL_WIDTH * layout.font_size, plate_height(1, layout.font_size));
         let mut edge = vector(1.0, 1.0) * (style.shape.shore() + MARGIN);
         if self.has_labels {
             edge = vector(edge.x.max(label.x / 2.0), style.shape.clearance() + label.y + 2.0 * GAP);
@@ -197,8 +192,8 @@ impl Needs {
         /// How far a tag on the rim of a server sticks out, in em.
         const TAG: f64 = 0.8;
         let label_px = if self.has_labels { LABEL_PX } else { 0.0 };
-        let least = f64::from(if self.has_labels { TAPPABLE_PX } else { SMALL_PX });
-        let wanted = radius_in_row(pixels.y - label_px - ARCS_PX).max(least).min(PHONE_PX.into());
+        let wanted =
+            radius_in_row(pixels.y - label_px - ARCS_PX).max(TAPPABLE_PX.into()).min(PHONE_PX.into());
         let radius_px = wanted.min(radius_in_row(pixels.y)).min(self.widest_in_row(pixels));
         let mut layout = self.scaled(Shape::Row, pixels, radius_px);
 
@@ -208,14 +203,14 @@ impl Needs {
             center.x = (index as f64 - (count - 1.0) / 2.0) * pitch;
         }
         let spare = layout.view.size.y - seat_in_row();
-        let (label, tag) = (plate::height(1, layout.font_size) + GAP, TAG * layout.font_size);
+        let (label, tag) = (plate_height(1, layout.font_size) + GAP, TAG * layout.font_size);
         let arcs = if self.has_labels { 0.0 } else { ARCS_PX * BODY / radius_px };
         let below = if label + arcs <= spare {
             label.max(spare / 3.0)
-        } else if tag <= spare {
+        } else if tag + label <= spare {
             tag
         } else {
-            spare / 2.0
+            0.0
         };
         layout.view.center.y = below - spare / 2.0;
         self.add_clients(&mut layout, count * pitch);

@@ -3,7 +3,6 @@
 use raft::{ClientId, ServerId, ServerSet};
 use sim::{Endpoint, Status};
 
-use super::plate;
 use super::trajectory::Trajectory;
 use crate::ui::point::{ORIGIN, Rect, Vector, vector};
 
@@ -16,6 +15,15 @@ const FACE: f64 = 29.0;
 const CLIENT_WORDS: f64 = 2.9;
 /// The least distance between two things that must not touch.
 pub(super) const GAP: f64 = 2.0;
+/// The height of a line on a plate, in em.
+pub(super) const LINE_HEIGHT: f64 = 1.2;
+/// Between the words of a plate and its edge.
+pub(super) const PADDING: Vector = vector(8.0, 4.0);
+
+/// The height of a plate with this many lines.
+pub(super) fn plate_height(lines: usize, font_size: f64) -> f64 {
+    lines as f64 * LINE_HEIGHT * font_size + 2.0 * PADDING.y
+}
 
 /// How the servers stand.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -94,7 +102,7 @@ impl ClientStyle {
     pub(super) fn height(self, font_size: f64) -> f64 {
         match self {
             ClientStyle::Figure | ClientStyle::Words => 2.0 * self.face() + CLIENT_WORDS * font_size,
-            ClientStyle::Name => plate::height(1, font_size),
+            ClientStyle::Name => plate_height(1, font_size),
         }
     }
 }
@@ -182,6 +190,15 @@ impl Layout {
         }
     }
 
+    /// Half the width of the widest band between two points of a group that doesn't touch the islands of other servers.
+    pub(crate) fn band(&self, from: Vector, to: Vector, group: ServerSet) -> f64 {
+        const WATER: f64 = 4.0;
+        const MIN_BAND: f64 = 3.0;
+        let shore = self.shape.shore();
+        let room = |other| self.position(other).distance_to_line(from, to) - shore - WATER;
+        self.servers.difference(group).iter().map(room).fold(shore, f64::min).max(MIN_BAND)
+    }
+
     /// What a client takes up.
     pub(crate) fn client_area(&self, client: ClientId) -> Rect {
         let each = self.column.size.y / f64::from(self.clients.len().max(1));
@@ -218,18 +235,19 @@ impl Layout {
     /// From the rim of one server to that of another.
     pub(crate) fn link(&self, from: ServerId, to: ServerId) -> Trajectory {
         /// The part of the room above a row that even the shortest arc takes.
-        const MIN_RISE: f64 = 0.4;
+        const MIN_RISE: f64 = 0.5;
         /// An arc is no higher than this part of its width.
         const MAX_STEEPNESS: f64 = 0.45;
         let (from, to) = (self.position(from), self.position(to));
         if self.shape != Shape::Row {
             return Trajectory::between(from, to, BODY);
         }
-        // Words must fit on the highest arc.
-        let room = -self.view.min().y - BODY - plate::height(1, self.font_size) / 2.0 - 2.0 * GAP;
+        let headroom = -self.view.min().y - BODY - GAP;
+        // Words must fit on the highest arc, if they fit at all.
+        let room = (headroom - plate_height(1, self.font_size) / 2.0 - 2.0 * GAP).max(headroom / 2.0);
         let (width, widest) = (from.distance(to), (-2.0 * self.centers[0].x).max(1.0));
-        let rise = room.max(2.0 * GAP) * (MIN_RISE + (1.0 - MIN_RISE) * width / widest);
-        let top = vector(0.0, -BODY);
+        let rise = room * (MIN_RISE + (1.0 - MIN_RISE) * width / widest);
+        let top = vector(0.0, -BODY - GAP);
         Trajectory::arc(from + top, to + top, rise.min(MAX_STEEPNESS * width))
     }
 

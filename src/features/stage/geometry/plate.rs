@@ -1,14 +1,11 @@
 //! Words on a plate: the one shape of messages, roles, tallies and all other labels in the picture.
 
-use super::layout::Layout;
+use super::layout::{LINE_HEIGHT, Layout, PADDING, plate_height};
 use crate::features::prelude::*;
 use crate::ui::point::{ORIGIN, Rect, Vector, px, vector};
 
-/// In em: the height of a line, and how far its baseline is below its middle.
-const LINE_HEIGHT: f64 = 1.2;
+/// How far the baseline of a line is below its middle, in em.
 pub(crate) const BASELINE: f64 = 0.35;
-/// Between the words and the edge.
-const PADDING: Vector = vector(8.0, 4.0);
 
 /// Lines of text, of which the first is bold.
 #[derive(Clone, PartialEq, Debug)]
@@ -18,11 +15,6 @@ pub(crate) struct Plate {
     font_size: f64,
 }
 
-/// The height of a plate with this many lines.
-pub(super) fn height(lines: usize, font_size: f64) -> f64 {
-    lines as f64 * LINE_HEIGHT * font_size + 2.0 * PADDING.y
-}
-
 impl Plate {
     pub(crate) fn new(lines: Vec<String>, layout: Layout) -> Plate {
         /// The width of regular letters, as a part of that of bold ones.
@@ -30,7 +22,7 @@ impl Plate {
         let width =
             |(index, line): (usize, &String)| max_width(line) * if index == 0 { 1.0 } else { REGULAR };
         let (widest, font_size) = (lines.iter().enumerate().map(width).fold(1.0, f64::max), layout.font_size);
-        let size = vector(widest * font_size + 2.0 * PADDING.x, height(lines.len(), font_size));
+        let size = vector(widest * font_size + 2.0 * PADDING.x, plate_height(lines.len(), font_size));
         Plate { lines, size, font_size }
     }
 
@@ -97,6 +89,7 @@ fn max_width(text: &str) -> f64 {
     const LATIN: f64 = 0.67;
     let letter = |letter: char| match letter {
         ' ' | ',' | '.' | ':' | '\'' | 'f' | 'i' | 'j' | 'l' | 'r' | 't' => NARROW,
+        'm' | 'M' | 'W' => 1.0,
         '!'..='~' => LATIN,
         _ => 1.0,
     };

@@ -46,6 +46,7 @@ pub(crate) fn losses(focus: &StepFocus, inputs: StageInputs<'_>, space: &mut Spa
     let dropped = dropped.map(|Dropped { id, flight, at }| {
         (*id, &flight.packet, progress(*at, inputs, *id, flight), age(*at))
     });
+    let fades = inputs.player.is_moving() && !inputs.player.is_at_step();
     let mut has_room = true;
     let place = |(id, packet, wanted, age): (MessageId, &Packet, u64, u64)| {
         let ends = [packet.from(), packet.to()];
@@ -70,14 +71,7 @@ pub(crate) fn losses(focus: &StepFocus, inputs: StageInputs<'_>, space: &mut Spa
             let plate = Plate::new(lines, space.layout);
             let at = way.at(space.take_along(way, plate.size, wanted)?);
             let way = (!is_quiet && matches!(packet, Packet::Raft(_))).then_some(way);
-            Some(LossView {
-                id,
-                way,
-                at,
-                plate,
-                has_words,
-                age: if inputs.player.is_moving() { age } else { 0 },
-            })
+            Some(LossView { id, way, at, plate, has_words, age: if fades { age } else { 0 } })
         })
     };
     let mut losses: Vec<LossView> = dropped.into_iter().chain(lost).filter_map(place).collect();

@@ -10,8 +10,8 @@ use crate::ui::point::{Rect, Vector, points, px};
 
 /// The width of an island's outline.
 const OUTLINE: f64 = 1.5;
-/// Half the width of a band: the least, and that of one that crosses another island.
-const MIN_BAND: f64 = 3.0;
+/// Half the width of a band: of one that arcs over strangers in a row, and of one that crosses another island.
+const ARC_BAND: f64 = 3.0;
 const CROSSING_BAND: f64 = 12.0;
 
 /// The shape of an island: discs around its servers, connected by bands that are as wide as the other islands allow.
@@ -62,10 +62,10 @@ fn island(layout: Layout, servers: ServerSet, groups: &[ServerSet]) -> Island {
         let (one, other) = (members[index], members[(index + 1) % members.len()]);
         let way = Trajectory::between(layout.position(one), layout.position(other), 0.0);
         if !is_row {
-            let most = half_width(layout, way.start, way.end, servers);
+            let most = layout.band(way.start, way.end, servers);
             Band { way, half_width: if is_alone { most } else { most.min(CROSSING_BAND) } }
         } else if layout.servers.iter().any(|stranger| one < stranger && stranger < other) {
-            Band { way: layout.link(one, other), half_width: MIN_BAND }
+            Band { way: layout.link(one, other), half_width: ARC_BAND }
         } else {
             Band { way, half_width: layout.shape.shore() }
         }
@@ -73,14 +73,6 @@ fn island(layout: Layout, servers: ServerSet, groups: &[ServerSet]) -> Island {
     let bands = (0..members.len() - usize::from(!has_area)).map(band).collect();
     let discs = servers.iter().map(|server| layout.position(server)).collect();
     Island { servers, discs, bands, is_filled: has_area && is_alone }
-}
-
-/// Half the width of the widest band that doesn't touch the islands of other servers.
-pub(super) fn half_width(layout: Layout, from: Vector, to: Vector, group: ServerSet) -> f64 {
-    const WATER: f64 = 4.0;
-    let shore = layout.shape.shore();
-    let room = |other| layout.position(other).distance_to_line(from, to) - shore - WATER;
-    layout.servers.difference(group).iter().map(room).fold(shore, f64::min).max(MIN_BAND)
 }
 
 /// Whether the islands of two groups would cross.

@@ -1,6 +1,5 @@
 //! The jagged lines between the sides of a partition, and the buttons that heal them.
 
-use super::islands::half_width;
 use crate::features::prelude::*;
 use crate::features::stage;
 use crate::features::stage::geometry::{Layout, Shape, Space};
@@ -92,9 +91,9 @@ fn through_ring(group: ServerSet, all: &[ServerId], layout: Layout) -> Option<Te
     let middle = if before == after { (position(first) - before).unit() } else { outward(before, after) };
     // How far the islands on both sides extend towards the center.
     let shore = layout.shape.shore();
-    let own = if first == last { shore } else { half_width(layout, position(first), position(last), group) };
+    let own = if first == last { shore } else { layout.band(position(first), position(last), group) };
     let others = layout.servers.difference(group);
-    let theirs = if before == after { shore } else { half_width(layout, before, after, others) };
+    let theirs = if before == after { shore } else { layout.band(before, after, others) };
     let (inner, outer) = (before.dot(middle) + theirs, position(first).dot(middle) - own);
     // Through the gaps on both sides.
     let gap = |one: Vector, other: Vector| {
