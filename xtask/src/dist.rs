@@ -171,10 +171,10 @@ fn prerender(mut prerenderer: Command) -> Result<PathBuf> {
 fn split(tools: &Toolbox) -> Result<()> {
     // The names of the chunks change.
     let _ = fs::remove_dir_all(parts());
-    let step = |name: &str, from: PathBuf, to: PathBuf| {
-        run::pass_through(splitter(tools, "run").args(["--quiet", "--", name]).args([from, to]))
+    let step = |name: &str, paths: &[PathBuf]| {
+        run::pass_through(splitter(tools, "run").args(["--quiet", "--", name]).args(paths))
     };
-    step("parts", run::target_directory().join(WASM).join("page/playground.wasm"), parts())?;
+    step("parts", &[run::target_directory().join(WASM).join("page/playground.wasm"), parts()])?;
     let mut bindgen = tools.command("wasm-bindgen");
     // The parts import the memory and the table that the linker exports.
     bindgen.args([
@@ -187,7 +187,7 @@ fn split(tools: &Toolbox) -> Result<()> {
         "--out-dir",
     ]);
     run::pass_through(bindgen.args([parts(), parts().join("main.wasm")]))?;
-    step("finish", parts().join("playground_bg.wasm"), parts().join("first-file.tsv"))
+    step("finish", &["playground_bg.wasm", "playground.js", "first-file.tsv"].map(|name| parts().join(name)))
 }
 
 /// A cargo command for `xtask/split`.

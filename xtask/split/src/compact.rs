@@ -4,17 +4,18 @@ use std::convert::Infallible;
 use std::fmt::Write;
 
 use wasm_encoder::reencode::{Error, Reencode};
-use wasm_encoder::{CodeSection, FunctionSection, Module};
+use wasm_encoder::{CodeSection, FunctionSection, ImportSection, Module};
 use wasmparser::{
-    CodeSectionReader, CustomSectionReader, FunctionSectionReader, KnownCustom, Name, Parser, Payload,
-    TypeRef,
+    CodeSectionReader, CustomSectionReader, FunctionSectionReader, ImportSectionReader, KnownCustom, Name,
+    Parser, Payload, TypeRef,
 };
 
 use crate::Result;
+use crate::imports::Names;
 
 /// The module without its names, without the padding that the linker leaves in numbers, and with its functions sorted by their
-/// type and code. Similar ones are then neighbors, and compress better.
-pub fn compact(program: &[u8]) -> Result<Module> {
+/// type and code. Similar ones are then neighbors, and compress better. These `imports` get new names.
+pub fn compact(program: &[u8], imports: Names) -> Result<Module> {
     let bodies = bodies(program)?;
     let mut order: Vec<usize> = (0..bodies.len()).collect();
     let imported = bodies.iter().filter(|body| body.is_empty()).count();
@@ -25,7 +26,7 @@ pub fn compact(program: &[u8]) -> Result<Module> {
         indexes[*old] = new;
     }
     let mut sorter =
-        Sorter { indexes, order: order[imported..].iter().map(|index| index - imported).collect() };
+        Sorter { imports, indexes, order: order[imported..].iter().map(|index| index - imported).collect() };
     let mut module = Module::new();
     sorter.parse_core_module(&mut module, Parser::new(0), program)?;
     Ok(module)
@@ -75,6 +76,7 @@ fn types(program: &[u8]) -> Result<Vec<u32>> {
 }
 
 struct Sorter {
+    imports: Names,
     /// The new index of each function.
     indexes: Vec<u32>,
     /// The old positions in the code section, in their new order.
@@ -88,6 +90,23 @@ impl Reencode for Sorter {
 
     fn function_index(&mut self, function: u32) -> Reencoded<u32> {
         Ok(self.indexes[function as usize])
+    }
+
+    fn parse_import_section(
+        &mut self,
+        imports: &mut ImportSection,
+        section: ImportSectionReader,
+    ) -> Reencoded<()> {
+        for import in section.into_imports() {
+            let import = import?;
+            let kind = self.entity_type(import.ty)?;
+            imports.import(
+                import.module,
+                self.imports.get(import.name).map_or(import.name, String::as_str),
+                kind,
+            );
+        }
+        Ok(())
     }
 
     fn parse_function_section(

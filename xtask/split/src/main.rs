@@ -1,9 +1,11 @@
 //! Makes the files of the page's program, for `cargo xtask dist`.
 //!
 //! * `split parts FILE DIRECTORY` splits it into the first file and the parts.
-//! * `split finish FILE LISTING` compacts the first file after wasm-bindgen, and lists its functions for a test.
+//! * `split finish FILE GLUE LISTING` compacts the first file and its glue code after wasm-bindgen, and lists its functions
+//!   for a test.
 
 mod compact;
+mod imports;
 mod parts;
 
 use std::path::Path;
@@ -15,11 +17,13 @@ fn main() -> Result<()> {
     let words: Vec<String> = env::args().skip(1).collect();
     match &words[..] {
         [step, file, folder] if step == "parts" => parts::split(&fs::read(file)?, Path::new(folder)),
-        [step, file, listing] if step == "finish" => {
+        [step, file, glue, listing] if step == "finish" => {
             let program = fs::read(file)?;
             fs::write(listing, compact::listing(&program)?)?;
-            Ok(fs::write(file, compact::compact(&program)?.finish())?)
+            let names = imports::short_names(&program)?;
+            fs::write(glue, imports::rename(fs::read_to_string(glue)?, &names))?;
+            Ok(fs::write(file, compact::compact(&program, names)?.finish())?)
         }
-        _ => Err("usage: split parts FILE DIRECTORY, or split finish FILE LISTING".into()),
+        _ => Err("usage: split parts FILE DIRECTORY, or split finish FILE GLUE LISTING".into()),
     }
 }

@@ -9,6 +9,7 @@ use wasm_split_cli_support::{Options, transform};
 
 use crate::Result;
 use crate::compact::compact;
+use crate::imports::Names;
 
 /// A smaller chunk is not worth a request. Each part that needs it gets a copy, in a custom section (`www/element/program/parts.js`).
 const MIN_FILE_BYTES: usize = 30_000;
@@ -29,7 +30,7 @@ fn pack(folder: &Path, mut parts: BTreeMap<String, Vec<String>>) -> Result<BTree
     let mut modules = BTreeMap::new();
     for name in parts.values().flatten() {
         if !modules.contains_key(name) {
-            let module = compact(&fs::read(path(name))?)?;
+            let module = compact(&fs::read(path(name))?, Names::new())?;
             fs::write(path(name), module.as_slice())?;
             modules.insert(name.clone(), (u16::try_from(modules.len())?, module));
         }
