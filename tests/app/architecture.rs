@@ -104,6 +104,16 @@ fn the_first_file_names_nothing_of_a_part_but_its_commands_and_entries() {
     assert_eq!(wrong, [""; 0]);
 }
 
+#[test]
+fn the_frame_reaches_the_views_of_a_kind_of_screen_only_through_their_tables() {
+    const VIEWS: [&str; 8] =
+        ["lesson", "welcome", "playing", "narrator", "timeline", "verdict", "run", "drawer"];
+    let is_view =
+        |path: &Names| matches!(&path[..], [top, name, ..] if top == "layout" && VIEWS.contains(&&**name));
+    let users = APP.iter().filter(|(path, module)| !is_view(path) && module.uses.iter().any(is_view));
+    assert_eq!(users.map(|(path, _)| path.join("::")).collect::<Vec<_>>(), ["layout::screens"]);
+}
+
 /// The parts of the player that some members belong to: each has its methods, and the field that is named after it.
 fn homes<'a>(members: impl Iterator<Item = &'a String>) -> BTreeSet<Names> {
     let home = |member: &String| {

@@ -125,6 +125,9 @@ test("the style of a lesson's figures waits until its text is in sight, except w
 /** Modules and crates that only parts use. */
 const OF_PARTS = [
   "raft_playground::features::parts",
+  "raft_playground::layout::(lesson|welcome|playing|narrator|timeline|verdict|run|drawer)",
+  "raft_playground::features::(lesson::task|time::timeline|time::transport|server::followers)",
+  "raft_playground::platform::picture",
   "incident",
   "planner",
   "exam",
