@@ -58,7 +58,7 @@ test("the first picture stays until the views have arrived, so no placeholder sh
   await until(page, () => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("_bg.wasm")));
   // This only waits for the start that the element has begun.
   await page.evaluate((address) => import(address).then((program) => program.start()), site.url + PROGRAM);
-  assert.equal(await page.locator(".mount, .placeholder").count(), 0);
+  assert.equal(await look(page, (root) => root.early.picture.isConnected), true);
   release();
   await ready(page);
   assert.deepEqual(errors, []);

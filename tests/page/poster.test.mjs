@@ -219,7 +219,14 @@ test("the page loads each byte once", async () => {
   page.on("request", (request) => asked.push(new URL(request.url()).pathname.replace(/app-\w+\/|\.\w+(?=\.wasm)/g, "")));
   await page.goto(site.url);
   await ready(page);
-  assert.deepEqual(asked.sort(), ["/", "/panels.css", "/playground-lesson.wasm", "/playground.js", "/playground_bg.wasm", "/raft-playground.js"]);
+  assert.deepEqual(asked.sort(), [
+    "/",
+    "/panels.css",
+    "/playground-lesson.wasm",
+    "/playground.js",
+    "/playground_bg.wasm",
+    "/raft-playground.js",
+  ]);
 });
 
 test("a page that was slow to arrive asks for the program before its scripts are there", async () => {

@@ -10,7 +10,7 @@ export const isFileOfViews = (path, views = VIEWS) => views.includes(path.match(
 /**
  * The views of the first screen.
  *
- * @param {Pick<import("./settings.js").Settings, "get" | "scenarioText" | "welcomes">} settings
+ * @param {{ get: (name: string) => string | null, scenarioText?: string, welcomes: boolean }} settings
  * @returns {string[]}
  */
 export function firstViews(settings) {
