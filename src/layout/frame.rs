@@ -27,7 +27,7 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
         && !tabs.is_empty()
     {
         let (cards, panel) = (html! { <>{ card }{ entry }</> }, drawings.show(PaneSlot::Panel, cx));
-        (None, (details.drawer)(cx, tabs, cards, panel, beside.clone().unwrap_or_default(), on))
+        (Html::default(), (details.drawer)(cx, tabs, cards, panel, beside.clone().unwrap_or_default(), on))
     } else {
         (popup(cx, card), entry)
     };
@@ -97,7 +97,11 @@ pub(crate) fn shows_logs(cx: &ViewContext) -> bool {
 
 /// The picture, and `beside` it that of another branch.
 fn cluster(cx: &ViewContext, picture: Html, beside: Option<Html>) -> Html {
-    let name = beside.is_some().then(|| stage::name_of_shown(cx.player));
+    let (class, name) = if beside.is_some() {
+        ("pictures compared", stage::name_of_shown(cx.player))
+    } else {
+        ("pictures", Html::default())
+    };
     html! {
         <div role="group" class="stage" aria-label={translated("Cluster")}>
             <h2 class="unseen">{ translated("Cluster") }</h2>
@@ -105,7 +109,7 @@ fn cluster(cx: &ViewContext, picture: Html, beside: Option<Html>) -> Html {
                 <p class="unseen">{ summary }</p>
             }
             { stage::people(cx.player, live(cx.player)) }
-            <div class={classes!("pictures", name.is_some().then_some("compared"))}>{ name.clone() }{ picture }{ beside }</div>
+            <div {class}>{ name }{ picture }{ beside.unwrap_or_default() }</div>
         </div>
     }
 }
@@ -118,9 +122,9 @@ fn has_card(cx: &ViewContext) -> bool {
 
 /// The card of the selection, if there is no drawer for it. It never lies on the cluster: a server's menu takes a free place
 /// beside its server or else that of the buttons, and any other card takes that of the logs.
-fn popup(cx: &ViewContext, card: Html) -> Option<Html> {
+fn popup(cx: &ViewContext, card: Html) -> Html {
     if !has_card(cx) {
-        return None;
+        return Html::default();
     }
     let (class, place) = match cx.player.selected_server() {
         Some(id) if cx.screen.detail(cx.player) != Detail::Tools => {
@@ -131,5 +135,5 @@ fn popup(cx: &ViewContext, card: Html) -> Option<Html> {
         }
         Some(_) | None => ("popup", String::new()),
     };
-    Some(html! { <div {class} ~style={style(place)}>{ card }</div> })
+    html! { <div {class} ~style={style(place)}>{ card }</div> }
 }

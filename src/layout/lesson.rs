@@ -16,10 +16,10 @@ pub(super) fn guide(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> H
     html! {
         <>
             { caption::caption(cx, phase, on) }
-            { lesson::desk::desk(cx.player) }
+            { lesson::desk::desk(cx.player).unwrap_or_default() }
             { turn::turn(cx, phase, on) }
             { way::way(cx, phase, on) }
-            { reserve::reserve(cx) }
+            { reserve::reserve(cx).unwrap_or_default() }
         </>
     }
 }
@@ -28,7 +28,7 @@ pub(super) fn guide(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> H
 pub(super) fn trial(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> Html {
     let player = cx.player;
     let told = player.quiz().map(|quiz| {
-        html! { <>{ question::asked(player, &quiz) }{ question::graded(&quiz) }</> }
+        html! { <>{ question::asked(player, &quiz) }{ question::graded(&quiz) }{ question::verdict(player, &quiz) }</> }
     });
     let back = labeled_button(lesson::Command::Next, translatable("Back to the lesson"), on);
     html! {
@@ -38,7 +38,7 @@ pub(super) fn trial(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
             <></>
             { turn::group(player, told.unwrap_or_default(), actions) }
             { way::row(cx, way::play_or_pause(player, on), Html::default(), vec![back]) }
-            { reserve::reserve(cx) }
+            { reserve::reserve(cx).unwrap_or_default() }
         </>
     }
 }

@@ -36,7 +36,7 @@ async function tabTo(page, name) {
 }
 
 const wayForward = (page) => page.getByRole("button", { name: "Next", exact: true });
-const question = (page) => look(page, (root) => root.querySelector(".asks .asked")?.textContent.trim());
+const question = (page) => look(page, (root) => root.querySelector("[data-mode=asked] .asked")?.textContent.trim());
 
 test("who listens hears each question before the answer, then the explanation, and what there is to remember", async () => {
   const { page, errors } = await visit("chapter/raft-in-ten-minutes/");
@@ -129,8 +129,8 @@ test("a double click counts once, so that nobody skips a question, a sentence or
       await page.getByRole("button", { name: "That x is 7", exact: true }).dblclick();
       await settle(page);
       assert.match(
-        await look(page, (root) => root.querySelector(".turn > .told").innerText),
-        /✓ That x is 7[^]*Right\.\s+You said: That x is 7\./,
+        await look(page, (root) => root.querySelector(".guide").innerText),
+        /Right\.\s+You said: That x is 7\.[^]*✓ That x is 7/,
       );
     }
     read.push((await state(page)).scenario.sentence);
@@ -152,7 +152,7 @@ test("after a wrong answer, the visitor tries it as long as they like, and the l
   const there = await state(page);
   await button("Try it").click();
   const told = () => look(page, (root) => root.querySelector(".turn > .told").innerText);
-  assert.match(await told(), /✓ 2\s+✕ 3[^]*Not quite\.\s+You said: 3\. The answer: 2\./);
+  assert.match(await told(), /✕ 3\s+✓ 2[^]*Not quite\.\s+You said: 3\. The answer: 2\./);
   for (const server of [1, 2, 3]) await onServer(page, server, "crash");
   const { now_us } = await state(page);
   await pass(page, 2_000);

@@ -80,7 +80,7 @@ test("the preview shows all choices, and each of the four formats opens the same
   await menu(page, "panels").selectOption("Cluster and explanations");
   await preview(page, (element) => !element.shadowRoot.querySelector(".top") && element.shadowRoot.querySelector("[data-control=play]"));
   await check(page, "server").check();
-  await menu(page, "size").selectOption({ index: 2 });
+  await menu(page, "size").selectOption("Full width × 420");
   await menu(page, "theme").selectOption({ index: 2 });
   const box = () => page.locator(".preview > div").evaluate((box) => [box.parentElement.clientWidth - box.clientWidth, box.clientHeight]);
   assert.deepEqual(await box(), [2, 420]);

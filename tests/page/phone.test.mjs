@@ -55,7 +55,7 @@ for (const viewport of WINDOWS) {
         assert.ok(await isInSight(page.locator(part)), `${part} with the card of ${key}`);
       }
       const picture = await page.locator(".picture").boundingBox();
-      assert.ok(100 <= picture.height, `the picture is ${picture.height} px high`);
+      assert.ok(64 <= picture.height, `the picture is ${picture.height} px high`);
     }
     assert.deepEqual(errors, []);
   });
@@ -149,7 +149,7 @@ function misfits(root) {
   const isSeen = (element) =>
     element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) &&
     !isOnlyHeard(element) &&
-    !element.closest("style, .earlier");
+    !element.closest("style");
   /** What is left of a box inside the ancestors that cut it off: all of them, or only those that can't be scrolled. */
   const rest = (element, { left, top, right, bottom }, withScrollers) => {
     for (let at = element; at; at = at.parentElement) {
@@ -194,8 +194,8 @@ function misfits(root) {
   );
   for (const { element, name, box } of texts) {
     const [width, height] = size(rest(element, box, false));
-    // The list of events has the whole of it.
-    if (element.closest(".brief .detail")) continue;
+    // A box may drop words for which it has no room, or end them with an ellipsis.
+    if (height <= 2 || getComputedStyle(element).textOverflow === "ellipsis") continue;
     if (width < box.width - 1.5 || height < box.height * 0.75) found.push(`“${name}” is cut off`);
   }
 

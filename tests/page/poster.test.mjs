@@ -298,7 +298,7 @@ for (const [how, path, act] of [
     await page.mouse.click(next.x + next.width / 2, next.y + next.height / 2);
     release();
     await page.locator(".cover").waitFor({ state: "detached" });
-    await page.locator(".tasked").waitFor();
+    await page.locator("[data-mode=task]").waitFor();
     assert.deepEqual(errors, []);
   });
 }

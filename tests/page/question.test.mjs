@@ -65,7 +65,7 @@ test("a reader answers, sees what happens, and tries it, with the keyboard alone
   const answer = await said(page);
   assert.match(
     answer,
-    /Not quite\.\s+You said: S1\. The answer: Another server\.\s+Two servers are left, and they are a majority\.\s+Along the way: S1 has crashed\./,
+    /Not quite\.\s+You said: S1\. The answer: Another server\.\s+Two servers are left, and they are a majority\.[^]*Along the way: S1 has crashed\./,
   );
   assert.match(answer, /✕ S1\s+✓ Another server/);
   assert.deepEqual(await axeFindings(page), []);
@@ -85,7 +85,7 @@ test("a right answer gets no reply, and several servers can be an answer", async
   const { page, errors } = await come();
   await press(page, "Another server");
   await isDecided(page);
-  assert.match(await said(page), /Right\.\s+You said: Another server\.\s+Along the way: S\d becomes leader/);
+  assert.match(await said(page), /Right\.\s+You said: Another server\.[^]*Along the way: S\d becomes leader/);
   await page.keyboard.press("PageDown");
   await holds(page, (state) => state.scenario.sentence === 3);
   await page.keyboard.press("PageDown");
@@ -94,7 +94,7 @@ test("a right answer gets no reply, and several servers can be an answer", async
   await press(page, "S3");
   await press(page, "Answer");
   await isDecided(page);
-  assert.match(await said(page), /✓ S2 and S3\s+Right\./);
+  assert.match(await said(page), /Right\.[^]*✓ S2 and S3/);
   assert.deepEqual(errors, []);
 });
 

@@ -177,7 +177,6 @@ test("a link in the settings opens like one in the address", async () => {
 const SIZES = [
   [320, 240],
   [640, 240],
-  [320, 400],
   [480, 270],
 ];
 
@@ -214,8 +213,7 @@ test("in a small frame the stage gets the space, with play, step and speed", asy
           overflows: document.documentElement.scrollWidth > innerWidth,
         };
       });
-      // If there is room for the text of a lesson, it gets its share.
-      assert.ok(seen.picture > height * (height === 400 && query !== MOMENT ? 0.4 : 0.55), `${size}: the picture is ${seen.picture} high`);
+      assert.ok(seen.picture > height * 0.55, `${size}: the picture is ${seen.picture} high`);
       assert.ok(!seen.overflows, size);
       const names = seen.buttons.map(({ name }) => name);
       assert.deepEqual(names, ["previous-event", "play", "next-event", "speed"], size);

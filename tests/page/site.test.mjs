@@ -15,7 +15,7 @@ const SECTIONS = ["Learn", "Playground", "Write Raft", "Your cluster", "Teach"];
 const PHONE = { width: 390, height: 664 };
 const [A_PRACTICE] = readFileSync("www/site/routes.txt", "utf8").match(/^practice\/\S+/m);
 /** Where the element begins, and what it keeps free for the header. */
-const [SHARED, APART] = ["0 48px 48px 52px", "48"];
+const [SHARED, APART] = ["0 48px 48px 46px", "48"];
 
 const bar = (page) =>
   page.locator("main > raft-playground").evaluate((element) => {

@@ -76,7 +76,9 @@ test("a lesson is presented with one button, and the votes stand beside their an
   const { width, height } = await page.locator("td.cell").first().boundingBox();
   assert.ok(96 <= width && 56 <= height, `${width} × ${height}`);
   assert.equal(await page.locator("thead [aria-colindex]").count(), 3, "only the columns in use");
-  await page.locator(".quiz input").fill("12 31");
+  // Without a click, as a lecturer would.
+  await page.keyboard.press("1");
+  await page.keyboard.type("2 31");
   const [wrong, right] = ["Commit it: three are a majority 12", "Wait: it's from an earlier term 31"];
   assert.deepEqual(await page.locator('[data-control="answer"]').allTextContents(), [wrong, right, "Wait: two servers still lack it"]);
   await page.keyboard.press("Enter");

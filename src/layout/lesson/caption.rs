@@ -105,7 +105,7 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
 pub(super) fn of_trial(player: &Player) -> Html {
     let words = if player.names().are_given() { state::roles } else { state::sentence }(player.world());
     let hint = tr!("Or click a server or a message in the picture.");
-    group(plain_sentence(player, &words), "off", Some(hint), html! { <><></>{ spoken(player, words) }</> })
+    group(plain_sentence(player, &words), "off", Some(hint), html! { <>{ spoken(player, words) }</> })
 }
 
 /// The text is the name of its group, so that a screen reader reads it if the focus goes there. It has read the `context` before.
