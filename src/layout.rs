@@ -1,7 +1,7 @@
 //! The layout of the page, as a function of the state.
 //!
 //! Each step of each lesson fits a phone, a laptop, a projector and a course page, and the main button keeps its place.
-//! `tests/page/layout.mjs` checks this, because a fault in one of 500 steps isn't found by looking.
+//! `tests/page/layout` checks this, because a fault in one of 500 steps isn't found by looking.
 
 mod bar;
 mod drawer;

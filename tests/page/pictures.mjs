@@ -83,7 +83,8 @@ const PICTURES = [
   }],
   ["present", "?scenario=log-figure-8&present", WIDE, async (page) => {
     await toQuestion(page);
-    await page.locator(".quiz input").fill("12 31");
+    await control(page, "count-hands").click();
+    await page.locator(".way input").fill("12 31");
   }],
   ["course", "course/replication.html", LAPTOP, async (page) => {
     await page.locator("#repair").scrollIntoViewIfNeeded();

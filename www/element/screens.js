@@ -16,15 +16,15 @@ export function baseSheet() {
     :host([hidden]), .mount[hidden] { display: none; }
     /* Only the colour scheme, the visibility and the pointer events of the host page apply in here. */
     .mount, .waiting, .screen, .printed { all: initial; color-scheme: inherit; visibility: inherit; pointer-events: inherit; }
-    /* Unless the host page sets a height, it is what each lesson needs at this width (www/styles/playground/frame.css). */
-    .mount, .waiting { contain: size; contain-intrinsic-height: 42.5em; }
-    @container (42.5em < width) { .mount, .waiting { contain-intrinsic-height: 37.5em; } }
+    /* Unless the host page sets a height, it is what each lesson needs at this width. Many pages make the element a block. */
+    .mount, .waiting { flex: 1 1 auto; height: 42.5em; min-height: 100%; max-height: 100%; }
+    @container (42.5em < width) { .mount, .waiting { height: 37.5em; } }
     :host([theme="dark"]) { color-scheme: dark; }
     :host([theme="light"]) { color-scheme: light; }
     .waiting, .screen { box-sizing: border-box; color: CanvasText; font: medium/1.4 system-ui, sans-serif; }
     .waiting {
-      flex: 1 1 auto; height: 100%; min-height: 0; display: flex; flex-direction: column; align-items: center;
-      justify-content: center; justify-content: safe center; gap: .8em; padding: 0 1em; overflow: hidden; text-align: center;
+      display: flex; flex-direction: column; align-items: center;
+      justify-content: center; justify-content: safe center; gap: .8em; padding: 1em; overflow: hidden; text-align: center;
       background: color-mix(in srgb, CanvasText 4%, Canvas);
     }
     .waiting svg { flex: 0 1 88px; min-height: 0; max-width: 60%; }
@@ -37,7 +37,8 @@ export function baseSheet() {
     .printed { display: none; margin: .4em 0 0; font: small/1.4 system-ui, sans-serif; overflow-wrap: anywhere; }
     @media print {
       :host { break-inside: avoid; }
-      .waiting { flex: none; contain: none; height: auto; padding: 1em; border: 1px solid; }
+      .waiting { flex: none; height: auto; border: 1px solid; }
+      .mount, .waiting { min-height: 0; }
       .waiting :is(button, svg, p) { display: none; }
       .waiting::after { content: attr(data-printed); }
       .printed { display: block; }

@@ -1,10 +1,15 @@
 //! Where the visitor is, and which keys and buttons follow from that.
 
-use super::{page, texts, update};
+use super::{texts, update};
 use crate::features::prelude::*;
 use crate::features::shared::classes::Extent;
+use crate::features::shared::options::Options;
 use crate::features::{Page, lesson, look, time};
 use crate::layout::{Drawings, layout};
+
+fn page(query: &str) -> Page {
+    Page::new(&Options::parse(query).0, 1, Vec::new())
+}
 
 fn mode(page: &Page) -> Mode {
     page.screen.mode(&page.player)
