@@ -87,12 +87,14 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
     classes!("frame", kind, detail, states.map(|(holds, class)| holds.then_some(class)).to_vec())
 }
 
-/// A lesson without entries has no use for the logs.
+/// A lesson without entries has no use for the logs, and neither has a learner's election.
 pub(crate) fn shows_logs(cx: &ViewContext) -> bool {
     let player = cx.player;
     let has_use =
         !player.has_scenario() || cx.screen.detail(player) == Detail::Tools || player.expects_entries();
-    has_use && cx.screen.visible(player).shows(Panel::Tab(Tab::Logs))
+    has_use
+        && (!player.has_guests() || player.has_entry())
+        && cx.screen.visible(player).shows(Panel::Tab(Tab::Logs))
 }
 
 /// The picture, and `beside` it that of another branch.

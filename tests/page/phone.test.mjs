@@ -147,9 +147,7 @@ function misfits(root) {
   const found = [];
   const isOnlyHeard = (element) => element && (getComputedStyle(element).clipPath === "inset(50%)" || isOnlyHeard(element.parentElement));
   const isSeen = (element) =>
-    element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) &&
-    !isOnlyHeard(element) &&
-    !element.closest("style");
+    element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !isOnlyHeard(element) && !element.closest("style");
   /** What is left of a box inside the ancestors that cut it off: all of them, or only those that can't be scrolled. */
   const rest = (element, { left, top, right, bottom }, withScrollers) => {
     for (let at = element; at; at = at.parentElement) {

@@ -18,7 +18,7 @@ export function baseSheet() {
     .mount, .waiting, .screen, .printed { all: initial; color-scheme: inherit; visibility: inherit; pointer-events: inherit; }
     /* Unless the host page sets a height, it is what each lesson needs at this width. Many pages make the element a block. */
     .mount, .waiting { flex: 1 1 auto; height: 42.5em; min-height: 100%; max-height: 100%; }
-    @container (42.5em < width) { .mount, .waiting { height: 37.5em; } }
+    @container (42.5em <= width) { .mount, .waiting { height: 37.5em; } }
     :host([theme="dark"]) { color-scheme: dark; }
     :host([theme="light"]) { color-scheme: light; }
     .waiting, .screen { box-sizing: border-box; color: CanvasText; font: medium/1.4 system-ui, sans-serif; }

@@ -67,9 +67,8 @@ pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
     let (onfocusin, onkeyup) = (track_focus.reform(Event::from), track_focus.reform(Event::from));
     let onfocusout = track_focus.reform(Event::from);
     let foot = table.reason.as_ref().map(Reason::draw).or_else(|| table.copies.as_ref().map(Copies::draw));
-    let is_empty = table.rows.iter().all(|row| row.base == 0 && row.cells.iter().all(Option::is_none));
     html! {
-        <div role="group" class={classes!("logs", is_empty.then_some("empty"))} aria-label={translated("Logs")}>
+        <div role="group" class="logs" aria-label={translated("Logs")}>
             <div class="heading">
                 <h2>{ translated("Logs") }</h2>
                 if view.is_scrolled_back {
@@ -92,7 +91,7 @@ fn legend(table: &Table) -> Html {
         <ul class="legend">
             if table.explains_commits {
                 <li>{ words::entry_symbol(false) }</li>
-                <li>{ words::entry_symbol(true) }</li>
+                <li class="full-cell">{ words::entry_symbol(true) }</li>
             }
             // While time runs, it would flicker.
             if table.is_paused && cells.any(|cell| !cell.on_disk) {
@@ -121,10 +120,10 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
     let is_there = |cell: &LogCell| cell.index.is_none_or(|index| index.0 <= table.last());
     let (chosen, width) = (table.chosen.filter(is_there).map(|_| CHOSEN_ID), width_of(&table.columns));
     // The style sheet leaves out what has no room.
-    let has_state =
-        table.rows.iter().any(|row| row.machine.as_ref().is_some_and(|values| !values.is_empty()));
-    let class = classes!((12 < width).then_some("many"), (!has_state).then_some("stateless"));
-    let size = format!("--columns:{width};--rows:{}", table.rows.len());
+    let letters =
+        table.rows.iter().filter_map(|row| Some(language::width(row.machine.as_ref()?))).max().unwrap_or(0);
+    let class = classes!((12 < width).then_some("many"), (letters == 0).then_some("stateless"));
+    let size = format!("--columns:{width};--rows:{};--letters:{letters}", table.rows.len());
     // A prerendered table has no style property. `xtask/site/places.mjs` writes a rule for each such attribute.
     let prerendered = (!cfg!(target_arch = "wasm32")).then(|| size.clone());
     html! {

@@ -276,7 +276,7 @@ fn serial(entry: &Entry, host: &Host, player: &Player) -> Option<String> {
         host.log().iter().any(|other| other.index < entry.index && other.command == entry.command);
     let is_applied = host.server().is_some_and(|server| entry.index <= server.state().last_applied());
     let is_skipped = is_repeat && is_applied && player.world().setup().config.sessions;
-    Some(format!("{}{name} #{}", if is_skipped { "✕ " } else { "" }, command.serial))
+    Some(format!("{}{name} #{}", if is_skipped { "✕" } else { "" }, command.serial))
 }
 
 /// The values of a state machine, without those that only the entries of a given log have set: `i1`, `i2` and so on.

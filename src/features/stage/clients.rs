@@ -78,7 +78,12 @@ pub(super) fn with_clients(needs: Needs, inputs: StageInputs<'_>) -> Needs {
     if world.setup().load_interval.is_some() {
         clients.insert(World::LOAD);
     }
-    Needs { clients, has_column: has_task || 0 < clients.len(), ..needs }
+    Needs {
+        clients,
+        has_column: has_task || 0 < clients.len(),
+        keeps_clients: !inputs.player.is_free(),
+        ..needs
+    }
 }
 
 fn named(names: Names<'_>) -> impl Iterator<Item = ClientId> {

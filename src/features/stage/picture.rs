@@ -40,7 +40,7 @@ pub(crate) struct Background {
     labels: Html,
     /// The server whose timer is explained.
     taught: Option<ServerId>,
-    /// The wires of the clients, and the arrows of one-way cuts.
+    /// The wires of the clients, the arrows of one-way cuts, and the pointer to a timer.
     wires: Html,
     offers: Vec<Offer>,
     /// The room that all this leaves for the messages.
@@ -98,8 +98,9 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
     let tallies = tally::draw(&mut servers, &mut space, inputs);
     let (taught, explanation) =
         inputs.explains_timers.then(|| timers::explanation(&mut space, inputs)).flatten().unzip();
+    let [explanation, pointer] = explanation.unwrap_or_default();
     let figures = layout.clients.iter().map(|client| clients::figure(client, layout, inputs)).collect();
-    let labels = [partition.labels, faults, figures, tallies, explanation.unwrap_or_default()];
+    let labels = [partition.labels, faults, figures, tallies, explanation];
     Rc::new(Background {
         layout,
         islands: partition.ground,
@@ -108,7 +109,7 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
         focus,
         labels: labels.into_iter().map(|group| html! { <g>{ group }</g> }).collect(),
         taught,
-        wires: html! { <>{ cuts }{ clients::wires(layout, inputs) }</> },
+        wires: html! { <>{ cuts }{ pointer }{ clients::wires(layout, inputs) }</> },
         offers,
         space,
         cuts: inputs.cuts(),

@@ -19,11 +19,12 @@ const MAX_SHORT_RULE: usize = 130;
 /// Those of the longest result, which names the broken guarantees.
 const MAX_RESULT: usize = 130;
 
-/// What the stand-ins depend on. It is the same in all steps.
+/// What the stand-ins depend on. It changes only when a server is added.
 #[derive(PartialEq)]
 struct Outline {
     scenario: SharedValue<Scenario>,
     text: Rc<str>,
+    servers: u8,
     /// The title of what comes after the lesson.
     up_next: Option<String>,
     related: Option<&'static str>,
@@ -39,6 +40,7 @@ pub(super) fn reserve(cx: &ViewContext) -> Option<Html> {
     let outline = Outline {
         scenario: SharedValue(cx.player.whole_scenario()?.clone()),
         text: cx.player.reading().text()?.clone(),
+        servers: cx.player.world().hosts().len() as u8,
         up_next: end::up_next(cx),
         related: task::related(cx).map(task::Related::label),
         is_for_beginners: cx.player.is_for_beginners(),
@@ -152,9 +154,7 @@ impl Outline {
     fn answers(&self, question: &QuizQuestion) -> Html {
         let mut labels = choices(question);
         if let AnswerKind::Server | AnswerKind::Servers = question.kind {
-            labels.extend(
-                ServerSet::first(self.scenario.0.setup.servers).iter().map(|server| server.to_string()),
-            );
+            labels.extend(ServerSet::first(self.servers).iter().map(|server| server.to_string()));
         }
         let like = if question::has_long_choices(question) { "quiz long" } else { "quiz" };
         group(like, labels.into_iter().map(|label| words("answer", label)).collect())
@@ -162,6 +162,13 @@ impl Outline {
 
     /// The graded answers with the lesson's reason. Without one, the run finds a rule.
     fn explanations(&self, question: &QuizQuestion) -> Vec<Vec<Html>> {
+        if question.kind == AnswerKind::Choice
+            && question.choices.len() == question.detours.len() + 1
+            && question.reason.is_some()
+        {
+            // Each wrong answer plays on, so only the right one gets a verdict.
+            return vec![vec![graded(question, 1)]];
+        }
         if question.reason.is_some() || self.is_for_beginners {
             let reason = question.reason.as_ref().map(|reason| words("text", line(reason)));
             return vec![vec![graded(question, 2), reason.unwrap_or_default()]];

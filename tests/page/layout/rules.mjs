@@ -89,7 +89,9 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     const areBothSeen = (one, other) => [one, other].every(({ element }) => !coversOf(element, common(one.box, other.box)).length);
     /** Whether a line of a drawing stands on a filled shape, which hides an earlier line there. */
     const isOnShape = ({ element: { previousElementSibling: shape }, box }, earlier) =>
-      shape?.matches("rect") && getComputedStyle(shape).fill.startsWith("rgb(") && sight.excess(common(box, earlier.box), boxOf(shape)) <= 0;
+      shape?.matches("rect") &&
+      getComputedStyle(shape).fill.startsWith("rgb(") &&
+      sight.excess(common(box, earlier.box), boxOf(shape)) <= 0;
     const figures = shown(".server .body, .client :is(.face, .head)")
       .map((element) => ({ element, box: boxOf(element), owner: element.closest(".server, .client") }))
       .filter(({ element, box }) => SLACK < overlap(box, drawn.get(element).now));
@@ -98,7 +100,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
       if (cover) add(`covered: ${quote(line)} under ${nameOf(cover.element)}`, cover.depth);
       for (const other of lines.slice(place + 1)) {
         const depth = overlap(line.box, other.box);
-        if (SLACK < depth && areBothSeen(line, other) && !isOnShape(other, line)) add(`text on text: ${quote(line)}, ${quote(other)}`, depth);
+        if (SLACK < depth && areBothSeen(line, other) && !isOnShape(other, line))
+          add(`text on text: ${quote(line)}, ${quote(other)}`, depth);
       }
       for (const figure of figures) {
         const depth = Math.min(depthInCircle(line.box, figure.box), overlap(line.box, drawn.get(figure.element).now));
@@ -129,7 +132,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   function talliesAreAtTheirServers() {
     for (const tally of sight.shown(".plate.tally .box").map(sight.boxOf)) {
       const gapTo = (selector) => Math.min(...sight.shown(selector).map((figure) => -depthInCircle(tally, sight.boxOf(figure))));
-      const own = gapTo(".server:is(.candidate, .leader) .body");
+      // Outside an election, it counts the copies of a value, which any server can have.
+      const own = gapTo(one(".server.candidate") ? ".server:is(.candidate, .leader) .body" : ".server .body");
       if (own < Infinity) addBeyond(sight.SLACK, own - gapTo(".client .face"), "nearer to a client than to its server: a tally");
     }
   }

@@ -83,7 +83,9 @@ export function sightOf(root) {
 
   function addWritten(node, style, clip) {
     range.selectNodeContents(node);
-    addText(node.parentElement, node.data.trim(), range.getClientRects(), style, clip);
+    // A range doesn't know that `textLength` has narrowed its letters.
+    const measured = node.parentElement.hasAttribute("textLength") ? node.parentElement : range;
+    addText(node.parentElement, node.data.trim(), measured.getClientRects(), style, clip);
   }
 
   /** Words from a style sheet have no box to ask for. They fill an element that has no others, such as the short label of a button. */

@@ -30,7 +30,7 @@ const TAPPABLE_PX: u32 = 20;
 const MIN_RING_HEIGHT_PX: f64 = 150.0;
 /// A larger picture is one of this size, enlarged with its words.
 const FULL_SIZE_PX: Vector = vector(760.0, 540.0);
-/// The same for up to three servers.
+/// The full size for up to three servers.
 const FULL_SIZE_OF_FEW_PX: Vector = vector(660.0, 480.0);
 /// The font size on a phone and on a laptop. The first is 12 even if the size of the picture was rounded up.
 const MIN_FONT_PX: f64 = 12.15;
@@ -48,7 +48,7 @@ pub(crate) struct Needs {
     pub(crate) clients: ClientSet,
     /// Whether there are clients, or some may come.
     pub(crate) has_column: bool,
-    /// Whether the story is about the clients, so that they stay as long as the servers can be tapped.
+    /// Whether a lesson speaks of the clients, so that they stay as long as the servers can be tapped.
     pub(crate) keeps_clients: bool,
     /// Whether each server has a label.
     pub(crate) has_labels: bool,
@@ -67,7 +67,7 @@ struct RingStyle {
 
 /// The words of a message fit between any two servers.
 const ROOMY: RingStyle = RingStyle { shape: Shape::Ring, max_stretch: 1.3, min_distance: 178.0 };
-/// The same for more than five servers, most of whose links cross the ring.
+/// A roomy ring for more than five servers, most of whose links cross the ring.
 const CROWDED: RingStyle = RingStyle { min_distance: 148.0, ..ROOMY };
 const FLAT: RingStyle = RingStyle { shape: Shape::Ring, max_stretch: 2.2, min_distance: 134.0 };
 const TIGHT: RingStyle = RingStyle { shape: Shape::TightRing, max_stretch: 4.0, min_distance: 100.0 };

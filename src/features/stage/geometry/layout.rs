@@ -30,7 +30,7 @@ pub(super) fn plate_height(lines: usize, font_size: f64) -> f64 {
 pub(crate) enum Shape {
     /// Clockwise around the origin, starting at the top. Followers are smaller than the others.
     Ring,
-    /// The same, but all have the size of a follower.
+    /// A ring in which all have the size of a follower.
     TightRing,
     /// From left to right, all of one size. Messages travel on arcs above them.
     Row,
@@ -251,7 +251,7 @@ impl Layout {
         Trajectory::arc(from + top, to + top, rise.min(MAX_STEEPNESS * width))
     }
 
-    /// From a client to a server, past the other servers and within the picture.
+    /// From a client to a server, past the other servers and clients, and within the picture.
     pub(crate) fn wire(&self, client: ClientId, server: ServerId) -> Trajectory {
         let start = match self.client_style {
             ClientStyle::Figure => self.client(client),
@@ -267,7 +267,9 @@ impl Layout {
                 return f64::MIN;
             }
             let others = self.positions().iter().filter(|other| **other != end);
-            others.map(|other| at.distance(*other) - clearance).fold(inside, f64::min)
+            let neighbors = self.clients.iter().filter(|other| *other != client);
+            let to_clients = neighbors.map(|other| self.client_area(other).distance(at));
+            others.map(|other| at.distance(*other) - clearance).chain(to_clients).fold(inside, f64::min)
         })
     }
 }

@@ -9,6 +9,7 @@ use crate::features::stage;
 use crate::features::stage::geometry::{Layout, Plate, Shape, Space, Trajectory};
 use crate::features::stage::inputs::{LinkUse, StageInputs, press_handlers};
 use crate::features::stage::messages::trails::arrow;
+use crate::ui::point::Rect;
 
 /// With more servers, idle links would fill the picture, and only the leader's have room for their round trips.
 const MAX_WITH_ALL_LINKS: usize = 5;
@@ -200,6 +201,17 @@ fn draw(link: &LinkView, layout: Layout, view: &LinksView, on: &Callback<Command
 pub(crate) fn labels(view: &LinksView, space: &mut Space, inputs: StageInputs<'_>) -> (Html, Html) {
     let (layout, mut drawn) = (space.layout, Vec::new());
     let mut arrows = Vec::new();
+    let own = |way: &DirectionView| layout.link(way.from, way.to).lane();
+    let links = || view.links.iter().filter(|link| !link.crosses_partition);
+    for link in links() {
+        let [forward, back] = &link.directions;
+        if forward.cut && back.cut {
+            drawn.extend(cut_label(layout.link(forward.from, forward.to), link, view, space));
+        } else if let Some(way) = link.directions.iter().find(|way| way.cut) {
+            arrows.push(arrow("one-way", own(way)));
+            drawn.extend(cut_label(own(way), link, view, space));
+        }
+    }
     let mut put = |class: &'static str, way: Trajectory, words: &str, short: &str| {
         let plates = [words, short]
             .into_iter()
@@ -209,16 +221,9 @@ pub(crate) fn labels(view: &LinksView, space: &mut Space, inputs: StageInputs<'_
             plates.into_iter().find_map(|plate| Some(plate.label(class, space.on(way, plate.size)?))),
         );
     };
-    let own = |way: &DirectionView| layout.link(way.from, way.to).lane();
-    for link in view.links.iter().filter(|link| !link.crosses_partition) {
+    for link in links() {
         let [forward, back] = &link.directions;
         let both = layout.link(forward.from, forward.to);
-        if forward.cut && back.cut {
-            put("fault", both, &tr!("✕ cut"), "✕");
-        } else if let Some(way) = link.directions.iter().find(|way| way.cut) {
-            arrows.push(arrow("one-way", own(way)));
-            put("fault", own(way), &tr!("✕ cut"), "✕");
-        }
         if inputs.labels_faults && forward.faults == back.faults {
             put("fault slow", both, &forward.faults, "");
         } else if inputs.labels_faults {
@@ -238,4 +243,27 @@ pub(crate) fn labels(view: &LinksView, space: &mut Space, inputs: StageInputs<'_
         }));
     }
     (arrows.into_iter().collect(), html! { <g class="faults">{ for drawn }</g> })
+}
+
+/// The label of a cut. It would rather be short than lie on another link, which would then look cut, too.
+fn cut_label(way: Trajectory, link: &LinkView, view: &LinksView, space: &mut Space) -> Option<Html> {
+    /// In thousandths of the way, the best first.
+    const PLACES: [u64; 7] = [500, 400, 600, 300, 700, 200, 800];
+    const MARGIN: f64 = 2.0;
+    let layout = space.layout;
+    let others = view.links.iter().filter(|other| *other != link && !other.crosses_partition);
+    let others: Vec<_> =
+        others.map(|other| layout.link(other.directions[0].from, other.directions[0].to)).collect();
+    let (long, short) = (Plate::line(tr!("✕ cut"), layout), Plate::line("✕", layout));
+    for plate in [&long, &short] {
+        for area in PLACES.map(|part| Rect::new(way.at(part), plate.size)) {
+            if others.iter().all(|other| other.avoids(area, MARGIN))
+                && let Some(at) = space.place(&[area])
+            {
+                return Some(plate.label("fault", at));
+            }
+        }
+    }
+    // A bare cross covers the least.
+    Some(short.label("fault bare", space.on(way, short.size)?))
 }

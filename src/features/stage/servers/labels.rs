@@ -33,7 +33,8 @@ fn remarks(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Ht
     let remarks = description::remarks(host, inputs);
     (0..remarks.len()).rev().find_map(|last| {
         let plate = Plate::line(remarks[..=last].join(translated(", ")), space.layout);
-        Some(plate.label("notes", place(host.id(), plate.size, space)?))
+        let at = place(host.id(), plate.size, space).or_else(|| on_rim(host, plate.size, space))?;
+        Some(plate.label("notes", at))
     })
 }
 
@@ -72,8 +73,12 @@ fn cell(value: &StoredValue, plate: &Plate, at: Vector, known: Option<LogIndex>)
 /// A word or two on its rim.
 pub(super) fn tag(host: &Host, words: String, space: &mut Space) -> Option<Html> {
     let plate = Plate::line(words, space.layout);
-    let at = space.on_rim(host.id(), space.layout.shape.radii(host.status()).body, plate.size)?;
-    Some(plate.label("role", at - space.layout.position(host.id())))
+    Some(plate.label("role", on_rim(host, plate.size, space)?))
+}
+
+fn on_rim(host: &Host, size: Vector, space: &mut Space) -> Option<Vector> {
+    let at = space.on_rim(host.id(), space.layout.shape.radii(host.status()).body, size)?;
+    Some(at - space.layout.position(host.id()))
 }
 
 /// Its numbers in the evidence of a broken guarantee.

@@ -24,8 +24,8 @@ pub(crate) fn running(inputs: StageInputs<'_>) -> impl Iterator<Item = (&Host, R
     world.hosts().iter().filter(matters).filter_map(|host| Some((host, timeout(world, host)?)))
 }
 
-/// The label for a reader who hasn't met a timer yet, and the server that it points at.
-pub(crate) fn explanation(space: &mut Space, inputs: StageInputs<'_>) -> Option<(ServerId, Html)> {
+/// The label for a reader who hasn't met a timer yet, with its pointer, and the server that this points at.
+pub(crate) fn explanation(space: &mut Space, inputs: StageInputs<'_>) -> Option<(ServerId, [Html; 2])> {
     const WIRE_MARGIN: f64 = 10.0;
     let layout = space.layout;
     // It keeps off the wires that the next requests will have.
@@ -49,7 +49,7 @@ pub(crate) fn explanation(space: &mut Space, inputs: StageInputs<'_>) -> Option<
                 );
                 return Some((
                     server,
-                    html! { <><path class="pointer" d={pointer} />{ plate.label("taught", at) }</> },
+                    [plate.label("taught", at), html! { <path class="pointer" d={pointer} /> }],
                 ));
             }
         }
