@@ -209,7 +209,8 @@ pub(crate) fn labels(view: &LinksView, space: &mut Space, inputs: StageInputs<'_
             drawn.extend(cut_label(layout.link(forward.from, forward.to), link, view, space));
         } else if let Some(way) = link.directions.iter().find(|way| way.cut) {
             arrows.push(arrow("one-way", own(way)));
-            drawn.extend(cut_label(own(way), link, view, space));
+            // A plate would cover the messages in the other direction.
+            drawn.extend(cross(own(way), space));
         }
     }
     let mut put = |class: &'static str, way: Trajectory, words: &str, short: &str| {
@@ -264,6 +265,11 @@ fn cut_label(way: Trajectory, link: &LinkView, view: &LinksView, space: &mut Spa
             }
         }
     }
-    // A bare cross covers the least.
-    Some(short.label("fault bare", space.on(way, short.size)?))
+    cross(way, space)
+}
+
+/// The label of a cut that covers the least.
+fn cross(way: Trajectory, space: &mut Space) -> Option<Html> {
+    let plate = Plate::line("✕", space.layout);
+    Some(plate.label("fault bare", space.on(way, plate.size)?))
 }
