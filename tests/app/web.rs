@@ -21,7 +21,7 @@ const MODULES: &[(&str, &str)] = modules! {
     "language": "translated.js" "languages.js",
     "site": "font-faces.js" "fonts.js" "mark.js" "navigation.js",
     "element": "facade.js" "screens.js" "setting-names.js" "settings.js" "sight.js" "manners.js" "held-events.js",
-    "element": "loader.js" "machine-translation.js" "own-page.js" "print-link.js" "saved-sessions.js",
+    "element": "loader.js" "machine-translation.js" "own-page.js" "print-link.js" "saved-sessions.js" "views.js",
     "element": "failure-screens.js" "run.js" "playground-run.js" "write-run.js" "controller.js",
 };
 const NAME: &str = "raft-playground";
@@ -281,6 +281,7 @@ async fn define_once() {
     set(&program, "set_worker", &nothing);
     // This program is in one piece.
     set(&program, "prepare", &nothing);
+    set(&program, "prepare_views", &nothing);
     let program = JsValue::from(program);
     let load = Closure::<dyn Fn() -> Promise>::new(move || Promise::resolve(&program));
     let how = Object::new();

@@ -15,7 +15,8 @@ const sourceOf = async (sheet) =>
   ).join("\n");
 
 test("a sheet in a folder of www/styles is named after a feature or a layout, and only the parts are in the folder tools", () => {
-  const folders = { playground: ["src/features", "src/layout"], panels: ["src/features", "src/layout"], tools: ["src/features/parts"] };
+  const first = ["src/features", "src/layout"];
+  const folders = { playground: first, panels: first.flatMap((folder) => [folder, `${folder}/lesson`]), tools: ["src/features/parts"] };
   for (const entry of readdirSync("www/styles", { withFileTypes: true }).filter((entry) => entry.isDirectory())) {
     assert.ok(entry.name in folders, `the build doesn't read www/styles/${entry.name}`);
     const hasModule = (file) => folders[entry.name].some((folder) => existsSync(`${folder}/${file.replace(/css$/, "rs")}`));
