@@ -12,7 +12,7 @@ after(stop);
 /** What the reader can do next. */
 const turn = (page) =>
   look(page, (root) => ({
-    answers: root.querySelectorAll(".quiz [data-control='answer']").length,
+    answers: root.querySelectorAll(".quiz [data-control='answer']:not([aria-disabled])").length,
     asks: Boolean(root.querySelector(".quiz")),
     types: Boolean(root.querySelector(".quiz input")),
     goesOn: Boolean(root.querySelector("[data-control='next-sentence']:not([aria-disabled])")),

@@ -285,13 +285,14 @@ for (const [how, path, act] of [
   ["after Learn Raft", "", (page) => page.getByText("Learn Raft", { exact: true }).click()],
 ]) {
   test(`${how}, the lesson's first step can be read before the program has arrived, and a tap on Next is kept`, async () => {
-    const viewport = { width: 390, height: 844 };
-    const own = await openHeld("learn/story-1-one-server/", { viewport });
+    // Otherwise Ana's ticket would still be fading in.
+    const phone = { viewport: { width: 390, height: 844 }, reducedMotion: "reduce" };
+    const own = await openHeld("learn/story-1-one-server/", phone);
     const next = await own.page.locator('[data-control="next-sentence"]').boundingBox();
     const expected = await own.page.screenshot();
     await own.close();
 
-    const { page, errors, release } = await openHeld(path, { viewport });
+    const { page, errors, release } = await openHeld(path, phone);
     await act(page);
     await page.locator(".cover").waitFor();
     assert.ok((await difference(page, expected, await page.screenshot())) < 0.002);

@@ -106,6 +106,9 @@ export class PlaygroundRun extends Run {
     const prepared = loader.programs[this.language].get().then(async (program) => {
       const others = program.prepare(settings.query(SETTINGS), settings.scenarioText, isInWriteRaft());
       await Promise.all([others, ...views.map(program.prepare_views)]);
+      // What the visitor has done after that tap is meant for free play, so the tap must not wait for it.
+      const wantsToPlay = root.early?.events.some(({ target }) => target.closest("[data-control=let-me-play]"));
+      if (wantsToPlay) await program.prepare_views("playing");
       return program;
     });
     // The program could only ask for them once it has arrived itself.
