@@ -52,7 +52,7 @@ const PART = {
   "a follower's card, with all actions": ".frame",
   "the leader's card": ".tray",
   "a message's card": ".frame",
-  "a selected tool": ".main",
+  "a selected tool": ".frame",
   "a partition": ".stage",
   "the Share dialog": "dialog",
   "the Embed dialog, with an invalid start": "dialog",

@@ -166,6 +166,9 @@ const behavior = (page, lesson) =>
           ".app :is([class], [data-control]):not(.word, .word *, .plate:not(.msg), .plate:not(.msg) *, .pointer, .one-way, .one-way *)",
         ),
       ];
+      // A message without room for its words is a dot, in a lower layer.
+      const message = (one) => Number(one.closest(".msg")?.dataset.message ?? -1);
+      elements.sort((one, other) => message(one) - message(other));
       // The label “timer” goes to a server with room for it, and brightens that timer. An arrow is drawn if its label has room.
       const classes = (one) =>
         one.matches(".deadline") ? ["deadline"] : [...one.classList].filter((name) => !["long", "halves", "taught"].includes(name));
