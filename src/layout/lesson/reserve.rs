@@ -4,8 +4,10 @@
 //! invisibly in its place, and the highest one sets the size. These *stand-ins* have their words in an attribute, where no
 //! search, selection or screen reader finds them. `www/styles/panels/lesson.css` draws them.
 
-use scenario::{AnswerKind, Instruction, QuizAnswer, QuizQuestion, Scenario, Statement, Text};
-use sim::Setting;
+use scenario::{
+    AnswerKind, Decision, Instruction, Quantity, QuizAnswer, QuizQuestion, Scenario, Statement, Text,
+};
+use sim::{ServerAction, Setting};
 
 use super::{end, turn, way};
 use crate::features::lesson::{question, step, task};
@@ -140,7 +142,12 @@ impl Outline {
     fn flaws(&self, like: &'static str) -> Html {
         let mut flaws: Vec<_> = self.scenario.0.setup.flaws().iter().collect();
         for statement in self.scenario.0.statements() {
-            if let Statement::Do(Instruction::Set(Setting::Flaw(flaw, true))) = statement {
+            if let Statement::Do(
+                Instruction::Set(setting) | Instruction::Servers(ServerAction::Set(setting), _),
+            ) = statement
+                && let Setting::Flaw(flaw, true) = setting
+                && !flaws.contains(flaw)
+            {
                 flaws.push(*flaw);
             }
         }
@@ -155,6 +162,8 @@ impl Outline {
         let mut labels = choices(question);
         if let AnswerKind::Server | AnswerKind::Servers = question.kind {
             labels.extend(ServerSet::first(self.servers).iter().map(|server| server.to_string()));
+        } else if let Decision::Number(Quantity::HowMany(_) | Quantity::CouldCrash) = question.decision.1 {
+            labels = (0..=self.servers).map(|count| count.to_string()).collect();
         }
         let like = if question::has_long_choices(question) { "quiz long" } else { "quiz" };
         group(like, labels.into_iter().map(|label| words("answer", label)).collect())

@@ -164,9 +164,15 @@ pub(crate) fn draw_links((view, layout, on): &(LinksView, Layout, Callback<Comma
     let are_buttons = view.usage != LinkUse::None;
     let draws_idle = layout.shape != Shape::Row && layout.servers.len() as usize <= MAX_WITH_ALL_LINKS;
     let (role, label) = are_buttons.then_some(("group", translated("Links"))).unzip();
+    // Links through the middle of a large ring lie below, or they would cover all of a shorter one.
+    let (long, short): (Vec<_>, Vec<_>) = view.links.iter().partition(|link| {
+        let DirectionView { from, to, .. } = link.directions[0];
+        let between = layout.servers.iter().filter(|server| from < *server && *server < to).count();
+        2 <= between && between + 4 <= layout.servers.len() as usize
+    });
     html! {
         <g class={draws_idle.then_some("few-links")} {role} aria-label={label}>
-            for link in view.links.iter() {
+            for link in long.into_iter().chain(short) {
                 { draw(link, *layout, view, on) }
             }
         </g>
