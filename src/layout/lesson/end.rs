@@ -66,7 +66,7 @@ fn after(cx: &ViewContext, lesson: &'static Lesson) -> Option<(&'static str, Sto
     } else if let Some(next) = lesson.next().filter(|next| next.is_basic() || !lesson.is_basic()) {
         (translated("Next lesson"), Stop::Lesson(next))
     } else {
-        (translated("More lessons"), Stop::Lesson(progress.next().filter(|next| next.name != lesson.name)?))
+        (translated("More lessons"), Stop::Lesson(progress.next()?))
     };
     (cx.availability(Route::from(stop).command()) != Availability::Hidden).then_some((words, stop))
 }

@@ -43,7 +43,10 @@ pub(super) fn reserve(cx: &ViewContext) -> Option<Html> {
         scenario: SharedValue(cx.player.whole_scenario()?.clone()),
         text: cx.player.reading().text()?.clone(),
         servers: cx.player.world().hosts().len() as u8,
-        up_next: end::up_next(cx),
+        // That line keeps its room when the reader finishes the last open lesson.
+        up_next: end::up_next(cx).or_else(|| {
+            cx.player.current_lesson().and(cx.screen.location.site.as_ref()).map(|_| tr!("Next: "))
+        }),
         related: task::related(cx).map(task::Related::label),
         is_for_beginners: cx.player.is_for_beginners(),
         names_flaws: turn::names_flaws(cx) && !cx.screen.tools.keeps_secret,
