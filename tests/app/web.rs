@@ -285,7 +285,8 @@ async fn define_once() {
     let program = JsValue::from(program);
     let load = Closure::<dyn Fn() -> Promise>::new(move || Promise::resolve(&program));
     let how = Object::new();
-    set(&how, "style", &"data:text/css,".into());
+    // The stage draws only the messages that it has room for.
+    set(&how, "style", &"data:text/css,.ruler{height:400px}".into());
     set(&how, "panels", &"data:text/css,".into());
     set(&how, "load", &load.into_js_value());
     let module = element_module().await;
