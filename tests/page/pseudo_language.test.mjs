@@ -141,7 +141,7 @@ for (const path of sampleOf(ROUTES.match(/^(tools|help)\/\S*/gm), 6)) {
     await page.evaluate(async () => {
       const playground = document.querySelector("raft-playground");
       for (const statement of ["wait 2s", "crash leader", "wait 1s"]) await playground.run(statement);
-      await playground.seek("2500ms");
+      await playground.seek(`${Math.round(playground.state.now_us / 1000) - 500}ms`);
       await playground.run("restart all");
       await window.reader.explore([
         "[data-control=catch-level]",
