@@ -100,7 +100,7 @@ impl Trajectory {
         self.path_until(1_000)
     }
 
-    /// The same for its first part, in thousandths.
+    /// Its first `thousandths`, as the data of an SVG path.
     pub(crate) fn path_until(self, thousandths: u64) -> String {
         let control = self.start.towards(self.control(), thousandths as f64 / 1_000.0);
         format!("M{}Q{control} {}", self.start, self.at(thousandths))
