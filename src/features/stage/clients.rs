@@ -6,7 +6,7 @@ use raft::ClientId;
 use scenario::{Instruction, Statement, Subject};
 use sim::{Answer, Operation};
 
-use super::geometry::{ClientSet, ClientStyle, Layout, Needs, Plate, fitted_line, translate};
+use super::geometry::{ClientSet, ClientStyle, Layout, Needs, Plate, Trajectory, fitted_line, translate};
 use super::inputs::StageInputs;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
@@ -167,17 +167,16 @@ fn name(client: ClientId, layout: Layout, inputs: StageInputs<'_>) -> String {
 }
 
 /// The wires of the open requests. One takes the color of a term when its server has stored the request.
-pub(super) fn wires(layout: Layout, inputs: StageInputs<'_>) -> Html {
+pub(super) fn wires(layout: Layout, inputs: StageInputs<'_>) -> (Vec<Trajectory>, Vec<Html>) {
     let wire = |client| {
         let asked = inputs.run.operations().latest(client).filter(|asked| asked.end.is_none())?;
         let host = inputs.run.world().host(asked.attempts.last()?.server)?;
         let stored = host.leading().and_then(|_| host.log().iter().rev().find(|entry| asked.is_in(entry)));
         let term = stored.map(|entry| classes!("stored", term_class(entry.term)));
-        Some(
-            html! { <path class={classes!("client-wire", term)} d={layout.wire(client, host.id()).path()} /> },
-        )
+        let way = layout.wire(client, host.id());
+        Some((way, html! { <path class={classes!("client-wire", term)} d={way.path()} /> }))
     };
-    layout.clients.iter().filter_map(wire).collect()
+    layout.clients.iter().filter_map(wire).unzip()
 }
 
 /// What the picture says about a client. It also counts queued requests, and announces the one that a step speaks of.

@@ -93,7 +93,8 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
     let mut servers = server::views(&mut space, &focus, inputs);
     let mut offers = offers::place(&mut space, inputs);
     let (cuts, faults) = links::labels(&links, &mut space, inputs);
-    let partition = islands::view(&sides, &mut space, inputs);
+    let (ways, wires) = clients::wires(layout, inputs);
+    let partition = islands::view(&sides, &ways, &mut space, inputs);
     offers.extend(partition.buttons);
     let tallies = tally::draw(&mut servers, &mut space, inputs);
     let (taught, explanation) =
@@ -109,7 +110,7 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
         focus,
         labels: labels.into_iter().map(|group| html! { <g>{ group }</g> }).collect(),
         taught,
-        wires: html! { <>{ cuts }{ pointer }{ clients::wires(layout, inputs) }</> },
+        wires: html! { <>{ cuts }{ pointer }{ for wires }</> },
         offers,
         space,
         cuts: inputs.cuts(),

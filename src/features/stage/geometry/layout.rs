@@ -207,6 +207,12 @@ impl Layout {
         Rect::new(center, vector(self.column.size.x, self.client_style.height(self.font_size)))
     }
 
+    /// The part of that with its name and its status.
+    pub(crate) fn client_words(&self, client: ClientId) -> Rect {
+        let (Rect { center, size }, face) = (self.client_area(client), vector(0.0, self.client_style.face()));
+        Rect::new(center + face, size - face * 2.0)
+    }
+
     /// The center of a client's portrait. Without one, this is the top of its words.
     pub(crate) fn client(&self, client: ClientId) -> Vector {
         let area = self.client_area(client);
@@ -260,10 +266,11 @@ impl Layout {
             }
         };
         let (end, clearance) = (self.position(server), self.shape.clearance());
+        let own_words = self.client_words(client).inflated(-GAP);
         Trajectory::around(start, end, |at| {
             let inside = self.view.size.y / 2.0 - (at.y - self.view.center.y).abs();
-            // It would rather pass behind a server than leave the picture.
-            if inside < 0.0 {
+            // It would rather pass behind a server than leave the picture or cross its client's words.
+            if inside < 0.0 || own_words.distance(at) <= 0.0 {
                 return f64::MIN;
             }
             let others = self.positions().iter().filter(|other| **other != end);

@@ -19,6 +19,8 @@ const STEP: u64 = 25;
 impl Space {
     /// The usual gap around a server. It leaves room for the halo of a leader.
     pub(crate) const BESIDE: f64 = 6.0;
+    /// The gap between a client's wire and words that have no box.
+    pub(crate) const BESIDE_WIRE: f64 = 10.0;
 
     /// A picture with only its servers.
     pub(crate) fn without_clients(layout: Layout) -> Space {
@@ -29,8 +31,7 @@ impl Space {
         let mut space = Space::without_clients(layout);
         let face = 2.0 * layout.client_style.face();
         for client in layout.clients.iter() {
-            let Rect { center, size } = layout.client_area(client);
-            space.taken.push(Rect::new(center + vector(0.0, face / 2.0), size - vector(0.0, face)));
+            space.taken.push(layout.client_words(client));
             if layout.client_style == ClientStyle::Figure {
                 space.taken.push(Rect::new(layout.client(client), vector(face, face)));
             }
@@ -55,6 +56,11 @@ impl Space {
     /// Takes the first of these places that is free, and returns its center.
     pub(crate) fn place(&mut self, places: &[Rect]) -> Option<Vector> {
         self.take_first(places, None)
+    }
+
+    /// Whether a line passes no label.
+    pub(crate) fn is_clear(&self, way: Trajectory) -> bool {
+        self.taken.iter().all(|area| way.avoids(*area, GAP))
     }
 
     /// Keeps later labels off an area that something passes.

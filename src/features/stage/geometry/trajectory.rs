@@ -86,7 +86,7 @@ impl Trajectory {
 
     /// Points along it, from end to end.
     pub(crate) fn points(self) -> impl Iterator<Item = Vector> {
-        const PIECES: u64 = 10;
+        const PIECES: u64 = 25;
         (0..PIECES + 1).map(move |piece| self.at(piece * 1_000 / PIECES))
     }
 

@@ -36,16 +36,26 @@ pub(crate) struct PartitionView {
     pub(crate) buttons: Vec<Offer>,
 }
 
-pub(crate) fn view(sides: &[NetworkSide], space: &mut Space, inputs: StageInputs<'_>) -> PartitionView {
+/// Its labels keep off the `wires` of the clients.
+pub(crate) fn view(
+    sides: &[NetworkSide],
+    wires: &[Trajectory],
+    space: &mut Space,
+    inputs: StageInputs<'_>,
+) -> PartitionView {
     let layout = space.layout;
     let groups: Vec<ServerSet> = sides.iter().map(|side| side.servers).collect();
     let tears = tears::between(&groups, layout);
     let buttons = if inputs.offers_healing { tears::buttons(&tears, space) } else { Vec::new() };
+    let is_off_lines = |area| {
+        tears.iter().all(|tear| tear.avoids(area))
+            && wires.iter().all(|wire| wire.avoids(area, Space::BESIDE_WIRE))
+    };
     let (mut ground, mut labels) = (Vec::new(), Vec::new());
     for side in sides {
         let island = island(layout, side.servers, &groups);
         ground.push(draw(&island, side.label(inputs), layout));
-        if let Some((plate, at)) = place_label(&island, &side.lines(inputs), &tears, space) {
+        if let Some((plate, at)) = place_label(&island, &side.lines(inputs), &is_off_lines, space) {
             labels.push(plate.label("island-name", at));
         }
     }
@@ -88,7 +98,7 @@ fn cross(layout: Layout, one: ServerSet, other: ServerSet) -> bool {
 fn place_label(
     island: &Island,
     lines: &[String],
-    tears: &[Tear],
+    is_off_lines: &dyn Fn(Rect) -> bool,
     space: &mut Space,
 ) -> Option<(Plate, Vector)> {
     let layout = space.layout;
@@ -109,7 +119,7 @@ fn place_label(
                 let suits = |area: Rect| {
                     (may_be_on_land || is_off_land(area))
                         && space.belongs_to(island.servers, area)
-                        && tears.iter().all(|tear| tear.avoids(area))
+                        && is_off_lines(area)
                 };
                 let places =
                     space.around(server, plate.size, shore - layout.shape.clearance() + OUTLINE, &suits);

@@ -21,10 +21,10 @@ pub(super) fn lasting(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -
     }
 }
 
-/// Takes the usual place of a label, or else another one beside the server.
+/// Takes the usual place of a label, if possible clear of the widest halo, or else another one beside the server.
 fn place(server: ServerId, size: Vector, space: &mut Space) -> Option<Vector> {
-    let at =
-        space.place(&[space.layout.label(server, size)]).or_else(|| space.beside(server, size, &|_| true))?;
+    let usual = [Space::BESIDE, 0.0].map(|gap| space.layout.label(server, size + vector(0.0, 2.0 * gap)));
+    let at = space.place(&usual).or_else(|| space.beside(server, size, &|_| true))?;
     Some(at - space.layout.position(server))
 }
 
@@ -32,9 +32,12 @@ fn place(server: ServerId, size: Vector, space: &mut Space) -> Option<Vector> {
 fn remarks(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
     let remarks = description::remarks(host, inputs);
     (0..remarks.len()).rev().find_map(|last| {
-        let plate = Plate::line(remarks[..=last].join(translated(", ")), space.layout);
-        let at = place(host.id(), plate.size, space).or_else(|| on_rim(host, plate.size, space))?;
-        Some(plate.label("notes", at))
+        let words = remarks[..=last].join(translated(", "));
+        let plate = Plate::line(&words, space.layout);
+        match place(host.id(), plate.size, space) {
+            Some(at) => Some(plate.label("notes", at)),
+            None => tag(host, words, space),
+        }
     })
 }
 
@@ -73,12 +76,8 @@ fn cell(value: &StoredValue, plate: &Plate, at: Vector, known: Option<LogIndex>)
 /// A word or two on its rim.
 pub(super) fn tag(host: &Host, words: String, space: &mut Space) -> Option<Html> {
     let plate = Plate::line(words, space.layout);
-    Some(plate.label("role", on_rim(host, plate.size, space)?))
-}
-
-fn on_rim(host: &Host, size: Vector, space: &mut Space) -> Option<Vector> {
-    let at = space.on_rim(host.id(), space.layout.shape.radii(host.status()).body, size)?;
-    Some(at - space.layout.position(host.id()))
+    let at = space.on_rim(host.id(), space.layout.shape.radii(host.status()).body, plate.size)?;
+    Some(plate.label("role", at - space.layout.position(host.id())))
 }
 
 /// Its numbers in the evidence of a broken guarantee.

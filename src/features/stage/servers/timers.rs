@@ -4,7 +4,7 @@ use sim::Status;
 
 use super::arc::{Remaining, timeout};
 use crate::features::prelude::*;
-use crate::features::stage::geometry::{Plate, Shape, Space};
+use crate::features::stage::geometry::{Plate, Shape, Space, Trajectory};
 use crate::features::stage::inputs::StageInputs;
 use crate::ui::point::Rect;
 
@@ -26,8 +26,7 @@ pub(crate) fn running(inputs: StageInputs<'_>) -> impl Iterator<Item = (&Host, R
 
 /// The label for a reader who hasn't met a timer yet, with its pointer, and the server that this points at.
 pub(crate) fn explanation(space: &mut Space, inputs: StageInputs<'_>) -> Option<(ServerId, [Html; 2])> {
-    const WIRE_MARGIN: f64 = 10.0;
-    let layout = space.layout;
+    let (layout, before) = (space.layout, space.clone());
     // It keeps off the wires that the next requests will have.
     let leader = inputs.run.world().leader();
     let wires: Vec<_> =
@@ -40,7 +39,9 @@ pub(crate) fn explanation(space: &mut Space, inputs: StageInputs<'_>) -> Option<
             let (server, center) = (host.id(), layout.position(host.id()));
             let suits = |area: Rect| {
                 let is_outside = 0.0 <= (area.center - center).dot(layout.away(server));
-                (is_outside || may_be_inside) && wires.iter().all(|wire| wire.avoids(area, WIRE_MARGIN))
+                (is_outside || may_be_inside)
+                    && before.is_clear(Trajectory::between(center, area.center, 0.0))
+                    && wires.iter().all(|wire| wire.avoids(area, Space::BESIDE_WIRE))
             };
             if let Some(at) = space.beside(server, plate.size, &suits) {
                 let pointer = format!(

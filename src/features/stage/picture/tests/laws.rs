@@ -69,6 +69,7 @@ fn check_sizes(page: &mut Page, moment: &str) -> Vec<Vec<Vector>> {
         let (scale, least) =
             (f64::from(width) / layout.view.size.x, if page.player.is_presenting { 18.0 } else { 12.0 });
         assert!(!discs.is_empty() && font_sizes.iter().all(|size| least <= size * scale), "{case}");
+        let (wires, _) = clients::wires(layout, StageInputs::of(&page.view_context().for_feature()));
         for (index, (area, class)) in plates.iter().enumerate() {
             assert!(layout.view.contains(*area), "{case}: {class} is cut off");
             let covered = discs.iter().filter(|(center, radius)| area.distance(*center) < *radius).count();
@@ -77,6 +78,9 @@ fn check_sizes(page: &mut Page, moment: &str) -> Vec<Vec<Vector>> {
             for (other, other_class) in &plates[..index] {
                 assert!(!area.overlaps(*other), "{case}: {class} is on {other_class}");
             }
+            let is_crossed =
+                wires.iter().any(|wire| (0..100).any(|at| area.distance(wire.at(10 * at)) <= 0.0));
+            assert!(!(is_crossed && class == "plate island-name"), "{case}: a wire crosses {class}");
             let counts = class.contains("tally") || class.contains("island-name");
             assert!(!(counts && page.player.waits_for_answer()), "{case}: {class} answers the question");
         }
@@ -96,9 +100,16 @@ fn check_lesson(name: &str) {
 
 #[test]
 fn in_a_lesson_no_label_is_covered_or_cut_off_and_no_server_moves() {
-    ["election-same-candidate", "log-figure-7", "basics-6-split", "story-1-one-server"]
-        .into_iter()
-        .for_each(check_lesson);
+    [
+        "election-same-candidate",
+        "log-figure-7",
+        "basics-6-split",
+        "story-1-one-server",
+        "disk-fsync",
+        "read-you-answer",
+    ]
+    .into_iter()
+    .for_each(check_lesson);
 }
 
 #[test]
