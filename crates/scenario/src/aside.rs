@@ -37,13 +37,15 @@ impl Statement {
         )
     }
 
-    /// Whether it switches the same flaw as a setting.
-    fn switches_flaw_of(&self, setting: Setting) -> bool {
-        let Statement::Do(Instruction::Set(own) | Instruction::Servers(ServerAction::Set(own), _)) = self
+    /// The flaw that it switches, for some or all servers, and whether it switches it on.
+    #[must_use]
+    pub fn switched_flaw(&self) -> Option<(raft::Flaw, bool)> {
+        let Statement::Do(Instruction::Set(setting) | Instruction::Servers(ServerAction::Set(setting), _)) =
+            self
         else {
-            return false;
+            return None;
         };
-        matches!((*own, setting), (Setting::Flaw(own, _), Setting::Flaw(flaw, _)) if own == flaw)
+        if let Setting::Flaw(flaw, is_on) = *setting { Some((flaw, is_on)) } else { None }
     }
 }
 
@@ -91,7 +93,9 @@ impl Scenario {
         let mut aside =
             self.scene_before(self.lines.get(self.solution()).map_or(*number, |line| line.number));
         for setting in settings {
-            aside.lines.retain(|line| !line.statement.switches_flaw_of(*setting));
+            if let Setting::Flaw(flaw, _) = *setting {
+                aside.lines.retain(|line| line.statement.switched_flaw().is_none_or(|(own, _)| own != flaw));
+            }
             aside.setup.set(*setting);
         }
         aside.lines.push(first.clone());

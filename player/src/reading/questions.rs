@@ -5,10 +5,7 @@ use std::sync::OnceLock;
 use experiment::{MarkKind, News};
 use language::{lesson_line, translatable, words};
 use raft::ServerId;
-use scenario::{
-    AnswerKind, Decision, Line, Quantity, Question, QuizAnswer, QuizLine, QuizQuestion, Sentence, Statement,
-    Weight,
-};
+use scenario::{AnswerKind, Line, Question, QuizAnswer, QuizLine, QuizQuestion, Sentence, Statement, Weight};
 use sim::Moment;
 
 use super::{Named, Phase, Quiz, QuizStage};
@@ -147,14 +144,6 @@ impl Player {
             _ => translatable("Choose at least one server, or None"),
         };
         self.entered(&question).is_none().then_some(Unavailable::Message(missing))
-    }
-
-    /// The highest possible answer, if the question is about a number of servers.
-    pub fn max_servers(&self, question: &QuizQuestion) -> Option<i64> {
-        let Decision::Number(Quantity::HowMany(_) | Quantity::CouldCrash) = question.decision.1 else {
-            return None;
-        };
-        i64::try_from(self.world().hosts().len()).ok()
     }
 
     /// Why the reader's first answer is wrong, translated, once the run has decided. Every lesson and practice question has

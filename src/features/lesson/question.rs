@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use lessons::Lesson;
+use player::servers::all_servers;
 use player::{Quiz, QuizStage};
 use scenario::{AnswerKind, Decision, Measure, Quantity, QuizAnswer, QuizQuestion};
 use sim::Operation;
@@ -16,21 +17,29 @@ use crate::words::Looks;
 
 /// The answers with a button of their own.
 fn buttons(player: &Player, question: &QuizQuestion) -> Vec<QuizAnswer> {
+    let numbers: Vec<i64> = match own_entries(player, question) {
+        Some(entries) => entries.collect(),
+        None => values(player, question).into_iter().collect(),
+    };
+    numbers
+        .into_iter()
+        .map(QuizAnswer::Number)
+        .chain(fixed_answers(question, all_servers(player.world())))
+        .collect()
+}
+
+/// The answers with a button that don't depend on the logs.
+pub(crate) fn fixed_answers(question: &QuizQuestion, servers: ServerSet) -> Vec<QuizAnswer> {
+    let counts_servers =
+        matches!(question.decision.1, Decision::Number(Quantity::HowMany(_) | Quantity::CouldCrash));
     let mut answers: Vec<QuizAnswer> = match question.kind {
         AnswerKind::YesOrNo => vec![QuizAnswer::Yes, QuizAnswer::No],
         AnswerKind::Choice => (0..).zip(&question.choices).map(|(n, _)| QuizAnswer::Choice(n)).collect(),
         AnswerKind::Server => {
-            let servers = player.world().hosts().iter().map(Host::id);
-            servers.map(|id| QuizAnswer::Servers([id].into_iter().collect())).collect()
+            servers.iter().map(|id| QuizAnswer::Servers([id].into_iter().collect())).collect()
         }
-        AnswerKind::Number => match player.max_servers(question) {
-            Some(max) => (0..=max).map(QuizAnswer::Number).collect(),
-            None if let Some(entries) = own_entries(player, question) => {
-                entries.map(QuizAnswer::Number).collect()
-            }
-            None => values(player, question).into_iter().map(QuizAnswer::Number).collect(),
-        },
-        AnswerKind::Servers => Vec::new(),
+        AnswerKind::Number if counts_servers => (0..=servers.len().into()).map(QuizAnswer::Number).collect(),
+        AnswerKind::Number | AnswerKind::Servers => Vec::new(),
     };
     answers.extend(can_be_none(question).then_some(QuizAnswer::None));
     answers
@@ -49,7 +58,7 @@ fn own_entries(player: &Player, question: &QuizQuestion) -> Option<RangeInclusiv
 }
 
 /// Whether the answer is a number that has no button.
-fn is_typed(question: &QuizQuestion, buttons: &[QuizAnswer]) -> bool {
+pub(crate) fn is_typed(question: &QuizQuestion, buttons: &[QuizAnswer]) -> bool {
     question.kind == AnswerKind::Number && matches!(buttons, [] | [QuizAnswer::None])
 }
 

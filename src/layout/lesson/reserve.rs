@@ -4,10 +4,8 @@
 //! invisibly in its place, and the highest one sets the size. These *stand-ins* have their words in an attribute, where no
 //! search, selection or screen reader finds them. `www/styles/panels/lesson.css` draws them.
 
-use scenario::{
-    AnswerKind, Decision, Instruction, Quantity, QuizAnswer, QuizQuestion, Scenario, Statement, Text,
-};
-use sim::{ServerAction, Setting};
+use player::servers::all_servers;
+use scenario::{AnswerKind, QuizAnswer, QuizQuestion, Scenario, Statement, Text};
 
 use super::{end, turn, way};
 use crate::features::lesson::{question, step, task};
@@ -26,7 +24,7 @@ const MAX_RESULT: usize = 130;
 struct Outline {
     scenario: SharedValue<Scenario>,
     text: Rc<str>,
-    servers: u8,
+    servers: ServerSet,
     /// The title of what comes after the lesson.
     up_next: Option<String>,
     related: Option<&'static str>,
@@ -42,7 +40,7 @@ pub(super) fn reserve(cx: &ViewContext) -> Option<Html> {
     let outline = Outline {
         scenario: SharedValue(cx.player.whole_scenario()?.clone()),
         text: cx.player.reading().text()?.clone(),
-        servers: cx.player.world().hosts().len() as u8,
+        servers: all_servers(cx.player.world()),
         // That line keeps its room when the reader finishes the last open lesson.
         up_next: end::up_next(cx).or_else(|| {
             cx.player.current_lesson().and(cx.screen.location.site.as_ref()).map(|_| tr!("Next: "))
@@ -119,7 +117,7 @@ impl Outline {
     fn turns(&self) -> Vec<Html> {
         let mut all = vec![vec![self.flaws("flawed")], vec![self.ending()]];
         for question in self.scenario.0.questions() {
-            all.push(vec![self.flaws("flawed optional"), self.answers(&question)]);
+            all.push(vec![self.flaws("flawed at-question"), self.answers(&question)]);
             all.push(vec![graded(&question, 1), words("text", translated(question::CHANGE).to_owned())]);
             for reply in replies(&question) {
                 all.extend(
@@ -144,14 +142,9 @@ impl Outline {
 
     fn flaws(&self, like: &'static str) -> Html {
         let mut flaws: Vec<_> = self.scenario.0.setup.flaws().iter().collect();
-        for statement in self.scenario.0.statements() {
-            if let Statement::Do(
-                Instruction::Set(setting) | Instruction::Servers(ServerAction::Set(setting), _),
-            ) = statement
-                && let Setting::Flaw(flaw, true) = setting
-                && !flaws.contains(flaw)
-            {
-                flaws.push(*flaw);
+        for (flaw, is_on) in self.scenario.0.statements().filter_map(Statement::switched_flaw) {
+            if is_on && !flaws.contains(&flaw) {
+                flaws.push(flaw);
             }
         }
         if self.names_flaws && !flaws.is_empty() {
@@ -162,12 +155,7 @@ impl Outline {
     }
 
     fn answers(&self, question: &QuizQuestion) -> Html {
-        let mut labels = choices(question);
-        if let AnswerKind::Server | AnswerKind::Servers = question.kind {
-            labels.extend(ServerSet::first(self.servers).iter().map(|server| server.to_string()));
-        } else if let Decision::Number(Quantity::HowMany(_) | Quantity::CouldCrash) = question.decision.1 {
-            labels = (0..=self.servers).map(|count| count.to_string()).collect();
-        }
+        let labels = labels(question, self.servers);
         let like = if question::has_long_choices(question) { "quiz long" } else { "quiz" };
         group(like, labels.into_iter().map(|label| words("answer", label)).collect())
     }
@@ -258,22 +246,19 @@ impl Outline {
     }
 }
 
-/// The words of the answers that aren't servers or numbers.
-fn choices(question: &QuizQuestion) -> Vec<String> {
-    let label = |answer| question::words(question, answer);
-    match question.kind {
-        AnswerKind::Choice => {
-            (0..).zip(&question.choices).map(|(index, _)| label(QuizAnswer::Choice(index))).collect()
-        }
-        AnswerKind::YesOrNo => vec![label(QuizAnswer::Yes), label(QuizAnswer::No)],
-        AnswerKind::Server => vec![label(QuizAnswer::None)],
-        AnswerKind::Number | AnswerKind::Servers => vec![label(QuizAnswer::None), tr!("Answer")],
+/// The words of what the reader answers with.
+fn labels(question: &QuizQuestion, servers: ServerSet) -> Vec<String> {
+    let answers = question::fixed_answers(question, servers);
+    if question.kind == AnswerKind::Servers || question::is_typed(question, &answers) {
+        let boxes = servers.iter().filter(|_| question.kind == AnswerKind::Servers).map(|id| id.to_string());
+        return boxes.chain([question::words(question, QuizAnswer::None), tr!("Answer")]).collect();
     }
+    answers.into_iter().map(|answer| question::words(question, answer)).collect()
 }
 
 /// The longest answers, with their marks.
 fn graded(question: &QuizQuestion, count: usize) -> Html {
-    let mut labels = choices(question);
+    let mut labels = labels(question, ServerSet::first(1));
     while count < labels.len() {
         let shortest = (0..labels.len()).min_by_key(|index| language::width(&labels[*index]));
         labels.remove(shortest.unwrap_or(0));
