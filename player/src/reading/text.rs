@@ -55,7 +55,7 @@ impl Player {
             .reading
             .opened
             .as_ref()
-            .is_some_and(|opened| opened.name.is_some() && opened.student.is_none());
+            .is_some_and(|opened| opened.name.is_some() && Lesson::with_text(&opened.text).is_some());
         is_unchanged
             && self.whole_scenario().is_some_and(|whole| whole.setup.seed == self.world().setup().seed)
     }

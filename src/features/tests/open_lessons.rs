@@ -857,3 +857,15 @@ fn a_lecturers_own_scenario_ends_with_a_code() {
     assert_eq!(code.lesson, homework::own_name(text));
     assert!(homework::check_own(&code, text).is_ok());
 }
+
+#[test]
+fn a_lesson_that_is_asked_again_is_not_the_run_at_its_address() {
+    let mut page = super::visit("scenario=election-one-vote");
+    while page.player.has_next_step() || !page.player.is_over() {
+        page.update(page.next_without_answer(), &mut Vec::new());
+        page.update(time::Command::Pass(100_000), &mut Vec::new());
+    }
+    assert!(page.player.has_lessons_seed());
+    page.update(crate::features::practice::Command::AskAgain, &mut Vec::new());
+    assert!(!page.player.has_lessons_seed());
+}
