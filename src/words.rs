@@ -18,16 +18,11 @@ pub(crate) use servers::{Looks, term_class};
 
 /// A sentence whose technical words are marked. It belongs into [`Explained`].
 pub(crate) fn marked(sentence: &str) -> Html {
-    marked_with(sentence, &Looks::default())
-}
-
-/// A sentence whose technical words are marked, and whose servers look as in the picture. It belongs into [`Explained`].
-pub(crate) fn marked_with(sentence: &str, looks: &Looks) -> Html {
     let piece = |(text, word): glossary::Piece<'_>| match word {
         Some(GlossaryWord { name, meaning, .. }) => html! {
             <span class="word" role="button" tabindex="0" data-word={*name} aria-description={translated(meaning)}>{ text }</span>
         },
-        None => looks.text(text),
+        None => text.into(),
     };
     glossary::pieces(sentence).into_iter().map(piece).collect()
 }

@@ -122,8 +122,8 @@ fn has_card(cx: &ViewContext) -> bool {
     is_wanted && exists && cx.screen.visible(cx.player).shows(Panel::Card)
 }
 
-/// The card of the selection, if there is no drawer for it. It never lies on the cluster: a server's menu takes a free place
-/// beside its server or else that of the buttons, and any other card takes that of the logs.
+/// The card of the selection, if there is no drawer for it. A server's menu takes a free place beside its server if there is
+/// one; `www/styles/panels/tray.css` places the rest.
 fn popup(cx: &ViewContext, card: Html) -> Html {
     if !has_card(cx) {
         return Html::default();

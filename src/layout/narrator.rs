@@ -4,16 +4,13 @@ use player::Situation;
 
 use crate::features::prelude::*;
 use crate::ui::memo;
-use crate::words::{Explained, Looks, marked};
+use crate::words::{Explained, marked};
 
 /// The headline, and the gray line below it.
 pub(super) fn narrator(cx: &ViewContext) -> Html {
     let (headline, detail) = words(cx);
     let has_tools = cx.screen.detail(cx.player) == Detail::Tools;
-    memo(
-        draw,
-        (if has_tools { headline } else { tr!("{}.", headline) }, detail, Looks::of(cx.player.world())),
-    )
+    memo(draw, (if has_tools { headline } else { tr!("{}.", headline) }, detail))
 }
 
 /// Only the tools get each event, unless the list of events has it.
@@ -38,10 +35,10 @@ fn words(cx: &ViewContext) -> (String, String) {
     event.map_or_else(|| (situation.headline(), situation.detail()), |event| (event.headline, event.detail))
 }
 
-fn draw((headline, detail, looks): &(String, String, Looks)) -> Html {
+fn draw((headline, detail): &(String, String)) -> Html {
     html! {
         <Explained>
-            <div class="headline" data-caption="">{ looks.text(headline) }</div>
+            <div class="headline" data-caption="">{ headline }</div>
             <p class="detail">{ marked(detail) }</p>
         </Explained>
     }

@@ -52,7 +52,7 @@ pub(super) fn verdict(player: &Player, on: &Callback<Command>) -> Html {
         let list = if wrong.moment <= run.moment() { &mut broken } else { &mut later };
         list.insert(0, decided(&wrong));
     }
-    let doubt = doubt(player).filter(|_| broken.is_empty());
+    let doubt = if broken.is_empty() { doubt(player) } else { None };
     let (class, short) = match (broken.first(), later.first()) {
         (Some(first), _) => ("broken", format!("✕ {}", first.short)),
         (None, _) if let Some((short, _)) = doubt => ("unread", short.to_owned()),
@@ -64,7 +64,7 @@ pub(super) fn verdict(player: &Player, on: &Callback<Command>) -> Html {
             <span data-verdict={class}>{ short }</span>
             if let Some(next) = later.first() {
                 <span class="later">{ tr!("✕ {} at {}", next.short, text::seconds(next.at)) }</span>
-            } else if class != "unread" {
+            } else if doubt.is_none() {
                 <small>{ tr!("{} properties", Property::ALL.len()) }</small>
             }
         </>
@@ -81,7 +81,7 @@ pub(super) fn verdict(player: &Player, on: &Callback<Command>) -> Html {
             for found in broken.iter().chain(&later) {
                 { violation(found, on) }
             }
-            if class != "unread" && broken.is_empty() && later.is_empty() {
+            if doubt.is_none() && broken.is_empty() && later.is_empty() {
                 for property in Property::ALL {
                     <li>{ holds(property, run.judges()) }</li>
                 }

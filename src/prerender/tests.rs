@@ -94,7 +94,7 @@ fn behavior(text: &str) -> Vec<(u64, Vec<String>)> {
         let classes = html.split(" class=\"").skip(1).filter_map(|rest| rest.split('"').next());
         steps.push((
             page.player.world().digest(),
-            classes.filter(|class| *class != "word").map(|class| class.replace(" halves", "")).collect(),
+            classes.filter(|class| *class != "word").map(str::to_owned).collect(),
         ));
         let next = match () {
             () if page.player.waits_for_answer() => features::lesson::Command::ShowMe,

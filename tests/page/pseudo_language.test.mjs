@@ -171,7 +171,7 @@ const behavior = (page, lesson) =>
       elements.sort((one, other) => message(one) - message(other));
       // The label “timer” goes to a server with room for it, and brightens that timer. An arrow is drawn if its label has room.
       const classes = (one) =>
-        one.matches(".deadline") ? ["deadline"] : [...one.classList].filter((name) => !["long", "halves", "taught"].includes(name));
+        one.matches(".deadline") ? ["deadline"] : [...one.classList].filter((name) => !["long", "taught"].includes(name));
       steps.push([playground.state.digest, ...elements.map((one) => `${classes(one)} ${one.dataset.control}`)]);
       if (window.ruler.isOver()) return steps;
     }

@@ -61,7 +61,7 @@ impl Named {
 }
 
 impl Player {
-    /// Whether the current step is a question, so that the sentence to read is the one before it.
+    /// Whether the current step is a question.
     pub fn is_at_question(&self) -> bool {
         self.asked_here().is_some()
     }

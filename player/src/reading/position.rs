@@ -13,12 +13,12 @@ use crate::scene::Scene;
 /// The minimum time for which a sentence must be visible to be read.
 const MIN_VISIBLE_US: u64 = 700_000;
 
-/// What beginners read above the cluster.
+/// The text that the picture's focus follows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Prompt {
     /// The text of the step.
     Step,
-    /// The text of the step before it, which is a question.
+    /// The step is a question, so the sentence before it still counts.
     StepBefore,
     /// What happens.
     Event,

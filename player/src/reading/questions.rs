@@ -50,8 +50,8 @@ impl Player {
         given != question.answer && !is_guess
     }
 
-    /// Whether the reader is a server that has to decide. Then the question is the sentence of its step, and later its reason is.
-    pub fn is_question_the_step(&self) -> bool {
+    /// Whether the reader is a server that has to decide. Then only the question, and later its reason, names the focus.
+    pub(crate) fn is_question_the_step(&self) -> bool {
         self.is_at_question() && self.you().is_some()
     }
 

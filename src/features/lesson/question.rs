@@ -13,7 +13,6 @@ use crate::features::lesson;
 use crate::features::prelude::*;
 use crate::features::shared::draw::field;
 use crate::ui::source;
-use crate::words::Looks;
 
 /// The answers with a button of their own.
 fn buttons(player: &Player, question: &QuizQuestion) -> Vec<QuizAnswer> {
@@ -134,8 +133,8 @@ pub(crate) fn try_it(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
 }
 
 /// The question itself.
-pub(crate) fn asked(player: &Player, quiz: &Quiz) -> Html {
-    let words = Looks::of(player.world()).text(&lesson_line(quiz.question.text.as_str()));
+pub(crate) fn asked(quiz: &Quiz) -> Html {
+    let words = lesson_line(quiz.question.text.as_str());
     html! { <p class="asked" aria-atomic="true">{ words }</p> }
 }
 
@@ -154,6 +153,12 @@ pub(crate) fn rule(player: &Player, quiz: &Quiz) -> Option<Html> {
 pub(crate) fn has_long_choices(question: &QuizQuestion) -> bool {
     const MAX_SHORT: usize = 16;
     question.choices.iter().any(|(_, text)| MAX_SHORT < language::width(&lesson_line(text.as_str())))
+}
+
+/// Whether the answers leave a phone no room for a note.
+pub(crate) fn has_many_choices(question: &QuizQuestion) -> bool {
+    const MAX_FEW: usize = 4;
+    MAX_FEW < question.choices.len()
 }
 
 /// The reader's answer, and once the run has decided, the right one.
@@ -202,7 +207,6 @@ pub(crate) fn verdict(player: &Player, quiz: &Quiz) -> Html {
         Some(_) => (html! { <b class="broken">{ translated("Not quite. ") }</b> }, why),
         None => (Html::default(), why.or_else(|| Some(lesson_line(quiz.question.text.as_str())))),
     };
-    let why = why.map(|why| Looks::of(player.world()).text(&why));
     html! { <p class="said-reply" aria-atomic="true">{ verdict }{ graded_in_words(quiz) }{ why }</p> }
 }
 
@@ -210,7 +214,7 @@ pub(crate) fn verdict(player: &Player, quiz: &Quiz) -> Html {
 pub(crate) fn reason_after_reply(player: &Player) -> Html {
     html! {
         if let Some(reason) = player.reply().and(player.reason_of_lesson()) {
-            <p class="said-reply">{ Looks::of(player.world()).text(&reason) }</p>
+            <p class="said-reply">{ reason }</p>
         }
     }
 }
@@ -228,7 +232,7 @@ pub(super) fn answers(
         (player.reading().chosen_servers(), on.reform(|text| TypeAnswer(text).into()));
     let count = |(_, votes): &(String, u32)| html! { <>{ " " }<b class="count">{ votes }</b></> };
     html! {
-        <div class={classes!("quiz", has_long_choices(question).then_some("long"))} role="group" aria-label={translated("Your answer")} tabindex="-1">
+        <div class={classes!("quiz", has_long_choices(question).then_some("long"), has_many_choices(question).then_some("many"))} role="group" aria-label={translated("Your answer")} tabindex="-1">
             if is_typed(question, &buttons) {
                 { field(translatable("Number"), player.reading().typed_answer(), None, EnterAnswer, missing, type_answer, on) }
             }

@@ -8,7 +8,7 @@ use scenario::{Scenario, Statement, flaw_does};
 use crate::features::prelude::*;
 use crate::features::shared::draw::choice;
 use crate::features::{lesson, scenarios};
-use crate::words::{Explained, Looks, marked_with};
+use crate::words::{Explained, marked};
 
 /// What to do if the lesson can't go on.
 pub(crate) const OFF_COURSE: &str = translatable(
@@ -120,15 +120,14 @@ fn success(violations: &[Verdict]) -> String {
 pub(crate) struct StepText {
     pub(crate) text: String,
     pub(crate) is_announced: bool,
-    pub(crate) looks: Looks,
 }
 
 /// The sentence of the step. A screen reader reads all of it, even if a part has not changed.
-pub(crate) fn sentence(StepText { text, is_announced, looks }: &StepText) -> Html {
+pub(crate) fn sentence(StepText { text, is_announced }: &StepText) -> Html {
     html! {
         <Explained>
             <p class="sentence" data-sentence="" aria-atomic="true"
-                aria-live={is_announced.then_some("off")}>{ marked_with(text, looks) }</p>
+                aria-live={is_announced.then_some("off")}>{ marked(text) }</p>
         </Explained>
     }
 }

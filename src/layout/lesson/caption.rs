@@ -9,7 +9,6 @@ use crate::features::prelude::*;
 use crate::features::stage::state;
 use crate::layout::spoken::announcements;
 use crate::ui::{aloud, memo};
-use crate::words::Looks;
 
 /// What the caption has.
 #[derive(PartialEq, Debug)]
@@ -84,7 +83,7 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
         Words::Event(text) => (sentence(cx, text), false, None),
         Words::Question(quiz) => {
             let before = step::said_before(player.run.scenario(), quiz.question.line);
-            (question::asked(player, &quiz), true, before)
+            (question::asked(&quiz), true, before)
         }
         Words::Verdict(quiz) => {
             (question::verdict(player, &quiz), true, Some(lesson_line(quiz.question.text.as_str())))
@@ -105,7 +104,7 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
 pub(super) fn of_trial(player: &Player) -> Html {
     let words = if player.names().are_given() { state::roles } else { state::sentence }(player.world());
     let hint = tr!("Or click a server or a message in the picture.");
-    group(plain_sentence(player, &words), "off", Some(hint), html! { <>{ spoken(player, words) }</> })
+    group(plain_sentence(&words), "off", Some(hint), html! { <>{ spoken(player, words) }</> })
 }
 
 /// The text is the name of its group, so that a screen reader reads it if the focus goes there. It has read the `context` before.
@@ -125,15 +124,14 @@ fn group(text: Html, live: &'static str, context: Option<String>, more: Html) ->
 
 fn sentence(cx: &ViewContext, text: String) -> Html {
     if cx.screen.detail(cx.player) == Detail::Values {
-        return plain_sentence(cx.player, &text);
+        return plain_sentence(&text);
     }
-    let (is_announced, looks) = (step::is_announced(cx.player), Looks::of(cx.player.world()));
-    memo(step::sentence, StepText { text, is_announced, looks })
+    memo(step::sentence, StepText { text, is_announced: step::is_announced(cx.player) })
 }
 
 /// A sentence without the glossary, whose explanations have words that beginners don't know.
-fn plain_sentence(player: &Player, text: &str) -> Html {
-    html! { <p class="sentence" data-sentence="" aria-atomic="true">{ Looks::of(player.world()).text(text) }</p> }
+fn plain_sentence(text: &str) -> Html {
+    html! { <p class="sentence" data-sentence="" aria-atomic="true">{ text }</p> }
 }
 
 /// What happens, for screen readers. They only hear it when something is due.

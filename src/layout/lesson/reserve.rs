@@ -117,7 +117,9 @@ impl Outline {
     fn turns(&self) -> Vec<Html> {
         let mut all = vec![vec![self.flaws("flawed")], vec![self.ending()]];
         for question in self.scenario.0.questions() {
-            all.push(vec![self.flaws("flawed at-question"), self.answers(&question)]);
+            let like =
+                if question::has_many_choices(&question) { "flawed optional" } else { "flawed at-question" };
+            all.push(vec![self.flaws(like), self.answers(&question)]);
             all.push(vec![graded(&question, 1), words("text", translated(question::CHANGE).to_owned())]);
             for reply in replies(&question) {
                 all.extend(

@@ -233,16 +233,10 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
 
   // ── What is always in sight ──
 
-  /** The corners of a circle's box are empty. */
-  function reachesCircle({ left, top, right, bottom }, circle) {
-    const { x, y } = sight.middle(circle);
-    return Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom)) < sight.thickness(circle) / 2;
-  }
-
   function requireBox(element, box, clip, name, mayCover = () => false) {
     addBeyond(sight.SLACK, sight.excess(box, clip), `out of sight: ${name}`);
     const covers = sight.coversOf(element, sight.common(box, clip)).filter((cover) => !mayCover(cover.element));
-    const cover = covers.find((cover) => !element.matches("circle") || reachesCircle(sight.boxOf(cover.element), box));
+    const cover = covers.find((cover) => !element.matches("circle") || 0 < depthInCircle(sight.boxOf(cover.element), box));
     if (cover) add(`covered: ${name} under ${nameOf(cover.element)}`, cover.depth);
   }
 
