@@ -163,10 +163,10 @@ const behavior = (page, lesson) =>
     for (await window.ruler.open(lesson); ; await window.ruler.step()) {
       const elements = [
         ...playground.shadowRoot.querySelectorAll(
-          ".app :is([class], [data-control]):not(.word, .word *, .plate:not(.msg), .plate:not(.msg) *, .pointer, .one-way, .one-way *)",
+          ".app :is([class], [data-control]):not(.word, .word *, .plate:not(.msg), .plate:not(.msg) *, .msg .foot, .pointer, .one-way, .one-way *)",
         ),
       ];
-      // A message without room for its words is a dot, in a lower layer.
+      // A message without room for its words is a dot, in a lower layer and without a cell's foot.
       const message = (one) => Number(one.closest(".msg")?.dataset.message ?? -1);
       elements.sort((one, other) => message(one) - message(other));
       // The label “timer” goes to a server with room for it, and brightens that timer. An arrow is drawn if its label has room.
