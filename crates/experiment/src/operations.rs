@@ -91,9 +91,8 @@ pub struct Contradiction {
 impl Operations {
     /// The maximum number of finished operations to keep.
     pub const KEPT: usize = 500;
-    /// The maximum number of open or given-up operations. There are ten clients, each with one open
-    /// operation.
-    const MAX_OPEN: usize = 32;
+    /// The maximum number of open or given-up operations. There are 40 clients, each with one open operation.
+    const MAX_OPEN: usize = 64;
     /// The maximum number of requests, and of effects, to keep for each operation.
     const MAX_ATTEMPTS: usize = 8;
 

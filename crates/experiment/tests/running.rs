@@ -419,7 +419,7 @@ fn an_invalid_intercept_rule_is_refused() {
     fails("intercept drop S1->S2\nintercept off S1->S2 Heartbeat", "line 2: there is no such intercept rule");
     fails("intercept drop S1->S2\nintercept drop all S1->S2", "line 2: nothing would change");
     holds("intercept hold from S7");
-    fails("intercept hold from C11", "line 1: there is no client C11: choose C1 to C9");
+    fails("intercept hold from C41", "line 1: there is no client C41: choose C1 to C9, or C11 to C40");
     fails("intercept hold from leader", "line 1: there is no leader");
     fails("intercept delay any 7200s", "line 1: 7200 s is too long: at most 1 hour");
 }

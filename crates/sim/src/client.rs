@@ -1,4 +1,8 @@
 //! A client, which performs one operation at a time, finds the leader, and retries if it gets no answer.
+//!
+//! A *one-shot* client leaves the experiment to the visitor: it has no queue and no timer, and follows one redirect.
+
+use std::ops::RangeInclusive;
 
 use raft::{ClientId, Duration, ServerId, ServerSet, SessionId, Time};
 
@@ -17,6 +21,8 @@ pub struct Client {
     call: Option<Call>,
     /// Whether a guest has refused the last request, so that it is safe to ask again.
     pub(crate) was_refused: bool,
+    /// Whether a one-shot client's operation was sent twice, so that one refusal doesn't settle it.
+    pub(crate) was_repeated: bool,
     waiting: Vec<(Option<ServerId>, Operation)>,
 }
 
@@ -49,6 +55,14 @@ struct ClientTrail {
 impl Client {
     /// The maximum number of waiting operations.
     pub const MAX_WAITING: usize = 100;
+    /// The numbers of the one-shot clients.
+    pub const ONE_SHOT: RangeInclusive<u32> = 11..=40;
+
+    /// Whether a client sends its request only once, unless it is told to ask again.
+    #[must_use]
+    pub fn is_one_shot(id: ClientId) -> bool {
+        Client::ONE_SHOT.contains(&id.0)
+    }
 
     pub(crate) fn new(id: ClientId) -> Client {
         let asks = ServerId::new(1);
@@ -60,6 +74,7 @@ impl Client {
             session: None,
             call: None,
             was_refused: false,
+            was_repeated: false,
             waiting: Vec::new(),
         }
     }
@@ -114,6 +129,7 @@ impl Client {
             self.find_leader(via);
         }
         self.serial += 1;
+        self.was_repeated = false;
         self.call = Some(Call { serial: self.serial, operation, attempts: 0 });
         self.call
     }
@@ -184,6 +200,19 @@ impl Client {
             while asked.contains(self.asks) {
                 self.asks = next(self.asks);
             }
+        }
+    }
+
+    pub(crate) fn was_redirected(&self) -> bool {
+        !self.trail.redirects.is_empty()
+    }
+
+    /// Whether it can take another operation. A one-shot client that waits can only repeat its own.
+    pub(crate) fn accepts(&self, operation: Operation) -> bool {
+        if Client::is_one_shot(self.id) {
+            self.call.is_none_or(|call| call.operation == operation)
+        } else {
+            self.waiting.len() < Client::MAX_WAITING
         }
     }
 

@@ -77,7 +77,7 @@ pub enum Answer {
     },
     /// The command was applied. A guest doesn't report the result.
     Accepted,
-    /// The command had no effect and never will. Only a guest says so.
+    /// The command had no effect and never will. A guest says so, and a one-shot client concludes it from a refusal.
     Refused,
     /// The client's session is open.
     SessionOpened {
@@ -110,6 +110,15 @@ impl Flight {
 }
 
 impl Packet {
+    /// The client that sends or receives it, if any.
+    #[must_use]
+    pub fn client(&self) -> Option<ClientId> {
+        match self {
+            Packet::Raft(_) => None,
+            Packet::Request { client, .. } | Packet::Answer { client, .. } => Some(*client),
+        }
+    }
+
     /// The sender.
     #[must_use]
     pub fn from(&self) -> Endpoint {

@@ -47,7 +47,7 @@ pub enum Refused {
     NothingToLose(ServerId),
     /// The server has applied no entry since its last snapshot.
     NothingToCompact(ServerId),
-    /// There is no such client. Requests can be sent as `C1` to `C9`.
+    /// There is no such client. Requests can be sent as `C1` to `C9`, and `C11` to `C40`.
     NoSuchClient(ClientId),
     /// The client has too many requests waiting.
     ClientIsBusy(ClientId),

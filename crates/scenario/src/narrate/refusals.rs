@@ -46,7 +46,10 @@ pub fn narrate_refusal(refused: Refused) -> String {
             tr!("{server} has applied no entries since its last snapshot")
         }
         Refused::NoSuchClient(ClientId(client)) => {
-            tr!("there is no client C{client}: choose C1 to C9")
+            tr!("there is no client C{client}: choose C1 to C9, or C11 to C40")
+        }
+        Refused::ClientIsBusy(client) if sim::Client::is_one_shot(client) => {
+            tr!("C{} waits for another request, and has no queue: choose another client", client.0)
         }
         Refused::ClientIsBusy(ClientId(client)) => {
             tr!("client C{client} has too many waiting requests: let it get some answers first")

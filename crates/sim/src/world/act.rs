@@ -186,11 +186,11 @@ impl World {
                 let waits = self.find_client(client).is_some_and(|client| client.call().is_some());
                 if waits { Ok(()) } else { Err(Refused::ClientIsIdle(client)) }
             }
-            ClusterAction::Request { client, via, .. } => {
-                if !(1..=World::MAX_CLIENTS).contains(&client.0) {
+            ClusterAction::Request { client, via, operation } => {
+                if !(1..=World::MAX_CLIENTS).contains(&client.0) && !Client::is_one_shot(client) {
                     return Err(Refused::NoSuchClient(client));
                 }
-                if self.find_client(client).is_some_and(|known| Client::MAX_WAITING <= known.waiting()) {
+                if self.find_client(client).is_some_and(|known| !known.accepts(operation)) {
                     return Err(Refused::ClientIsBusy(client));
                 }
                 via.map_or(Ok(()), |server| self.existing(server).map(|_| ()))
@@ -343,7 +343,7 @@ impl World {
         for end in [pattern.from, pattern.to].into_iter().flatten() {
             match end {
                 Endpoint::Server(server) => World::check_end(server)?,
-                Endpoint::Client(client) if World::LOAD < client => {
+                Endpoint::Client(client) if World::LOAD < client && !Client::is_one_shot(client) => {
                     return Err(Refused::NoSuchClient(client));
                 }
                 Endpoint::Client(_) => {}

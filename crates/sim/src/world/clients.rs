@@ -13,6 +13,15 @@ impl World {
         operation: Operation,
         out: &mut Vec<Event>,
     ) {
+        if Client::is_one_shot(client) {
+            let server = via.or(self.leader());
+            let asker = self.client_mut(client);
+            asker.find_leader(server.unwrap_or(asker.asks()));
+            if asker.call().is_some() {
+                asker.was_repeated = true;
+                return self.ask(client, out);
+            }
+        }
         self.client_mut(client).enqueue(via, operation);
         self.begin_call(client, out);
     }
@@ -29,7 +38,9 @@ impl World {
         let (now, sessions) = (self.now, self.setup.config.sessions);
         if let Some(packet) = self.client_mut(client).request(now, sessions) {
             self.send(packet, out);
-            self.schedule_retry(client, self.setup.client_patience);
+            if !Client::is_one_shot(client) {
+                self.schedule_retry(client, self.setup.client_patience);
+            }
         }
     }
 
@@ -120,6 +131,9 @@ impl World {
                 self.client_mut(client).find_leader(from);
                 self.ask(client, out);
             }
+            Answer::NotLeader { leader } if Client::is_one_shot(client) => {
+                self.on_one_shot_refusal(from, client, leader, out);
+            }
             Answer::NotLeader { leader } => {
                 // Without sessions, a guest may carry out a repeated command twice. A refused one has had no effect.
                 self.client_mut(client).was_refused = self.guests.is_some();
@@ -131,6 +145,28 @@ impl World {
                     self.schedule_retry(client, self.setup.config.heartbeat_interval);
                 }
             }
+        }
+    }
+
+    /// A one-shot client follows one redirect. Any other refusal ends its operation, unless an earlier request may still run.
+    fn on_one_shot_refusal(
+        &mut self,
+        from: ServerId,
+        client: ClientId,
+        leader: Option<ServerId>,
+        out: &mut Vec<Event>,
+    ) {
+        let asker = self.client(client);
+        // A late copy of a refusal says nothing about the server that has the request now.
+        let (Some(call), true) = (asker.call(), from == asker.asks()) else { return };
+        if let Some(leader) = leader
+            && leader != from
+            && !asker.was_redirected()
+        {
+            self.follow(client, from, leader);
+            self.ask(client, out);
+        } else if !asker.was_repeated {
+            self.on_answer(from, client, call.serial, Answer::Refused, out);
         }
     }
 
@@ -162,7 +198,7 @@ impl World {
     }
 
     /// The client, created on its first request.
-    fn client_mut(&mut self, client: ClientId) -> &mut Client {
+    pub(super) fn client_mut(&mut self, client: ClientId) -> &mut Client {
         let index = match self.clients.binary_search_by_key(&client, Client::id) {
             Ok(index) => index,
             Err(index) => {

@@ -3,7 +3,9 @@
 use raft::{ClientCommand, ClientId, Input, Message, ServerId, SessionId, Time};
 
 use super::World;
-use crate::{Ask, Endpoint, Event, EventKind, Flight, Host, Interception, LossCause, MessageId, Packet};
+use crate::{
+    Ask, Client, Endpoint, Event, EventKind, Flight, Host, Interception, LossCause, MessageId, Packet,
+};
 
 impl World {
     /// Sends a packet. Depending on the link, it may be duplicated or lost.
@@ -14,7 +16,10 @@ impl World {
         let (Endpoint::Server(from), Endpoint::Server(to)) = (from, to) else {
             let ((Endpoint::Server(server), _) | (_, Endpoint::Server(server))) = (from, to) else { return };
             let latency = self.setup.client_latency_of(server).unwrap_or(usual);
-            let arrives = now + self.network.roll_client_latency(from, to, latency);
+            // Quick taps must not overtake each other.
+            let is_fixed = packet.client().is_some_and(Client::is_one_shot);
+            let arrives = now
+                + if is_fixed { latency.min } else { self.network.roll_client_latency(from, to, latency) };
             self.launch(packet, arrives, false, None, out);
             return;
         };
@@ -168,6 +173,11 @@ impl World {
         if let Some(flight) = self.network.flight(id) {
             let arrives = self.now + flight.arrives.since(flight.sent);
             let packet = flight.packet.clone();
+            if let Packet::Request { client, .. } = packet
+                && Client::is_one_shot(client)
+            {
+                self.client_mut(client).was_repeated = true;
+            }
             self.launch(packet, arrives, false, Some(id), out);
         }
     }
