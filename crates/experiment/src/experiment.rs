@@ -6,6 +6,7 @@ use raft::Time;
 use scenario::{Director, Failure, Instruction, Scenario, scenario_of};
 use sim::{Action, Branch, BranchError, BranchId, Event, History, Moment, Refused, Setup, SetupError, World};
 
+use crate::chronicle::Chronicle;
 use crate::destination::Seek;
 use crate::outcome::failures;
 use crate::{Connection, Feed, Firings, Landmark, Operations, Outcome, Timeline, Watch, Watchers};
@@ -137,6 +138,12 @@ impl Experiment {
     #[must_use]
     pub fn operations(&self) -> &Operations {
         self.history.observer().operations()
+    }
+
+    /// What has come of the visitor's actions up to the cursor.
+    #[must_use]
+    pub fn chronicle(&self) -> &Chronicle {
+        self.watch().chronicle()
     }
 
     /// The latest landmark at or before the cursor.

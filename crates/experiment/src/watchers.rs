@@ -8,6 +8,7 @@ use scenario::{Director, Weight};
 use sim::{Action, Event, EventKind, Moment, Observer, World};
 
 use crate::causes::Causes;
+use crate::chronicle::Chronicle;
 use crate::driver::Driver;
 use crate::feed::{Feed, News};
 use crate::firings::Firings;
@@ -21,8 +22,8 @@ pub trait Watch: Observer {
     fn judges(&self) -> &Judges;
 }
 
-/// The default observers, at one moment: judges, director, feed, rules, timeline, landmarks, causes and
-/// client operations.
+/// The default observers, at one moment: judges, director, feed, rules, timeline, landmarks, causes,
+/// client operations and the chronicle.
 #[derive(Clone, Debug)]
 pub struct Watchers {
     judges: Judges,
@@ -33,6 +34,7 @@ pub struct Watchers {
     landmarks: Landmarks,
     causes: Causes,
     operations: Operations,
+    chronicle: Chronicle,
     /// The highest term so far.
     term: Term,
 }
@@ -48,6 +50,7 @@ impl Watchers {
             landmarks: Landmarks::default(),
             causes: Causes::default(),
             operations: Operations::default(),
+            chronicle: Chronicle::default(),
             term: Term::ZERO,
         };
         watchers.direct(world);
@@ -81,6 +84,10 @@ impl Watchers {
 
     pub(crate) fn operations(&self) -> &Operations {
         &self.operations
+    }
+
+    pub(crate) fn chronicle(&self) -> &Chronicle {
+        &self.chronicle
     }
 
     // ── What happened ──
@@ -218,6 +225,9 @@ impl Observer for Watchers {
         self.operations.note(happened);
         self.note(happened, world);
         self.judge(happened, world);
+        if !world.is_replaying() {
+            self.chronicle.note(happened, self.feed.is_scripted, world, &self.judges);
+        }
         self.driver.saw(world, &self.judges, happened);
         self.direct(world);
         if !had_failed {

@@ -1,0 +1,168 @@
+//! What has come of a visitor's actions: the fate of each request, the outcome of each election, and the classic experiments that
+//! have succeeded. It is read from the events, so it is the same however a moment is reached, and has none of the limits of the
+//! check for linearizability.
+
+mod elections;
+mod feat;
+mod receipt;
+mod requests;
+
+use std::sync::Arc;
+
+use check::Judges;
+use raft::{LogIndex, Reason, ServerId, Term};
+use sim::{Action, ClusterAction, Event, EventKind, Moment, World};
+
+pub use elections::Elections;
+pub use feat::{Feat, Feats};
+pub use receipt::{Fate, Receipt, RequestEntry};
+use requests::Requests;
+
+/// The outcomes of a run up to a moment.
+#[derive(Clone, Default, Debug)]
+pub struct Chronicle {
+    requests: Requests,
+    elections: Elections,
+    feats: Feats,
+    /// The term and the index of the latest committed entry.
+    committed: (Term, LogIndex),
+    intervention: Option<(Moment, Action)>,
+    last_action: Option<Moment>,
+    harm: Option<(Moment, Harm)>,
+}
+
+/// What a client or an operator would notice if Raft is broken.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Harm {
+    /// The write with this [number](Receipt::number) was confirmed, and is lost.
+    LostWrite(u64),
+    /// The read with this number has missed a confirmed write.
+    StaleRead(u64),
+    /// Two servers have won this term.
+    TwoWinners(ServerId, ServerId, Term),
+}
+
+impl Chronicle {
+    /// The latest requests of all clients but the load, in the order in which they were first sent.
+    pub fn receipts(&self) -> impl DoubleEndedIterator<Item = &Receipt> + Clone {
+        self.requests.receipts.iter().map(Arc::as_ref)
+    }
+
+    /// The request with a [number](Receipt::number), if it is among the latest.
+    #[must_use]
+    pub fn receipt(&self, number: u64) -> Option<&Receipt> {
+        self.receipts().rfind(|receipt| receipt.number == number)
+    }
+
+    /// The latest outcomes of elections.
+    #[must_use]
+    pub fn elections(&self) -> &Elections {
+        &self.elections
+    }
+
+    /// The experiments that have succeeded.
+    #[must_use]
+    pub fn feats(&self) -> Feats {
+        self.feats
+    }
+
+    /// The term and the index of the latest entry that a leader has committed.
+    #[must_use]
+    pub fn committed(&self) -> (Term, LogIndex) {
+        self.committed
+    }
+
+    /// The visitor's latest action that isn't a request.
+    #[must_use]
+    pub fn intervention(&self) -> Option<&(Moment, Action)> {
+        self.intervention.as_ref()
+    }
+
+    /// When the visitor has acted last. A message that is delivered or dropped in the same instant belongs to that action.
+    #[must_use]
+    pub fn last_action(&self) -> Option<Moment> {
+        self.last_action
+    }
+
+    /// The latest harm. More harm of the same kind doesn't replace it.
+    #[must_use]
+    pub fn harm(&self) -> Option<(Moment, Harm)> {
+        self.harm
+    }
+
+    /// Reads one step, which the judges have seen already.
+    pub(crate) fn note(&mut self, happened: &[Event], is_scripted: bool, world: &World, judges: &Judges) {
+        let (now, mut may_change_fates) = (Moment::of(world), false);
+        for Event { kind, .. } in happened {
+            may_change_fates |= self.requests.note(kind, is_scripted, world);
+            match kind {
+                EventKind::Acted(action) => {
+                    self.elections.on_action(world);
+                    if !is_scripted {
+                        self.on_action(action, now);
+                    }
+                }
+                EventKind::Explained { reason: Reason::Committed { index, entry_term, .. }, .. } => {
+                    self.committed = self.committed.max((*entry_term, *index));
+                }
+                EventKind::Explained { server, reason } => {
+                    if let Reason::BecameLeader { term, .. } = *reason
+                        && let Some((_, rival, won)) = self.elections.win
+                        && won == term
+                        && rival != *server
+                    {
+                        self.on_harm(Harm::TwoWinners(rival, *server, term), now);
+                    }
+                    self.elections.on_reason(*server, reason, self.committed, world, &mut self.feats);
+                    // The very first vote can split without the visitor's doing.
+                    if self.last_action.is_none() {
+                        self.feats = Feats::default();
+                    }
+                }
+                _ => {}
+            }
+        }
+        if may_change_fates {
+            self.update_fates(world, judges);
+        }
+    }
+
+    fn on_action(&mut self, action: &Action, now: Moment) {
+        match action {
+            Action::Message(..) if self.last_action.is_some_and(|last| last.at == now.at) => return,
+            Action::Cluster(ClusterAction::Request { .. }) => {}
+            _ => self.intervention = Some((now, action.clone())),
+        }
+        self.last_action = Some(now);
+    }
+
+    fn on_harm(&mut self, harm: Harm, now: Moment) {
+        let kind = std::mem::discriminant;
+        if self.harm.as_ref().is_none_or(|(_, known)| kind(known) != kind(&harm)) {
+            self.harm = Some((now, harm));
+        }
+    }
+
+    fn update_fates(&mut self, world: &World, judges: &Judges) {
+        let (now, mut harm) = (Moment::of(world), None);
+        let is_broken = !judges.violations().is_empty();
+        for receipt in &mut self.requests.receipts {
+            // Only a broken Raft can take an answer back, and only a repeated request can run again.
+            if receipt.fate.is_final() && !is_broken && receipt.entries.len() < 2 {
+                continue;
+            }
+            let receipt = Arc::make_mut(receipt);
+            receipt.update(self.committed, world, judges);
+            self.feats = self.feats.union(receipt.feats());
+            match receipt.fate {
+                Fate::Lost if receipt.changed == now => harm = Some(Harm::LostWrite(receipt.number)),
+                Fate::Stale if receipt.changed == now => harm = Some(Harm::StaleRead(receipt.number)),
+                _ => {}
+            }
+        }
+        if let Some(harm) = harm {
+            self.on_harm(harm, now);
+        }
+    }
+}

@@ -1,0 +1,145 @@
+//! Who has won, and why others couldn't.
+
+use raft::{LogIndex, Reason, Refusal, ServerId, ServerSet, Term};
+use sim::{Host, Moment, Setup, Status, World};
+
+use super::feat::{Feat, Feats};
+
+/// The latest outcome of each kind, with its moment.
+#[derive(Clone, Default, Debug)]
+#[non_exhaustive]
+pub struct Elections {
+    /// This server has won this term, the highest that has a winner.
+    pub win: Option<(Moment, ServerId, Term)>,
+    /// The vote has split between these candidates.
+    pub split: Option<(Moment, ServerSet, Term)>,
+    /// This candidate's log was too old for a majority.
+    pub rejection: Option<(Moment, ServerId, Term)>,
+    /// This leader has heard of a higher term. If it had a majority, the other server has come back with that term.
+    pub step_down: Option<(Moment, ServerId, Option<ServerId>)>,
+    campaigns: [Campaign; Setup::MAX_SERVERS as usize],
+    were_all_down: bool,
+}
+
+/// The latest campaign of a server.
+#[derive(Clone, Copy, Default, Debug)]
+struct Campaign {
+    term: Term,
+    /// Whether it has won, and still leads.
+    leads: bool,
+    /// Whether it began out of reach of a majority, or follows directly on one that did.
+    was_cut_off: bool,
+    /// The servers that have refused it for its log.
+    refusers: ServerSet,
+}
+
+impl Elections {
+    pub(super) fn on_action(&mut self, world: &World) {
+        self.were_all_down |= world.hosts().iter().all(|host| host.server().is_none());
+    }
+
+    pub(super) fn on_reason(
+        &mut self,
+        server: ServerId,
+        reason: &Reason,
+        committed: (Term, LogIndex),
+        world: &World,
+        feats: &mut Feats,
+    ) {
+        let now = Moment::of(world);
+        match *reason {
+            Reason::StartedElection { term, .. } => {
+                let before = *self.campaign(server);
+                let is_linked = |host: &Host| host.id() == server || !world.link(host.id(), server).cut;
+                let was_cut_off = !is_quorum(server, world.servers_where(&is_linked), world)
+                    || before.was_cut_off && before.term.0 + 1 == term.0 && self.has_no_winner(before.term);
+                *self.campaign(server) = Campaign { term, was_cut_off, ..Campaign::default() };
+                self.find_split(term, world, feats);
+            }
+            Reason::GrantedVote { term, pre_vote: false, .. } => self.find_split(term, world, feats),
+            Reason::RefusedVote { candidate, term, because: Refusal::LogBehind { .. }, pre_vote: false }
+                if self.campaign(candidate).term == term =>
+            {
+                let refusers = &mut self.campaign(candidate).refusers;
+                refusers.insert(server);
+                if !is_quorum(candidate, world.servers_where(&|host| !refusers.contains(host.id())), world) {
+                    self.rejection = Some((now, candidate, term));
+                    feats.insert_if(Feat::CannotWin, true);
+                }
+            }
+            Reason::BecameLeader { term, .. } => {
+                let (last_term, last) = committed;
+                let has_last =
+                    world.host(server).is_some_and(|host| host.log().term_at(last) == Some(last_term));
+                feats.insert_if(
+                    Feat::CrashAll,
+                    std::mem::take(&mut self.were_all_down) && last != LogIndex::ZERO && has_last,
+                );
+                feats.insert_if(
+                    Feat::NewLeader,
+                    self.win.is_some_and(|(_, old, _)| world.server(old).is_none()),
+                );
+                feats.insert_if(
+                    Feat::TwoLeaders,
+                    1 < world.servers_where(&|host| host.leading().is_some()).len(),
+                );
+                self.campaign(server).leads = true;
+                if self.has_no_winner(term) {
+                    self.win = Some((now, server, term));
+                }
+            }
+            Reason::HigherTerm { new, .. } if self.campaign(server).leads => {
+                self.campaign(server).leads = false;
+                let was_needless = self.has_no_winner(new)
+                    && world.reaches_majority(server)
+                    && self.win.is_some_and(|(_, latest, _)| latest == server);
+                let returner = world.peers(server).iter().find(|other| {
+                    let Campaign { term, was_cut_off, .. } = *self.campaign(*other);
+                    was_needless && was_cut_off && new <= term
+                });
+                self.step_down = Some((now, server, returner));
+                feats.insert_if(Feat::Deposed, returner.is_some());
+            }
+            Reason::Started { .. }
+            | Reason::LostQuorum { .. }
+            | Reason::LeftCluster { .. }
+            | Reason::Resigned { .. } => {
+                self.campaign(server).leads = false;
+            }
+            _ => {}
+        }
+    }
+
+    fn campaign(&mut self, server: ServerId) -> &mut Campaign {
+        &mut self.campaigns[usize::from(server.number()) - 1]
+    }
+
+    fn has_no_winner(&self, term: Term) -> bool {
+        self.win.is_none_or(|(.., won)| won < term)
+    }
+
+    /// The vote has split if several candidates reach a majority, and none can get one even with the votes that are left (§5.2).
+    fn find_split(&mut self, term: Term, world: &World, feats: &mut Feats) {
+        let stands = |host: &Host| {
+            host.status() == Status::Candidate && host.term() == term && world.reaches_majority(host.id())
+        };
+        let can_win = |candidate: ServerId| {
+            let peers = world.peers(candidate);
+            let may_be_for_it = |host: &Host| match host.vote() {
+                Some(vote) if host.term() == term => vote == candidate,
+                // A server in a later term has forgotten its vote.
+                _ => term < host.term() || peers.contains(host.id()),
+            };
+            is_quorum(candidate, world.servers_where(&may_be_for_it), world)
+        };
+        let candidates = world.servers_where(&stands);
+        if 1 < candidates.len() && self.has_no_winner(term) && !candidates.iter().any(can_win) {
+            self.split = Some((Moment::of(world), candidates, term));
+            feats.insert_if(Feat::SplitVote, true);
+        }
+    }
+}
+
+fn is_quorum(candidate: ServerId, voters: ServerSet, world: &World) -> bool {
+    world.host(candidate).is_some_and(|host| host.membership().is_quorum(voters))
+}
