@@ -59,6 +59,8 @@ pub enum Focus {
     On(Selected),
     /// The first control in the open card.
     Card,
+    /// The field in the card of *You*.
+    Request,
     /// The console, at this position in UTF-16 units.
     Console(u32),
     /// The first part of the evidence of a broken guarantee.

@@ -71,14 +71,6 @@ impl Player {
         world.leader().filter(|_| needs_leader && self.is_free())
     }
 
-    /// Sends the visitor's request to a server, or else to the one that has answered last.
-    pub fn send(&mut self, via: Option<ServerId>) {
-        let via = via.or_else(|| self.leader_for_request());
-        if self.act_if_possible(self.request.ask(via)) {
-            self.request.count_up();
-        }
-    }
-
     /// Carries out an action that can be undone, or tells why that is not possible.
     pub fn act(&mut self, action: sim::Action) {
         if let Err(refused) = self.act_all([action.clone()]) {
@@ -111,6 +103,7 @@ impl Player {
         if is_done {
             self.caption.sync(self.run.feed());
             self.caption.announce_result(describe_last_step(&self.run));
+            self.caption.is_about_step = false;
         }
         result
     }

@@ -10,6 +10,7 @@ use raft::Duration;
 use crate::Player;
 use crate::changed::Changed;
 use crate::event::PlayerEvent;
+use crate::lesson::free_play::has_just_done_harm;
 use crate::playback::{Motion, Recipient};
 use crate::run::MAX_EVENTS_PER_FRAME;
 
@@ -27,7 +28,7 @@ impl Player {
                 Motion::Jumping(jump) => self.continue_jump(*jump),
                 Motion::Seeking => self.continue_seek(),
                 Motion::Running(running) => self.continue_statement(running),
-                Motion::Repeating(redo) => self.continue_replay(redo),
+                Motion::Repeating(redo, reports) => self.continue_replay(redo, reports),
                 rest => {
                     self.playback.motion = rest;
                     if self.is_moving() {
@@ -50,12 +51,15 @@ impl Player {
         let (until, last_sentence) =
             (self.world().now() + Duration::from_micros(virtual_us), self.run.last(Landmark::Sentence));
         let until = self.next_write().map_or(until, |due| due.min(until));
+        let is_free_play = self.is_free_play();
         // What doesn't fit into this frame follows in the next one.
         let ran = self.run.run(until, MAX_EVENTS_PER_FRAME, |run| {
             on_step(run);
-            run.last(Landmark::Sentence) != last_sentence
+            run.last(Landmark::Sentence) != last_sentence || is_free_play && has_just_done_harm(run)
         });
-        if ran == Ran::Stopped {
+        if ran == Ran::Stopped && is_free_play {
+            self.set_playing(false);
+        } else if ran == Ran::Stopped {
             self.on_step_reached();
         } else {
             self.write_if_due();

@@ -5,6 +5,7 @@
 
 mod answers;
 mod aside;
+pub(crate) mod free_play;
 mod open;
 mod practice;
 mod review;
@@ -23,6 +24,7 @@ pub use open::parse_lesson_or_text;
 /// The reader's state that outlives a lesson.
 #[derive(Default)]
 pub(crate) struct Learner {
+    free_play: free_play::FreePlay,
     /// The level of each kind of practice question.
     levels: [u64; Practice::ALL.len()],
     /// The questions that are left of a round of reviews.

@@ -28,7 +28,9 @@
 //! | --- | --- |
 //! | `frame` | the update for each frame, and the one after each change |
 //! | `opening`, `session` | opening sessions and logs over several frames; what a session keeps besides the run |
-//! | `lesson` | opening a lesson, its steps, answers, practice, reviews, and *Try it* |
+//! | `narrator` | the headline about the visitor's latest action |
+//! | `taps`, `receipts` | what the buttons of free play do; the visitor's requests |
+//! | `lesson` | opening a lesson, its steps, answers, practice, reviews, and the runs that wait during *Try it* and *Show me* |
 //! | `seek`, `begin` | going to a place that a host page names; beginning another run |
 //! | `act`, `branches`, `selection`, `spotlight` | acting on the world; other branches; what is selected, and explained |
 //! | `reading` | where the reader is in the open scenario, and what was answered |
@@ -36,7 +38,7 @@
 //! | `traffic` | which messages are routine, and which will arrive |
 //! | `names` | clients and values by the names that a scenario gives them |
 //! | `host_requests`, `undo`, `caption`, `notices`, `progress`, `request`, `run` | state that the other modules change |
-//! | `request_status`, `situation` | the headline of free play |
+//! | `claims`, `situation` | what the narrator can say; how the cluster stands |
 //!
 //! # Invariants
 //!
@@ -49,6 +51,7 @@ mod begin;
 mod branches;
 mod caption;
 mod changed;
+mod claims;
 mod commits;
 mod coursework;
 mod event;
@@ -56,14 +59,15 @@ mod frame;
 mod host_requests;
 mod lesson;
 pub mod names;
+pub mod narrator;
 mod notices;
 mod opening;
 mod playback;
 mod progress;
 mod reading;
+mod receipts;
 mod refusal;
 mod request;
-mod request_status;
 mod run;
 mod scene;
 mod seek;
@@ -72,6 +76,7 @@ pub mod servers;
 mod session;
 mod situation;
 mod spotlight;
+mod taps;
 pub mod text;
 pub mod traffic;
 mod undo;
@@ -97,13 +102,12 @@ pub use reading::{
 };
 pub use refusal::{LOCKED, Unavailable};
 pub use request::NextRequest;
-pub use request_status::RequestStatus;
 pub use run::fresh;
 pub use scene::{Audience, Scene};
 pub use seek::{Pin, Place, StartPosition};
 pub use selection::{LogCell, Selected};
 pub use session::MAX_NOTE_LENGTH;
-pub use situation::Situation;
+pub use situation::{Remark, Situation, roles};
 pub use spotlight::{Cause, Highlight, Spotlight, Story, broken, broken_later, moment_of};
 
 /// A run, its time, and what the visitor does with it.

@@ -110,9 +110,33 @@ pub fn label(entry: &Entry, host: Option<&Host>, names: Names<'_>) -> String {
             )
         }
         Command::Configure(membership) if membership.is_joint() => tr!("⚙ joint"),
+        // Lessons call it C-new, as the paper does.
+        Command::Configure(new)
+            if names.0.lines.is_empty()
+                && let Some(change) =
+                    host.and_then(|host| change(entry, *new, host, names.0.setup.servers)) =>
+        {
+            change
+        }
         Command::Configure(_) => tr!("⚙ new"),
         // The command of a given entry means nothing.
         command if *command == Command::Unknown || World::is_filler(command) => String::new(),
         command => text::entry_label(command),
     }
+}
+
+/// The one server that a configuration adds or removes: *+S6* or *−S1*.
+fn change(entry: &Entry, new: raft::Membership, host: &Host, servers: u8) -> Option<String> {
+    let earlier = host.log().iter().rev().filter(|other| other.index < entry.index).find_map(|other| {
+        match other.command {
+            Command::Configure(old) => Some(old.all()),
+            _ => None,
+        }
+    });
+    let old = earlier
+        .or(host.snapshot().map(|snapshot| snapshot.meta.membership.all()))
+        .unwrap_or(raft::ServerSet::first(servers));
+    let (added, removed) = (new.all().difference(old), old.difference(new.all()));
+    let sign = if added.is_empty() { '−' } else { '+' };
+    (added.len() + removed.len() == 1).then(|| format!("{sign}{}", text::servers(added.union(removed))))
 }

@@ -11,12 +11,14 @@ mod review;
 pub use record::TestRecord;
 pub use review::{ReviewItem, Reviews};
 
+use experiment::{Feat, Feats};
 use lessons::{LESSONS, Lesson, Path, Practice, Stop};
 
 /// The first line of the stored text, and of a file.
 const FIRST_LINE: &str = "raft-progress 1";
 const DONE: &str = "done ";
 const SHOWN: &str = "shown ";
+const TRIED: &str = "tried ";
 const PATH: &str = "path ";
 const MISSED: &str = " missed";
 
@@ -30,6 +32,8 @@ pub struct LearningProgress {
     left: Option<&'static Lesson>,
     /// The path that the visitor has chosen.
     pub path: Path,
+    /// The things to try that have succeeded in free play.
+    pub tried: Feats,
     /// The visitor's tests for broken servers.
     pub tests: TestRecord,
     /// The questions that come back.
@@ -115,10 +119,11 @@ impl LearningProgress {
         let missed = |done: &Done| if done.missed { MISSED } else { "" };
         let done = self.done.iter().map(|done| format!("{DONE}{}{}\n", done.lesson.name, missed(done)));
         let shown = self.shown.iter().map(|lesson| format!("{SHOWN}{}\n", lesson.name));
+        let tried = self.tried.iter().map(|feat| format!("{TRIED}{}\n", feat.name()));
         let path = (self.path != Path::default()).then(|| format!("{PATH}{}\n", self.path.minutes()));
         format!(
             "{FIRST_LINE}\n{}{}{}",
-            done.chain(shown).chain(path).collect::<String>(),
+            done.chain(shown).chain(tried).chain(path).collect::<String>(),
             self.reviews.lines(),
             self.tests.lines()
         )
@@ -159,6 +164,9 @@ impl LearningProgress {
         for line in text.lines() {
             self.tests.add(line);
             self.reviews.add(line);
+            for feat in Feat::ALL {
+                self.tried.insert_if(*feat, line.trim().strip_prefix(TRIED) == Some(feat.name()));
+            }
             let minutes = line.trim().strip_prefix(PATH).and_then(|minutes| minutes.parse().ok());
             self.path =
                 Path::ALL.into_iter().find(|path| Some(path.minutes()) == minutes).unwrap_or(self.path);

@@ -39,7 +39,7 @@ impl Player {
         view.extend(self.current_stop().map(|step| format!("step {step}")));
         view.extend(self.is_presenting.then(|| "presents".to_owned()));
         view.extend((self.scene != Scene::Frame).then(|| format!("scene {}", self.scene.name())));
-        let text = Session::of(self.lesson_run(), view)?.to_string();
+        let text = Session::of(self.run_aside().unwrap_or(self.lesson_run()), view)?.to_string();
         if text.len() <= Session::MAX_BYTES { Ok(text) } else { Err(SessionError::TooLong) }
     }
 

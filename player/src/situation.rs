@@ -1,7 +1,7 @@
 //! How the cluster stands, in a headline and one more line. It is read from the run, so it is the same however the visitor has
 //! reached the moment.
 
-use language::tr;
+use language::{tr, translated};
 use raft::{LogIndex, ServerId, ServerSet, Term};
 use sim::{Host, Status, World};
 
@@ -93,21 +93,19 @@ impl Situation {
     /// What follows from it, or the next fact.
     pub fn detail(self) -> String {
         let timers = || tr!("The first server whose timer runs out asks for votes.");
-        let have_crashed = |servers: ServerSet| match (servers.len(), text::servers(servers)) {
-            (0, _) => String::new(),
-            (1, server) => tr!("{server} has crashed.") + language::gap(),
-            (_, servers) => tr!("{servers} have crashed.") + language::gap(),
-        };
         match self {
-            Situation::TooFew(..) => tr!("Without a majority, nothing new is committed."),
-            Situation::NoMajoritySide => tr!("Nothing new is committed until the network heals."),
+            Situation::TooFew(0, _) => tr!("A crash clears only the memory. What is on the disks stays."),
+            Situation::TooFew(..) => tr!("Without a majority, no new write gets through."),
+            Situation::NoMajoritySide => {
+                tr!("Only running servers count. No new write gets through until one side has a majority.")
+            }
             Situation::TwoLeaders(old, new, term) => {
                 tr!("{old} hasn't heard that {new} now leads term {term}.")
             }
             Situation::Election(candidates) if candidates.len() == 1 => {
-                tr!("With the votes of a majority, it becomes the leader.")
+                tr!("With the votes of a majority, a candidate becomes the leader.")
             }
-            Situation::Election(_) => tr!("If the votes split, they try again in the next term."),
+            Situation::Election(_) => tr!("If the votes split, they try again."),
             Situation::PausedLeader(_) => timers(),
             Situation::Outnumbered(_) => tr!("The larger side will elect its own leader."),
             Situation::NoLeader(crashed) => have_crashed(crashed) + &timers(),
@@ -128,6 +126,33 @@ impl Situation {
                 tr!("The gray dots are its heartbeats. What if it crashes?")
             }
         }
+    }
+}
+
+/// Only who runs and who leads, for lessons: what follows from it would answer their questions.
+pub fn roles(world: &World) -> String {
+    let with = |status| world.servers_where(&|host| host.status() == status);
+    let (crashed, leaders, candidates) =
+        (have_crashed(with(Status::Crashed)), with(Status::Leader), with(Status::Candidate));
+    if world.hosts().len() == 1 {
+        return crashed;
+    }
+    let split = if sides(world).is_empty() { "" } else { translated("The network is split. ") };
+    let who = match (candidates.len(), leaders.len()) {
+        (1.., _) => tr!("{}.", Situation::Election(candidates).headline()),
+        (0, 0) => tr!("There is no leader."),
+        (0, 1) => tr!("{} is the leader.", text::servers(leaders)),
+        (0, _) => tr!("{} are leaders.", text::servers(leaders)),
+    };
+    crashed + split + &who
+}
+
+/// The beginning of a text, if servers have crashed.
+fn have_crashed(servers: ServerSet) -> String {
+    match (servers.len(), text::servers(servers)) {
+        (0, _) => String::new(),
+        (1, server) => tr!("{server} has crashed.") + language::gap(),
+        (_, servers) => tr!("{servers} have crashed.") + language::gap(),
     }
 }
 

@@ -153,7 +153,12 @@ impl NamedValue {
 /// If it is invalid: what is wrong, where, and the closest word.
 pub fn holds(condition: &str, page: &Page) -> Result<bool, String> {
     let condition = Condition::parse(condition.trim()).map_err(|error| error.to_string())?;
-    Ok(page.player.run.holds(&condition))
+    // What *Show me* does isn't the visitor's achievement.
+    if let Some(own) = page.player.run_aside() {
+        return Ok(own.holds(&condition));
+    }
+    let meant = Condition::parse(&page.player.follow_visitor(&condition.to_string()));
+    Ok(page.player.run.holds(&meant.unwrap_or(condition)))
 }
 
 fn server(word: &str) -> Option<ServerId> {

@@ -36,7 +36,11 @@ macro_rules! any {
 impl Allowed {
     /// The first missing control for the request.
     pub(crate) fn missing_for_request(&self, player: &Player) -> Option<&'static str> {
-        self.first_missing(&player.request.operation().into_iter().map(of_operation).collect())
+        self.missing_for_operation(player.request.operation().ok()?)
+    }
+
+    pub(crate) fn missing_for_operation(&self, operation: Operation) -> Option<&'static str> {
+        self.first_missing(&vec![of_operation(operation)])
     }
 
     /// The missing control for a button of a task.
@@ -268,6 +272,10 @@ fn of_instruction(instruction: &Instruction) -> Vec<&'static str> {
         Instruction::Intercept(_, Interception::Delay(length)) => of_message(MessageAction::Delay(*length)),
         Instruction::StopIntercepting(_) => any![EndRule(MessagePattern::default())],
         Instruction::Request { operation, .. } => of_operation(*operation),
+        // A new request makes one give up if all are busy.
+        Instruction::GiveUp(client) if sim::Client::is_one_shot(*client) => {
+            any![GiveUp(*client), stage::Command::Send, server::Command::Request, server::Command::Read]
+        }
         Instruction::GiveUp(_) => any![GiveUp(World::VISITOR)],
         Instruction::Change { change: MemberChange::Add(_), .. } => any![AddVoter(S1), Promote(S1)],
         Instruction::Change { change: MemberChange::AddLearner(_), .. } => any![AddLearner(S1)],

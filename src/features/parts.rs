@@ -41,3 +41,4 @@ pub mod sandbox;
 pub mod sessions;
 pub mod sharing;
 pub mod traces;
+pub mod tries;

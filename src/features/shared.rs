@@ -42,5 +42,6 @@ pub(crate) mod request;
 pub mod route;
 pub mod screen;
 pub(crate) mod session;
+pub(crate) mod things_to_try;
 pub(crate) mod typed;
 pub mod views;

@@ -14,7 +14,6 @@ mod messages;
 mod network;
 mod picture;
 mod servers;
-pub(crate) mod state;
 
 use player::Dropped;
 use sim::BranchId;
@@ -24,7 +23,7 @@ use crate::features::prelude::*;
 use messages::traffic::Traffic;
 
 pub(crate) use beside::{beside, name_of_shown};
-pub(crate) use clients::people;
+pub(crate) use clients::{people, requests_card};
 pub use command::Command;
 pub(crate) use legend::symbols;
 pub(crate) use network::bar::toolbar;
@@ -39,6 +38,8 @@ pub struct State {
     pub(super) tool: Option<Tool>,
     /// The chosen link, with the lower number first.
     pub(super) link: Option<(ServerId, ServerId)>,
+    /// While the card of *You* is open, the request from before.
+    composing: Option<String>,
     traffic: Traffic,
     /// The size in pixels that the picture is laid out for.
     size: Option<(u32, u32)>,
@@ -72,8 +73,10 @@ impl Feature for State {
     }
 
     fn on_event(&mut self, event: &PlayerEvent, player: &mut Player, _: &mut Screen) {
-        if let PlayerEvent::Dropped(dropped) = event {
-            self.dropped = Some((dropped.clone(), player.run.branch().id()));
+        match event {
+            PlayerEvent::Dropped(dropped) => self.dropped = Some((dropped.clone(), player.run.branch().id())),
+            PlayerEvent::Selected | PlayerEvent::RunBegan => _ = self.close_requests(player),
+            _ => {}
         }
     }
 
@@ -102,6 +105,15 @@ impl Feature for State {
 }
 
 impl State {
+    /// Closes the card of *You*, and returns whether it was open. Without its field in sight, *Send* has to be a plain write.
+    fn close_requests(&mut self, player: &mut Player) -> bool {
+        let Some(before) = self.composing.take() else { return false };
+        if !matches!(player.request.operation(), Ok(sim::Operation::Set { .. })) {
+            player.request.text = before;
+        }
+        true
+    }
+
     /// The message that the visitor dropped last, if that was on this branch and before now.
     fn dropped(&self, run: &Experiment) -> Option<&Dropped> {
         let (dropped, branch) = self.dropped.as_ref()?;

@@ -24,7 +24,8 @@ fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
             }
             <span class="grow" />
             if let Some(playing) = playing {
-                { (playing.verdict)(player, on) }
+                { (playing.tries)(cx, on) }
+                { (playing.verdict)(cx, on) }
             }
             if player.student().is_none() && (player.has_scenario() || !has_tools) {
                 { button(look::Command::Present, None, on) }

@@ -142,8 +142,8 @@ impl Drawings {
                 && !backdrop.fits(&page.view_context())
             {
                 self.draw(slot, page);
-                // The headline speaks of the logs, so they must not lag behind it.
-                if page.player.request_status().is_some() {
+                // The logs must not lag behind the headline, or behind the quick moves of a replay.
+                if page.player.receipt_in_focus().is_some() || page.player.is_replaying_moves() {
                     self.draw(PaneSlot::Logs, page);
                 }
                 // This frame has enough to do, so the others can wait for another one.

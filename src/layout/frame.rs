@@ -81,6 +81,8 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
         (has_desk, "with-desk"),
         (has_drawer, "with-drawer"),
         (has_card(cx), "with-card"),
+        (cx.screen.tools.lists_tries, "with-tries"),
+        (cx.screen.plays_by_hand(player), "by-hand"),
         (player.has_solution() && !player.has_own_buttons(), "with-taps"),
         (player.spotlight.evidence().is_some(), "with-evidence"),
     ];

@@ -33,7 +33,7 @@ pub(super) fn trial(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
     let back = labeled_button(lesson::Command::Next, translatable("Back to the lesson"), on);
     html! {
         <>
-            { caption::of_trial(player) }
+            { caption::of_trial(cx) }
             // The place of the desk, so that the turn stays the same element and keeps the focus.
             <></>
             { turn::group(player, told.unwrap_or_default(), actions) }

@@ -1,38 +1,104 @@
-//! The headline of a run without a lesson: the visitor's request, the latest important event, or how things stand.
+//! The headline of a run without a lesson, for the eye and for screen readers.
 
-use player::Situation;
+use player::narrator::{Narration, Why};
+use player::{Remark, Situation, Verbosity};
 
+use super::spoken::announcements;
 use crate::features::prelude::*;
+use crate::features::shared::things_to_try::{next_try, title};
+use crate::features::tries;
 use crate::ui::memo;
 use crate::words::{Explained, marked};
 
-/// The headline, and the gray line below it.
-pub(super) fn narrator(cx: &ViewContext) -> Html {
-    let (headline, detail) = words(cx);
-    let has_tools = cx.screen.detail(cx.player) == Detail::Tools;
-    memo(draw, (if has_tools { headline } else { tr!("{}.", headline) }, detail))
+/// For so much wall-clock time, the reason for an outcome stands before a suggestion takes its place.
+const SUGGESTS_AFTER_US: u64 = 9_000_000;
+
+/// The narrator's headline and gray line, in words that this reader knows.
+pub(super) fn words(cx: &ViewContext) -> (String, String) {
+    cx.player.narration().0.words(cx.screen.detail(cx.player) == Detail::Values, cx.player)
 }
 
-/// Only the tools get each event, unless the list of events has it.
-fn words(cx: &ViewContext) -> (String, String) {
-    let (player, situation) = (cx.player, Situation::of(cx.player.world()));
+/// The headline with the gray line, and what a screen reader announces.
+pub(super) fn narrator(cx: &ViewContext) -> (Html, Html) {
+    let player = cx.player;
+    if let Some(words) = of_others(cx) {
+        return (
+            memo(draw, words),
+            if player.has_guests() { Html::default() } else { announcements(player, None) },
+        );
+    }
+    let (narration, standing_us) = player.narration();
+    let (headline, why) = narration.words(cx.screen.detail(player) == Detail::Values, player);
+    let spoken = match player.caption.verbosity {
+        _ if player.caption.is_about_step => None,
+        Verbosity::Everything | Verbosity::Nothing => None,
+        Verbosity::Decisions => Some([&headline, language::gap(), &why].concat()),
+        Verbosity::Changes => Some(headline.clone()),
+    };
+    let mut detail = match (suggestion(narration, standing_us, cx), narration) {
+        (None, _) => why,
+        (Some(next), _) if player.last_action().is_none() => {
+            tr!("The gray heartbeats reset the timers. Tap a server, or try this: {next}.")
+        }
+        (Some(next), Narration(_, Why::Leads(_))) => {
+            why + language::gap() + &tr!("Next on the list to try: {next}.")
+        }
+        (Some(next), _) => tr!("Next on the list to try: {next}."),
+    };
+    if cx.screen.plays_by_hand(player) && !player.is_playing() {
+        let is_replayed = cx.screen.tools.replayed_until == Some(player.world().now())
+            && player.world().setup().flaws().is_empty();
+        detail.insert_str(0, translated(if is_replayed { "With the rule: " } else { "Paused. " }));
+    }
+    (memo(draw, (headline, detail)), announcements(player, spoken))
+}
+
+/// The words about a run that isn't the visitor's own doing: a learner's servers, a log, or a scenario as it was written. With the
+/// tools, they are its latest event, unless the list of events has that.
+fn of_others(cx: &ViewContext) -> Option<(String, String)> {
+    let player = cx.player;
+    let situation = || Situation::of(player.world());
     if player.has_guests() {
         // The reason stands beside the learner's code.
         let mistake =
             player.mistaken_guest().map(|(server, mistake)| scenario::narrate_mistake(server, mistake));
-        return (mistake.map_or_else(|| situation.headline(), |mistake| mistake.headline), String::new());
+        return Some((
+            mistake.map_or_else(|| situation().headline(), |mistake| mistake.headline),
+            String::new(),
+        ));
     }
-    if let Some(request) = player.request_status() {
-        return (request.headline(), request.detail(situation));
+    if player.is_free_play() || player.has_changed_run() || cx.screen.detail(player) != Detail::Tools {
+        return None;
     }
-    let event = if cx.screen.detail(player) != Detail::Tools {
-        player.run.judges().violations().first().map(scenario::narrate_verdict)
-    } else if let Some(latest) = player.headline() {
-        (!cx.screen.lists_events(player)).then(|| latest.clone())
-    } else {
-        return beginning(player.world().hosts().len());
+    Some(match player.headline() {
+        None => beginning(player.world().hosts().len()),
+        Some(_) if cx.screen.lists_events(player) => (situation().headline(), situation().detail()),
+        Some(event) => (event.headline.clone(), event.detail.clone()),
+    })
+}
+
+/// What to try next, if the cluster is calm and the gray line has nothing more to ask for.
+fn suggestion(Narration(_, why): Narration, standing_us: u64, cx: &ViewContext) -> Option<&'static str> {
+    let player = cx.player;
+    let is_due = match why {
+        Why::Follows(_) => true,
+        Why::OnDisks(..)
+        | Why::OldTerm(..)
+        | Why::Stranded(..)
+        | Why::Unsettled(..)
+        | Why::NeedsOwnCommit(_)
+        | Why::Untold(_)
+        | Why::Flawed(_) => false,
+        _ => SUGGESTS_AFTER_US <= standing_us,
     };
-    event.map_or_else(|| (situation.headline(), situation.detail()), |event| (event.headline, event.detail))
+    let is_offered = player.is_free_play()
+        && 3 <= player.world().hosts().len()
+        && !player.is_demonstrating()
+        && !cx.is_locked(tries::Command::Toggle);
+    if !is_due || !is_offered || !matches!(Situation::of(player.world()), Situation::Led(.., Remark::None)) {
+        return None;
+    }
+    next_try(cx).map(|feat| translated(title(feat)))
 }
 
 fn draw((headline, detail): &(String, String)) -> Html {

@@ -1,18 +1,17 @@
 //! Free play: a request, a timeout, a crash and a split are one click each.
 
-use player::servers::{all_servers, has_quorum, is_any_cut};
-use sim::Status;
+use experiment::Feat;
+use player::servers::is_any_cut;
 
 use super::narrator::narrator;
-use super::spoken::announcements;
 use crate::control::icon;
 use crate::features::prelude::*;
-use crate::features::shared::draw;
-use crate::features::{server, stage};
+use crate::features::shared::draw::{self, labeled_button, switch};
+use crate::features::{evidence, evidence_card, server, stage, time, tries};
 
 /// The guide of a run without a lesson.
 pub(super) fn guide(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> Html {
-    let has_caption = cx.screen.panels.shows(Panel::Caption);
+    let (has_caption, (headline, spoken)) = (cx.screen.panels.shows(Panel::Caption), narrator(cx));
     html! {
         <>
             <div class={if has_caption { "caption" } else { "no-caption" }}>
@@ -20,21 +19,58 @@ pub(super) fn guide(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
                     { cx.feature_view(LazyFeature::Traces, on) }
                 }
                 if has_caption {
-                    <div class="narrator">{ narrator(cx) }</div>
+                    <div class={classes!("narrator", cx.player.is_at_harm().then_some("harmed"))}>{ headline }</div>
                 }
-                if !cx.player.has_guests() {
-                    { announcements(cx.player) }
-                }
+                { spoken }
             </div>
+            { cx.feature_view_if_loaded(LazyFeature::Tries, on) }
             { actions }
+            { stage::requests_card(&cx.for_feature(), on) }
         </>
     }
 }
 
-/// The four buttons, except those that the host page has locked.
+/// For the bar: the switch of a rule that is off, and the button for the things to try.
+pub(super) fn tries(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    if !cx.screen.plays_by_hand(cx.player) {
+        return Html::default();
+    }
+    let rule = cx.player.world().setup().flaws().iter().next().map(|flaw| {
+        let (command, refusal) = cx.checked(evidence::Command::Switch(flaw, false));
+        let label =
+            html! { <span title={translated(scenario::flaw_does(flaw))}>{ translated("Rule") }</span> };
+        switch(command, false, refusal, label, on)
+    });
+    let (command, count) =
+        (tries::Command::Toggle, tr!("{} of {}", cx.screen.ticks(cx.player).iter().count(), Feat::ALL.len()));
+    html! {
+        <>
+            { rule }
+            if !cx.is_locked(command.clone()) {
+                <button type="button" data-control={command.control().id} aria-expanded={cx.screen.tools.lists_tries.to_string()}
+                    onclick={click(command, on)}>
+                    <span data-short={translated("To try")}><span>{ translated("Things to try") }</span></span><span class="ticks">{ count }</span>
+                </button>
+            }
+        </>
+    }
+}
+
+/// The four buttons, except those that the host page has locked. *Show me* and the pause at a harm have their own.
 pub(super) fn actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    if cx.player.is_demonstrating() {
+        return Html::default();
+    }
+    if cx.player.is_at_harm() && !cx.is_locked(evidence_card::Command::WithoutFlaws) {
+        return html! {
+            <div class="actions at-harm">
+                { labeled_button(evidence_card::Command::WithoutFlaws, translatable("Replay with the rule"), on) }
+                <button type="button" onclick={click(time::Command::Play, on)}>{ translated("Play on") }</button>
+            </div>
+        };
+    }
     let send = (stage::Command::Send.into(), icon::REQUEST, tr!("Send a request"), tr!("Send"));
-    let all = [Some(send), Some(time_out(cx.player)), crash(cx.player), network(cx.player.world())];
+    let all = [Some(send), Some(time_out(cx.player)), crash(cx.player), network(cx.player)];
     let button = |(command, icon, label, short): Action| {
         let (command, refusal) = cx.checked(command);
         html! {
@@ -52,11 +88,7 @@ pub(super) fn actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
 type Action = (Command, &'static str, String, String);
 
 fn time_out(player: &Player) -> Action {
-    let waits =
-        |host: &&Host| matches!(host.status(), Status::Follower | Status::Candidate) && !host.is_paused();
-    let chosen = player.selected_server().and_then(|server| player.world().host(server));
-    let server =
-        chosen.into_iter().chain(player.world().hosts()).find(waits).map_or(ServerId::new(1), Host::id);
+    let server = player.next_to_time_out();
     (
         server::Command::TimeOutOne(server).into(),
         icon::TIMEOUT,
@@ -88,21 +120,17 @@ fn crash(player: &Player) -> Option<Action> {
 }
 
 /// Splits the network, with the leader on the smaller side, or heals it.
-fn network(world: &World) -> Option<Action> {
+fn network(player: &Player) -> Option<Action> {
+    let world = player.world();
     if is_any_cut(world) {
         return Some((stage::Command::HealAll.into(), icon::HEAL, tr!("Heal all"), tr!("Heal")));
     }
-    // Its neighbors in the ring, so that one line divides the picture. The other side keeps a majority, if it can.
-    let all = all_servers(world);
-    let ring = || all.iter().skip_while(|server| Some(*server) < world.leader()).chain(all.iter());
-    let groups = (1..=(world.hosts().len().saturating_sub(1) / 2).max(1))
-        .rev()
-        .map(|size| ring().take(size).collect::<ServerSet>());
-    let group = groups
-        .clone()
-        .find(|group| has_quorum(world, all.difference(*group)))
-        .or(groups.min_by_key(|group| group.len()))?;
     (1 < world.hosts().len()).then(|| {
-        (stage::Command::Split(group).into(), icon::PARTITION, tr!("Split the network"), tr!("Split"))
+        (
+            stage::Command::Split(player.smaller_side()).into(),
+            icon::PARTITION,
+            tr!("Split the network"),
+            tr!("Split"),
+        )
     })
 }

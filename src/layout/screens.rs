@@ -5,8 +5,9 @@
 
 use std::cell::Cell;
 
-use super::{drawer, lesson, playing, run, timeline, verdict, welcome};
+use super::{drawer, lesson, narrator, playing, run, timeline, verdict, welcome};
 use crate::features::prelude::*;
+use crate::features::shared::context::Narrate;
 use crate::features::shared::part::{DownloadError, entry};
 use crate::features::{server, stage};
 
@@ -27,8 +28,11 @@ const LESSON: LessonViews =
 pub(super) struct PlayingViews {
     guide: fn(&ViewContext, Html, &On) -> Html,
     actions: View,
+    narrator: Narrate,
+    pub(super) menu: fn(&ViewContext, &Host, &On) -> Html,
+    pub(super) tries: View,
     pub(super) sizes: View,
-    pub(super) verdict: fn(&Player, &On) -> Html,
+    pub(super) verdict: View,
     pub(super) timeline: Pane,
     pub(super) playback: fn(&ViewContext, Html, &On) -> Html,
 }
@@ -36,6 +40,9 @@ pub(super) struct PlayingViews {
 const PLAYING: PlayingViews = PlayingViews {
     guide: playing::guide,
     actions: playing::actions,
+    narrator: narrator::words,
+    menu: server::menu,
+    tries: playing::tries,
     sizes: run::sizes,
     verdict: verdict::verdict,
     timeline: timeline::PANE,
@@ -102,6 +109,8 @@ pub(super) fn of_details(cx: &ViewContext) -> Option<&'static DetailViews> {
 /// The guide for where the visitor is: the text and the buttons around the cluster.
 pub(super) fn guide(cx: &ViewContext, mode: Mode, on: &On) -> Option<Html> {
     let (lesson, playing) = (LOADED_LESSON.get(), of_playing());
+    let cx = &mut { *cx };
+    cx.narrator = playing.map(|playing| playing.narrator);
     Some(match mode {
         Mode::Welcome => (lesson?.welcome)(cx, on),
         Mode::Playing => (playing?.guide)(cx, (playing?.actions)(cx, on), on),

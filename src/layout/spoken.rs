@@ -1,14 +1,27 @@
-//! What screen readers get instead of the picture.
+//! The cluster in words, for screen readers and for readers who have changed it.
 
 use player::Commits;
 
 use crate::features::prelude::*;
 
-/// The latest important event.
-pub(super) fn announcements(player: &Player) -> Html {
+/// The narrator's words, or else the latest important event.
+pub(super) fn announcements(player: &Player, narration: Option<String>) -> Html {
     let caption = &player.caption;
     // A new element is announced even if the text is the same.
-    html! { <div class="unseen" aria-live="polite"><p key={caption.announcement_count()}>{ caption.spoken() }</p></div> }
+    let key = narration.clone().unwrap_or_else(|| caption.announcement_count().to_string());
+    html! { <div class="unseen" aria-live="polite"><p {key}>{ narration.as_deref().unwrap_or(caption.spoken()) }</p></div> }
+}
+
+/// The narrator's words about a run that the reader has changed, once it has arrived. A story's clients show its outcomes themselves.
+pub(super) fn narration(cx: &ViewContext) -> Option<(String, String)> {
+    let narrator = cx.narrator?;
+    (cx.player.has_changed_run() && !cx.player.names().are_given()).then(|| narrator(cx))
+}
+
+/// The [`narration`] as one text, or else only the roles.
+pub(super) fn narrated(cx: &ViewContext) -> String {
+    narration(cx)
+        .map_or_else(|| player::roles(cx.player.world()), |(headline, why)| headline + language::gap() + &why)
 }
 
 /// The cluster in words, unless they would answer a question or are too technical.

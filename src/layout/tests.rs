@@ -33,7 +33,7 @@ const OPPOSITES: [(&[&str], &[&str]); 11] = [
     (
         &[
             "✓ safe",
-            "All guarantees hold so far",
+            "All checked guarantees hold so far",
             "Every decision follows Raft",
             "Everything went as predicted",
         ],
@@ -46,7 +46,7 @@ const OPPOSITES: [(&[&str], &[&str]); 11] = [
     (&["Nothing has happened yet."], &[" servers. S"]),
     (&["No client has sent a request yet."], &["asks to set", "Linearizable so far"]),
     (&["Client answers are no longer checked."], &["✓ Linearizability"]),
-    (&[", nothing new is"], &["The others are still a"]),
+    (&["ithout a majority"], &["The others are still a"]),
     (&["No server is running"], &[", leader,"]),
     (&["is broken"], &["will be broken at"]),
 ];
@@ -73,7 +73,7 @@ fn leader_in(text: &str) -> Option<&str> {
 /// The values of each server, and whether it runs, as beginners see them.
 fn stored(page: &Page) -> Vec<(String, bool)> {
     let values = |host| {
-        stage::plain::values(page.player.world(), host, false)
+        stage::plain::values(&page.player.run, host, false)
             .into_iter()
             .map(|value| value.text + " ")
             .collect()

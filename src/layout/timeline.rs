@@ -1,5 +1,6 @@
 //! The timeline, with what other features mark on it, and the playback.
 
+use crate::features::cluster;
 use crate::features::prelude::*;
 use crate::features::shared::pane::{Backdrop, Drawing};
 use crate::features::time::timeline::{Here, TimelinePanel, TimelineView, cursor, here};
@@ -18,6 +19,8 @@ pub(super) fn playback(cx: &ViewContext, timeline: Html, on: &Callback<Command>)
                     { drawn("transport", transport::state(&cx.for_feature()), transport::transport(&cx.for_feature(), on)) }
                     if cx.screen.detail(cx.player) == Detail::Tools {
                         { transport::now(cx.player) }
+                    } else {
+                        { cx.button(cluster::Command::StartAgain, on) }
                     }
                 }
             </div>
@@ -27,7 +30,11 @@ pub(super) fn playback(cx: &ViewContext, timeline: Html, on: &Callback<Command>)
 
 pub(super) const PANE: Pane = Pane::new(Follows::Time, |cx, _| {
     Drawing::Moving(Box::new(TimelineBackdrop(
-        Rc::new(TimelineView::new(cx.player, &cx.screen.tools.chances)),
+        Rc::new(TimelineView::new(
+            cx.player,
+            &cx.screen.tools.chances,
+            cx.screen.detail(cx.player) == Detail::Tools,
+        )),
         here(cx.player),
     )))
 })

@@ -11,6 +11,9 @@ pub(super) const PANE: Pane = Pane::new(Follows::Time, |cx, on| {
         Some(_) if cx.player.hides_commits() && cx.screen.detail(cx.player) == Detail::Tools => Some(html! {
             <div class="card"><div class="card-top">{ answer_first() }{ button(look::Command::Close, None, on) }</div></div>
         }),
+        Some(host) if cx.screen.plays_by_hand(cx.player) => {
+            screens::of_playing().map(|playing| (playing.menu)(cx, host, on))
+        }
         Some(host) => {
             let state = screens::of_details(cx).map(|details| (details.server_state)(cx.player, host));
             Some(server_card(&cx.for_feature(), host, state, on))

@@ -1,6 +1,7 @@
 //! The bar's menu that says whether all guarantees hold.
 
-use check::{Judges, Property, Verdict};
+use check::{Property, Verdict};
+use experiment::Harm;
 use player::{WrongDecision, broken, broken_later, mistakes};
 use scenario::{Sentence, narrate_mistake, narrate_verdict};
 
@@ -42,8 +43,8 @@ fn decided(wrong: &WrongDecision) -> Alert {
 }
 
 /// What Raft doesn't allow: broken guarantees, now or later on this branch, and the first wrong decision in a log.
-pub(super) fn verdict(player: &Player, on: &Callback<Command>) -> Html {
-    let run = &player.run;
+pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let (player, run) = (cx.player, &cx.player.run);
     let violations = run.judges().violations();
     let mut broken: Vec<Alert> = broken(violations).into_iter().map(|found| now(violations, found)).collect();
     let mut later: Vec<Alert> = broken_later(run).into_iter().map(later).collect();
@@ -52,8 +53,23 @@ pub(super) fn verdict(player: &Player, on: &Callback<Command>) -> Html {
         let list = if wrong.moment <= run.moment() { &mut broken } else { &mut later };
         list.insert(0, decided(&wrong));
     }
+    // The check for linearizability has limits, but the events show a stale read, too.
+    if let Some((moment, Harm::StaleRead(_))) = run.chronicle().harm()
+        && broken.is_empty()
+    {
+        let (headline, control) =
+            (tr!("A read has missed a confirmed write"), evidence::Command::GoToBreak(moment).into());
+        broken.push(Alert {
+            short: tr!("stale read"),
+            headline,
+            detail: String::new(),
+            at: moment.at,
+            control,
+        });
+    }
     let doubt = if broken.is_empty() { doubt(player) } else { None };
     let (class, short) = match (broken.first(), later.first()) {
+        (Some(_), _) if cx.screen.plays_by_hand(player) => ("broken", tr!("✕ unsafe")),
         (Some(first), _) => ("broken", format!("✕ {}", first.short)),
         (None, _) if let Some((short, _)) = doubt => ("unread", short.to_owned()),
         (None, Some(_)) => ("safe", tr!("✓ safe so far")),
@@ -76,14 +92,14 @@ pub(super) fn verdict(player: &Player, on: &Callback<Command>) -> Html {
                 <li>{ why }</li>
             } else if broken.is_empty() {
                 // In the bar itself, this number would cause a new layout of the page several times a second.
-                <li><b>{ translated("✓ All guarantees hold so far") }</b>{ tr!(", after {events}") }</li>
+                <li><b>{ translated("✓ All checked guarantees hold so far") }</b>{ tr!(", after {events}") }</li>
             }
             for found in broken.iter().chain(&later) {
                 { violation(found, on) }
             }
             if doubt.is_none() && broken.is_empty() && later.is_empty() {
                 for property in Property::ALL {
-                    <li>{ holds(property, run.judges()) }</li>
+                    <li>{ holds(property, run) }</li>
                 }
             }
         </ul>
@@ -114,15 +130,24 @@ fn doubt(player: &Player) -> Option<(&'static str, &'static str)> {
     ))
 }
 
-/// *✓ Election Safety, §5.2*. For some keys, the answers to clients can't be checked.
-fn holds(property: Property, judges: &Judges) -> String {
+/// *✓ Election Safety, §5.2*. A property that isn't being checked has no tick.
+fn holds(property: Property, run: &Experiment) -> String {
     let (name, section) = (translated(property.name()), translated(property.section()));
-    let unjudged: Vec<String> = judges.unjudged().map(|key| key.to_string()).collect();
-    if property != Property::Linearizability || unjudged.is_empty() {
-        return tr!("✓ {name}, {section}");
+    let unjudged: Vec<String> = run.judges().unjudged().map(|key| key.to_string()).collect();
+    match property {
+        Property::ExactlyOnce
+            if let Some(repeated) = run.chronicle().receipts().rfind(|receipt| 1 < receipt.runs()) =>
+        {
+            tr!("✕ {name}, {section}, needs sessions: {} has run twice", text::operation(repeated.operation))
+        }
+        Property::ExactlyOnce if !run.world().setup().config.sessions => {
+            tr!("– {name}, {section}, not checked without sessions")
+        }
+        Property::Linearizability if !unjudged.is_empty() => {
+            tr!("– {name}, {section}, not checked for {}", language::list(&unjudged))
+        }
+        _ => tr!("✓ {name}, {section}"),
     }
-    let symbol = if unjudged.len() < judges.keys().count() { '✓' } else { '–' };
-    tr!("{symbol} {name}, {section}, not checked for {}", language::list(&unjudged))
 }
 
 fn with_repeat_count(detail: &str, count: usize) -> String {

@@ -3,12 +3,11 @@
 use lessons::Path;
 use player::Audience;
 
+use super::spoken::narrated;
 use crate::features::lesson::review::due;
 use crate::features::lesson::step::live;
 use crate::features::prelude::*;
-use crate::features::stage::state;
 use crate::features::time;
-use crate::ui::aloud;
 use crate::words::Looks;
 
 const RAFT: &str = translatable(
@@ -29,7 +28,7 @@ pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 <div class="told" aria-live={live(cx.player)}>{ due(cx.player, on) }</div>
                 { choices(cx, on) }
             </div>
-            { narration(cx.player, on) }
+            { narration(cx, on) }
         </>
     }
 }
@@ -57,12 +56,13 @@ fn choices(cx: &ViewContext, on: &Callback<Command>) -> Html {
 }
 
 /// Below the cluster: what goes on, and then what follows from the visitor's tap.
-fn narration(player: &Player, on: &Callback<Command>) -> Html {
+fn narration(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let player = cx.player;
     let words = match player.world().leader() {
         Some(leader) if !player.can_undo() => {
             tr!("{leader} copies each write to the others. What if it crashes?")
         }
-        _ => state::sentence(player.world()),
+        _ => narrated(cx),
     };
     html! {
         <>
@@ -71,7 +71,7 @@ fn narration(player: &Player, on: &Callback<Command>) -> Html {
                 { button(if player.is_playing() { time::Command::Pause } else { time::Command::Play }, None, on) }
             </div>
             <div class="unseen" aria-live={live(player)}>
-                { player.can_undo().then(|| aloud(words, player.caption.announcement_count())) }
+                { player.can_undo().then(|| html! { <p>{ words }</p> }) }
             </div>
         </>
     }

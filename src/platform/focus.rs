@@ -176,3 +176,11 @@ pub(crate) fn scroll_to_line(text: &HtmlTextAreaElement, line: u32) {
         text.set_scroll_top(top - height / 3);
     }
 }
+
+/// Focuses a field, so that typing replaces its text.
+pub(crate) fn select_all(root: &HtmlElement, selector: &str) {
+    if let Some(field) = find::<HtmlInputElement>(root, selector) {
+        let _ = field.focus();
+        field.select();
+    }
+}

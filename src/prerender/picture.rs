@@ -100,10 +100,9 @@ fn shapes_for(page: &mut Page, sizes: &[(u32, u32)]) -> Vec<Shape> {
 /// That style is a download, so where scripts run, `www/site/texts.js` unwraps the figure only when the text is in sight.
 pub(super) fn figure(page: &Page, root: &str) -> Html {
     let (cx, drawings) = (&page.view_context(), drawings(page));
-    let words = if page.player.names().are_given() { stage::state::roles } else { stage::state::sentence };
     let has_logs = shows_logs(cx);
     html! {
-        <div class={classes!("figure", has_logs.then_some("with-logs"))} role="img" aria-label={summary(cx).unwrap_or_else(|| words(page.player.world()))}>
+        <div class={classes!("figure", has_logs.then_some("with-logs"))} role="img" aria-label={summary(cx).unwrap_or_else(|| player::roles(page.player.world()))}>
             <noscript><div inert=true>
                 <template shadowrootmode="closed">
                     <link rel="stylesheet" href={format!("{root}site/figure.css")} />

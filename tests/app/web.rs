@@ -80,6 +80,25 @@ async fn a_request_by_click_is_committed_on_all_five_servers() {
 }
 
 #[wasm_bindgen_test]
+async fn a_write_on_the_smaller_side_of_a_split_is_overwritten() {
+    let page = Page::open(&[("seed", "7"), ("speed", "1")]).await;
+    page.until("a leader appears", |state| state["leader"].is_u64()).await;
+    page.click("[data-control='send']").await;
+    page.until_drawn("the first write is done", ".receipt.answered").await;
+    page.click("[data-control='part']").await;
+    page.click("[data-control='send']").await;
+    page.until("two lead", |state| servers(state).filter(|server| server["role"] == "leader").count() == 2)
+        .await;
+    page.click("[data-control='send']").await;
+    page.until_drawn("one waits, and the next is done", ".receipt.pending + .receipt.answered").await;
+    page.click("[data-control='heal-all']").await;
+    page.until_drawn("it is overwritten", ".receipt.struck").await;
+    page.until("all have the other write", |state| servers(state).all(|server| server["machine"]["x"] == 3))
+        .await;
+    page.close().await;
+}
+
+#[wasm_bindgen_test]
 async fn a_lesson_can_be_embedded_and_answered() {
     let page = Page::open(&[("scenario", "basics-1-crash"), ("speed", "1")]).await;
     while page.all(".quiz").is_empty() {

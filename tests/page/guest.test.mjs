@@ -96,7 +96,7 @@ test("it keeps working after a machine translation", async () => {
   });
   assert.match((await shown()).join(), /^«.+»,«.+»$/);
   await page.evaluate(() => document.querySelector("raft-playground").run("elect S2\ncrash S2"));
-  await shows(page, (root) => /^S2 crashes/.test(root.querySelector(".headline").textContent));
+  await shows(page, (root) => /^There is no leader/.test(root.querySelector(".headline").textContent));
   assert.match((await shown())[1], /^\d+\.\d+$/);
   assert.deepEqual(errors, []);
 });

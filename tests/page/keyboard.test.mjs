@@ -23,6 +23,7 @@ test("everything works with the keyboard alone", async () => {
   );
   await page.keyboard.press("c");
   await holds(page, (state) => state.servers.every((server) => server.running));
+  await page.keyboard.press(String((await state(page)).leader));
   await page.keyboard.press("r");
   await holds(page, (state) => state.servers.every((server) => server.machine.x === 1));
   await page.keyboard.press("Space");
@@ -101,8 +102,7 @@ test("every shortcut in the help works", async () => {
   await press(page, [" "], "it leads", (now, two) => now.leader === two, Number(two));
   await press(page, [" "], "time is paused", (now) => !now.playing);
   const [led, heir] = [two, three];
-  const calls = (kind) => new Function("now", `return now.messages.some((message) => message.kind === "${kind}")`);
-  await press(page, [led, "r"], "a request is on its way", calls("Request"));
+  await press(page, [led, "r"], "the request is in its log", of(led, `log.at(-1)?.index > ${last((await state(page)).servers[led - 1])}`));
   await press(page, ["k", "k", led, "o"], "it has compacted its log", of(led, "log[0]?.index !== 1"));
   await press(page, [heir, "h", " "], "it takes over", (now, heir) => now.leader === heir, Number(heir));
   await press(page, [" "], "time is paused", (now) => !now.playing);

@@ -28,8 +28,7 @@ async function asked() {
   const visit = await open("?seed=1&servers=3&load=0&paused");
   const { page } = visit;
   while (!(await state(page)).leader) await page.keyboard.press("ArrowRight");
-  await page.keyboard.press(String((await state(page)).leader));
-  await page.keyboard.press("r");
+  await page.evaluate(() => document.querySelector("raft-playground").run("request leader set x 1"));
   return visit;
 }
 

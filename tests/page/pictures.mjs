@@ -23,8 +23,8 @@ const LOGS = "crates/incident/tests/logs/etcd-json-quorum-lost";
 const PICTURES = [
   ["playground", "playground/?seed=1", LAPTOP, async (page) => {
     await withoutTimerLabel(page);
-    await run(page, "request C1 S1 set x 8; until all commit 2; crash S1; campaign S5; until S5 leads; wait 68ms");
-    await run(page, "request C1 S5 set x 9; until S5 log 3; wait 8ms");
+    await run(page, "request C11 set x 8; request C12 set x 9; until all commit 3; partition S1 S5; request C11 S1 set x 10");
+    await run(page, "wait 20ms; campaign S3; until S3 leads; request C12 S3 set x 11; until S2 S4 commit 4");
     await pause(page);
   }],
   ["welcome", "", LAPTOP, (page) => holds(page, ({ servers }) => servers[0].log.length === 2).then(() => pass(page, 150))],

@@ -128,6 +128,7 @@ const OF_PARTS = [
   "raft_playground::layout::(lesson|welcome|playing|narrator|timeline|verdict|run|drawer)",
   "raft_playground::features::(lesson::task|time::timeline|time::transport|server::followers)",
   "raft_playground::platform::picture",
+  "player::narrator::(choice|requests|words)",
   "incident",
   "planner",
   "exam",

@@ -52,10 +52,11 @@ test("a request has a wire, travels as a hollow cell, and ends as a full one, an
   assert.equal(await page.locator(".client-wire:not(.stored)").count(), 1);
   await sees(".client-wire.stored");
   await sees(".msg.entry", request);
-  await sees(".headline", "is on one server. It needs 3");
+  await sees(".copies", "1 of 5, needs 3");
   await sees('[data-log="1"] td.open', request);
   await sees(".copies", "committed");
-  await sees(".client.served", `${request} ✓`);
+  await sees(".receipt.answered.in-focus", request);
+  await sees(".headline", `Your ${request} is committed`);
   assert.equal(await page.locator('.client-wire, [data-log="1"] td.open').count(), 0);
   await sees(".tape", request);
   assert.deepEqual(errors, []);
@@ -90,8 +91,8 @@ test("while the cluster runs, the first tab stop leads to the main button, and n
   }
 });
 
-test("two quick clicks send two requests, and the figure counts them", async () => {
+test("two quick clicks send two requests, each with a receipt", async () => {
   const { page } = await freePlay({ width: 390, height: 664 });
   await named(page, "Send a request").dblclick();
-  assert.equal(await page.locator(".client .outcome").textContent(), "2 requests");
+  assert.equal(await page.locator(".receipt.pending").count(), 2);
 });

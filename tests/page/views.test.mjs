@@ -63,8 +63,7 @@ test("five tabs have all the tools, and opening one or a server's card doesn't m
 test("the headline doesn't repeat the list of events, and one control sets the size", async () => {
   const { page } = await open("playground/", { firstVisit: true });
   await control(page, "all-tools").click();
-  await shows(page, (root) => !root.querySelector(".headline").textContent.startsWith("Your"));
-  assert.match(await page.locator(".headline").textContent(), /^S\d leads term \d$/);
+  assert.match(await page.locator(".headline").textContent(), /^S\d leads term \d\.$/);
   await page.locator('[data-menu="servers"]').selectOption("9 servers");
   assert.equal((await state(page)).servers.length, 9);
 });

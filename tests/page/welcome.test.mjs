@@ -43,7 +43,7 @@ for (const viewport of [
 test("on the start page, a tap crashes a server right there, and the next one restarts it", async () => {
   const { page, errors } = await firstVisit();
   await page.locator('[data-server="4"]').click();
-  await appears(page, page.locator(".narration", { hasText: /S4 has crashed. The other four still have x=\d/ }));
+  await appears(page, page.locator(".narration", { hasText: /S4 has crashed. The cluster goes on/ }));
   await page.locator('[data-server="4"]').click();
   await holds(page, ({ servers }) => servers[3].running);
   assert.equal(await page.locator(".frame.welcome").count(), 1);
@@ -128,7 +128,7 @@ for (const viewport of [
   test(`two clicks time out a server, and two send a request, at ${viewport.width} px`, async () => {
     for (const [name, happened] of [
       ["Time out S2", ({ leader }) => leader === 2],
-      ["Send a request", ({ servers }) => servers.every(({ log }) => log.length === 2)],
+      ["Send a request", ({ servers }) => servers.every(({ log }) => 2 <= log.length)],
     ]) {
       const { page, button, close } = await firstVisit({ viewport });
       await button("Let me play").click();

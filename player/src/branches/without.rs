@@ -13,14 +13,14 @@ use crate::{Player, text};
 pub const NO_FLAW: &str = translatable("No flaw was on. Switch one on in the World panel (W)");
 
 impl Player {
-    /// Starts to replay the visitor's actions on a branch without the flaws.
-    pub fn begin_without_flaws(&mut self) {
+    /// Starts to replay the visitor's actions on a branch without the flaws. If it `reports`, a notice sums it up.
+    pub fn begin_without_flaws(&mut self, reports: bool) {
         let here = self.here();
         self.set_playing(false);
         match self.run.set_out_without_flaws() {
             Ok(redo) => {
                 self.undo.record(here);
-                self.continue_replay(redo);
+                self.continue_replay(redo, reports);
             }
             Err(error) => self.report_replay_error(error),
         }
@@ -38,14 +38,18 @@ impl Player {
     }
 
     /// Continues the replay for one frame.
-    pub(crate) fn continue_replay(&mut self, mut redo: Redo) {
+    pub(crate) fn continue_replay(&mut self, mut redo: Redo, reports: bool) {
         match self.run.redo(&mut redo, MAX_EVENTS_PER_FRAME) {
             Ok(false) => {
-                self.playback.motion = Motion::Repeating(redo);
+                self.playback.motion = Motion::Repeating(redo, reports);
             }
             Ok(true) => {
                 self.arrive(None);
-                self.inform(&self.replay_summary(&redo));
+                if reports {
+                    self.inform(&self.replay_summary(&redo));
+                } else {
+                    self.caption.is_about_step = false;
+                }
             }
             Err(error) => self.report_replay_error(error),
         }

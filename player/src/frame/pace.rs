@@ -1,6 +1,6 @@
 //! The speed *auto*: slow while there are messages to follow, and fast while the cluster only waits for a timer.
 
-use sim::World;
+use sim::{Host, Status, World};
 
 use crate::servers::{can_elect, is_unresponsive, needs_leader};
 use crate::traffic::{is_routine, will_arrive};
@@ -30,8 +30,20 @@ impl Player {
             let client = world.clients().iter().find(|client| client.id() == self.request.client);
             client.is_some_and(|client| client.call().is_some() && world.leader() != Some(client.asks()))
         };
+        let is_unheard = |host: &Host| {
+            let peers = world.peers(host.id());
+            let leads = |other: &Host| peers.contains(other.id()) && other.leading().is_some();
+            host.status() == Status::Follower
+                && peers.contains(host.id())
+                && host
+                    .server()
+                    .is_some_and(|server| server.leader().is_some() && server.deadline().is_some())
+                && !world.hosts().iter().any(leads)
+        };
         // Without a majority, waiting leads nowhere.
-        is_idle(world) && (has_no_leader() || asks_in_vain()) && can_elect(world)
+        is_idle(world)
+            && (has_no_leader() || asks_in_vain() || world.hosts().iter().any(is_unheard))
+            && can_elect(world)
     }
 }
 

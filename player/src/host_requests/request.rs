@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use language::translatable;
-use scenario::{Scenario, ScenarioError, Statement};
+use scenario::{Condition, Instruction, Scenario, ScenarioError, Statement};
 
 /// Statements from the host page, one per line.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -31,6 +31,21 @@ const IN_THE_SETUP: &str = translatable(
 );
 
 impl HostRequest {
+    /// Rewrites its conditions with [`Player::follow_visitor`](crate::Player::follow_visitor), up to its own first request.
+    pub fn follow_visitor(&mut self, follow: impl Fn(&str) -> String) {
+        for statement in self.statements.iter_mut().flat_map(|(_, statement)| statement) {
+            match statement {
+                Statement::Do(Instruction::Request { .. }) => return,
+                Statement::Until { condition, .. } | Statement::Expect(condition) => {
+                    if let Ok(meant) = Condition::parse(&follow(&condition.to_string())) {
+                        *condition = meant;
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+
     /// Makes the request fail at the first statement for which `lock` has a reason, unless it comes from the author.
     pub fn lock(&mut self, lock: impl Fn(&Statement) -> Option<String>) {
         for (_, statement) in self.statements.iter_mut().filter(|_| !self.is_author) {

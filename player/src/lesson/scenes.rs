@@ -36,7 +36,8 @@ impl Player {
         if self.has_scenario() || self.world().setup().trace.is_some() {
             self.show_scene(Scene::Welcome);
         }
-        self.scene = Scene::Frame;
+        // The timeline reaches the first election.
+        (self.scene, self.start) = (Scene::Frame, self.run.history().begins_at());
         self.set_playing(true);
     }
 }

@@ -28,8 +28,8 @@ pub(crate) enum Motion {
     Seeking,
     /// A statement runs.
     Running(Box<Running>),
-    /// The visitor's actions are repeated without the flaws.
-    Repeating(Redo),
+    /// The visitor's actions are repeated without the flaws, with or without a notice at the end.
+    Repeating(Redo, bool),
 }
 
 /// A jump to another moment, which may take several frames.

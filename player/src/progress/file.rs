@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use language::tr;
 use lessons::{Lesson, Path};
 
-use super::{DONE, FIRST_LINE, LearningProgress, code, record, review};
+use super::{DONE, FIRST_LINE, LearningProgress, TRIED, code, record, review};
 
 /// What the browser has stored, by key.
 type Stored = BTreeMap<String, String>;
@@ -156,11 +156,12 @@ fn merged_code(file: &str, stored: &Stored) -> Result<(Stored, usize), String> {
 fn news(before: &str, after: &str, versions: usize) -> String {
     let is_new = |line: &&str| !before.lines().any(|known| known == *line);
     let count = |prefix| after.lines().filter(|line| line.starts_with(prefix)).filter(is_new).count();
-    let [lessons, questions, tests] = [DONE, review::PREFIX, record::PREFIX].map(count);
+    let [lessons, questions, tests, tried] = [DONE, review::PREFIX, record::PREFIX, TRIED].map(count);
     let kinds = [
         (lessons, tr!("finished lessons ({lessons})")),
         (questions, tr!("questions to review ({questions})")),
         (tests, tr!("tests in Catch the bug ({tests})")),
+        (tried, tr!("things to try ({tried})")),
         (versions, tr!("versions of code in Write Raft ({versions})")),
     ];
     let added: Vec<String> =

@@ -98,16 +98,18 @@ impl CommandHandler<State> for Command {
     }
 
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
-        if let Some(action) = self.action() {
-            player.act(action);
+        match self.action() {
+            Some(action) => player.act(action),
+            None => player.end_demonstration(),
         }
         match self {
-            Command::StartAgain => player.start(player.seed()),
+            Command::StartAgain => player.start_again(),
             Command::NewSeed => screen.effects.push(SideEffect::RandomSeed),
             Command::Start(seed) => player.start(seed),
             Command::Resize(servers) => player.begin_with_servers(servers),
             Command::CarryOut(mut request) => {
                 request.lock(|statement| screen.allowed.lock_of_statement(statement));
+                request.follow_visitor(|text| player.follow_visitor(text));
                 player.enqueue_host_request(request);
             }
             _ => {}

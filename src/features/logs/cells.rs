@@ -4,7 +4,7 @@
 use raft::{LogIndex, Term};
 
 use super::columns::{Column, width_of};
-use super::table::{Cell, Row, Table};
+use super::table::{Cell, HALF_A_PHONE, Row, Table};
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
 
@@ -23,6 +23,7 @@ fn frame(row: &Row, column: Column) -> Option<Html> {
 
 fn width_class(column: Column) -> &'static str {
     match column {
+        Column { is_tight: true, .. } => "wide tight",
         Column { is_wide: true, .. } => "wide",
         _ if column.is_fold() => "folded",
         _ => "slim",
@@ -32,11 +33,13 @@ fn width_class(column: Column) -> &'static str {
 /// The row with the indexes.
 pub(super) fn indexes(table: &Table) -> Html {
     let header = |&column: &Column| {
-        let Column { from, to: index, is_wide } = column;
+        let Column { from, to: index, is_wide, is_tight } = column;
         let frame = table.rows.first().and_then(|row| frame(row, column));
         let words = match () {
             () if column.is_fold() => format!("{from}–{index}"),
-            () if is_wide && index < 1_000 => tr!("entry {index}"),
+            () if is_wide && !is_tight && HALF_A_PHONE <= table.view.room && index < 1_000 => {
+                tr!("entry {index}")
+            }
             () => index.to_string(),
         };
         html! {
@@ -75,7 +78,13 @@ pub(super) fn log_row((row, columns): &(Rc<Row>, Rc<[Column]>)) -> Html {
                 { cell(row, *column, content.as_ref(), width_of(columns)) }
             }
             <td class={classes!("kv", chosen.then_some("chosen"), is_next.then_some("next"))} data-index="state" title={machine.clone()}
-                id={chosen.then_some(CHOSEN_ID)}><span>{ machine }</span></td>
+                id={chosen.then_some(CHOSEN_ID)}>
+                if let Some(struck) = &row.struck {
+                    <span><del>{ struck }</del></span>
+                } else {
+                    <span>{ machine }</span>
+                }
+            </td>
         </tr>
     }
 }
@@ -99,6 +108,7 @@ fn cell(row: &Row, column: Column, cell: Option<&Cell>, width: u64) -> Html {
         is("next", row.progress.is_some_and(|marks| marks.next == column.from)),
         is("match", row.progress.is_some_and(|marks| marks.matched == index)),
         is("chosen", chosen),
+        is("harmed", row.harmed.is_some_and(|index| column.has(index))),
         is("named", row.named.iter().any(|named| column.has(*named))),
         is("framed", frame.is_some()),
     ];

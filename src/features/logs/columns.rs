@@ -16,10 +16,12 @@ pub(crate) struct Column {
     pub(crate) to: u64,
     /// Whether its cells show their commands.
     pub(crate) is_wide: bool,
+    /// Whether it has only the least width for that.
+    pub(crate) is_tight: bool,
 }
 
 /// The width of a wide column and of a fold, in narrow columns.
-const WIDE: u64 = 3;
+pub(super) const WIDE: u64 = 3;
 
 impl Column {
     pub(crate) fn is_fold(self) -> bool {
@@ -32,7 +34,7 @@ impl Column {
 
     /// Its width, in narrow columns.
     pub(crate) fn width(self) -> u64 {
-        if self.is_wide || self.is_fold() { WIDE } else { 1 }
+        if self.is_wide || self.is_fold() { WIDE - u64::from(self.is_tight) } else { 1 }
     }
 }
 
@@ -76,12 +78,14 @@ pub(super) struct Wanted {
     pub(super) narrow: Vec<u64>,
     /// The width that fits, in narrow columns.
     pub(super) room: u64,
+    /// Whether the indexes in focus are so many that they have to be tight.
+    pub(super) is_tight: bool,
 }
 
 /// The columns for some logs.
 pub(super) fn columns(
     logs: &[MarkedLog<'_>],
-    Wanted { last, focus, single, narrow, room }: &Wanted,
+    Wanted { last, focus, single, narrow, room, is_tight }: &Wanted,
 ) -> Vec<Column> {
     let shared_base = logs.iter().map(|log| log.base).min().unwrap_or(0);
     let is_wide = |index| focus.contains(&index) || has_rival_commands(logs, index);
@@ -89,10 +93,15 @@ pub(super) fn columns(
         column.is_wide
             || !column.is_fold() && (single.contains(&column.from) || narrow.contains(&column.from))
     };
-    let mut columns =
-        Vec::from_iter((0 < shared_base).then_some(Column { from: 1, to: shared_base, is_wide: false }));
+    let mut columns = Vec::from_iter((0 < shared_base).then_some(Column {
+        from: 1,
+        to: shared_base,
+        is_wide: false,
+        is_tight: false,
+    }));
     for index in shared_base + 1..=*last {
-        let next = Column { from: index, to: index, is_wide: is_wide(index) };
+        let next =
+            Column { from: index, to: index, is_wide: is_wide(index), is_tight: *is_tight && is_wide(index) };
         let is_alike =
             |log: &MarkedLog<'_>| !log.changes_after(index - 1) && log.term(index - 1) == log.term(index);
         match columns.last_mut() {

@@ -1,7 +1,7 @@
 //! The entry in focus, with the number of its copies.
 
+use player::Commits;
 use player::servers::{all_servers, membership};
-use player::{Commits, RequestStatus};
 use raft::{LogIndex, Term};
 use scenario::Symbol;
 
@@ -13,8 +13,8 @@ use crate::features::shared::classes::term_class;
 pub(crate) struct Copies {
     pub(crate) index: LogIndex,
     term: Term,
-    /// Whether another server has another entry at this index.
-    has_rival: bool,
+    /// It tells the entry from others at its index.
+    name: String,
     /// The servers that have it, and all servers.
     pub(crate) share: (u32, u32),
     /// `None` before the lesson has explained commits.
@@ -26,9 +26,11 @@ pub(crate) struct Copies {
 pub(crate) enum Verdict {
     /// A commit index has reached it. The count doesn't decide that (Figure 8).
     Committed,
-    /// It has fewer copies than this majority.
+    /// It is from the leader's term, and has fewer copies than this majority.
     Needs(u32),
-    /// It has enough copies, but its term is older than the leader's (§5.4.2).
+    /// Another entry is committed in its place.
+    Superseded,
+    /// Its term is older than the leader's, so its copies don't count (§5.4.2).
     OldTerm,
     /// It has enough copies, and this leader is yet to hear that.
     Unheard(ServerId),
@@ -47,23 +49,28 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
         Some((ServerSet::from_iter([newest.id()]), newest.log().last_index().0))
     };
     let plays = (player.is_free() || player.is_hands_on_task()) && !player.has_guests();
-    let requested = player.request_status().and_then(RequestStatus::entry).map(|(index, term)| {
-        (
-            world
-                .hosts()
-                .iter()
-                .filter(|host| host.log().term_at(index) == Some(term))
-                .map(Host::id)
-                .collect(),
-            index.0,
-        )
-    });
+    let focus = if player.has_scenario() { None } else { player.receipt_in_focus() };
+    let entry = focus.and_then(|receipt| receipt.entries.last());
+    let requested = entry.map(|entry| (world.servers_where(&|host| entry.is_in(host)), entry.index.0));
     let (named, index) =
         player.named().entries.pop().or(requested).or_else(|| plays.then(latest).flatten())?;
     let index = LogIndex(index);
     let term_in = |host: &Host| host.log().entry(index).map(|entry| entry.term);
     let holders = world.hosts().iter().filter(|host| term_in(host).is_some());
     let term = term_in(holders.min_by_key(|host| (!named.contains(host.id()), host.leading().is_none()))?)?;
+    // A count can answer a question.
+    (!player.waits_for_answer()).then(|| count(index, term, player, screen))
+}
+
+/// In free play, the tally of another entry at the same index.
+pub(crate) fn rival(own: &Copies, player: &Player, screen: &Screen) -> Option<Copies> {
+    let terms = player.world().hosts().iter().filter_map(|host| host.log().term_at(own.index));
+    let term = terms.filter(|term| *term != own.term).max()?;
+    player.is_free_play().then(|| count(own.index, term, player, screen))
+}
+
+fn count(index: LogIndex, term: Term, player: &Player, screen: &Screen) -> Copies {
+    let world = player.world();
     let holders = scenario::holders(world, index, term);
     let (holders, members) = (holders.on_disk.union(holders.in_memory), membership(world));
     let leader =
@@ -73,39 +80,64 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
         && !members.is_joint()
         && world.setup().flaws().iter().next().is_none();
     let could_replace = |host: &Host| !holders.contains(host.id()) && term < host.log().last_term();
-    let verdict = match leader {
-        _ if Commits::of(&player.run).has(index, term) => Verdict::Committed,
-        _ if !only_counts => Verdict::Unknown,
-        _ if !members.is_quorum(holders) => Verdict::Needs(raft::majority(members.voters)),
-        // A lesson calls it committed if no log could replace it, although no server has marked it (§5.4.2).
-        Some(leader)
-            if term < leader.term() && !player.is_free() && !world.hosts().iter().any(could_replace) =>
-        {
-            Verdict::Unknown
+    let (committed_term, committed) = player.run.chronicle().committed();
+    let is_superseded = player.is_free_play()
+        && (index <= committed || term < committed_term)
+        && player.run.judges().violations().is_empty();
+    let leading_term = world.leader().and_then(|leader| world.host(leader)).map(Host::term);
+    let verdict = if Commits::of(&player.run).has(index, term) {
+        Verdict::Committed
+    } else if is_superseded {
+        Verdict::Superseded
+    } else if !only_counts {
+        Verdict::Unknown
+    } else if leading_term == Some(term) {
+        match leader {
+            Some(leader) if members.is_quorum(holders) => Verdict::Unheard(leader.id()),
+            _ => Verdict::Needs(raft::majority(members.voters)),
         }
-        Some(leader) if term < leader.term() => Verdict::OldTerm,
-        Some(leader) => Verdict::Unheard(leader.id()),
-        None => Verdict::Unknown,
+    } else if Some(term) < leading_term
+        && (player.is_free()
+            || leader.is_some() && members.is_quorum(holders) && world.hosts().iter().any(could_replace))
+    {
+        Verdict::OldTerm
+    } else {
+        // A lesson calls it committed if no log could replace it, although no server has marked it (§5.4.2).
+        Verdict::Unknown
     };
-    Some(Copies {
+    let entries = || world.hosts().iter().filter_map(|host| host.log().entry(index));
+    let name = match entries().find(|entry| entry.term == term) {
+        _ if entries().all(|entry| entry.term == term) => tr!("Entry {index}"),
+        Some(entry)
+            if player.is_free_play()
+                && entries().all(|other| {
+                    other.term == term
+                        || text::entry_label(&other.command) != text::entry_label(&entry.command)
+                }) =>
+        {
+            text::entry_label(&entry.command)
+        }
+        _ => tr!("Entry {index} of term {term}"),
+    };
+    // In free play, a removed server stays in the picture.
+    let counted = if player.is_free_play() { members.all() } else { all_servers(world) };
+    Copies {
         index,
         term,
-        has_rival: world.hosts().iter().filter_map(term_in).any(|other| other != term),
-        share: (holders.len(), world.hosts().len() as u32),
+        name,
+        share: (holders.intersection(counted).len(), counted.len()),
         verdict: screen.draws(Symbol::Commits, player).then_some(verdict),
-    })
-    // A count can answer a question.
-    .filter(|_| !player.waits_for_answer())
+    }
 }
 
 impl Copies {
     pub(crate) fn draw(&self) -> Html {
-        let Copies { index, term, share: (some, all), .. } = *self;
-        let entry = if self.has_rival { tr!("Entry {index} of term {term}") } else { tr!("Entry {index}") };
+        let Copies { term, share: (some, all), .. } = *self;
         let count = match self.verdict {
             None => tr!("{} of {}", some, all),
             Some(Verdict::Committed) => tr!("{some} of {all}, committed"),
             Some(Verdict::Needs(majority)) => tr!("{some} of {all}, needs {majority}"),
+            Some(Verdict::Superseded) => tr!("{some} of {all}, can't be committed"),
             Some(Verdict::OldTerm) => tr!("{some} of {all}, but from term {term}"),
             Some(Verdict::Unheard(leader)) => tr!("{some} of {all}, {leader} hasn't heard yet"),
             Some(Verdict::Unknown) => tr!("{some} of {all}, not marked committed"),
@@ -114,7 +146,7 @@ impl Copies {
         html! {
             <p class={classes!("copies", term_class(term))}>
                 <span aria-hidden="true">{ for (0..all).map(pip) }</span>
-                <span>{ entry }{ translated(": ") }</span><b>{ count }</b>
+                <span>{ &self.name }{ translated(": ") }</span><b>{ count }</b>
             </p>
         }
     }
@@ -170,7 +202,7 @@ mod tests {
                 "servers 3\nstate {holders} term 2 log 1\nstate S3 term 2 log 2\ncrash S3\nelect S1\nsay Entry 1."
             )
         };
-        assert_eq!(counted(&given("S1")), Some(((1, 3), Verdict::Needs(2))));
+        assert_eq!(counted(&given("S1")), Some(((1, 3), Verdict::Unknown)), "more copies wouldn't commit it");
         assert_eq!(counted(&given("S1 S2")), Some(((2, 3), Verdict::OldTerm)));
     }
 

@@ -79,7 +79,7 @@ pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
             <div class={classes!("scroller", ringed)} ref={node} {onscroll} {onfocusin} {onkeyup} {onfocusout}>
                 { grid(table, on) }
             </div>
-            <div class="logs-foot">{ foot }</div>
+            <div class="logs-foot">{ foot }{ table.rival.as_ref().map(Copies::draw) }</div>
         </div>
     }
 }
@@ -120,9 +120,18 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
     let is_there = |cell: &LogCell| cell.index.is_none_or(|index| index.0 <= table.last());
     let (chosen, width) = (table.chosen.filter(is_there).map(|_| CHOSEN_ID), width_of(&table.columns));
     // The style sheet leaves out what has no room.
-    let letters =
-        table.rows.iter().filter_map(|row| Some(language::width(row.machine.as_ref()?))).max().unwrap_or(0);
-    let class = classes!((12 < width).then_some("many"), (letters == 0).then_some("stateless"));
+    let letters = table
+        .rows
+        .iter()
+        .filter_map(|row| Some(language::width(row.struck.as_ref().or(row.machine.as_ref())?)))
+        .max()
+        .unwrap_or(0);
+    let has_struck = table.rows.iter().any(|row| row.struck.is_some());
+    let class = classes!(
+        has_struck.then_some("with-struck"),
+        (12 < width).then_some("many"),
+        (letters == 0).then_some("stateless")
+    );
     let size = format!("--columns:{width};--rows:{};--letters:{letters}", table.rows.len());
     // A prerendered table has no style property. `xtask/site/places.mjs` writes a rule for each such attribute.
     let prerendered = (!cfg!(target_arch = "wasm32")).then(|| size.clone());

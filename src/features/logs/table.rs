@@ -1,13 +1,14 @@
 //! The content of the table of logs: a row for each server, with a cell in each of the `columns`.
 
+use experiment::{Fate, Harm};
 use player::names::{Names, label};
 use player::{Commits, LogCell};
 use raft::{Command, Entry, LogIndex, Term};
 use scenario::Symbol;
 use sim::Status;
 
-use super::columns::{Column, MarkedLog, Wanted, columns};
-use super::copies::{Copies, copies};
+use super::columns::{Column, MarkedLog, WIDE, Wanted, columns};
+use super::copies::{Copies, copies, rival};
 use super::reasons::{Reason, reason};
 use super::{LogView, State};
 use crate::features::prelude::*;
@@ -21,6 +22,7 @@ pub(crate) struct Table {
     pub(crate) chosen: Option<LogCell>,
     /// The entry in focus.
     pub(crate) copies: Option<Copies>,
+    pub(crate) rival: Option<Copies>,
     /// What a lesson shows in its place.
     pub(crate) reason: Option<Reason>,
     /// Whether the reader knows what a commit is, so that a legend helps.
@@ -43,6 +45,10 @@ pub(crate) struct Row {
     pub(crate) cells: Vec<Option<Cell>>,
     /// The state machine; `None` while the server is crashed.
     pub(crate) machine: Option<String>,
+    /// The request in focus, if this server has deleted its entry.
+    pub(crate) struck: Option<String>,
+    /// The index of a confirmed write that is lost although this server has it, or that it has missed in a read.
+    pub(crate) harmed: Option<u64>,
     /// What the leader knows about this log, unless this is the leader.
     pub(crate) progress: Option<FollowerProgress>,
     /// Whether the current step names its server, and which of its entries.
@@ -87,8 +93,11 @@ pub(crate) struct Cell {
 const MAX_UNFOLDED: u64 = 14;
 
 /// The narrow columns that fit beside the cluster on a phone, while the drawer is open.
-const HALF_A_PHONE: u64 = 6;
+pub(super) const HALF_A_PHONE: u64 = 6;
 
+/// From this many narrow columns on, free play shows so many entries with their commands.
+const A_LAPTOP: u64 = 18;
+const UNFOLDED_ON_A_LAPTOP: u64 = 10;
 /// So that empty logs look like logs.
 const MIN_COLUMNS: u64 = 3;
 
@@ -160,6 +169,8 @@ impl Table {
                     .server()
                     .filter(|_| !player.hides_commits() && !is_plain)
                     .map(|_| machine(host, player.names())),
+                struck: if has_tools { None } else { struck(host, player) },
+                harmed: harmed(host, player),
                 is_plain,
                 progress: progress(host),
                 is_named: named.servers.contains(host.id()),
@@ -174,6 +185,7 @@ impl Table {
             columns,
             view: *cx.state,
             chosen: player.cell,
+            rival: copies.as_ref().and_then(|own| rival(own, player, cx.screen)),
             copies,
             reason: reason(player),
             explains_commits: !player.hides_commits()
@@ -243,21 +255,48 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
         let has_values = logs.iter().any(|log| !machine(log.host, cx.player.names()).is_empty());
         let usual = MAX_UNFOLDED - if has_values { 2 } else { 0 };
         let room = if cx.state.room < HALF_A_PHONE { HALF_A_PHONE } else { usual };
-        return Wanted { last, focus: Vec::new(), single, narrow, room };
+        return Wanted { last, focus: Vec::new(), single, narrow, room, is_tight: false };
     }
     let room = cx.state.room;
     let opened =
         chosen.into_iter().flat_map(|index| (0..OPENED).filter_map(move |before| index.checked_sub(before)));
-    let older = framed.first().copied().filter(|index| index + 3 <= last);
     let wide = match room {
         ..HALF_A_PHONE => 1,
         HALF_A_PHONE..13 => 2,
-        13.. => 3,
+        13..A_LAPTOP => 3,
+        A_LAPTOP.. if last < start + UNFOLDED_ON_A_LAPTOP => UNFOLDED_ON_A_LAPTOP,
+        // The fold takes the room of two.
+        A_LAPTOP.. => UNFOLDED_ON_A_LAPTOP - 2,
     };
+    let older = framed.first().copied().filter(|index| index + wide.max(3) <= last);
+    let is_tight = A_LAPTOP <= room && room < WIDE * (last + 1 - start).min(UNFOLDED_ON_A_LAPTOP);
     let latest = newest(wide - u64::from(older.is_some()));
     let focus = chosen.into_iter().chain(framed.first().copied()).chain(latest).collect();
     let single = framed.iter().copied().chain(opened).chain(newest(3)).collect();
-    Wanted { last, focus, single, narrow: Vec::new(), room }
+    Wanted { last, focus, single, narrow: Vec::new(), room, is_tight }
+}
+
+fn struck(host: &Host, player: &Player) -> Option<String> {
+    let receipt = player.receipt_in_focus()?;
+    let has_deleted =
+        receipt.entries.iter().any(|entry| entry.deleted_by.contains(host.id()) && !entry.is_in(host));
+    (has_deleted && player.is_free_play() && receipt.fate != Fate::Done)
+        .then(|| text::operation(receipt.operation))
+}
+
+fn harmed(host: &Host, player: &Player) -> Option<u64> {
+    let chronicle = player.run.chronicle();
+    let (_, Harm::LostWrite(number) | Harm::StaleRead(number)) = chronicle.harm()? else { return None };
+    let victim = chronicle.receipt(number)?;
+    let entry = match victim.fate {
+        Fate::Lost => victim.entries.iter().find(|entry| entry.is_in(host)),
+        Fate::Stale if victim.server == host.id() => {
+            let missed = chronicle.receipts().rfind(|write| Some(write.operation) == victim.missed)?;
+            missed.entries.last().filter(|entry| !entry.is_in(host))
+        }
+        _ => None,
+    };
+    player.is_free_play().then_some(entry?.index.0)
 }
 
 /// The end of what a server's disk has. In most lessons a write is over before it matters, so all of the log counts.

@@ -47,6 +47,8 @@ commands! {
         Select(ServerId) = one_of(&["choose-server"]);
         /// Open a server's card by keyboard. The focus follows if the card is a menu.
         OpenMenu(ServerId) = one_of(&["choose-server"]);
+        /// Close a server's card, and leave the focus where it is.
+        Deselect;
         /// Open a message's card.
         SelectMessage(MessageId) = one_of(&["next-message", "previous-message"]);
         /// Show a panel with its key, which also moves the focus there.
@@ -172,6 +174,7 @@ impl CommandHandler<State> for Command {
                     None => player.notify(tr!("No message is in flight at the moment")),
                 }
             }
+            Command::Deselect => player.deselect(),
             Command::EnterCard => screen.focus(Focus::Card),
             Command::Close => close(player, screen),
             Command::Open(tab) => {

@@ -59,7 +59,15 @@ impl Page {
         } else {
             &[]
         };
-        let parts = [Part::Cards, Part::Library, Part::Sessions, Part::Panels, Part::Sharing, Part::Info];
+        let parts = [
+            Part::Cards,
+            Part::Library,
+            Part::Sessions,
+            Part::Panels,
+            Part::Sharing,
+            Part::Info,
+            Part::Tries,
+        ];
         lesson
             .map(Need::Lesson)
             .into_iter()
@@ -170,6 +178,11 @@ impl Page {
         let mut needs: Vec<Need> =
             self.features.loading.held.iter().flat_map(|(command, _)| command.needs(self)).collect();
         needs.extend(self.shown_views().into_iter().map(Need::Views));
+        // A reader who has changed the run gets the narrator.
+        needs.extend(
+            (self.player.has_changed_run() && !self.player.names().are_given())
+                .then_some(Need::Views(Views::Playing)),
+        );
         needs.extend(views.into_iter().flatten().map(LazyFeature::need));
         needs.extend(panel.map_or_else(Vec::new, |tab| screen.needs_for(tab)));
         needs.extend(self.reason_need().filter(|_| self.player.is_at_decision()));

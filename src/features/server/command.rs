@@ -210,7 +210,22 @@ impl CommandHandler<State> for Command {
                     screen.then(look::Command::Close);
                 }
             }
-            (Command::Request, server) => player.send(server),
+            (Command::Request, server) => {
+                player.send(server);
+                screen.hurry_requests(player);
+            }
+            (Command::Read, server @ Some(_)) if let Ok(typed) = player.request.operation() => {
+                player.send_operation(server, Operation::Get { key: typed.key() });
+                screen.hurry_requests(player);
+            }
+            // Under other locks, the session couldn't be opened again.
+            (Command::CrashOne(server), _) | (Command::Do(ServerAction::Crash), Some(server))
+                if player.is_free_play()
+                    && screen.allowed.allows("crash-synced")
+                    && screen.allowed.allows("drop") =>
+            {
+                player.crash_as_seen(server);
+            }
             (Command::Set(setting), Some(server)) => state.0.enter(setting.of(server), player),
             (Command::Type(setting, text), Some(server)) => state.0.type_in(setting.of(server), text, player),
             (Command::TypeRequest(request), _) => player.request.text = request,

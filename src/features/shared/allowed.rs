@@ -121,7 +121,7 @@ mod tests {
         assert!(allowed.allows("crash") && !allowed.allows("restart"));
         check(
             "<b>",
-            "“<b>” is unknown: choose ids or groups of controls: time, step, server, message, stage, look, cluster, promises, scenario, branches, share, space-time, clients, world, console, experiments",
+            "“<b>” is unknown: choose ids or groups of controls: time, step, server, message, stage, look, cluster, promises, scenario, branches, share, space-time, clients, world, console, tries, experiments",
         );
     }
 

@@ -15,8 +15,12 @@ pub(crate) struct ViewContext<'a> {
     pub(crate) screen: &'a Screen,
     /// How much of a list is drawn.
     pub(crate) extent: Extent,
+    /// The narrator's headline and gray line. It comes with the views of free play, so only the guide has it.
+    pub(crate) narrator: Option<Narrate>,
     pub(super) page: &'a Page,
 }
+
+pub(crate) type Narrate = fn(&ViewContext) -> (String, String);
 
 /// The shared context and one feature's state.
 pub(crate) struct FeatureContext<'a, S> {
@@ -43,7 +47,13 @@ pub(crate) enum Slot {
 
 impl Page {
     pub(crate) fn view_context(&self) -> ViewContext<'_> {
-        ViewContext { player: &self.player, screen: &self.screen, extent: Extent::Whole, page: self }
+        ViewContext {
+            player: &self.player,
+            screen: &self.screen,
+            extent: Extent::Whole,
+            narrator: None,
+            page: self,
+        }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use experiment::SessionError;
+use experiment::{Feat, Feats, SessionError};
 use player::{Notice, Player, PlayerEvent, Scene};
 use raft::Time;
 use scenario::Symbol;
@@ -92,6 +92,16 @@ pub(crate) struct ToolFacts {
     pub(crate) keeps_secret: bool,
     /// Whether the stage shows a test on broken and on correct servers.
     pub(crate) shows_both_runs: bool,
+    /// The time at which the latest replay with the rules on ends.
+    pub(crate) replayed_until: Option<Time>,
+    /// The things to try that have succeeded in this playground. The site has them in its progress instead.
+    tried: Feats,
+    /// Those of the run when it was last looked at.
+    seen_feats: Feats,
+    /// Whether the list of things to try is open.
+    pub(crate) lists_tries: bool,
+    /// The thing to try whose hint the visitor has opened.
+    pub(crate) chosen_try: Option<Feat>,
     /// The open tab of the Scenario panel.
     pub(crate) scenario_tab: ScenarioTab,
     /// The region of each server if the run is one of a plan, which the visitor can go back to. Otherwise it is empty.
@@ -171,6 +181,40 @@ impl Screen {
 
     pub(crate) fn save_progress(&mut self) {
         self.effects.push(SideEffect::SaveProgress);
+    }
+
+    /// The things to try that are ticked off.
+    pub(crate) fn ticks(&self, player: &Player) -> Feats {
+        if self.location.site.is_some() { player.progress.tried } else { self.tools.tried }
+    }
+
+    /// Ticks off what has just succeeded in the visitor's own run. Only the site stores that.
+    pub(in crate::features) fn tick_off(&mut self, player: &mut Player) {
+        let feats = player.feats();
+        if !player.is_free_play()
+            || player.is_demonstrating()
+            || std::mem::replace(&mut self.tools.seen_feats, feats) == feats
+        {
+            return;
+        }
+        let ticks = self.ticks(player).union(feats);
+        if self.location.site.is_none() {
+            self.tools.tried = ticks;
+        } else if std::mem::replace(&mut player.progress.tried, ticks) != ticks {
+            self.save_progress();
+        }
+    }
+
+    /// Whether the visitor plays freely with the picture and its four buttons, and without the tools.
+    pub(crate) fn plays_by_hand(&self, player: &Player) -> bool {
+        player.is_free_play() && self.detail(player) == Detail::Logs && self.panels.shows(Panel::Caption)
+    }
+
+    /// Lets a request reach its log during a pause, unless the session could then not be opened again under the page's locks.
+    pub(crate) fn hurry_requests(&self, player: &mut Player) {
+        if self.allowed.allows("deliver") {
+            player.deliver_requests();
+        }
     }
 
     // ── Panels ──

@@ -1,16 +1,24 @@
 //! The clients: a figure for each, with a wire to the server that it asks, and with its answer.
 
-use experiment::{Asked, End};
+mod card;
+mod receipts;
+
+use experiment::{Asked, End, Fate};
 use player::names::{Names, is_refused};
 use raft::ClientId;
 use scenario::{Instruction, Statement, Subject};
 use sim::{Answer, Operation};
 
-use super::geometry::{ClientSet, ClientStyle, Layout, Needs, Plate, Trajectory, fitted_line, translate};
+use super::geometry::{
+    ClientSet, ClientStyle, Layout, Needs, Plate, Trajectory, figure_of, fitted_line, translate,
+};
 use super::inputs::StageInputs;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::ui::point::{px, vector};
+
+pub(crate) use card::requests_card;
+pub(super) use receipts::{ReceiptsView, draw_receipts};
 
 /// The longest request that fits below a figure, in letters.
 const MAX_REQUEST: usize = 12;
@@ -81,6 +89,7 @@ pub(super) fn with_clients(needs: Needs, inputs: StageInputs<'_>) -> Needs {
     Needs {
         clients,
         has_column: has_task || 0 < clients.len(),
+        has_receipts: inputs.has_receipts,
         keeps_clients: !inputs.player.is_free(),
         ..needs
     }
@@ -168,19 +177,53 @@ fn name(client: ClientId, layout: Layout, inputs: StageInputs<'_>) -> String {
 
 /// The wires of the open requests. One takes the color of a term when its server has stored the request.
 pub(super) fn wires(layout: Layout, inputs: StageInputs<'_>) -> (Vec<Trajectory>, Vec<Html>) {
-    let wire = |client| {
+    let mut ends = Vec::new();
+    let wire = |client: ClientId| {
+        let chronicle = inputs.run.chronicle();
         let asked = inputs.run.operations().latest(client).filter(|asked| asked.end.is_none())?;
         let host = inputs.run.world().host(asked.attempts.last()?.server)?;
+        let waits = chronicle
+            .receipts()
+            .rfind(|receipt| receipt.client == client)
+            .is_none_or(|receipt| receipt.fate == Fate::Waiting);
+        if !waits
+            || !layout.has(sim::Endpoint::Client(client))
+            || ends.contains(&(figure_of(client), host.id()))
+        {
+            return None;
+        }
+        ends.push((figure_of(client), host.id()));
         let stored = host.leading().and_then(|_| host.log().iter().rev().find(|entry| asked.is_in(entry)));
         let term = stored.map(|entry| classes!("stored", term_class(entry.term)));
         let way = layout.wire(client, host.id());
         Some((way, html! { <path class={classes!("client-wire", term)} d={way.path()} /> }))
     };
-    layout.clients.iter().filter_map(wire).unzip()
+    let one_shot =
+        inputs.run.world().clients().iter().filter(|client| client.call().is_some()).map(sim::Client::id);
+    layout
+        .clients
+        .iter()
+        .chain(one_shot.filter(|client| sim::Client::is_one_shot(*client)))
+        .filter_map(wire)
+        .unzip()
 }
 
 /// What the picture says about a client. It also counts queued requests, and announces the one that a step speaks of.
 fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (Outcome, String) {
+    let latest = inputs
+        .run
+        .chronicle()
+        .receipts()
+        .filter(|receipt| figure_of(receipt.client) == client)
+        .max_by_key(|receipt| receipt.asked);
+    if let Some(receipt) = latest.filter(|receipt| receipt.client != client) {
+        let outcome = match receipt.fate {
+            Fate::Waiting => Outcome::Waiting,
+            Fate::Done => Outcome::Served,
+            _ => Outcome::Unanswered,
+        };
+        return (outcome, receipts::fate(receipt, has_room));
+    }
     let asked = inputs.run.operations().latest(client);
     let queued = inputs
         .run
@@ -212,18 +255,20 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
     let (outcome, words) = shown_status(client, layout.is_large(), inputs);
     // Those with names are in the list of `people`.
     let asked = inputs.run.operations().latest(client);
-    let label = names.client(client).is_none().then(|| tr!("{name}: {}", status(asked, names, true).1));
+    let has_receipts = inputs.has_receipts && client == World::VISITOR;
+    let label = (names.client(client).is_none() && !has_receipts)
+        .then(|| tr!("{name}: {}", status(asked, names, true).1));
     let (role, hidden) = if label.is_some() { (Some("img"), None) } else { (None, Some("true")) };
 
     let (room, below) = (layout.column.size.x - MARGIN, |em: f64| style.face() + em * layout.font_size);
     let line = |class, words, em| fitted_line(class, words, below(em), layout.font_size, room);
     let (name, result) = match (style, outcome) {
         (ClientStyle::Name, _) => (name + outcome.sign(), Html::default()),
+        (ClientStyle::Receipts, _) if has_receipts => (name, Html::default()),
         (_, Outcome::Ticket | Outcome::VoidTicket) => (name, ticket(words, below(STATUS), room, layout)),
         _ => (name, line("outcome", words, STATUS)),
     };
-    let portrait =
-        (style == ClientStyle::Figure).then(|| portrait(named(names).position(|other| other == client)));
+    let portrait = style.has_portrait().then(|| portrait(named(names).position(|other| other == client)));
     html! {
         <g class={classes!("client", outcome.class())} transform={translate(layout.client(client))}
             data-client={client.0.to_string()} {role} aria-hidden={hidden} aria-label={label}>

@@ -1,7 +1,7 @@
 //! Partitions, links and requests in the picture of the cluster.
 
 use player::servers::{all_servers, is_any_cut};
-use sim::{LinkAction, Links};
+use sim::{LinkAction, Links, Operation};
 
 use super::network::tools::{around, change_links, cut_across, partition, toggle_between};
 use super::{State, Tool};
@@ -10,7 +10,7 @@ use crate::features::prelude::*;
 commands! {
     "stage", "Network" {
         /// Send the request to the selected server, or to the one that the client believes to be the leader.
-        Send = button("send", "Request", "Send a request").icon(icon::REQUEST).help("Send the request to the leader");
+        Send = button("send", "Send", "Send a request").icon(icon::REQUEST).help("Send the request to the leader");
         /// Start choosing the servers of one side of a partition.
         Choose = button("choose", "Partition", "Partition the network").icon(icon::PARTITION)
             .help("Select the servers of one side by click or number, then press it again").keys(&["z"]);
@@ -34,6 +34,16 @@ commands! {
         ToggleLink(ServerId, ServerId) = one_of(&["cut"]);
         /// Separate this group from the others.
         Split(ServerSet) = button("part", "Partition", "Separate the selected servers");
+        /// Move a server to the largest other side of a partition.
+        ChangeSides(ServerId) = one_of(&["part"]);
+        /// Open the card of *You*.
+        Compose = one_of(&["send", "request", "read"]);
+        /// Read the value of the request's key from the server that *Send* would ask.
+        Read = one_of(&["read"]);
+        /// Send the request with this number again.
+        AskAgain(u64);
+        /// Frame the entry of the request with this number.
+        TapReceipt(u64);
         /// Heal all links between a group and the others.
         Rejoin(ServerSet) = one_of(&["heal-all"]);
         /// Use the tool on a server.
@@ -68,7 +78,9 @@ impl CommandHandler<State> for Command {
                 Availability::disabled_if(!is_some, how)
             }
             (Command::Part, _) => Availability::Hidden,
-            (Command::Clear, tool) => Availability::visible_if(tool.is_some() || cx.state.link.is_some()),
+            (Command::Clear, tool) => Availability::visible_if(
+                tool.is_some() || cx.state.link.is_some() || cx.state.composing.is_some(),
+            ),
             (Command::CancelTool | Command::Pick(_), tool) => Availability::visible_if(tool.is_some()),
             (Command::HealAll, _) => {
                 Availability::disabled_if(!is_any_cut(cx.player.world()), translatable("No link is cut"))
@@ -81,11 +93,47 @@ impl CommandHandler<State> for Command {
     }
 
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
-        (*self == Command::Send).then(|| cx.screen.allowed.missing_for_request(cx.player))?
+        match *self {
+            Command::Send => cx.screen.allowed.missing_for_request(cx.player),
+            Command::AskAgain(number) => {
+                cx.screen.allowed.missing_for_operation(cx.player.run.chronicle().receipt(number)?.operation)
+            }
+            _ => None,
+        }
     }
 
-    fn run(self, state: &mut State, player: &mut Player, _: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
+        let sends = matches!(self, Command::Send | Command::Read | Command::AskAgain(_));
+        // The field already says what is wrong.
+        if matches!(self, Command::Send | Command::Read)
+            && state.composing.is_some()
+            && player.request.error().is_some()
+        {
+            return screen.focus(Focus::Request);
+        }
+        let ends_composing = sends || matches!(self, Command::Clear | Command::TapReceipt(_));
         match self {
+            Command::Compose => {
+                player.deselect();
+                state.composing.get_or_insert_with(|| player.request.text.clone());
+                if let Ok(Operation::Set { key, value }) = player.request.operation() {
+                    player.request.text = format!("{key}={value}");
+                }
+                screen.focus(Focus::Request);
+            }
+            Command::Read => match player.request.operation() {
+                Ok(typed) => player.send_operation(None, Operation::Get { key: typed.key() }),
+                Err(refusal) => player.refuse(refusal),
+            },
+            Command::AskAgain(number) => player.ask_again_for(number),
+            Command::TapReceipt(number) => player.tap_receipt(number),
+            Command::ChangeSides(server) => {
+                player.act_all_or_report(Vec::from_iter(player.change_of_sides(server)))
+            }
+            // Only the tools have a bar for the chosen link.
+            Command::ToggleLink(one, other) if screen.plays_by_hand(player) => {
+                toggle_between(one, other, true, player)
+            }
             Command::Send => player.send(player.selected_server()),
             Command::Choose => state.tool = Some(Tool::Partition(ServerSet::EMPTY)),
             Command::Cut => state.tool = Some(Tool::Cut(None)),
@@ -121,6 +169,12 @@ impl CommandHandler<State> for Command {
             }
             Command::Rejoin(group) => change_links(around(group, player.world()), LinkAction::Heal, player),
             Command::HealAll => change_links(Links::ALL, LinkAction::Heal, player),
+        }
+        if sends {
+            screen.hurry_requests(player);
+        }
+        if ends_composing && state.close_requests(player) {
+            screen.focus(Focus::Control("you"));
         }
     }
 }

@@ -50,6 +50,8 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) labels_faults: bool,
     /// The client that sends the visitor's requests, if the visitor can send any.
     pub(crate) visitor: Option<ClientId>,
+    /// Whether *You* has receipts, and is a button.
+    pub(crate) has_receipts: bool,
     /// Whether the leader has a button that crashes it.
     pub(crate) offers_crash: bool,
     /// Whether a partition has buttons that heal it.
@@ -103,6 +105,8 @@ pub(crate) enum LinkUse {
     Hidden,
     /// It cuts the link, and all links are drawn, so that none gives a solution away.
     Offered,
+    /// It cuts the link, if that can be seen.
+    Visible,
 }
 
 /// Whether timers matter now. Beginners who play need them only to see who will ask for votes next.
@@ -140,6 +144,7 @@ impl<'a> StageInputs<'a> {
             labels_faults: true,
             visitor: (can_send && !player.has_guests() && !player.world().is_replaying())
                 .then_some(player.request.client),
+            has_receipts: false,
             offers_crash: false,
             offers_healing: false,
             has_long_timers: false,
@@ -184,6 +189,8 @@ impl<'a> StageInputs<'a> {
             LinkUse::Offered
         } else if has_tools || state.tool.is_some() || state.link.is_some() {
             LinkUse::Hidden
+        } else if screen.plays_by_hand(player) && screen.allowed.allows("cut") {
+            LinkUse::Visible
         } else {
             LinkUse::None
         };
@@ -200,6 +207,9 @@ impl<'a> StageInputs<'a> {
             routine,
             labels_sides: !has_guests && !is_story,
             labels_faults: !has_guests,
+            has_receipts: player.is_free_play()
+                && screen.mode(player) == Mode::Playing
+                && !cx.view.is_locked(super::Command::Compose),
             offers_crash: is_welcome,
             // Otherwise *Heal* is one of the four actions, or a lesson does it.
             offers_healing: has_tools || player.is_hands_on_task() && !is_plain,

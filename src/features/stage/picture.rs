@@ -43,6 +43,7 @@ pub(crate) struct Background {
     /// The wires of the clients, the arrows of one-way cuts, and the pointer to a timer.
     wires: Html,
     offers: Vec<Offer>,
+    receipts: Option<clients::ReceiptsView>,
     /// The room that all this leaves for the messages.
     space: Space,
 }
@@ -112,6 +113,7 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
         taught,
         wires: html! { <>{ cuts }{ pointer }{ for wires }</> },
         offers,
+        receipts: clients::ReceiptsView::of(layout, inputs),
         space,
         cuts: inputs.cuts(),
     })
@@ -260,6 +262,7 @@ fn above((background, on): &(Rc<Background>, Callback<Command>)) -> Html {
     html! {
         <g>
             { background.labels.clone() }
+            { background.receipts.as_ref().map(|receipts| clients::draw_receipts(receipts, layout, on)) }
             <g>{ for background.offers.iter().map(|offer| offers::draw(offer, layout, on)) }</g>
         </g>
     }

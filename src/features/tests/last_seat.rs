@@ -53,7 +53,7 @@ pub(super) fn people(page: &Page) -> String {
 }
 
 /// All that is seen or heard.
-pub(super) fn shown(page: &Page) -> String {
+pub(crate) fn shown(page: &Page) -> String {
     let on = Callback::noop();
     texts(layout(page, &Drawings::new(page, page.view_context().extent, &on), &on)).join("\n")
 }

@@ -277,6 +277,7 @@ pub(super) fn one_of_each() -> Vec<(&'static str, Command)> {
         world::Command::Switch(option).into(),
         world::Command::StartWith(option).into(),
         world::Command::Set(WorldSetting::Of(SettingKind::HeartbeatInterval), None).into(),
+        crate::features::tries::Command::Show(experiment::Feat::Commit).into(),
         evidence::Command::Broken(0).into(),
         evidence::Command::Witness(moment).into(),
         evidence::Command::GoToBreak(moment).into(),

@@ -276,13 +276,8 @@ fn a_read_uses_the_key_of_the_request() {
     let leader = at.leader();
     at.act(Command::Server(server::Command::TypeRequest("set x 9".to_owned())));
     at.select(leader).press(server::Command::Read);
-    let asks = |flight: &sim::Flight| match &flight.packet {
-        sim::Packet::Request { to, ask: sim::Ask::Operation(operation), .. } => {
-            Some((*to, operation.to_string()))
-        }
-        _ => None,
-    };
-    let asked: Vec<_> = at.world().flights().filter_map(|(_, flight)| asks(flight)).collect();
+    let asked: Vec<_> =
+        at.0.player.receipts()[1..].iter().map(|read| (read.server, read.operation.to_string())).collect();
     assert_eq!(asked, [(leader, "get x".to_owned())]);
     assert_eq!(at.0.player.request.text, "set x 9", "and the request stays as it is");
 }

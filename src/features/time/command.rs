@@ -160,9 +160,10 @@ impl CommandHandler<State> for Command {
             Command::PreviousEvent | Command::To(Step::Previous(_)) | Command::Beginning => {
                 Availability::disabled_if(!cx.player.has_past(), translatable("This is the beginning"))
             }
-            Command::Undo => {
-                Availability::disabled_if(!cx.player.can_undo(), translatable("There is nothing to undo"))
-            }
+            Command::Undo => Availability::disabled_if(
+                !cx.player.can_undo() && !cx.player.can_undo_start(),
+                translatable("There is nothing to undo"),
+            ),
             Command::Redo => {
                 Availability::disabled_if(!cx.player.can_redo(), translatable("There is nothing to redo"))
             }
@@ -197,6 +198,7 @@ impl CommandHandler<State> for Command {
             Command::GoTo(moment) => player.go_to_moment(moment),
             Command::End => player.go_to_end(),
             Command::Scrub(time) => player.drag_to(time),
+            Command::Undo if player.can_undo_start() => player.undo_start(),
             Command::Undo => player.undo(),
             Command::Redo => player.redo(),
             Command::SetSpeed(speed) => player.set_speed(speed),

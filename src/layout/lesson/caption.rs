@@ -1,13 +1,12 @@
 //! What a lesson says above the cluster: a sentence, a question, or the verdict on its answer.
 
-use player::{Prompt, Quiz, QuizStage};
+use player::{Prompt, Quiz, QuizStage, Verbosity};
 
 use super::end::credit;
 use crate::features::lesson::question;
 use crate::features::lesson::step::{self, StepText, live, said};
 use crate::features::prelude::*;
-use crate::features::stage::state;
-use crate::layout::spoken::announcements;
+use crate::layout::spoken::{self, announcements};
 use crate::ui::{aloud, memo};
 
 /// What the caption has.
@@ -61,13 +60,11 @@ fn is_plain(cx: &ViewContext) -> bool {
 
 /// What happens, in words that this reader knows.
 pub(super) fn event(cx: &ViewContext) -> String {
-    let (player, world) = (cx.player, cx.player.world());
-    if player.names().are_given() {
-        state::roles(world)
-    } else if player.is_hands_on_task() && player.is_for_beginners() {
-        state::sentence(world)
+    let player = cx.player;
+    if let Some((headline, _)) = spoken::narration(cx) {
+        headline
     } else if is_plain(cx) {
-        state::event(world)
+        player::roles(player.world())
     } else {
         player.caption.shown().map_or_else(String::new, |sentence| tr!("{}.", sentence.headline))
     }
@@ -90,7 +87,11 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
         }
     };
     let heard = if !is_plain(cx) {
-        announcements(player)
+        let is_narrated = player.can_undo()
+            && is_between_steps(player)
+            && !player.caption.is_about_step
+            && player.caption.verbosity != Verbosity::Nothing;
+        announcements(player, is_narrated.then(|| event(cx)))
     } else if player.is_hands_on_task() || is_between_steps(player) {
         spoken(player, event(cx))
     } else {
@@ -101,8 +102,8 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
 }
 
 /// The caption while a beginner tries a question.
-pub(super) fn of_trial(player: &Player) -> Html {
-    let words = if player.names().are_given() { state::roles } else { state::sentence }(player.world());
+pub(super) fn of_trial(cx: &ViewContext) -> Html {
+    let (player, words) = (cx.player, spoken::narrated(cx));
     let hint = tr!("Or click a server or a message in the picture.");
     group(plain_sentence(&words), "off", Some(hint), html! { <>{ spoken(player, words) }</> })
 }

@@ -265,7 +265,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     if (sight.shown(CARDS).length) return;
     requireAll(new Set([...sight.shown(BUTTONS), ...all(".quiz [data-control=answer], .moves button")]));
     const expect = (count, selector, name) => sight.shown(selector).length < count && add(`hidden: ${name}`);
-    if (mode() === "playing") expect(4, ".actions button", "the four actions");
+    if (mode() === "playing") expect(all(".at-harm").length ? 2 : 4, ".actions button", "the four actions");
     if (mode() === "asked") expect(1, ".quiz button", "the answers");
     if (["reading", "answered", "refuted", "solved", "replaying"].includes(mode())) expect(1, ".forward :is(button, a)", "the main button");
   }

@@ -132,6 +132,19 @@ export function toursOf({ one, pressable, mode, isOver, fitted, press, key, arri
       yield look(label);
       if (isThorough && action === "send") yield* cards(label);
     }
+    if (await press(one("[data-control=things-to-try]"))) yield* brokenRaft();
+  }
+
+  /** From the open list of things to try: a rule is off, and the run pauses at the harm. */
+  async function* brokenRaft() {
+    await press(one("[data-try=lost-write] input"));
+    await press("[data-control=things-to-try]");
+    await waitFor(".server.leader");
+    await press(one(".plate.restart"));
+    yield look("free play without a rule");
+    for (const action of ["part", "send"]) await press(`.actions [data-control=${action}]`);
+    await waitFor(".at-harm");
+    yield look("free play at the harm");
   }
 
   /** The start page, and the election after a crash. */

@@ -48,7 +48,7 @@ fn a_long_log_is_one_fold_and_its_last_entries_until_a_cell_of_the_fold_is_selec
     };
     assert_eq!(
         (folded.columns[0], wide(&folded)),
-        (Column { from: 1, to: last - 3, is_wide: false }, vec![last - 2, last - 1, last])
+        (Column { from: 1, to: last - 3, is_wide: false, is_tight: false }, vec![last - 2, last - 1, last])
     );
     let opened = look(
         &mut page,

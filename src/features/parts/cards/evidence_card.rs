@@ -31,8 +31,9 @@ impl CommandHandler<State> for Command {
         Availability::disabled_if(!cx.player.run.has_flaws() && !cx.player.run.has_surroundings(), NO_FLAW)
     }
 
-    fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {
-        player.begin_without_flaws();
+    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
+        screen.tools.replayed_until = Some(player.world().now());
+        player.begin_without_flaws(!screen.plays_by_hand(player));
     }
 }
 

@@ -38,6 +38,8 @@ const MAX_FONT_PX: f64 = 15.6;
 /// The width of the column of clients, in em. Beside a roomy ring it has at least `MIN_COLUMN` units.
 const COLUMN: f64 = 6.3;
 const MIN_COLUMN: f64 = 125.0;
+/// Its width with receipts, in em: on a phone, and how much more on a laptop.
+const RECEIPT_COLUMN: (f64, f64) = (7.8, 3.4);
 /// The width of the room for a label, in em.
 const LABEL_WIDTH: f64 = 6.2;
 
@@ -50,6 +52,8 @@ pub(crate) struct Needs {
     pub(crate) has_column: bool,
     /// Whether a lesson speaks of the clients, so that they stay as long as the servers can be tapped.
     pub(crate) keeps_clients: bool,
+    /// Whether the visitor has receipts.
+    pub(crate) has_receipts: bool,
     /// Whether each server has a label.
     pub(crate) has_labels: bool,
     /// How much everything is enlarged at least.
@@ -76,7 +80,15 @@ impl Needs {
     /// Servers, and nothing else.
     pub(crate) fn of(servers: ServerSet) -> Needs {
         let clients = ClientSet::default();
-        Needs { servers, clients, has_column: false, keeps_clients: false, has_labels: false, min_zoom: 1.0 }
+        Needs {
+            servers,
+            clients,
+            has_column: false,
+            keeps_clients: false,
+            has_receipts: false,
+            has_labels: false,
+            min_zoom: 1.0,
+        }
     }
 
     /// The layout for a picture of this many pixels.
@@ -123,7 +135,12 @@ impl Needs {
         let growth = (radius_px - f64::from(PHONE_PX)).max(0.0) / f64::from(LARGE_PX - PHONE_PX);
         let font_size = (MIN_FONT_PX + growth * (MAX_FONT_PX - MIN_FONT_PX)) / scale;
         let least = if shape == Shape::Ring { MIN_COLUMN } else { 0.0 };
-        let column = if self.has_column { (COLUMN * font_size).max(least) } else { 0.0 };
+        let em = if self.has_receipts && shape != Shape::Row {
+            RECEIPT_COLUMN.0 + growth.sqrt() * RECEIPT_COLUMN.1
+        } else {
+            COLUMN
+        };
+        let column = if self.has_column { (em * font_size).max(least) } else { 0.0 };
         Layout {
             shape,
             view: Rect::new(ORIGIN, pixels / scale),
@@ -229,14 +246,16 @@ impl Needs {
 
         let count = f64::from(self.clients.len().max(1));
         let most = layout.view.size.y / count;
-        let styles = [ClientStyle::Figure, ClientStyle::Words, ClientStyle::Name];
-        let Some(style) = styles.into_iter().find(|style| style.height(font_size) + GAP <= most) else {
+        let receipts = (self.has_receipts && layout.shape != Shape::Row).then_some(ClientStyle::Receipts);
+        let mut styles =
+            receipts.into_iter().chain([ClientStyle::Figure, ClientStyle::Words, ClientStyle::Name]);
+        let Some(style) = styles.find(|style| style.height(font_size) + GAP <= most) else {
             return;
         };
         let leftmost =
             layout.positions().iter().fold(ORIGIN, |best, at| if at.x < best.x - 1.0 { *at } else { best });
         let height = style.height(font_size);
-        let below_face = if style == ClientStyle::Figure { height / 2.0 - style.face() } else { 0.0 };
+        let below_face = if style.has_portrait() { height / 2.0 - style.face() } else { 0.0 };
         // The leftmost of three is in the bottom corner.
         let level = if layout.shape == Shape::Row { 0.0 } else { leftmost.y.min(layout.view.center.y) };
         let center = vector(-(width + column) / 2.0 - distance, level + below_face);

@@ -1,7 +1,7 @@
 //! The places of the servers and the clients, and the ways between them.
 
 use raft::{ClientId, ServerId, ServerSet};
-use sim::{Endpoint, Status};
+use sim::{Client, Endpoint, Status, World};
 
 use super::trajectory::Trajectory;
 use crate::ui::point::{ORIGIN, Rect, Vector, vector};
@@ -13,6 +13,8 @@ pub(crate) const BODY: f64 = 40.0;
 const FACE: f64 = 29.0;
 /// The height of a client's name and status, in em.
 const CLIENT_WORDS: f64 = 2.9;
+/// The height of the name and the receipts of *You*, in em.
+const RECEIPTS: f64 = 10.9;
 /// The least distance between two things that must not touch.
 pub(super) const GAP: f64 = 2.0;
 /// The height of a line on a plate, in em.
@@ -64,13 +66,18 @@ impl Shape {
     }
 }
 
+/// The figure that stands for a client. All one-shot clients are the visitor.
+pub(crate) fn figure_of(client: ClientId) -> ClientId {
+    if Client::is_one_shot(client) { World::VISITOR } else { client }
+}
+
 /// Some clients, with a bit for each number.
 #[derive(Clone, Copy, PartialEq, Default, Debug)]
 pub(crate) struct ClientSet(u16);
 
 impl ClientSet {
     pub(crate) fn insert(&mut self, client: ClientId) {
-        self.0 |= 1_u16.checked_shl(client.0).unwrap_or(0);
+        self.0 |= 1_u16.checked_shl(figure_of(client).0).unwrap_or(0);
     }
 
     pub(crate) fn len(self) -> u32 {
@@ -85,6 +92,8 @@ impl ClientSet {
 /// What is drawn of each client. It depends on the height that each has.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum ClientStyle {
+    /// A portrait, with the name and room for receipts below it.
+    Receipts,
     /// A portrait, with the name and the status below it.
     Figure,
     /// The name and the status.
@@ -94,14 +103,19 @@ pub(crate) enum ClientStyle {
 }
 
 impl ClientStyle {
+    pub(crate) fn has_portrait(self) -> bool {
+        matches!(self, ClientStyle::Receipts | ClientStyle::Figure)
+    }
+
     /// The radius of the portrait.
     pub(crate) fn face(self) -> f64 {
-        if self == ClientStyle::Figure { FACE } else { 0.0 }
+        if self.has_portrait() { FACE } else { 0.0 }
     }
 
     pub(super) fn height(self, font_size: f64) -> f64 {
         match self {
             ClientStyle::Figure | ClientStyle::Words => 2.0 * self.face() + CLIENT_WORDS * font_size,
+            ClientStyle::Receipts => 2.0 * FACE + RECEIPTS * font_size,
             ClientStyle::Name => plate_height(1, font_size),
         }
     }
@@ -202,7 +216,7 @@ impl Layout {
     /// What a client takes up.
     pub(crate) fn client_area(&self, client: ClientId) -> Rect {
         let each = self.column.size.y / f64::from(self.clients.len().max(1));
-        let above = self.clients.iter().take_while(|other| *other < client).count() as f64;
+        let above = self.clients.iter().take_while(|other| *other < figure_of(client)).count() as f64;
         let center = vector(self.column.center.x, self.column.min().y + (above + 0.5) * each);
         Rect::new(center, vector(self.column.size.x, self.client_style.height(self.font_size)))
     }
@@ -223,7 +237,7 @@ impl Layout {
     pub(crate) fn has(&self, end: Endpoint) -> bool {
         match end {
             Endpoint::Server(server) => self.servers.contains(server),
-            Endpoint::Client(client) => self.clients.iter().any(|other| other == client),
+            Endpoint::Client(client) => self.clients.iter().any(|other| other == figure_of(client)),
         }
     }
 
@@ -260,7 +274,7 @@ impl Layout {
     /// From a client to a server, past the other servers and clients, and within the picture.
     pub(crate) fn wire(&self, client: ClientId, server: ServerId) -> Trajectory {
         let start = match self.client_style {
-            ClientStyle::Figure => self.client(client),
+            ClientStyle::Receipts | ClientStyle::Figure => self.client(client),
             ClientStyle::Words | ClientStyle::Name => {
                 vector(self.column.max().x, self.client_area(client).center.y)
             }
@@ -274,7 +288,7 @@ impl Layout {
                 return f64::MIN;
             }
             let others = self.positions().iter().filter(|other| **other != end);
-            let neighbors = self.clients.iter().filter(|other| *other != client);
+            let neighbors = self.clients.iter().filter(|other| *other != figure_of(client));
             let to_clients = neighbors.map(|other| self.client_area(other).distance(at));
             others.map(|other| at.distance(*other) - clearance).chain(to_clients).fold(inside, f64::min)
         })

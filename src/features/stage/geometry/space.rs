@@ -1,7 +1,7 @@
 //! The room that is left in the picture. There is one way to place a label: list the places that suit it, the best first, and
 //! [`Space::place`] takes the first free one.
 
-use super::layout::{ClientStyle, GAP, Layout};
+use super::layout::{GAP, Layout};
 use super::trajectory::Trajectory;
 use crate::features::prelude::*;
 use crate::ui::point::{Rect, Vector, vector};
@@ -32,7 +32,7 @@ impl Space {
         let face = 2.0 * layout.client_style.face();
         for client in layout.clients.iter() {
             space.taken.push(layout.client_words(client));
-            if layout.client_style == ClientStyle::Figure {
+            if layout.client_style.has_portrait() {
                 space.taken.push(Rect::new(layout.client(client), vector(face, face)));
             }
         }

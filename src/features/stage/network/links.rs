@@ -1,6 +1,8 @@
 //! The links between the servers. In a large cluster or a row, one is drawn only if it is cut, has a fault, or can be tapped.
 
 use raft::Pace;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 
 use super::sides::NetworkSide;
 use crate::features::prelude::*;
@@ -170,21 +172,51 @@ pub(crate) fn draw_links((view, layout, on): &(LinksView, Layout, Callback<Comma
         let between = layout.servers.iter().filter(|server| from < *server && *server < to).count();
         2 <= between && between + 4 <= layout.servers.len() as usize
     });
+    let is_button = |link: &LinkView| match view.usage {
+        LinkUse::None => false,
+        LinkUse::Visible => !link.crosses_partition && (draws_idle || link.is_drawn()),
+        LinkUse::Hidden | LinkUse::Offered => true,
+    };
+    let first = view.links.iter().find(|link| view.usage == LinkUse::Visible && is_button(link));
+    let tabindex =
+        |link| is_button(link).then_some(if view.reachable || first == Some(link) { "0" } else { "-1" });
     html! {
-        <g class={draws_idle.then_some("few-links")} {role} aria-label={label}>
+        <g class={draws_idle.then_some("few-links")} {role} aria-label={label} onkeydown={move_focus}>
             for link in long.into_iter().chain(short) {
-                { draw(link, *layout, view, on) }
+                { draw(link, tabindex(link), *layout, view, on) }
             }
         </g>
     }
 }
 
-fn draw(link: &LinkView, layout: Layout, view: &LinksView, on: &Callback<Command>) -> Html {
+/// The links are one stop for Tab, and the vertical arrows move between them.
+fn move_focus(event: KeyboardEvent) {
+    let step = match &*event.key() {
+        "ArrowDown" => Element::next_element_sibling,
+        "ArrowUp" => Element::previous_element_sibling,
+        _ => return,
+    };
+    event.prevent_default();
+    let mut others = std::iter::successors(event.target_dyn_into::<Element>(), step).skip(1);
+    if let Some(next) = others.find(|other| other.has_attribute("tabindex")) {
+        // An element of an SVG has the same method.
+        let _ = next.unchecked_into::<HtmlElement>().focus();
+    }
+}
+
+/// Only a button has a `tabindex`.
+fn draw(
+    link: &LinkView,
+    tabindex: Option<&'static str>,
+    layout: Layout,
+    view: &LinksView,
+    on: &Callback<Command>,
+) -> Html {
     let DirectionView { from: low, to: high, .. } = link.directions[0];
     let (onclick, onkeydown) = press_handlers(on, stage::Command::ToggleLink(low, high).into(), false);
     let label = link.label();
     let line = |class: &'static str| html! { <path {class} d={layout.link(low, high).path()} /> };
-    if view.usage == LinkUse::None {
+    if tabindex.is_none() {
         // Only a cut is worth mentioning.
         let is_cut = link.directions.iter().any(|way| way.cut);
         return html! {
@@ -194,7 +226,7 @@ fn draw(link: &LinkView, layout: Layout, view: &LinksView, on: &Callback<Command
         };
     }
     html! {
-        <g class={link.class(view.usage)} role="button" tabindex={if view.reachable { "0" } else { "-1" }} aria-label={label.clone()}
+        <g class={link.class(view.usage)} role="button" {tabindex} aria-label={label.clone()}
             data-link={format!("{}-{}", low.number(), high.number())} {onclick} {onkeydown}>
             <title>{ label }{ translated(". Click to cut or heal it") }</title>
             { line("wire") }
@@ -249,7 +281,7 @@ pub(crate) fn labels(view: &LinksView, space: &mut Space, inputs: StageInputs<'_
             Some(plate.label("fault slow", space.beside(server, plate.size, &|_| true)?))
         }));
     }
-    (arrows.into_iter().collect(), html! { <g class="faults">{ for drawn }</g> })
+    (arrows.into_iter().collect(), drawn.into_iter().collect())
 }
 
 /// The label of a cut. It would rather be short than lie on another link, which would then look cut, too.

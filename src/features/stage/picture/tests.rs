@@ -202,7 +202,7 @@ fn a_link_shows_its_cuts_and_faults() {
 fn queued_requests_are_counted_next_to_the_button() {
     let mut page = page("paused");
     for _ in 0..15 {
-        update(&mut page, Command::Stage(stage::Command::Send));
+        update(&mut page, crate::features::clients::Command::Ask.into());
     }
     let toolbar = stage::toolbar(&page.view_context().for_feature(), false, &Callback::noop());
     assert!(crate::features::tests::texts(toolbar).contains(&"14 queued".to_owned()));

@@ -1,31 +1,41 @@
 //! The place of a server's menu.
 
 use crate::features::prelude::*;
-use crate::features::stage::geometry::{Layout, Space};
+use crate::features::stage::geometry::{ClientStyle, Layout, Space};
 use crate::features::stage::inputs::StageInputs;
 use crate::features::stage::{State, picture};
 use crate::ui::point::{Rect, Vector, px, vector};
 
 /// The size of a menu in pixels, as in the style sheet.
 const MENU_PX: Vector = vector(264.0, 48.0);
+/// That of free play has two rows.
+const PLAY_MENU_PX: Vector = vector(264.0, 80.0);
 
 /// The style that puts the top left corner of a menu at its server, if there is room for it.
 pub(crate) fn beside_server(cx: &FeatureContext<State>, server: ServerId) -> Option<String> {
     let (width, height) = cx.state.measured?;
     let layout = picture::layout(StageInputs::of(cx));
-    let corner = place(layout, vector(width.into(), height.into()), server)?.min();
+    let size = if cx.screen.plays_by_hand(cx.player) { PLAY_MENU_PX } else { MENU_PX };
+    let corner = place(layout, size, vector(width.into(), height.into()), server)?.min();
     Some(format!("--x:{}px;--y:{}px", px(corner.x), px(corner.y)))
 }
 
 /// The first place outward that is within a picture of this size and covers no server, in pixels.
-fn place(mut layout: Layout, pixels: Vector, server: ServerId) -> Option<Rect> {
+fn place(mut layout: Layout, size: Vector, pixels: Vector, server: ServerId) -> Option<Rect> {
     // While the picture keeps the shape of the first one, the browser enlarges and centers it.
     let scale = (pixels.x / layout.view.size.x).min(pixels.y / layout.view.size.y);
     layout.view.size = pixels / scale;
-    let (mut space, shore) = (Space::without_clients(layout), layout.shape.shore());
+    let (mut space, shore) = (
+        if layout.client_style == ClientStyle::Receipts {
+            Space::new(layout)
+        } else {
+            Space::without_clients(layout)
+        },
+        layout.shape.shore(),
+    );
     let spares_halos = |area: Rect| layout.positions().iter().all(|at| shore - 1.0 <= area.distance(*at));
-    let places = space.around(server, MENU_PX / scale, shore - layout.shape.clearance(), &spares_halos);
-    Some(Rect::new((space.place(&places)? - layout.view.min()) * scale, MENU_PX))
+    let places = space.around(server, size / scale, shore - layout.shape.clearance(), &spares_halos);
+    Some(Rect::new((space.place(&places)? - layout.view.min()) * scale, size))
 }
 
 #[cfg(test)]
@@ -42,7 +52,8 @@ mod tests {
             for layout in (1..=9).map(|servers| Needs::of(ServerSet::first(servers)).fit(pixels)) {
                 let scale = pixels.x / layout.view.size.x;
                 let radius = layout.shape.radii(sim::Status::Leader).body * scale;
-                for menu in layout.servers.iter().filter_map(|server| place(layout, pixels, server)) {
+                for menu in layout.servers.iter().filter_map(|server| place(layout, MENU_PX, pixels, server))
+                {
                     assert!(Rect::new(pixels / 2.0, pixels).contains(menu), "{menu} in {pixels}");
                     assert!(
                         layout
@@ -62,7 +73,7 @@ mod tests {
         for (pixels, expected) in [(vector(700.0, 440.0), 5), (vector(346.0, 90.0), 0)] {
             let layout = Needs::of(ServerSet::first(5)).fit(pixels);
             assert_eq!(
-                layout.servers.iter().filter_map(|server| place(layout, pixels, server)).count(),
+                layout.servers.iter().filter_map(|server| place(layout, MENU_PX, pixels, server)).count(),
                 expected
             );
         }

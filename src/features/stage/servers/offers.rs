@@ -40,9 +40,10 @@ pub(crate) fn place(space: &mut Space, inputs: StageInputs<'_>) -> Vec<Offer> {
             return None;
         };
         let [long, short] = [&label, &short].map(|words| plate(words, space.layout));
-        // The long form says which server it means, so another one may be nearer.
+        // The long form says which server it means, so another one may be nearer. Above the receipts it would look like one.
+        let suits = |area| !inputs.has_receipts || space.belongs_to(ServerSet::from_iter([id]), area);
         let (plate, at) = if long.size.x <= space.layout.max_label_width()
-            && let Some(at) = space.place(&space.around(id, long.size, Space::BESIDE, &|_| true))
+            && let Some(at) = space.place(&space.around(id, long.size, Space::BESIDE, &suits))
         {
             (long, at)
         } else {
@@ -54,17 +55,22 @@ pub(crate) fn place(space: &mut Space, inputs: StageInputs<'_>) -> Vec<Offer> {
     world.hosts().iter().filter_map(offer).collect()
 }
 
-/// A button, whose target is large enough for a finger.
+/// An area that is large enough for a finger.
+pub(crate) fn target(Rect { center, size }: Rect, layout: Layout) -> Rect {
+    /// In em. With the smallest letters, this is 44 pixels.
+    const TARGET: f64 = 3.7;
+    let least = TARGET * layout.font_size;
+    Rect::new(center, vector(size.x.max(least), size.y.max(least))).moved_into(layout.view)
+}
+
+/// A button.
 pub(crate) fn draw(
     Offer { command, class, label, plate, at }: &Offer,
     layout: Layout,
     on: &Callback<Command>,
 ) -> Html {
-    /// In em. With the smallest letters, this is 44 pixels.
-    const TARGET: f64 = 3.7;
     let (onclick, onkeydown) = press_handlers(on, command.clone(), false);
-    let least = TARGET * layout.font_size;
-    let target = Rect::new(*at, vector(plate.size.x.max(least), least)).moved_into(layout.view);
+    let target = target(Rect::new(*at, plate.size), layout);
     html! {
         <g class={classes!("plate", "action", *class)} role="button" tabindex="0" aria-label={label.clone()}
             transform={translate(*at)} {onclick} {onkeydown}>

@@ -1,6 +1,7 @@
 //! A server as beginners see it: who leads, and which values it has stored. Terms, votes and roles appear in the lessons
 //! that explain them.
 
+use player::Commits;
 use player::names::operation_in;
 use raft::{Entry, LogIndex, Term};
 use scenario::Symbol;
@@ -21,29 +22,35 @@ pub(crate) struct StoredValue {
     pub(crate) term: Term,
     /// How many servers have it.
     pub(crate) copies: u32,
-    /// Whether enough servers have stored it; `None` while a question asks about that.
+    /// Whether enough servers have stored it; `None` while a question asks about that, or if a count can't tell.
     pub(crate) safe: Option<bool>,
 }
 
 impl StoredValue {
-    fn of(entry: &Entry, text: String, world: &World, hides_commits: bool) -> StoredValue {
+    fn of(entry: &Entry, text: String, run: &Experiment, hides_commits: bool) -> StoredValue {
+        let world = run.world();
         let has = |host: &&Host| host.log().term_at(entry.index) == Some(entry.term);
         let copies = world.hosts().iter().filter(has).count() as u32;
-        let safe = (!hides_commits).then_some(world.hosts().len() < 2 * copies as usize);
+        let has_majority = world.hosts().len() < 2 * copies as usize;
+        // The copies of an entry from an earlier term prove nothing (§5.4.2).
+        let is_proof = !has_majority
+            || entry.term == world.highest_term()
+            || Commits::of(run).has(entry.index, entry.term);
+        let safe = (is_proof && !hides_commits).then_some(has_majority);
         StoredValue { short: text.clone(), text, index: entry.index, term: entry.term, copies, safe }
     }
 }
 
 /// The values in the log of a server, oldest first, without those that were replaced for good. A write that was tried
 /// again is there once. A value is safe when more than half of the servers have stored it; crashed ones keep it.
-pub(crate) fn values(world: &World, host: &Host, hides_commits: bool) -> Vec<StoredValue> {
+pub(crate) fn values(run: &Experiment, host: &Host, hides_commits: bool) -> Vec<StoredValue> {
     let mut values: Vec<(Key, StoredValue)> = Vec::new();
     for (entry, operation) in operations(host) {
         let text = match operation {
             Operation::Set { key, value } => format!("{key}={value}"),
             operation => text::operation(operation),
         };
-        let value = StoredValue::of(entry, text, world, hides_commits);
+        let value = StoredValue::of(entry, text, run, hides_commits);
         if value.safe == Some(true) && matches!(operation, Operation::Set { .. }) {
             values.retain(|(key, _)| *key != operation.key());
         } else if matches!(operation, Operation::Set { .. })
@@ -62,9 +69,8 @@ fn operations(host: &Host) -> impl Iterator<Item = (&Entry, Operation)> {
 
 /// What the picture shows on a server. If the scenario names the values of a key, that is the one value that its log leads to.
 pub(super) fn stored(host: &Host, inputs: StageInputs<'_>) -> Vec<StoredValue> {
-    let (world, names, hides_commits) =
-        (inputs.run.world(), inputs.player.names(), inputs.player.hides_commits());
-    let Some(key) = names.key() else { return values(world, host, hides_commits) };
+    let (run, names, hides_commits) = (inputs.run, inputs.player.names(), inputs.player.hides_commits());
+    let Some(key) = names.key() else { return values(run, host, hides_commits) };
     let mut latest = None;
     for (entry, operation) in operations(host).filter(|(_, operation)| operation.key() == key) {
         match operation {
@@ -77,7 +83,7 @@ pub(super) fn stored(host: &Host, inputs: StageInputs<'_>) -> Vec<StoredValue> {
     let short = latest
         .map_or("?".to_owned(), |(_, value)| names.value(key, value).unwrap_or_else(|| value.to_string()));
     vec![match latest {
-        Some((entry, _)) => StoredValue { short, ..StoredValue::of(entry, text, world, hides_commits) },
+        Some((entry, _)) => StoredValue { short, ..StoredValue::of(entry, text, run, hides_commits) },
         None => StoredValue { text, short, index: LogIndex::ZERO, term: Term::ZERO, copies: 0, safe: None },
     }]
 }
@@ -109,7 +115,7 @@ pub(crate) fn drawn(player: &Player) -> String {
         sentences.push(tr!("Time left to wait: {}.", left.collect::<Vec<_>>().join(translated(", "))));
     }
     for host in player.world().hosts() {
-        let values = values(player.world(), host, player.hides_commits()).into_iter();
+        let values = values(&player.run, host, player.hides_commits()).into_iter();
         let unsafe_values = values.filter(|value| value.safe == Some(false));
         sentences.extend(unsafe_values.map(|value| tr!("{} on {} isn't safe yet.", value.text, host.id())));
     }
@@ -134,12 +140,12 @@ mod tests {
         page.welcome();
         page.update(look::Command::Play, &mut Vec::new());
         page.update(stage::Command::Split([1, 2].map(ServerId::new).into_iter().collect()), &mut Vec::new());
-        page.update(stage::Command::Send, &mut Vec::new());
+        page.change(|player| player.send_with_retries(None));
         let leader = |page: &Page| page.player.world().hosts()[0].clone();
         while leader(&page).log().len() < 3 {
             page.update(time::Command::NextEvent, &mut Vec::new());
         }
-        let values = values(page.player.world(), &leader(&page), false);
+        let values = values(&page.player.run, &leader(&page), false);
         let (latest, earlier) = shown(&values).unwrap();
         let seen = [earlier.unwrap(), latest].map(|value| (&*value.text, value.safe));
         assert_eq!(seen, [("x=7", Some(true)), ("x=8", Some(false))]);

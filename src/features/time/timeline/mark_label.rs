@@ -25,7 +25,7 @@ pub(super) fn of_action(action: &Action) -> Option<MarkLabel> {
         Action::Cluster(ClusterAction::Request { operation, .. }) => {
             return Some(MarkLabel { words: text::operation(operation), rank: Rank::Request });
         }
-        Action::Server(server, ServerAction::Crash) => tr!("You crash {server}"),
+        Action::Server(server, ServerAction::Crash | ServerAction::CrashSynced) => tr!("You crash {server}"),
         Action::Server(server, ServerAction::Restart) => tr!("You restart {server}"),
         Action::Server(server, ServerAction::TimeOut) => tr!("You time out {server}"),
         Action::Server(server, ServerAction::Pause) => tr!("You pause {server}"),

@@ -111,14 +111,20 @@ impl MarkCategory {
 }
 
 impl TimelineView {
-    /// The current timeline.
-    pub(crate) fn new(player: &Player, chances: &[Chance]) -> TimelineView {
+    /// The current timeline. Without the tools it has only this branch, and is short where nothing happens.
+    pub(crate) fn new(player: &Player, chances: &[Chance], has_tools: bool) -> TimelineView {
         let (run, from) = (&player.run, player.beginning().at);
         let (shown, branches) = (run.branch().id(), run.history().branches());
-        let until = branches.iter().map(|branch| branch.end().at).max().unwrap_or(from);
-        let others = branches.iter().filter(|branch| branch.id() != shown);
+        let others = branches.iter().filter(|branch| has_tools && branch.id() != shown);
         let order: Vec<&Branch> = std::iter::once(run.branch()).chain(others).collect();
-        let scale = Scale::new(from, until);
+        let until = order.iter().map(|branch| branch.end().at).max().unwrap_or(from);
+        let mut events: Vec<Time> = Vec::new();
+        if !has_tools {
+            for at in run.timeline().marks().map(|mark| mark.from.at).filter(|at| from <= *at) {
+                events.insert(events.partition_point(|other| *other <= at), at);
+            }
+        }
+        let scale = Scale::new(from, until, &events);
         let rows: Vec<RowView> = (0..order.len()).map(|index| row(player, &order, index, scale)).collect();
         let chances = chances.iter().map(|chance| (chance.moment.at, chance.permille)).collect();
         let named = rows[0].named();

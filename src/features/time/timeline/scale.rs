@@ -8,25 +8,44 @@ use raft::{Duration, Time};
 pub(crate) struct Scale {
     pub(super) from: Time,
     pub(super) length: Duration,
+    /// The latest stretches that count as only [`MAX_CALM_US`], in order. Each is its beginning and its length, in microseconds after `from`.
+    calms: [Option<(u64, u64)>; MAX_CALMS],
 }
 
 /// The shortest range.
 const MIN_US: u64 = 500_000;
+/// A stretch in which nothing happens counts as no more than this, so that it doesn't crowd out what the visitor did.
+const MAX_CALM_US: u64 = 1_000_000;
+const MAX_CALMS: usize = 8;
 
 impl Scale {
-    /// The range for a run between two times.
-    pub(super) fn new(from: Time, until: Time) -> Scale {
-        let used_us = until.since(from).as_micros();
-        let mut length_us = MIN_US;
-        while length_us < used_us + used_us / 32 {
-            length_us += length_us / 4;
+    /// The range for a run between two times. Long stretches after each of the `events` are shortened.
+    pub(super) fn new(from: Time, until: Time, events: &[Time]) -> Scale {
+        let mut scale = Scale { from, length: Duration::ZERO, calms: [None; MAX_CALMS] };
+        for (index, event) in events.iter().enumerate() {
+            let calm_us = events.get(index + 1).unwrap_or(&until).since(*event).as_micros();
+            if MAX_CALM_US < calm_us {
+                let length_us = if index + 1 == events.len() { with_room(calm_us) } else { calm_us };
+                scale.calms.copy_within(1.., 0);
+                scale.calms[MAX_CALMS - 1] = Some((event.since(from).as_micros(), length_us));
+            }
         }
-        Scale { from, length: Duration::from_micros(length_us) }
+        Scale { length: Duration::from_micros(with_room(scale.counted_us(until))), ..scale }
+    }
+
+    /// How much of the time up to a moment counts.
+    fn counted_us(self, at: Time) -> u64 {
+        let us = at.since(self.from).as_micros();
+        let skipped = |(start, length): (u64, u64)| {
+            let inside = us.saturating_sub(start).min(length);
+            inside - inside * MAX_CALM_US / length
+        };
+        us - self.calms.into_iter().flatten().map(skipped).sum::<u64>()
     }
 
     /// The position of a time, in percent.
     pub(super) fn percent(self, at: Time) -> f64 {
-        100.0 * at.since(self.from).as_micros() as f64 / self.length.as_micros() as f64
+        100.0 * self.counted_us(at) as f64 / self.length.as_micros() as f64
     }
 
     /// The time, rounded down to a sixteenth of the range, so that it rarely changes.
@@ -37,12 +56,25 @@ impl Scale {
 
     /// The time at a position.
     pub(super) fn time(self, fraction: f64) -> Time {
-        let us = fraction.clamp(0.0, 1.0) * self.length.as_micros() as f64;
-        self.from + Duration::from_micros(us as u64)
+        let mut us = (fraction.clamp(0.0, 1.0) * self.length.as_micros() as f64) as u64;
+        for (start, length) in self.calms.into_iter().flatten() {
+            let inside = us.saturating_sub(start).min(MAX_CALM_US);
+            us += inside * length / MAX_CALM_US - inside;
+        }
+        self.from + Duration::from_micros(us)
     }
 
     /// The duration of some pixels on a timeline of this width.
     pub(super) fn pixels(self, pixels: u64, width: u64) -> Duration {
         Duration::from_micros(self.length.as_micros() * pixels / width.max(1))
     }
+}
+
+/// The next step of growth that leaves some room.
+fn with_room(used_us: u64) -> u64 {
+    let mut length_us = MIN_US;
+    while length_us < used_us + used_us / 32 {
+        length_us += length_us / 4;
+    }
+    length_us
 }

@@ -44,7 +44,7 @@ fn at(ms: u64) -> Time {
 }
 
 fn timeline(page: &Page) -> TimelineView {
-    TimelineView::new(&page.player, &[])
+    TimelineView::new(&page.player, &[], true)
 }
 
 const QUERY: &str = "seed=7&speed=1&load=250";
@@ -149,7 +149,7 @@ fn during_playback_the_timeline_rarely_changes() {
 #[test]
 fn every_time_has_a_position_and_every_position_a_time() {
     for until_ms in [0, 1, 700, 16_000, 3_600_000] {
-        let scale = scale::Scale::new(at(100), at(100 + until_ms));
+        let scale = scale::Scale::new(at(100), at(100 + until_ms), &[]);
         assert!(scale.percent(at(100 + until_ms)) <= 97.1, "there is room ahead of {until_ms} ms");
         for ms in [0, until_ms / 3, until_ms] {
             let percent = scale.percent(at(100 + ms));
@@ -203,4 +203,19 @@ fn your_fault_and_the_win_after_it_are_labeled_and_without_room_only_the_fault()
             String::new()
         ]
     );
+}
+
+#[test]
+fn long_calm_leaves_room_for_what_the_visitor_did() {
+    let at = |millis: u64| Time::from_micros(1_000 * millis);
+    let scale = scale::Scale::new(at(0), at(90_000), &[200, 700, 30_000, 30_500].map(at));
+    for [from, until] in [[200, 700], [30_000, 30_500]] {
+        assert!(12.0 < scale.percent(at(until)) - scale.percent(at(from)));
+    }
+    for time in [100, 700, 9_000, 30_200, 80_000].map(at) {
+        assert!(
+            scale.time(scale.percent(time) / 100.0).as_micros().abs_diff(time.as_micros()) < 1_000,
+            "{time:?}"
+        );
+    }
 }

@@ -44,7 +44,7 @@ impl CommandHandler<State> for Command {
 
     fn run(self, state: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
-            Command::Ask => player.send(state.via),
+            Command::Ask => player.send_with_retries(state.via),
             Command::Earlier => state.until = state.earlier_operation(player),
             Command::Newest => state.until = None,
             Command::Via(server) => state.via = server,

@@ -34,7 +34,7 @@ pub(super) fn clients(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
 fn ask(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use clients::Command::{As, Ask, Via};
     use server::Command::TypeRequest;
-    let (NextRequest { text: request, client }, via) = (&cx.player.request, &cx.state.via);
+    let (NextRequest { text: request, client, .. }, via) = (&cx.player.request, &cx.state.via);
     let clients = (1..=World::MAX_CLIENTS).map(|id| (format!("C{id}"), As(ClientId(id)).into()));
     let servers =
         cx.player.world().hosts().iter().map(|host| (host.id().to_string(), Via(Some(host.id())).into()));

@@ -123,7 +123,7 @@ mod tests {
         let leader = page.player.world().leader().unwrap();
         let subjects = subjects(page.player.world());
         assert_eq!(subjects.len(), 4, "three servers and a client: {subjects:?}");
-        assert_eq!(subjects[3], Question::Answers(World::VISITOR));
+        assert_eq!(subjects[3], Question::Answers(raft::ClientId(11)));
         let [leads, stands, commits] =
             [Question::Leads(leader), Question::Stands(leader), Question::Commits(leader, LogIndex(1))];
         assert_eq!(questions_about_same_subject(page.player.world(), leads), [leads, stands, commits]);

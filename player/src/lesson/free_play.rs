@@ -1,0 +1,109 @@
+//! The runs that wait behind that of free play: the one before *Start again*, and the visitor's own during *Show me*.
+
+use experiment::Experiment;
+use raft::Flaw;
+use sim::{Setting, Setup};
+
+use crate::reading::SuspendedLesson;
+use crate::run::{fresh, with_value};
+use crate::{NextRequest, Player, Speed};
+
+/// Each run has the number of the run that it waits behind, so that it is void once another one begins.
+#[derive(Default)]
+pub(crate) struct FreePlay {
+    previous: Option<(u64, Box<SuspendedLesson>)>,
+    own: Option<(u64, Box<OwnRun>)>,
+}
+
+struct OwnRun {
+    suspended: SuspendedLesson,
+    request: NextRequest,
+    speed: Speed,
+    was_playing: bool,
+}
+
+impl Player {
+    /// Starts the run again. In free play that switches all rules on, and can be undone.
+    pub fn start_again(&mut self) {
+        self.end_demonstration();
+        if !self.is_free_play() {
+            return self.start(self.seed());
+        }
+        let (mut setup, was_playing) = (self.world().setup().clone(), self.is_playing());
+        Flaw::ALL.into_iter().for_each(|flaw| setup.set(Setting::Flaw(flaw, false)));
+        let previous = self.suspend_for(fresh(setup));
+        self.start = self.run.history().begins_at();
+        // At this speed, the wait for the first timer is short enough to watch.
+        if was_playing && self.speed().is_auto() {
+            self.run.seek(self.start);
+        }
+        self.lesson.free_play.previous = Some((self.runs, Box::new(previous)));
+        self.deselect();
+        self.set_playing(was_playing);
+    }
+
+    /// Whether the next undo returns to the run before *Start again*.
+    pub fn can_undo_start(&self) -> bool {
+        !self.can_undo() && self.lesson.free_play.previous.as_ref().is_some_and(|(run, _)| *run == self.runs)
+    }
+
+    /// Returns to the run before *Start again*.
+    pub fn undo_start(&mut self) {
+        if let Some((_, previous)) = self.lesson.free_play.previous.take() {
+            self.resume(*previous);
+        }
+    }
+
+    /// Puts the visitor's run aside for a healthy cluster of five, in which each recipe works.
+    pub fn begin_demonstration(&mut self) {
+        self.end_demonstration();
+        self.deselect();
+        let (request, speed, was_playing) =
+            (std::mem::take(&mut self.request), self.speed(), self.is_playing());
+        self.request.text = "set x 8".to_owned();
+        self.set_speed(Speed::AUTO);
+        let suspended = self.suspend_for(with_value(&Setup { seed: self.seed(), ..Setup::default() }));
+        self.lesson.free_play.own =
+            Some((self.runs, Box::new(OwnRun { suspended, request, speed, was_playing })));
+        self.set_playing(true);
+    }
+
+    /// Gives the visitor's run back, if it is aside.
+    pub fn end_demonstration(&mut self) {
+        if let Some((run, own)) = self.lesson.free_play.own.take()
+            && run == self.runs
+        {
+            self.deselect();
+            self.resume(own.suspended);
+            // Two runs have begun since the one that it waited behind.
+            self.lesson.free_play.previous.iter_mut().for_each(|(run, _)| *run += 2);
+            self.request = own.request;
+            self.set_speed(own.speed);
+            self.set_playing(own.was_playing);
+        }
+    }
+
+    /// Whether the run is that of *Show me*.
+    pub fn is_demonstrating(&self) -> bool {
+        self.run_aside().is_some()
+    }
+
+    /// The visitor's own run during *Show me*.
+    pub fn run_aside(&self) -> Option<&Experiment> {
+        self.lesson
+            .free_play
+            .own
+            .as_ref()
+            .filter(|(run, _)| *run == self.runs)
+            .map(|(_, own)| &own.suspended.run)
+    }
+
+    /// Whether playback has stopped at the harm that a missing rule has done.
+    pub fn is_at_harm(&self) -> bool {
+        !self.is_playing() && self.is_free_play() && has_just_done_harm(&self.run)
+    }
+}
+
+pub(crate) fn has_just_done_harm(run: &Experiment) -> bool {
+    run.chronicle().harm().is_some_and(|(moment, _)| moment.events == run.moment().events) && run.has_flaws()
+}

@@ -1,0 +1,260 @@
+//! What there is to say about the visitor's requests.
+
+use experiment::{Fate, Receipt};
+use language::translatable;
+use raft::{Flaw, ServerSet};
+use sim::{Answer, Operation, World};
+
+use crate::claims::{Headline, Narration, Why};
+use crate::servers::{can_elect, is_unresponsive};
+use crate::traffic::will_arrive;
+use crate::{Player, Situation};
+
+const BROKEN: &str =
+    translatable("Raft is safe only with all of its rules, and with disks that keep their data.");
+const ONLY_A_LEADER: &str = translatable("Only a leader can take a request.");
+pub(super) const ALONE: &str = translatable("A single server is its own majority.");
+
+/// How a request stands, and then what was said about it before, if that is still true.
+pub(super) fn narrations(receipt: &Receipt, player: &Player) -> Vec<Narration> {
+    let Receipt { operation, server, .. } = *receipt;
+    let (world, receipts) = (player.world(), player.receipts());
+    let redirect = redirect(receipt);
+    let usual =
+        if receipt.fate != Fate::Done && world.host(server).is_none_or(|host| host.leading().is_none()) {
+            Why::Rule(ONLY_A_LEADER)
+        } else if world.hosts().len() == 1 {
+            Why::Rule(ALONE)
+        } else if operation.is_read() {
+            Why::Rule(translatable(
+                "A read adds no entry. Before it answers, a leader must be sure that it still leads.",
+            ))
+        } else if lacks_session(receipt, world) {
+            Why::Rule(translatable("A new client first needs a session, which takes an entry of its own."))
+        } else {
+            Why::Rule(translatable(
+                "The leader copies each write to the others, and answers once a majority has stored it.",
+            ))
+        };
+    let flaw = world.setup().flaws().iter().next().map(Why::Flawed);
+    let batch = batch(receipt, &receipts);
+    let sent = |why| Narration(Headline::Sent(operation, batch.len()), why);
+    let now = match receipt.fate {
+        Fate::Waiting if world.server(server).is_none() => sent(redirect.unwrap_or(Why::Down(server))),
+        Fate::Waiting => match obstacle(receipt, world) {
+            Some(why) => {
+                let waiting = batch.iter().filter(|other| other.fate == Fate::Waiting).count();
+                Narration(Headline::Waits(operation, server, waiting), why)
+            }
+            None => sent(redirect.or(flaw).unwrap_or(usual)),
+        },
+        Fate::Done if operation.is_read() => {
+            Narration(Headline::Read(operation, server, receipt.value()), redirect.or(flaw).unwrap_or(usual))
+        }
+        Fate::Done => {
+            let is_stuck = |other: &&&Receipt| other.fate == Fate::Waiting && other.server != server;
+            match receipts
+                .iter()
+                .rev()
+                .filter(is_stuck)
+                .find_map(|other| Some((other, obstacle(other, world)?)))
+            {
+                Some((other, why)) => {
+                    Narration(Headline::CommittedBeside(operation, other.operation, other.server), why)
+                }
+                None => {
+                    let done = batch.iter().take_while(|other| other.fate == Fate::Done).count();
+                    let why = flaw
+                        .or_else(|| freed_read(receipt, &receipts))
+                        .or_else(|| unanswered(player))
+                        .or(redirect)
+                        .unwrap_or(Why::Rule(meaning(receipt, done, player)));
+                    Narration(Headline::Committed(operation, done), why)
+                }
+            }
+        }
+        _ => failure(receipt, player),
+    };
+    surprise(receipt)
+        .into_iter()
+        .chain([now, sent(flaw.unwrap_or(usual))])
+        .chain(redirect.map(sent))
+        .collect()
+}
+
+fn redirect(receipt: &Receipt) -> Option<Why> {
+    receipt.redirected_by.filter(|by| *by != receipt.server).map(|by| Why::Redirected(by, receipt.server))
+}
+
+/// A read that was sent before a write, and has been answered with its value.
+fn freed_read(write: &Receipt, receipts: &[&Receipt]) -> Option<Why> {
+    let Operation::Set { value, .. } = write.operation else { return None };
+    let read = receipts
+        .iter()
+        .rfind(|read| read.operation.is_read() && read.asked < write.asked && write.asked < read.changed)?;
+    (read.value() == Some(value)).then_some(Why::FreedRead(read.operation, read.server, read.value()))
+}
+
+/// What it means that a write is committed, as the last of `count`.
+fn meaning(write: &Receipt, count: usize, player: &Player) -> &'static str {
+    if !player.run.judges().violations().is_empty() {
+        BROKEN
+    } else if matches!(write.operation, Operation::Swap { expected, .. } if write.value() != Some(expected)) {
+        translatable("It has changed nothing, because the value wasn't the expected one.")
+    } else if player.world().hosts().len() == 1 {
+        ALONE
+    } else if count < 2 {
+        translatable(
+            "A majority has it, so no crash can undo it. The followers learn that one message later.",
+        )
+    } else {
+        translatable("A majority has them, in this order, so no crash can undo them.")
+    }
+}
+
+/// A request, and before it the writes to its server that were still open when the next one left.
+fn batch<'a>(last: &'a Receipt, receipts: &[&'a Receipt]) -> Vec<&'a Receipt> {
+    let mut batch = vec![last];
+    for before in receipts.iter().rev().filter(|before| before.number < last.number) {
+        let next = batch[batch.len() - 1];
+        let was_open =
+            before.fate == Fate::Waiting || before.fate == Fate::Done && next.asked < before.changed;
+        if !was_open || before.server != last.server || before.operation.is_read() || last.operation.is_read()
+        {
+            break;
+        }
+        batch.push(before);
+    }
+    batch
+}
+
+/// What nobody would expect of a request.
+fn surprise(receipt: &Receipt) -> Option<Narration> {
+    let operation = receipt.operation;
+    if 1 < receipt.runs() {
+        let why = Why::Rule(translatable(
+            "To a leader, a repeated request looks new. It takes sessions to prevent that (§8).",
+        ));
+        Some(Narration(Headline::Repeated(operation, receipt.runs()), why))
+    } else if receipt.has_lost_majority() && receipt.runs() == 0 {
+        let why =
+            translatable("That is why a leader counts only the copies of its own term's entries (Figure 8).");
+        Some(Narration(Headline::LostMajority(operation), Why::Rule(why)))
+    } else {
+        None
+    }
+}
+
+/// The likely flaw if it is on, or else any that is.
+pub(super) fn cause(likely: Flaw, world: &World) -> Option<Why> {
+    world.setup().flaws().iter().min_by_key(|flaw| *flaw != likely).map(Why::Flawed)
+}
+
+/// Why a request can't be answered as things stand.
+fn obstacle(receipt: &Receipt, world: &World) -> Option<Why> {
+    let (server, host) = (receipt.server, world.host(receipt.server)?);
+    let is_under_way = world
+        .flights()
+        .any(|(_, flight)| flight.packet.client() == Some(receipt.client) && will_arrive(flight, world));
+    let skips_majority = world.setup().flaws().iter().any(|flaw| flaw == Flaw::CommitWithoutQuorum)
+        && !receipt.operation.is_read();
+    if is_under_way || skips_majority && !is_unresponsive(world, server) {
+        None
+    } else if is_unresponsive(world, server) {
+        Some(Why::Down(server))
+    } else if host.leading().is_none() {
+        Some(Why::Follows(Situation::of(world)))
+    } else if !world.reaches_majority(server) && lacks_session(receipt, world) {
+        Some(Why::Rule(translatable(
+            "It is in no log: a new client first needs a session, and that takes a majority.",
+        )))
+    } else if !world.reaches_majority(server) {
+        Some(Why::Outnumbered(
+            server,
+            world.peers(server).intersection(host.membership().voters).len(),
+            world.leader().filter(|leader| *leader != server),
+        ))
+    } else {
+        let has_own_entry = host.log().last_term() == host.term();
+        (receipt.operation.is_read() && !has_own_entry).then_some(Why::NeedsOwnCommit(server))
+    }
+}
+
+fn lacks_session(receipt: &Receipt, world: &World) -> bool {
+    let has_none = |client: &sim::Client| client.id() == receipt.client && client.session().is_none();
+    world.setup().config.sessions && !receipt.operation.is_read() && world.clients().iter().any(has_none)
+}
+
+fn failure(receipt: &Receipt, player: &Player) -> Narration {
+    let (Receipt { operation, server, .. }, world) = (receipt.clone(), player.world());
+    let broken = |flaw| cause(flaw, world).unwrap_or(Why::Rule(BROKEN));
+    match receipt.fate {
+        Fate::Lost => Narration(Headline::Lost(operation), broken(Flaw::CommitWithoutQuorum)),
+        Fate::Stale => Narration(
+            Headline::StaleRead(server, receipt.value(), receipt.missed.unwrap_or(operation)),
+            broken(Flaw::ReadWithoutQuorum),
+        ),
+        Fate::Overwritten => {
+            let deleters =
+                receipt.entries.iter().fold(ServerSet::EMPTY, |all, entry| all.union(entry.deleted_by));
+            Narration(Headline::Overwritten(operation), Why::DeletedBy(deleters))
+        }
+        Fate::Refused => {
+            let why = match receipt.answer {
+                Some((_, Answer::NoSession)) => {
+                    translatable("A write has no effect once its session has expired.")
+                }
+                _ if !can_elect(world) => {
+                    translatable("Only a leader can take a request, and it takes a majority to elect one.")
+                }
+                _ => ONLY_A_LEADER,
+            };
+            Narration(Headline::Refused(operation, server), Why::Rule(why))
+        }
+        Fate::Untold => Narration(
+            Headline::Untold(operation),
+            Why::Rule(translatable("A real client can't know that, so it would ask again.")),
+        ),
+        _ => {
+            let otherwise = if world.server(server).is_none() {
+                redirect(receipt).unwrap_or(Why::Down(server))
+            } else {
+                Why::Rule(translatable(
+                    "Without an answer, a client can't know what has become of its request.",
+                ))
+            };
+            Narration(Headline::NoAnswer(operation), outlook(receipt, player).unwrap_or(otherwise))
+        }
+    }
+}
+
+/// What is to become of the writes that will get no answer. Once that is settled, it is said only until the next action.
+pub(super) fn unanswered(player: &Player) -> Option<Why> {
+    let why = |receipt: &Receipt| match receipt.fate {
+        Fate::Untold if player.is_news(receipt.changed) => Some(Why::Untold(receipt.operation)),
+        Fate::NoAnswer => outlook(receipt, player),
+        _ => None,
+    };
+    let all: Vec<Why> = player.receipts().into_iter().filter_map(why).collect();
+    let kept = all.iter().filter(|why| matches!(why, Why::OldTerm(..))).count();
+    let open = kept + all.iter().filter(|why| matches!(why, Why::Stranded(..))).count();
+    if 1 < open { Some(Why::Unsettled(player.world().leader()?, kept, open)) } else { all.last().copied() }
+}
+
+fn outlook(receipt: &Receipt, player: &Player) -> Option<Why> {
+    let (world, entries) = (player.world(), || receipt.entries.iter());
+    let holders = world.servers_where(&|host| entries().any(|entry| entry.is_in(host)));
+    let leader = world.host(world.leader()?)?;
+    if holders.is_empty() || entries().any(|entry| leader.term() <= entry.term) {
+        None
+    } else if entries().all(|entry| entry.is_superseded(player.run.chronicle().committed())) {
+        Some(Why::Doomed(receipt.operation, holders))
+    } else if leader.log().last_term() == leader.term() {
+        // The entry that will settle it is there already.
+        None
+    } else if holders.contains(leader.id()) {
+        Some(Why::OldTerm(leader.id(), receipt.operation))
+    } else {
+        Some(Why::Stranded(leader.id(), receipt.operation))
+    }
+}

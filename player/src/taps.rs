@@ -1,0 +1,195 @@
+//! What the buttons of free play do. One tap is one request, so each has a one-shot client of its own. Lessons and scenarios
+//! have the realistic client instead, which queues and retries.
+
+use experiment::{Fate, Receipt};
+use raft::{Body, ClientId, Message, ServerId, ServerSet};
+use sim::{
+    Action, Answer, Client, ClusterAction, Flight, Host, MessageAction, Operation, Packet, ServerAction,
+    Status,
+};
+
+use crate::Player;
+use crate::servers::{all_servers, available, has_quorum, sides};
+use crate::traffic::will_arrive;
+
+impl Player {
+    fn has_one_shot_clients(&self) -> bool {
+        self.is_free_play() && self.request.client == sim::World::VISITOR && !self.request.is_watched.get()
+    }
+
+    /// Notes whether a text of the host page names `C1`, which was the visitor's only client once. Returns the text with the client
+    /// of the visitor's latest request in its place.
+    pub fn follow_visitor(&self, text: &str) -> String {
+        let latest = self
+            .receipts()
+            .last()
+            .map(|receipt| receipt.client)
+            .filter(|client| Client::is_one_shot(*client));
+        let word = |word: &str| {
+            if word != "C1" {
+                return word.to_owned();
+            }
+            self.request.is_watched.set(true);
+            format!("C{}", latest.map_or(1, |client| client.0))
+        };
+        text.split(' ').map(word).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Sends the request that the visitor has typed, to this server or else to the best guess.
+    pub fn send(&mut self, via: Option<ServerId>) {
+        match self.request.operation() {
+            Ok(operation) if self.has_one_shot_clients() => {
+                self.send_operation(via, operation);
+                self.request.count_up();
+            }
+            _ => self.send_with_retries(via),
+        }
+    }
+
+    /// Sends the typed request as the chosen realistic client.
+    pub fn send_with_retries(&mut self, via: Option<ServerId>) {
+        let via = via.or_else(|| self.leader_for_request());
+        if self.act_if_possible(self.request.ask(via)) {
+            self.request.count_up();
+        }
+    }
+
+    /// Sends a new request.
+    pub fn send_operation(&mut self, via: Option<ServerId>, operation: Operation) {
+        if !self.has_one_shot_clients() {
+            return self.act(self.request.ask_for(via, operation));
+        }
+        let (client, is_busy) = self.next_client();
+        let give_up = is_busy.then_some(ClusterAction::GiveUp(client));
+        let request = ClusterAction::Request { client, via: via.or_else(|| self.best_guess()), operation };
+        self.act_all_or_report(give_up.into_iter().chain([request]).map(Action::Cluster).collect());
+    }
+
+    /// Whether a request has ended without an answer that says *done*, and no new request has taken its place.
+    pub fn can_ask_again(&self, receipt: &Receipt) -> bool {
+        let is_repeat =
+            |other: &Receipt| receipt.number < other.number && other.operation == receipt.operation;
+        matches!(receipt.fate, Fate::Refused | Fate::NoAnswer | Fate::Untold | Fate::Overwritten)
+            && (self.may_still_run(receipt) || !self.run.chronicle().receipts().any(is_repeat))
+    }
+
+    /// Sends a request again, to the latest leader. One that may still run keeps its serial number, so that a session can skip it (§8).
+    pub fn ask_again_for(&mut self, number: u64) {
+        let Some(receipt) = self.run.chronicle().receipt(number) else { return };
+        let (Receipt { client, operation, .. }, via) =
+            (receipt.clone(), self.world().leader().or_else(|| self.best_guess()));
+        if self.may_still_run(receipt) {
+            self.act(Action::Cluster(ClusterAction::Request { client, via, operation }));
+        } else {
+            self.send_operation(via, operation);
+        }
+    }
+
+    fn may_still_run(&self, receipt: &Receipt) -> bool {
+        receipt.is_open(self.world()) && receipt.fate != Fate::Overwritten
+    }
+
+    /// The first idle one-shot client. If all are busy, the one with the oldest request has to give up.
+    fn next_client(&self) -> (ClientId, bool) {
+        let world = self.world();
+        // In a replay with the rule, a client that has its answer here may still wait.
+        let wants_unused = !world.setup().flaws().is_empty();
+        let rank =
+            |id: &ClientId| match self.run.chronicle().receipts().rfind(|receipt| receipt.client == *id) {
+                Some(last) if last.is_open(world) => (true, last.fate != Fate::Overwritten, last.number),
+                last => (false, wants_unused && last.is_some(), 0),
+            };
+        let client = Client::ONE_SHOT.map(ClientId).min_by_key(rank).expect("there are such clients");
+        (client, rank(&client).0)
+    }
+
+    /// The server that has answered last, as long as it thinks that it leads and no request waits there. Otherwise the latest leader,
+    /// or without one the first server that runs.
+    fn best_guess(&self) -> Option<ServerId> {
+        let (world, receipts) = (self.world(), self.receipts());
+        let running = available(world, all_servers(world));
+        let done = receipts.iter().filter(|receipt| receipt.fate == Fate::Done);
+        let is_promising = |server: &ServerId| {
+            running.contains(*server)
+                && world.host(*server).is_some_and(|host| host.leading().is_some())
+                && !receipts.iter().any(|receipt| receipt.fate == Fate::Waiting && receipt.server == *server)
+        };
+        let last = done.max_by_key(|receipt| receipt.changed).map(|receipt| receipt.server);
+        last.filter(is_promising).or(world.leader()).or(running.iter().next())
+    }
+
+    /// During a pause, takes the one-shot requests and their redirects to their servers, so that the visitor sees them in a log.
+    pub fn deliver_requests(&mut self) {
+        let is_due = |flight: &Flight| {
+            matches!(
+                flight.packet,
+                Packet::Request { .. } | Packet::Answer { answer: Answer::NotLeader { .. }, .. }
+            ) && flight.packet.client().is_some_and(Client::is_one_shot)
+        };
+        while !self.is_playing() && self.has_one_shot_clients() {
+            let next = self
+                .world()
+                .flights()
+                .find(|(_, flight)| is_due(flight) && will_arrive(flight, self.world()));
+            let delivery = next.map(|(id, _)| Action::Message(id, MessageAction::Deliver));
+            if delivery.is_none_or(|delivery| self.act_without_undo(delivery).is_err()) {
+                return;
+            }
+        }
+    }
+
+    /// Crashes a server as the picture shows it: a leader keeps its newest entry, and copies that haven't left yet are never sent.
+    pub fn crash_as_seen(&mut self, server: ServerId) {
+        let world = self.world();
+        let leader = world.host(server).and_then(Host::leading);
+        if leader.is_none_or(|(state, _)| state.log().last_index() <= state.log().durable_index()) {
+            return self.act(Action::Server(server, ServerAction::Crash));
+        }
+        let is_unsent = |flight: &Flight| {
+            flight.sent == world.now()
+                && matches!(flight.packet, Packet::Raft(Message { from, body: Body::AppendEntries(_), .. }) if from == server)
+        };
+        let drops = world
+            .flights()
+            .filter(|(_, flight)| is_unsent(flight))
+            .map(|(id, _)| Action::Message(id, MessageAction::Drop));
+        self.act_all_or_report(
+            [Action::Server(server, ServerAction::CrashSynced)].into_iter().chain(drops).collect(),
+        );
+    }
+
+    /// The server that *Time out* means: the selected one, or else a follower, so that repeated taps make several candidates.
+    pub fn next_to_time_out(&self) -> ServerId {
+        let with = |status| self.world().servers_where(&|host| host.status() == status && !host.is_paused());
+        let (followers, candidates) = (with(Status::Follower), with(Status::Candidate));
+        let chosen = self.selected_server().filter(|server| followers.union(candidates).contains(*server));
+        chosen.or(followers.iter().next()).or(candidates.iter().next()).unwrap_or(ServerId::new(1))
+    }
+
+    /// The side that *Split* cuts off: the leader and its neighbors in the ring, so that one line divides the picture. The other side
+    /// keeps a majority, if it can.
+    pub fn smaller_side(&self) -> ServerSet {
+        let (world, all) = (self.world(), all_servers(self.world()));
+        let side = |size| {
+            all.iter()
+                .skip_while(|server| Some(*server) < world.leader())
+                .chain(all.iter())
+                .take(size)
+                .collect()
+        };
+        let mut sides = (1..=(world.hosts().len() - 1) / 2).rev().map(side);
+        sides.find(|side| has_quorum(world, all.difference(*side))).unwrap_or_else(|| side(1))
+    }
+
+    /// The partition in which a server has joined the largest other side, unless that would be the only side.
+    pub fn change_of_sides(&self, server: ServerId) -> Option<Action> {
+        let mut sides = sides(self.world());
+        let joined = *sides.iter().filter(|side| !side.contains(server)).max_by_key(|side| side.len())?;
+        // The servers that a partition doesn't name are a side, too.
+        sides.retain_mut(|side| {
+            *side = side.without(server);
+            *side != joined && !side.is_empty()
+        });
+        (!sides.is_empty()).then_some(Action::Cluster(ClusterAction::Partition(sides)))
+    }
+}

@@ -1,0 +1,92 @@
+//! Things to try in free play. The run ticks them off (`experiment::Feat`); this part has their hints, and *Show me*.
+
+mod demonstration;
+mod hints;
+mod list;
+mod recipes;
+
+use experiment::Feat;
+
+use crate::features::prelude::*;
+use demonstration::Demonstration;
+
+commands! {
+    "tries", "Things to try" {
+        /// Open or close the list.
+        Toggle = button("things-to-try", "Things to try", "Show the things to try");
+        /// Open the hint of an experiment.
+        Choose(Feat) = one_of(&["things-to-try"]);
+        /// Play the recipe of an experiment in another run.
+        Show(Feat) = button("show-try", "Show me", "Show how it is done");
+        /// Return to the visitor's own run.
+        Return = button("end-try", "Back to my run", "Back to my run").always();
+    }
+}
+
+/// The recipe that is being shown.
+#[derive(Default)]
+pub struct State(Option<Demonstration>);
+
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
+        Availability::visible_if(cx.player.is_free_play())
+    }
+
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
+        match self {
+            Command::Toggle => {
+                player.end_demonstration();
+                screen.tools.lists_tries ^= true;
+                screen.focus(Focus::Control(if screen.tools.lists_tries {
+                    "open-try"
+                } else {
+                    "things-to-try"
+                }));
+            }
+            Command::Choose(feat) => screen.tools.chosen_try = Some(feat),
+            Command::Show(feat) => {
+                player.begin_demonstration();
+                state.0 = Some(Demonstration::new(recipes::recipe(feat), player));
+                (screen.tools.lists_tries, screen.tools.chosen_try) = (false, Some(feat));
+                screen.focus(Focus::Control("end-try"));
+            }
+            Command::Return => {
+                player.end_demonstration();
+                screen.focus(Focus::Control("things-to-try"));
+            }
+        }
+    }
+}
+
+impl Feature for State {
+    fn tick(&mut self, elapsed_us: u64, player: &mut Player, screen: &mut Screen) {
+        for command in self.0.iter_mut().flat_map(|shown| shown.advance(elapsed_us, player)) {
+            screen.then(command);
+        }
+    }
+
+    fn sync(&mut self, player: &Player, screen: &mut Screen) {
+        self.0.take_if(|_| !player.is_demonstrating());
+        screen.tools.lists_tries &= screen.plays_by_hand(player) && !player.is_presenting;
+    }
+
+    fn is_busy(&self) -> bool {
+        self.0.as_ref().is_some_and(Demonstration::has_paused)
+    }
+
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        match &self.0 {
+            Some(shown) => html! {
+                <div class="actions shown-try">
+                    <p role="status"><small>{ shown.caption() }</small><b>{ &shown.pressed }</b></p>
+                    { button(Command::Return, None, on) }
+                </div>
+            },
+            None if cx.screen.tools.lists_tries => list::list(cx, on),
+            None => Html::default(),
+        }
+    }
+}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;

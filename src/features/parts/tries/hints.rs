@@ -1,0 +1,61 @@
+//! The help for each thing to try.
+
+use experiment::Feat;
+use lessons::Lesson;
+use raft::Flaw;
+
+use crate::features::prelude::*;
+
+pub(super) fn hint(feat: Feat) -> &'static str {
+    translatable(match feat {
+        Feat::Commit => "Press Send.",
+        Feat::NewLeader => "Crash the leader, and wait.",
+        Feat::TwoLeaders => "Split the network, and wait.",
+        Feat::Overwritten => "Split, and send. When there is a second leader, send again. Then heal.",
+        Feat::SplitVote => "Pause, crash the leader, and time out three servers. Then play.",
+        Feat::CannotWin => {
+            "Crash a follower, and send a write. Then pause, restart it, time it out, and play."
+        }
+        Feat::CrashAll => "Commit a write. Crash all servers, and restart them.",
+        Feat::Deposed => "Tap a follower, and cut it off. When it asks for votes, heal.",
+        Feat::RunsTwice => {
+            "Send, and crash the leader while the copies fly. Send to the next leader. Then ask again for the first write."
+        }
+        Feat::FigureEight => {
+            "First split, and send. Then cut off the new leader, send, crash it, and heal. When a majority has the first write, pause, and crash the leader. Restart the other server, and time it out until its term is the highest."
+        }
+        Feat::LostWrite => "Switch the rule off. Split, send, and wait for the second leader.",
+        _ => {
+            "Switch the rule off, and split. Tap the new leader to send there, and then the old one to read."
+        }
+    })
+}
+
+/// The lesson that explains it.
+pub(super) fn lesson(feat: Feat) -> Option<&'static Lesson> {
+    Lesson::named(match feat {
+        Feat::Commit => "log-replication",
+        Feat::NewLeader => "election-silence",
+        Feat::TwoLeaders => "log-partition",
+        Feat::Overwritten => "task-replace-entry",
+        Feat::SplitVote => "election-split-vote",
+        Feat::CannotWin => "election-missing-entry",
+        Feat::CrashAll => "log-apply-again",
+        Feat::Deposed => "election-disruption-pre-vote",
+        Feat::RunsTwice => "client-charged-twice",
+        Feat::FigureEight => "log-figure-8",
+        Feat::LostWrite => "log-you-sell",
+        _ => "task-stale-read",
+    })
+}
+
+/// The rule that prevents it, with the flaw that switches that rule off.
+pub(super) fn rule(feat: Feat) -> Option<(&'static str, Flaw)> {
+    match feat {
+        Feat::LostWrite => Some((translatable("Rule: commit only on a majority"), Flaw::CommitWithoutQuorum)),
+        Feat::StaleRead => {
+            Some((translatable("Rule: ask a majority before a read"), Flaw::ReadWithoutQuorum))
+        }
+        _ => None,
+    }
+}

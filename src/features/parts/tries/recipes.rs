@@ -1,0 +1,97 @@
+//! How each experiment is done with the visible buttons, from a healthy cluster of five that has x = 7.
+
+use experiment::{Fate, Feat};
+use raft::{Flaw, LogIndex};
+use sim::Status;
+
+use crate::features::prelude::*;
+
+/// A server, by its part in the recipe.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Who {
+    /// The first leader, or the server that comes so many places after it in the ring.
+    First(u8),
+    /// The second leader.
+    Second,
+}
+
+/// A button to press, or something to wait for.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Step {
+    Send,
+    TimeOut,
+    CrashLeader,
+    Split,
+    Heal,
+    Pause,
+    Play,
+    AskAgain,
+    RuleOff(Flaw),
+    SendHere(Who),
+    ReadHere(Who),
+    Crash(Who),
+    Restart(Who),
+    CutOff(Who),
+    /// *Time out* in its menu, until its term is the highest.
+    Campaign(Who),
+    Until(fn(&Player) -> bool),
+    /// Pauses as soon as this is true, which is not for long.
+    PauseWhen(fn(&Player) -> bool),
+}
+
+use Step::*;
+use Who::*;
+
+pub(super) const NEW_LEADER: Step = Until(has_new_leader);
+pub(super) const DONE: Step =
+    Until(|player| player.receipts().last().is_some_and(|last| last.fate == Fate::Done));
+const STORED: Step = Until(is_stored);
+
+pub(super) fn recipe(feat: Feat) -> &'static [Step] {
+    match feat {
+        Feat::Commit => &[Send],
+        Feat::NewLeader => &[CrashLeader],
+        Feat::TwoLeaders => &[Split],
+        Feat::Overwritten => &[Split, Send, NEW_LEADER, Send, DONE, Heal],
+        Feat::SplitVote => &[Pause, CrashLeader, TimeOut, TimeOut, TimeOut, Play],
+        Feat::CannotWin => &[Crash(First(1)), Send, DONE, Pause, Restart(First(1)), Campaign(First(1)), Play],
+        #[rustfmt::skip]
+        Feat::CrashAll => &[
+            Crash(First(1)), Crash(First(2)), Crash(First(3)), Crash(First(4)), CrashLeader,
+            Restart(First(0)), Restart(First(1)), Restart(First(2)), Restart(First(3)), Restart(First(4)), NEW_LEADER, Send,
+        ],
+        Feat::Deposed => &[CutOff(First(1)), Until(has_candidate), Heal],
+        Feat::RunsTwice => {
+            &[Send, PauseWhen(is_on_majority), CrashLeader, Play, NEW_LEADER, Send, DONE, AskAgain]
+        }
+        #[rustfmt::skip]
+        Feat::FigureEight => &[
+            Split, Send, NEW_LEADER, CutOff(Second), SendHere(Second), STORED, Crash(Second), Heal,
+            PauseWhen(is_on_majority), CrashLeader, Restart(Second), Campaign(Second), Play,
+        ],
+        Feat::LostWrite => &[RuleOff(Flaw::CommitWithoutQuorum), Split, Send],
+        _ => {
+            &[RuleOff(Flaw::ReadWithoutQuorum), Split, NEW_LEADER, SendHere(Second), DONE, ReadHere(First(0))]
+        }
+    }
+}
+
+/// Whether the leader is of a later term than the first entry.
+pub(super) fn has_new_leader(player: &Player) -> bool {
+    let leader = player.world().leader().and_then(|leader| player.world().host(leader));
+    leader.is_some_and(|leader| leader.log().term_at(LogIndex(1)) < Some(leader.term()))
+}
+
+fn has_candidate(player: &Player) -> bool {
+    player.world().hosts().iter().any(|host| host.status() == Status::Candidate)
+}
+
+fn is_stored(player: &Player) -> bool {
+    player.receipts().last().is_some_and(|last| !last.entries.is_empty())
+}
+
+/// Whether a majority has the first write of the recipe.
+fn is_on_majority(player: &Player) -> bool {
+    let has_it = |host: &Host| host.log().term_at(LogIndex(2)) == host.log().term_at(LogIndex(1));
+    3 <= player.world().servers_where(&has_it).len()
+}

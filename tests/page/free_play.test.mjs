@@ -1,0 +1,110 @@
+// Three of the things to try, with the tools closed: by mouse, by touch and by keyboard. All twenty recipes run natively.
+import assert from "node:assert/strict";
+import { after } from "node:test";
+import { test } from "./test.mjs";
+import { appears, axeFindings, control, drawn, look, named, ready, start, state, until } from "./visit.mjs";
+
+const site = await start();
+after(site.stop);
+
+const LAPTOP = { viewport: { width: 1366, height: 650 } };
+
+/** S3 leads. */
+async function play(how) {
+  const { page } = await site.open("playground/?seed=7", { firstVisit: true, ...how });
+  await ready(page);
+  return page;
+}
+
+const says = (page, words) =>
+  until(
+    page,
+    (words) => document.querySelector("raft-playground").shadowRoot.querySelector(".narrator").textContent.includes(words),
+    words,
+    { frameMs: 100 },
+  );
+const receipts = (page) => page.locator(".receipt").allTextContents();
+const server = (page, number) => page.locator(`[data-server="${number}"]`);
+
+async function tabTo(page, selector) {
+  for (let presses = 0; !(await look(page, (root, selector) => root.activeElement?.matches(selector), selector)); presses += 1) {
+    assert.ok(presses < 80, `Tab never reaches ${selector}`);
+    await page.keyboard.press("Tab");
+  }
+}
+
+test("a write on the smaller side is overwritten, and its tick survives a new visit", async () => {
+  const page = await play(LAPTOP);
+  await control(page, "part").click();
+  await control(page, "send").click();
+  await says(page, "leads now");
+  await control(page, "send").click();
+  await says(page, "Your x←9 is committed. Your x←8 still waits at S3.");
+  assert.deepEqual(await receipts(page), ["x←7✓ done", "x←8waiting at S3", "x←9✓ done"]);
+  assert.match(await page.locator(".copies").last().textContent(), /x←8: 2 of 5, can't be committed/);
+  await control(page, "heal-all").click();
+  await says(page, "Your x←8 was overwritten.");
+  assert.deepEqual(await page.locator(".logs del").allTextContents(), ["x←8", "x←8"]);
+
+  await page.goto(page.url().replace("seed=7", "seed=11"));
+  await ready(page);
+  await drawn(page);
+  const places = () =>
+    look(page, (root) => [...root.querySelectorAll(".server .body, .logs tbody tr")].map((one) => one.getBoundingClientRect().top));
+  const closed = await places();
+  await control(page, "things-to-try").click();
+  await appears(page, page.locator("[data-try=overwritten].ticked"));
+  await drawn(page);
+  for (const [index, top] of (await places()).entries()) assert.ok(Math.abs(top - closed[index]) < 2, `${top}, ${closed[index]}`);
+  assert.deepEqual(await axeFindings(page), []);
+});
+
+test("on a phone, a stale read pauses the run, and with the rule the read waits", async () => {
+  const page = await play({ viewport: { width: 390, height: 664 }, hasTouch: true });
+  await control(page, "things-to-try").tap();
+  await page.locator("[data-try=stale-read] input").tap();
+  await page.locator(".tries > button").tap();
+  await control(page, "part").tap();
+  await says(page, "both think that they lead");
+  await server(page, (await state(page)).leader).tap();
+  await named(page, "Send here").tap();
+  await says(page, "Your x←8 is committed.");
+  await server(page, 3).tap();
+  await named(page, "Read here").tap();
+  await says(page, "S3 answered “x = 7” after x←8 was done.");
+  assert.deepEqual([(await state(page)).playing, await page.locator("td.harmed").count()], [false, 1]);
+  await named(page, "Replay with the rule").tap();
+  await says(page, "Your read waits at S3.With the rule: ");
+});
+
+test("by keyboard alone, a visitor commits a value of their own, cuts a link, and lets a server depose the leader", async () => {
+  const page = await play(LAPTOP);
+  const enter = async (selector) => {
+    await tabTo(page, selector);
+    await page.keyboard.press("Enter");
+    await drawn(page);
+  };
+  await enter("[data-control=you]");
+  assert.deepEqual(await axeFindings(page), []);
+  await page.keyboard.type("42\n");
+  await says(page, "Your x←42 is committed.");
+  assert.match(await page.locator(".caption [aria-live]").textContent(), /^Your x←42 is committed/);
+  await tabTo(page, "[data-link]");
+  for (const key of ["ArrowDown", "ArrowDown", "Enter"]) await page.keyboard.press(key);
+  assert.equal(await page.locator(".link.cut").getAttribute("data-link"), "1-4");
+  await enter("[data-server='4']");
+  await enter("[data-control=cut-off]");
+  await says(page, "S4 asks for votes, but can't reach a majority.");
+  await enter("[data-control=heal-all]");
+  await says(page, "S4 came back with a higher term, so S3 stepped down.");
+});
+
+test("a laptop shows ten entries with their commands", async () => {
+  const page = await play(LAPTOP);
+  await control(page, "send").click({ clickCount: 9 });
+  await says(page, "Your 9 writes are committed");
+  const isWhole = await look(page, (root) =>
+    [...root.querySelectorAll("[data-log='3'] .cell i")].map((label) => label.scrollWidth <= label.clientWidth),
+  );
+  assert.deepEqual(isWhole, Array(10).fill(true));
+});
