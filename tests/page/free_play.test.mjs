@@ -108,3 +108,14 @@ test("a laptop shows ten entries with their commands", async () => {
   );
   assert.deepEqual(isWhole, Array(10).fill(true));
 });
+
+test("the bar of an embed is one whole row at every width", async () => {
+  const { page } = await site.openPage("<style>body { margin: 0 }</style><raft-playground seed=1></raft-playground>", { firstVisit: true });
+  await ready(page);
+  for (const width of [358, 565, 640, 760, 965, 1250, 1500]) {
+    await page.setViewportSize({ width, height: 800 });
+    await drawn(page);
+    const [first, last] = [await page.locator("[data-menu=servers]").boundingBox(), await control(page, "help").boundingBox()];
+    assert.ok(0 <= first.x && last.x + last.width <= width && last.y < first.y + first.height, `${width} px`);
+  }
+});
