@@ -88,6 +88,7 @@ fn suggestion(Narration(_, why): Narration, standing_us: u64, cx: &ViewContext) 
         | Why::Unsettled(..)
         | Why::NeedsOwnCommit(_)
         | Why::Untold(_)
+        | Why::Down(_)
         | Why::Flawed(_) => false,
         _ => SUGGESTS_AFTER_US <= standing_us,
     };

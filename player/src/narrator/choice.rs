@@ -302,6 +302,9 @@ fn effect(action: &Action, situation: Situation, player: &Player) -> Option<Narr
         }
         Action::Server(server, ServerAction::Restart) => {
             let (leader, host) = (leader?, world.host(server)?);
+            if !world.peers(leader.id()).contains(server) {
+                return Some(cut(leader.id(), player));
+            }
             let why = if player.scene == Scene::Welcome || host.log().end() < leader.log().end() {
                 Why::Rule(RESTARTED)
             } else {

@@ -200,7 +200,7 @@ impl Speaker<'_> {
                 tr!("You were never told “done”, so no guarantee is broken.")
             }
             Why::DeletedBy(servers) => {
-                tr!("{} took the leader's entry instead. You were never told “done”.", text::servers(servers))
+                tr!("{} deleted it to match the leader. You were never told “done”.", text::servers(servers))
             }
         }
     }

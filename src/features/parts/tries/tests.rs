@@ -403,3 +403,10 @@ fn a_reader_who_changes_a_scenario_gets_the_narrator() {
     says(&mut page, "has won the election");
     assert!(shown(&page).contains("has won the election"));
 }
+
+#[test]
+fn a_server_that_restarts_while_it_is_cut_off_is_not_promised_its_entries() {
+    let mut page = free_play(7);
+    press(&mut page, &[Pause, CutOff(First(1)), Crash(First(1)), Play, Send, DONE, Restart(First(1))]);
+    assert!(said(&page).starts_with("The leader S3 is cut off from S4."));
+}

@@ -53,9 +53,11 @@ impl ReceiptsView {
             let gone = shown.remove((0..shown.len() - 1).min_by_key(rank)?);
             more += usize::from(gone.fate == Fate::Waiting);
         }
-        let again =
-            shown.iter().filter(|receipt| player.can_ask_again(receipt)).map(|receipt| receipt.number);
-        let again = again.max_by_key(|number| Some(*number) == focus);
+        let again = shown.iter().filter(|receipt| player.can_ask_again(receipt));
+        // The narrator invites the visitor to repeat a write that is committed.
+        let again = again
+            .max_by_key(|receipt| (Some(receipt.number) == focus, receipt.fate == Fate::Untold))
+            .map(|receipt| receipt.number);
         Some(ReceiptsView { shown: shown.into_iter().cloned().collect(), more, focus, again })
     }
 }
