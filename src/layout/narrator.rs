@@ -67,7 +67,9 @@ fn of_others(cx: &ViewContext) -> Option<(String, String)> {
             String::new(),
         ));
     }
-    if player.is_free_play() || player.has_changed_run() || cx.screen.detail(player) != Detail::Tools {
+    // The chronicle knows nothing of what a log has replayed.
+    let is_own = player.is_free_play() || player.has_changed_run() && player.world().setup().trace.is_none();
+    if is_own || cx.screen.detail(player) != Detail::Tools {
         return None;
     }
     Some(match player.headline() {
