@@ -84,7 +84,7 @@ fn suggestions(expectations: &[Expected], world: Option<&World>) -> impl Iterato
         expectations.iter().filter_map(|expectation| expectation.word()).filter(is_here).map(str::to_owned);
     let clients = expectations
         .contains(&Expected::Client)
-        .then(|| (1..=CLIENTS).map(|n| ClientName(raft::ClientId(n))));
+        .then(|| (1..=CLIENTS).chain(sim::Client::ONE_SHOT.take(1)).map(|n| ClientName(raft::ClientId(n))));
     let clients = clients.into_iter().flatten().map(|client| client.to_string());
     let flights =
         world.filter(|_| expectations.contains(&Expected::Message)).into_iter().flat_map(World::flights);
