@@ -218,12 +218,12 @@ fn consequence(situation: Situation, player: &Player) -> Why {
 
 /// Beginners get these three in other words.
 pub(super) const GIVES_WAY: &str =
-    translatable("A leader gives way to any higher term, even to one that nobody has won.");
+    translatable("A leader steps down for any higher term, even if that term has no leader yet.");
 pub(super) const RESTARTED: &str = translatable(
     "It has its log, but must learn again what is committed. The leader sends what it has missed.",
 );
 pub(super) const CLIMBING: &str =
-    translatable("Nobody wins an election without a majority. Each new try raises the term.");
+    translatable("A candidate needs a majority to win. Each new try raises the term.");
 
 /// Whether the picture and the other sentences may say nothing of an action.
 fn is_rare(action: &Action) -> bool {

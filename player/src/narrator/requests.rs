@@ -128,7 +128,7 @@ fn batch<'a>(last: &'a Receipt, receipts: &[&'a Receipt]) -> Vec<&'a Receipt> {
     batch
 }
 
-/// What nobody would expect of a request.
+/// A request has run twice, or was replaced although a majority had it.
 fn surprise(receipt: &Receipt) -> Option<Narration> {
     let operation = receipt.operation;
     if 1 < receipt.runs() {

@@ -61,7 +61,7 @@ impl Speaker<'_> {
             }
             Headline::TwoWinners(one, other, term) => tr!("{one} and {other} have both won term {term}."),
             Headline::Won(leader, term) => tr!("{leader} has won the election, and leads term {term}."),
-            Headline::SplitVote(term) => tr!("The vote has split: nobody has a majority in term {term}."),
+            Headline::SplitVote(term) => tr!("The vote has split, so term {term} has no winner."),
             Headline::Rejected(candidate) => tr!("{candidate} couldn't win: its log was behind."),
             Headline::Deposed(leader, returner) => {
                 tr!("{returner} came back with a higher term, so {leader} stepped down.")
@@ -209,7 +209,7 @@ impl Speaker<'_> {
         Some(match headline {
             Headline::Stands(Situation::Led(leader, ..)) => tr!("{} is the leader.", leader),
             Headline::Won(leader, _) => tr!("{leader} has won the election."),
-            Headline::SplitVote(_) => tr!("The vote has split: nobody has a majority."),
+            Headline::SplitVote(_) => tr!("The vote has split, so there is no winner."),
             Headline::Rejected(candidate) => tr!("{candidate} couldn't win: it had missed a write."),
             Headline::Deposed(old, _) | Headline::SteppedDown(old) => {
                 tr!("{old} has heard of a later election, and stepped down.")
@@ -224,7 +224,7 @@ impl Speaker<'_> {
     fn plain_why(&self, why: Why) -> Option<String> {
         match why {
             Why::Rule(RESTARTED) => Some(tr!("The leader sends it what it has missed.")),
-            Why::Rule(CLIMBING) => Some(tr!("Nobody wins an election without a majority.")),
+            Why::Rule(CLIMBING) => Some(tr!("A server needs a majority to win an election.")),
             Why::Follows(
                 Situation::Led(.., Remark::Conflict(..) | Remark::Behind(_) | Remark::Unaware(_))
                 | Situation::TwoLeaders(..),
