@@ -76,8 +76,8 @@ impl Player {
     /// Sends a request again, to the latest leader. One that may still run keeps its serial number, so that a session can skip it (§8).
     pub fn ask_again_for(&mut self, number: u64) {
         let Some(receipt) = self.run.chronicle().receipt(number) else { return };
-        let (Receipt { client, operation, .. }, via) =
-            (receipt.clone(), self.world().leader().or_else(|| self.best_guess()));
+        let Receipt { client, operation, .. } = *receipt;
+        let via = self.world().leader().or_else(|| self.best_guess());
         if self.may_still_run(receipt) {
             self.act(Action::Cluster(ClusterAction::Request { client, via, operation }));
         } else {

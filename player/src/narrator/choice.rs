@@ -22,10 +22,10 @@ pub(super) fn narrations(player: &Player) -> Vec<Narration> {
     {
         all.push(Narration(Headline::TwoWinners(one, other, term), why));
     }
-    if let Some(receipt) = player.receipt_in_focus()
-        && !is_overtaken(receipt, player)
-    {
-        all.extend(requests::narrations(receipt, player));
+    let mut overtaken = Vec::new();
+    if let Some(receipt) = player.receipt_in_focus() {
+        let list = if is_overtaken(receipt, player) { &mut overtaken } else { &mut all };
+        list.extend(requests::narrations(receipt, player));
     }
     all.extend(violation(player));
     elections(player, situation, &mut all);
@@ -36,14 +36,8 @@ pub(super) fn narrations(player: &Player) -> Vec<Narration> {
         }
     }
     all.push(Narration(Headline::Stands(situation), consequence(situation, player)));
-    // What was said about it may stay until it is read.
-    all.extend(
-        player
-            .receipt_in_focus()
-            .into_iter()
-            .filter(|receipt| is_overtaken(receipt, player))
-            .flat_map(|receipt| requests::narrations(receipt, player)),
-    );
+    // What was said about the request may stay until it is read.
+    all.extend(overtaken);
     all
 }
 

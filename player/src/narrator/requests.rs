@@ -156,8 +156,7 @@ fn obstacle(receipt: &Receipt, world: &World) -> Option<Why> {
     let is_under_way = world
         .flights()
         .any(|(_, flight)| flight.packet.client() == Some(receipt.client) && will_arrive(flight, world));
-    let skips_majority = world.setup().flaws().iter().any(|flaw| flaw == Flaw::CommitWithoutQuorum)
-        && !receipt.operation.is_read();
+    let skips_majority = world.setup().flaws().has(Flaw::CommitWithoutQuorum) && !receipt.operation.is_read();
     if is_under_way || skips_majority && !is_unresponsive(world, server) {
         None
     } else if is_unresponsive(world, server) {
@@ -186,7 +185,7 @@ fn lacks_session(receipt: &Receipt, world: &World) -> bool {
 }
 
 fn failure(receipt: &Receipt, player: &Player) -> Narration {
-    let (Receipt { operation, server, .. }, world) = (receipt.clone(), player.world());
+    let (&Receipt { operation, server, .. }, world) = (receipt, player.world());
     let broken = |flaw| cause(flaw, world).unwrap_or(Why::Rule(BROKEN));
     match receipt.fate {
         Fate::Lost => Narration(Headline::Lost(operation), broken(Flaw::CommitWithoutQuorum)),

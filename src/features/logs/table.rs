@@ -169,7 +169,7 @@ impl Table {
                     .server()
                     .filter(|_| !player.hides_commits() && !is_plain)
                     .map(|_| machine(host, player.names())),
-                struck: if has_tools { None } else { struck(host, player) },
+                struck: if has_tools || !player.is_free_play() { None } else { struck(host, player) },
                 harmed: harmed(host, player),
                 is_plain,
                 progress: progress(host),
@@ -280,8 +280,7 @@ fn struck(host: &Host, player: &Player) -> Option<String> {
     let receipt = player.receipt_in_focus()?;
     let has_deleted =
         receipt.entries.iter().any(|entry| entry.deleted_by.contains(host.id()) && !entry.is_in(host));
-    (has_deleted && player.is_free_play() && receipt.fate != Fate::Done)
-        .then(|| text::operation(receipt.operation))
+    (has_deleted && receipt.fate != Fate::Done).then(|| text::operation(receipt.operation))
 }
 
 fn harmed(host: &Host, player: &Player) -> Option<u64> {

@@ -34,7 +34,8 @@ impl Fate {
     }
 }
 
-/// The record of a request.
+/// The record of a request. [`Asked`](crate::Asked) can't stand in for it: that has no entries, and a busy load soon pushes it out of
+/// its list.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Receipt {

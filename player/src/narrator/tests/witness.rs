@@ -316,7 +316,7 @@ impl Truth<'_> {
             Why::Follows(situation) => self.has_headline(Headline::Stands(situation)),
             Why::Evidence(index) => self.has_headline(Headline::Broken(index)),
             Why::Acted(moment) => self.run.last(experiment::Landmark::Action) == Some(moment),
-            Why::Flawed(flaw) => world.setup().flaws().iter().any(|other| other == flaw),
+            Why::Flawed(flaw) => world.setup().flaws().has(flaw),
             Why::HasAll(leader) | Why::Saved(leader, _) => {
                 self.leads(leader) && past.committed.iter().all(|(write, ..)| self.has(leader, *write))
             }

@@ -35,7 +35,7 @@ pub(super) fn list(cx: &ViewContext, on: &Callback<Command>) -> Html {
 fn item(feat: Feat, is_open: bool, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let is_ticked = cx.screen.ticks(cx.player).contains(feat);
     let rule = hints::rule(feat).map(|(name, flaw)| {
-        let is_on = !cx.player.world().setup().flaws().iter().any(|other| other == flaw);
+        let is_on = !cx.player.world().setup().flaws().has(flaw);
         let (command, refusal) = cx.checked(evidence::Command::Switch(flaw, is_on));
         switch(command, is_on, refusal, translated(name).into(), on)
     });
