@@ -1,5 +1,6 @@
 // What lets the site work offline and be installed: the service worker with its list of files, the pages that it needs, and the
 // manifests. It is written last, because it lists all other files.
+import { webcrypto } from "node:crypto";
 import { copyFileSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
 import { gzipSync } from "node:zlib";
@@ -11,6 +12,9 @@ import { DESCRIPTION, read, rootOf, write } from "./html.mjs";
 import { startPage } from "./places.mjs";
 import { LANGUAGES, render } from "./template.mjs";
 /** @import { Language, Site } from "./template.mjs" */
+
+// For `hashOf`: Node.js 18 lacks this global.
+Object(globalThis).crypto ??= webcrypto;
 
 const ICONS = [192, 512].map((size) => ({ src: `site/icon-${size}.png`, sizes: `${size}x${size}`, type: "image/png" }));
 /** They are for others, or say which version the server has. */
