@@ -1,10 +1,10 @@
 // Writes the pages of the site into a built page, in every language: one for each place, the manual, and the 404 page. A
 // packed page also gets its service worker.
 //
-//     node xtask/site.mjs DIRECTORY [--prerendered FILE] [--url URL] [--served]
+//     node xtask/site.mjs DIRECTORY [--prerendered FILE] [--url URL] [--from trunk|xtask]
 //
-// FILE has the output of src/bin/prerender.rs. Without it, as in `cargo xtask serve`, lessons have no text. With `--served`, the
-// pages have Trunk's script that reloads them, and no policy, which would block it.
+// FILE has the output of src/bin/prerender.rs. Without it, as in `cargo xtask serve`, lessons have no text. If one of the two
+// serves the pages, they have its script that reloads them, and no policy, which would block that.
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { bundle } from "./esbuild.mjs";
@@ -19,7 +19,7 @@ import { versionOf } from "./version.mjs";
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
-  options: { prerendered: { type: "string" }, url: { type: "string" }, served: { type: "boolean" } },
+  options: { prerendered: { type: "string" }, url: { type: "string" }, from: { type: "string" } },
 });
 const [dist] = positionals;
 /** @type {Record<string, import("./site/places.mjs").Drawn | undefined>} */
@@ -27,9 +27,13 @@ const drawn = values.prerendered ? JSON.parse(read(values.prerendered)) : {};
 const version = versionOf(dist).replace(".", "");
 /** @type {import("./site/template.mjs").Site} */
 const site = { version, url: values.url, hasFonts: true };
-if (values.served) {
-  const built = read(join(dist, "index.html"));
-  Object.assign(site, { policy: "", tail: built.slice(built.lastIndexOf("<script"), built.lastIndexOf("</body>")) });
+const tail = reloadScript();
+if (tail) Object.assign(site, { policy: "", tail });
+
+function reloadScript() {
+  if (values.from === "xtask") return '<script type="module" src="/.serve/reload.js"></script>';
+  const built = values.from === "trunk" ? read(join(dist, "index.html")) : "";
+  return built.includes(".well-known/trunk") ? built.slice(built.lastIndexOf("<script"), built.lastIndexOf("</body>")) : "";
 }
 
 await addFonts(dist);

@@ -1,4 +1,4 @@
-// Adds the scripts, the styles and the translations to the program that trunk has built in one file, as for `cargo xtask serve`. The
+// Adds the scripts, the styles and the translations to the program in one file, as Trunk and `cargo xtask serve` build it. The
 // scripts have source maps, so that a browser's debugger shows the files of www/.
 //
 //     node xtask/unpacked.mjs DIRECTORY

@@ -1,7 +1,7 @@
 // The program, its styles and all that its scripts load are in a folder whose name has a digest of them. So a browser that still has
 // an older script never gets a newer program with it, and can keep the files for ever.
 import { createHash } from "node:crypto";
-import { readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 
 /** The file in a built page that lists the files of the program, so that npm.mjs can build the scripts without that folder. */
 export const LAYOUT_FILE = ".layout.json";
@@ -14,4 +14,4 @@ export const digestOfFiles = (contents) => contents.reduce((hash, content) => ha
  *
  * @param {string} folder
  */
-export const versionOf = (folder) => readdirSync(folder).find((name) => /^app-[0-9a-f]{12}$/.test(name)) ?? ".";
+export const versionOf = (folder) => (existsSync(folder) ? readdirSync(folder) : []).find((name) => /^app-[0-9a-f]{12}$/.test(name)) ?? ".";

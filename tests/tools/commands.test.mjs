@@ -1,12 +1,11 @@
 // The commands that `cargo xtask help` lists, each run briefly.
 import assert from "node:assert/strict";
-import { execFileSync, spawn } from "node:child_process";
-import { once } from "node:events";
+import { execFileSync } from "node:child_process";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
+import { freePort, start } from "../command.mjs";
 import { launch } from "../page/serve.mjs";
 import { test } from "../page/test.mjs";
 import { aLeader, newPage } from "../page/visit.mjs";
@@ -40,12 +39,9 @@ const COMMANDS = [
   ["bench --brief", /in an experiment +\d[^]*^ +16 +50 % +on [^]*^shipped +\d/m],
 ];
 
-/** Starts a command. `printed` grows while it runs. */
-function xtask(line, env = {}) {
-  const child = spawn("sh", ["-c", `exec cargo xtask ${line}`], { env: { ...process.env, ...env } });
+function xtask(line, env) {
+  const child = start(["sh", "-c", `exec cargo xtask ${line}`], { env });
   child.stdin.end(INPUT);
-  child.printed = "";
-  for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", (text) => (child.printed += text));
   return child;
 }
 
@@ -58,7 +54,7 @@ test("every command in the help is run here", () => {
 for (const [line, expected, status = 0] of COMMANDS) {
   test(`cargo xtask ${line} works`, async () => {
     const command = xtask(line);
-    assert.equal((await once(command, "close"))[0], status, command.printed);
+    assert.equal(await command.status, status, command.printed);
     assert.match(command.printed, expected);
   });
 }
@@ -84,18 +80,12 @@ test("cargo xtask dist --compress puts a .gz and a .br file with the same conten
 });
 
 test("cargo xtask serve prints the address of a page on which a cluster runs", async (t) => {
-  const free = createServer();
-  await once(free.listen(0, "127.0.0.1"), "listening");
-  const { port } = free.address();
-  await once(free.close(), "close");
+  const port = await freePort();
   // With this profile and this compiler, `cargo xtask test` has already compiled the page.
   const server = xtask(`serve --port ${port} --profile dev`, { RUSTC_WORKSPACE_WRAPPER: "clippy-driver" });
   t.after(() => server.kill());
   const address = `http://127.0.0.1:${port}/`;
-  await new Promise((resolve, reject) => {
-    server.stdout.on("data", () => server.printed.includes(`Raft Playground: ${address}`) && resolve());
-    server.on("exit", () => reject(new Error(server.printed)));
-  });
+  await server.prints(`Raft Playground: ${address}`);
   const browser = await launch();
   t.after(() => browser.close());
   const { page, errors } = await newPage(browser);

@@ -4,9 +4,10 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use crate::Result;
-use crate::node;
+use crate::needs::{self, Need};
 use crate::run::{self, print};
-use crate::setup::{self, Toolbox, WASM};
+use crate::setup::{self, WASM};
+use crate::toolbox::Toolbox;
 
 const PLATFORMS: [&str; 3] = ["native", "wasm", "shipped"];
 
@@ -32,8 +33,7 @@ struct Bench<'a> {
 /// Builds and measures everything and prints the results. A brief run uses the builds of the tests, and only shows that
 /// the benchmark works.
 pub fn bench(tools: &mut Toolbox, is_brief: bool) -> Result<()> {
-    setup::ensure_target(tools)?;
-    node::ensure_node(tools)?;
+    needs::ensure(tools, &[Need::Target(WASM), Need::Node])?;
     let target = run::target_directory();
     let cargo = |args: &[&str]| {
         let mut cargo = tools.cargo();

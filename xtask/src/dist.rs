@@ -13,17 +13,20 @@
 //! The address of each file of the program has the version in it: a part fits only its own first file. `www/element/program/version.js`
 //! notices that the site was updated.
 
+use std::env;
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::Result;
 use crate::lab;
 use crate::lessons;
 use crate::needs::{self, Need};
-use crate::node::Packages;
 use crate::run;
-use crate::setup::{self, Toolbox, WASM};
+use crate::running::Running;
+use crate::setup::WASM;
+use crate::toolbox::Toolbox;
+use crate::unpacked;
 
 /// Where the release build goes.
 pub const FOLDER: &str = "dist";
@@ -105,9 +108,12 @@ pub fn dist(tools: &mut Toolbox, options: &Options) -> Result<()> {
     measure(tools)
 }
 
+/// What [`build_command`] does.
+pub const COMPILING: &str = "compiling the page for release";
+
 /// The command that compiles the program. The tests start it early.
 pub fn build_command(tools: &Toolbox) -> Command {
-    let mut build = setup::build_page_command(tools, true);
+    let mut build = unpacked::compile_command(tools, "page");
     build.args(["--features", "split"]);
     build
 }
@@ -115,56 +121,72 @@ pub fn build_command(tools: &Toolbox) -> Command {
 /// Builds the page for release, and the single-file version that needs no server. `prerenderer` is the path of
 /// `src/bin/prerender.rs`, if that is compiled already.
 pub fn build(tools: &mut Toolbox, prerenderer: Option<&str>, url: Option<&str>) -> Result<()> {
-    needs::install_missing(
-        tools,
-        &[Need::Target, Need::Crates, Need::Packages(Packages::Product), Need::WasmBindgen],
-    )?;
-    // Much of the page's build uses only one core.
-    let background =
-        prerenderer.is_none().then(|| run::spawn_silently(prerender_command(tools, "build"))).flatten();
-    run::print("Compiling the page for release. After a change in Rust, that takes a few minutes.");
-    run::pass_through(&mut build_command(tools))?;
-    split(tools)?;
-    let _ = fs::remove_dir_all(FOLDER);
-    run::pass_through(tools.command("node").args(["xtask/pack.mjs", FOLDER]).arg(parts()).args(url))?;
-    background.map(|mut build| build.wait());
-    let prerendered = prerender(
-        prerenderer.map_or_else(|| prerender_command(tools, "run"), |program| tools.command(program)),
-    )?;
-    let site = |tools: &Toolbox, options: &[&str]| {
-        run::pass_through(
-            tools
-                .command("node")
-                .args(["xtask/site.mjs", FOLDER, "--prerendered"])
-                .arg(&prerendered)
-                .args(options),
-        )
-    };
-    let Some(url) = url else { return site(tools, &[]) };
     // For the previews. The site works without them, and the script says what is missing then.
-    if let Err(problem) = needs::install_missing(tools, &[Need::Chromium, Need::Packages(Packages::Tests)]) {
+    if url.is_some()
+        && let Err(problem) = needs::ensure(tools, needs::TO_OPEN)
+    {
         run::print(&problem);
     }
-    site(tools, &["--url", url])?;
-    run::pass_through(tools.command("node").args(["xtask/publish.mjs", FOLDER, url]))
+    let missing = needs::missing(tools, &[needs::TO_COMPILE, needs::TO_BUILD].concat())?;
+    needs::install(tools, &missing, |need| !need.is_slow())?;
+    run::print("Compiling the page for release. After a change in Rust, that takes a few minutes.");
+    // Much of the page's build uses only one core.
+    let page = Running::start(&mut build_command(tools), COMPILING)?;
+    needs::install(tools, &missing, Need::is_slow)?;
+    if prerenderer.is_none() {
+        run::step(&mut prerender_command(tools, "build"), "compiling the program that draws the pages")?;
+    }
+    run::step(&mut splitter(tools, "build"), "compiling the splitter")?;
+    page.finish()?;
+    split(tools)?;
+    pack(tools, Path::new(FOLDER), url)?;
+    prerender(prerenderer.map_or_else(|| prerender_command(tools, "run"), |program| tools.command(program)))?;
+    write_pages(tools, Path::new(FOLDER), url)?;
+    url.map_or(Ok(()), |url| {
+        run::pass_through(tools.command("node").args(["xtask/publish.mjs", FOLDER, url]))
+    })
+}
+
+/// Installs what opens the page in a browser, and builds the page for release, unless `BUILT_PAGE` names one.
+pub fn ensure_page(tools: &mut Toolbox, browser: &[Need]) -> Result<()> {
+    needs::ensure(tools, browser)?;
+    if env::var_os(BUILT_PAGE).is_some() { Ok(()) } else { build(tools, None, None) }
+}
+
+/// Fills a new folder with the program, the scripts and the styles.
+pub fn pack(tools: &Toolbox, folder: &Path, url: Option<&str>) -> Result<()> {
+    let _ = fs::remove_dir_all(folder);
+    run::step(
+        tools.command("node").arg("xtask/pack.mjs").args([folder, &parts()]).args(url),
+        "packing the scripts",
+    )
+}
+
+/// Adds the pages to that folder.
+pub fn write_pages(tools: &Toolbox, folder: &Path, url: Option<&str>) -> Result<()> {
+    let mut site = tools.command("node");
+    site.arg("xtask/site.mjs").arg(folder).arg("--prerendered").arg(prerendered());
+    run::step(site.args(url.map(|url| format!("--url={url}"))), "writing the pages")
+}
+
+fn prerendered() -> PathBuf {
+    run::target_directory().join("prerendered.json")
 }
 
 /// A cargo command for the program that draws the pages of the site. This profile compiles fastest.
 fn prerender_command(tools: &Toolbox, command: &str) -> Command {
     let mut cargo = tools.cargo();
-    cargo.args([command, "--quiet", "--locked", "--profile", "serve", "--bin", "prerender"]);
+    cargo.args([command, "--locked", "--profile", "serve", "--bin", "prerender"]);
     cargo
 }
 
-/// Draws the pages of the site in each language, and returns the file with the result. It reads the translations that packing has written.
-fn prerender(mut prerenderer: Command) -> Result<PathBuf> {
-    let file = run::target_directory().join("prerendered.json");
+/// Draws the pages of the site in each language. It reads the translations that packing has written.
+fn prerender(mut prerenderer: Command) -> Result<()> {
     let files = fs::read_dir("po").map_err(|error| format!("can't read po/: {error}."))?.flatten();
     // Editors leave files of their own there.
     let languages = files.filter(|file| file.path().extension().is_some_and(|ending| ending == "po"));
     let catalogs = languages.map(|po| parts().join(po.file_name()).with_extension("txt"));
-    run::pass_through(prerenderer.arg(&file).args(catalogs))?;
-    Ok(file)
+    run::step(prerenderer.arg(prerendered()).args(catalogs), "drawing the lessons")
 }
 
 /// Splits the page's program into the first file and the parts.

@@ -1,72 +1,47 @@
 //! Go, which builds the servers that `raft-lab try` is tested with.
 
 use std::env;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 
 use crate::Result;
-use crate::conda;
 use crate::run;
-use crate::setup::{self, Toolbox};
+use crate::setup;
+use crate::system::System;
+use crate::toolbox::Toolbox;
 
 /// The version to install if no recent Go is on PATH.
 const VERSION: &str = "1.25.10";
 /// The oldest usable Go is 1.21.
 const MIN_MINOR_VERSION: u32 = 21;
-const BROKEN: &str = "Go doesn't work; install it from https://go.dev and set GO to its path.";
 
-/// Installs Go unless a recent one is on PATH. The tests find it on PATH and in GO. Debian's is often too old.
-pub fn ensure_go(tools: &mut Toolbox) -> Result<()> {
-    if program(tools)?.is_none() {
-        let what = format!("downloading Go {VERSION}");
-        run::logged(&mut download(tools)?, &what, &setup::log("go")?)?;
+/// Looks for a recent Go: the one in GO, on PATH, or our own. The tests find it on PATH and in GO.
+pub fn find(tools: &mut Toolbox) -> Result<bool> {
+    if let Some(root) = Path::new(&env::var("GO").unwrap_or_default()).ancestors().nth(2) {
+        *tools = tools.with(root);
     }
-    let program = program(tools)?.ok_or(BROKEN)?;
-    if let Some(folder) = Path::new(&program).parent().filter(|folder| folder.is_absolute()) {
-        tools.prepend_to_path(folder.to_owned());
-    }
-    tools.set("GO", program);
-    Ok(())
+    tools.set("GO", "go".to_owned());
+    Ok(setup::find(tools, &setup::root("go", VERSION)?, |tools| {
+        Some(MIN_MINOR_VERSION)
+            <= run::output_of(tools.command("go").arg("version")).and_then(|output| minor(&output))
+    }))
 }
 
-/// The `go` command that `ensure_go` has found or installed.
-pub fn command(tools: &Toolbox) -> Result<Command> {
-    Ok(tools.command(&program(tools)?.ok_or(BROKEN)?))
+/// Installs Go in our own folder. That of a package manager is often too old.
+pub fn install(tools: &Toolbox) -> Result<()> {
+    let [_, archive] = System::current().archives(env::consts::ARCH);
+    setup::download(
+        tools,
+        &format!("go={VERSION}"),
+        &format!("https://go.dev/dl/go{VERSION}.{archive}"),
+        &setup::root("go", VERSION)?,
+    )
 }
 
-/// The command that installs Go in our folder: from conda-forge, or else from go.dev.
-fn download(tools: &Toolbox) -> Result<Command> {
-    let folder = folder()?;
-    if let Some(install) = conda::install(&format!("go={VERSION}"), &folder) {
-        return Ok(install);
-    }
-    let system = if cfg!(target_os = "macos") { "darwin" } else { "linux" };
-    let machine = if cfg!(target_arch = "aarch64") { "arm64" } else { "amd64" };
-    let archive = format!("https://go.dev/dl/go{VERSION}.{system}-{machine}.tar.gz");
-    let mut shell = tools.command("sh");
-    shell.args(["-c", "mkdir -p \"$1\" && curl -fsSL \"$2\" | tar -xz -C \"$1\" --strip-components 1", "sh"]);
-    shell.arg(folder).arg(archive);
-    Ok(shell)
-}
-
-/// Whether Go is installed in a version that the tests can use.
-pub fn has_go(tools: &Toolbox) -> Result<bool> {
-    Ok(program(tools)?.is_some())
-}
-
-/// A Go that is recent enough: the user's, or our own.
-fn program(tools: &Toolbox) -> Result<Option<String>> {
-    let users = env::var("GO").unwrap_or("go".to_owned());
-    let own = folder()?.join("bin/go").to_string_lossy().into_owned();
-    let is_recent = |program: &String| {
-        let version = run::output_of(tools.command(program).arg("version"));
-        version.and_then(|output| minor(&output)).is_some_and(|minor| MIN_MINOR_VERSION <= minor)
-    };
-    Ok([users, own].into_iter().find(is_recent))
-}
-
-fn folder() -> Result<PathBuf> {
-    Ok(setup::cache()?.join("tools").join(format!("go-{VERSION}")))
+/// Its gofmt, which isn't always on PATH.
+pub fn gofmt(tools: &Toolbox) -> Command {
+    let root = run::output_of(tools.command("go").args(["env", "GOROOT"])).unwrap_or_default();
+    tools.with(Path::new(&root)).command("gofmt")
 }
 
 /// The second number of the version: 25 for `go version go1.25.5 linux/amd64`.

@@ -2,13 +2,14 @@
 //! because it runs long experiments.
 
 use std::env;
-use std::io;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 
 use crate::Result;
 use crate::run;
-use crate::setup::{self, Toolbox, WASM};
+use crate::setup::{self, WASM};
+use crate::system;
+use crate::toolbox::Toolbox;
 
 /// The variable with the path of a lab program that is already built. The tests set it.
 pub const BUILT: &str = "BUILT_LAB";
@@ -20,24 +21,13 @@ pub fn forward(tools: &Toolbox, caller: &Path, args: &[&str]) -> Result<ExitCode
         Ok(program) => tools.command(&program),
         Err(_) => build(tools)?,
     };
-    exec(lab.current_dir(caller).args(args)).map_err(|error| format!("can't start the lab program: {error}."))
-}
-
-/// Replaces this process with `program`, so that the shell waits for what it prints after Ctrl-C.
-#[cfg(unix)]
-fn exec(program: &mut Command) -> io::Result<ExitCode> {
-    Err(std::os::unix::process::CommandExt::exec(program))
-}
-
-#[cfg(not(unix))]
-fn exec(program: &mut Command) -> io::Result<ExitCode> {
-    let code = program.status()?.code().and_then(|code| u8::try_from(code).ok());
-    Ok(code.map_or(ExitCode::FAILURE, ExitCode::from))
+    system::exec(lab.current_dir(caller).args(args))
+        .map_err(|error| format!("can't start the lab program: {error}."))
 }
 
 /// Builds the lab program.
 fn build(tools: &Toolbox) -> Result<Command> {
-    let program = run::target_directory().join("release").join("raft-lab");
+    let program = run::target_directory().join("release/raft-lab").with_extension(env::consts::EXE_EXTENSION);
     let mut cargo = tools.cargo();
     cargo.args(["build", "--release", "--package", "raft-lab"]);
     // The first build takes a while, so it shows its progress.
@@ -61,11 +51,8 @@ pub fn build_for_node(tools: &Toolbox, for_release: bool) -> Result<PathBuf> {
         "--target",
         WASM,
     ]);
-    run::pass_through(if for_release {
-        cargo.arg("--profile=page")
-    } else {
-        setup::with_clippy(&mut cargo)
-    })?;
+    let cargo = if for_release { cargo.arg("--profile=page") } else { setup::with_clippy(&mut cargo) };
+    run::step(cargo, "compiling raft-lab for Node.js")?;
     let built = run::target_directory().join(WASM).join(if for_release { "page" } else { "debug" });
     let folder = run::target_directory().join("raft-lab");
     let mut bindgen = tools.command("wasm-bindgen");

@@ -3,39 +3,36 @@
 //! Tests are formatted and linted, but need no types.
 
 use std::collections::BTreeMap;
-use std::io;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use crate::Result;
 use crate::go;
-use crate::node::Packages;
-use crate::python;
+use crate::needs::{self, Need};
 use crate::run::{self, check, print};
-use crate::setup::{self, Toolbox};
+use crate::running::Running;
 use crate::sources::{self, CSS, GO, JAVASCRIPT, PYTHON};
 use crate::tally::Tally;
+use crate::toolbox::Toolbox;
 
 /// The folders of our Cargo workspaces.
-pub const WORKSPACES: [&str; 5] = [".", "xtask", "xtask/bindgen", "xtask/split", "xtask/texts"];
-const BIOME: &str = "tests/node_modules/.bin/biome";
-const TSC: &str = "tests/node_modules/.bin/tsc";
+pub const WORKSPACES: [&str; 4] = [".", "xtask/bindgen", "xtask/split", "xtask/texts"];
+/// Node.js starts these. On Windows, the scripts in `.bin` take too few arguments.
+const BIOME: &str = "tests/node_modules/@biomejs/biome/bin/biome";
+const TSC: &str = "tests/node_modules/typescript/bin/tsc";
 /// The folders with a `tsconfig.json`: for Node.js, for pages, and for the service worker.
 const TYPESCRIPT_PROJECTS: [&str; 3] = [".", "www", "www/service-worker"];
 const WORKFLOWS: &str = ".github/workflows";
 
 /// Formats the files of all languages. It doesn't download Go only to format it.
 pub fn format(tools: &mut Toolbox) -> Result<()> {
-    setup::ensure_component(tools, "rustfmt", "fmt")?;
+    needs::ensure(tools, &[needs::RUSTFMT, Need::Node, needs::TESTS, Need::PythonLinters])?;
     for folder in WORKSPACES {
         run::pass_through(tools.cargo().args(["fmt", "--all"]).current_dir(folder))?;
     }
-    Packages::Tests.ensure(tools)?;
-    run::pass_through(tools.command(BIOME).args(["format", "--write"]).args(files_for_biome()?))?;
-    python::ensure_linters(tools)?;
+    run::pass_through(tools.command("node").arg(BIOME).args(["format", "--write"]).args(files_for_biome()?))?;
     run::pass_through(tools.command("ruff").args(["format", "--no-cache"]).args(sources::all(PYTHON)?))?;
-    if go::has_go(tools)? {
-        run::pass_through(gofmt(tools)?.arg("-w").args(sources::all(GO)?))
+    if go::find(tools)? {
+        run::pass_through(go::gofmt(tools).arg("-w").args(sources::all(GO)?))
     } else {
         print("Go is not installed, so its files were not formatted. `cargo xtask test go` installs it.");
         Ok(())
@@ -45,7 +42,7 @@ pub fn format(tools: &mut Toolbox) -> Result<()> {
 /// Runs Biome on scripts and style sheets, and TypeScript's checker.
 pub fn javascript(tools: &mut Toolbox) -> Result<Tally> {
     let files = files_for_biome()?;
-    let biome = |args: &[&str]| check(tools.command(BIOME).args(args).args(&files));
+    let biome = |args: &[&str]| check(tools.command("node").arg(BIOME).args(args).args(&files));
     Ok(biome(&["format"]).map(with_format_hint)? + biome(&["lint", "--error-on-warnings"])? + types(tools)?)
 }
 
@@ -60,11 +57,16 @@ fn types(tools: &Toolbox) -> Result<Tally> {
     uncovered.retain(|file| !sources::is_test(file));
     let mut tally = Tally::default();
     for project in TYPESCRIPT_PROJECTS {
-        print(&format!("$ tsc -p {project}"));
-        let mut tsc = tools.command(TSC);
+        let mut tsc = tools.command("node");
         // `skipLibCheck` skips our own .d.ts files too. So it is off here, and errors in packages are ignored instead.
-        tsc.args(["-p", project, "--listFiles", "--skipLibCheck", "false", "--skipDefaultLibCheck"]);
-        let (_, TscOutput { files, errors, .. }) = run::tee(&mut tsc, io::sink(), TscOutput::read)?;
+        tsc.args([TSC, "-p", project, "--listFiles", "--skipLibCheck", "false", "--skipDefaultLibCheck"]);
+        let mut output = TscOutput::default();
+        Running::start(&mut tsc, &format!("tsc -p {project}"))?
+            .wait()
+            .text
+            .lines()
+            .for_each(|line| output.read(line));
+        let TscOutput { files, errors, .. } = output;
         errors.iter().for_each(|line| print(line));
         uncovered.retain(|file| !Path::new(file).canonicalize().is_ok_and(|path| files.contains(&path)));
         tally = tally + Tally::check(errors.is_empty() && !files.is_empty());
@@ -103,7 +105,6 @@ impl TscOutput {
 /// Runs Ruff and mypy on all Python files.
 pub fn python(tools: &mut Toolbox) -> Result<Tally> {
     let mut files = sources::all(PYTHON)?;
-    python::ensure_linters(tools)?;
     let ruff = |args: &[&str]| check(tools.command("ruff").args(args).arg("--no-cache").args(&files));
     let mut tally = ruff(&["format", "--check"]).map(with_format_hint)? + ruff(&["check"])?;
     files.retain(|file| !sources::is_test(file));
@@ -123,18 +124,11 @@ pub fn python(tools: &mut Toolbox) -> Result<Tally> {
 pub fn go(tools: &mut Toolbox) -> Result<Tally> {
     let files = sources::all(GO)?;
     // gofmt prints the files that differ, but succeeds.
-    let has_output = |found: &mut bool, _: &str| *found = true;
-    let (status, differs) = run::tee(gofmt(tools)?.arg("-l").args(&files), io::stdout(), has_output)?;
-    let formatted = with_format_hint(Tally::check(status.success() && !differs));
+    let formatted = run::check_output(go::gofmt(tools).arg("-l").args(&files), |output| {
+        Tally::check(output.is_success && output.text.is_empty())
+    })
+    .map(with_format_hint)?;
     Ok(formatted + check(tools.command("sh").arg("xtask/vet.sh").args(&files))?)
-}
-
-/// The gofmt of the Go that the tests use. It isn't always on PATH.
-fn gofmt(tools: &mut Toolbox) -> Result<Command> {
-    go::ensure_go(tools)?;
-    let root = run::output_of(go::command(tools)?.args(["env", "GOROOT"])).unwrap_or_default();
-    let bundled = Path::new(&root).join("bin/gofmt");
-    Ok(tools.command(bundled.to_str().filter(|_| bundled.is_file()).unwrap_or("gofmt")))
 }
 
 /// Checks the licenses, sources and duplicates of the crates in each workspace, by the rules in `deny.toml`.

@@ -1,20 +1,21 @@
 //! `cargo xtask`: the commands to serve, test, measure and release Raft Playground.
 //!
-//! Each command first installs the tools it needs, so a new machine only needs Rust. xtask is a workspace of its own
-//! without dependencies, so that it starts before anything is downloaded.
+//! Each command first installs the tools it needs, so a new machine only needs Rust. xtask has no dependencies, so that it starts in
+//! seconds.
 //!
 //! | modules | purpose |
 //! | --- | --- |
 //! | `serve`, `test`, `dist`, `bench`, `walk`, `lab` | the commands |
+//! | `unpacked` | builds the page for `serve` and the first tests |
 //! | `lint`, `sources` | formatting, lints and types of JavaScript, CSS, Python and Go, and the files that they apply to |
-//! | `needs`, `setup`, `conda`, `debian`, `chromium`, `node`, `go`, `python`, `actionlint` | find and install tools |
-//! | `run`, `tally` | run other programs, and count their test results |
+//! | `needs`, `setup`, `conda`, `package_manager`, `chromium`, `node`, `go`, `python`, `actionlint` | find and install tools |
+//! | `toolbox`, `run`, `running`, `progress`, `tally` | run other programs, show their progress, and count their test results |
+//! | `system` | what differs between operating systems |
 
 mod actionlint;
 mod bench;
 mod chromium;
 mod conda;
-mod debian;
 mod dist;
 mod go;
 mod lab;
@@ -22,22 +23,28 @@ mod lessons;
 mod lint;
 mod needs;
 mod node;
+mod package_manager;
+mod progress;
 mod python;
 mod run;
+mod running;
 mod serve;
 mod setup;
 mod sources;
+mod system;
 mod tally;
 mod test;
+mod toolbox;
+mod unpacked;
 mod walk;
 
 use std::env;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use node::Packages;
+use needs::Need;
 use run::{print, print_error};
-use setup::Toolbox;
+use toolbox::Toolbox;
 
 /// A result whose error is a sentence that says what is wrong, where, and what to do.
 type Result<T> = std::result::Result<T, String>;
@@ -95,9 +102,12 @@ Serve, test, measure and release Raft Playground
 
 --brief only shows that a command works.
 
-Missing tools are installed first: the wasm target with rustup; trunk, wasm-bindgen and the tools for tests in
-~/.cache/raft-playground, from conda-forge if you have conda; Chromium, and without conda Node.js, from Debian's packages.
+Missing tools are installed first, in ~/.cache/raft-playground. If a browser or Python is missing, you are offered the command of
+your package manager.
 ";
+
+/// What Trunk and its hooks need. It gets wasm-bindgen by itself.
+const FOR_TRUNK: &[Need] = &[Need::Target(setup::WASM), Need::Node, needs::PRODUCT];
 
 fn main() -> ExitCode {
     let args: Vec<String> = env::args().skip(1).collect();
@@ -122,6 +132,14 @@ fn enter_repository() -> Result<PathBuf> {
 }
 
 fn dispatch(args: &[&str], caller: &Path) -> Result<ExitCode> {
+    // The output of the other commands is a result, which may go into a file.
+    if let [
+        "serve" | "test" | "dist" | "fmt" | "before-build" | "pictures" | "browsers" | "measure" | "walk",
+        ..,
+    ] = args
+    {
+        progress::keep_reporting();
+    }
     match args {
         ["serve", options @ ..] => serve::serve(&serve::Options::parse(options)?),
         [
@@ -129,20 +147,20 @@ fn dispatch(args: &[&str], caller: &Path) -> Result<ExitCode> {
             | "new" | "logs" | "catch" | "check-codes",
             ..,
         ] => lab::forward(&Toolbox::new(), caller, args),
-        ["test", parts @ ..] => test::test(parts),
+        ["test", parts @ ..] => test::test(parts, caller),
         ["fmt"] => exit_code(lint::format(&mut Toolbox::new())),
         ["translate"] => exit_code(translate(&mut Toolbox::new())),
         ["dist", options @ ..] => exit_code(dist::dist(&mut Toolbox::new(), &dist::Options::parse(options)?)),
-        ["measure", parts @ ..] => exit_code(measure(&mut Toolbox::new(), parts)),
-        ["pictures", names @ ..] => exit_code(pictures(&mut Toolbox::new(), names)),
-        ["browsers", options @ ..] => exit_code(browsers(&mut Toolbox::new(), options)),
+        ["measure", parts @ ..] => with_page(needs::TO_OPEN, "tests/page/measure.mjs", parts),
+        ["pictures", names @ ..] => with_page(needs::TO_OPEN, "tests/page/pictures.mjs", names),
+        ["browsers", options @ ..] => with_page(needs::OTHER_BROWSERS, "tests/page/browsers.mjs", options),
         ["walk", options @ ..] => {
             exit_code(walk::walk(&mut Toolbox::new(), &walk::Options::parse(options, caller)?))
         }
         ["bench"] => exit_code(bench::bench(&mut Toolbox::new(), false)),
         ["bench", "--brief"] => exit_code(bench::bench(&mut Toolbox::new(), true)),
+        ["before-build"] => exit_code(needs::ensure(&mut Toolbox::new(), FOR_TRUNK)),
         ["after-build"] => exit_code(after_build()),
-        ["announce", port, parent] => exit_code(serve::announce(port, parent)),
         ["help" | "--help" | "-h"] => {
             print(&usage());
             Ok(ExitCode::SUCCESS)
@@ -167,44 +185,23 @@ fn usage() -> String {
     USAGE.to_owned() + &test::usage()
 }
 
-/// Installs what opens the page in a browser, and builds the page for release, unless `BUILT_PAGE` names one.
-fn ensure_page(tools: &mut Toolbox) -> Result<()> {
-    Packages::Tests.ensure(tools)?;
-    if env::var_os(dist::BUILT_PAGE).is_some() { Ok(()) } else { dist::build(tools, None, None) }
-}
-
-/// Trunk runs this after each build. `dist` builds without trunk.
+/// Trunk runs this after each build.
 fn after_build() -> Result<()> {
-    let folder =
-        env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from).ok_or("only trunk runs `after-build`.")?;
-    run::pass_through(Toolbox::new().command("node").arg("xtask/unpacked.mjs").arg(&folder))?;
-    let served = env::var_os(serve::SERVED).map(|_| "--served");
-    run::pass_through(Toolbox::new().command("node").arg("xtask/site.mjs").arg(&folder).args(served))
+    let folder = system::folder_in("TRUNK_STAGING_DIR").ok_or("only trunk runs `after-build`.")?;
+    let mut tools = Toolbox::new();
+    needs::ensure(&mut tools, FOR_TRUNK)?;
+    unpacked::add_site(&tools, &folder, &["--from", "trunk"])
 }
 
 /// Brings the translations up to date with the English texts.
 fn translate(tools: &mut Toolbox) -> Result<()> {
-    Packages::Product.ensure(tools)?;
+    needs::ensure(tools, &[Need::Node, needs::PRODUCT])?;
     run::pass_through(tools.command("node").arg("xtask/translate.mjs"))
 }
 
-/// Measures the built page in a browser.
-fn measure(tools: &mut Toolbox, parts: &[&str]) -> Result<()> {
-    ensure_page(tools)?;
-    chromium::ensure(tools)?;
-    run::pass_through(tools.command("node").arg("tests/page/measure.mjs").args(parts))
-}
-
-/// Renews the pictures of the README and the manual.
-fn pictures(tools: &mut Toolbox, names: &[&str]) -> Result<()> {
-    ensure_page(tools)?;
-    chromium::ensure(tools)?;
-    run::pass_through(tools.command("node").arg("tests/page/pictures.mjs").args(names))
-}
-
-/// Tests the built page in the browsers that `cargo xtask test` does not use.
-fn browsers(tools: &mut Toolbox, options: &[&str]) -> Result<()> {
-    ensure_page(tools)?;
-    debian::ensure_other_browsers(tools)?;
-    run::pass_through(tools.command("node").arg("tests/page/browsers.mjs").args(options))
+/// Runs a script that opens the built page in a browser.
+fn with_page(browser: &[Need], script: &str, args: &[&str]) -> Result<ExitCode> {
+    let mut tools = Toolbox::new();
+    dist::ensure_page(&mut tools, browser)?;
+    exit_code(run::pass_through(tools.command("node").arg(script).args(args)))
 }

@@ -1,153 +1,185 @@
-//! The tools that the commands need: which are missing, and how long they take to install.
-
-use std::time::Duration;
+//! The tools that the commands need. All that are missing are named, and the user is asked, before anything is compiled.
 
 use crate::Result;
 use crate::actionlint;
 use crate::chromium;
-use crate::conda;
-use crate::debian;
 use crate::go;
-use crate::node::Packages;
-use crate::run::{format_estimate, print};
-use crate::setup::{self, Toolbox};
+use crate::node::{self, Packages};
+use crate::package_manager;
+use crate::python;
+use crate::run::{self, print};
+use crate::setup::{self, PinnedTool, WASM};
+use crate::system::{Package, System};
+use crate::toolbox::Toolbox;
 
-/// A tool that is installed once.
+/// Something that is installed once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Need {
-    /// Rust's standard library for wasm.
-    Target,
+    /// It comes from the system's package manager.
+    System(Package),
+    /// Rust's standard library for a target.
+    Target(&'static str),
+    /// A component of Rust, and its command in cargo.
+    Component(&'static str, &'static str),
     /// The crates of `Cargo.lock`.
     Crates,
-    /// Builds and serves the page.
-    Trunk,
-    /// Generates the JavaScript that loads the wasm.
-    WasmBindgen,
-    /// wasm-bindgen with its test runner, for `wasm-pack test`.
-    WasmBindgenTests,
-    /// Runs tests in a browser.
-    WasmPack,
-    /// Compiles the Go example that `raft-lab try` is tested with.
-    Go,
-    /// Compiles a small server that `raft-lab try` is tested with.
-    Java,
-    /// Builds a book with a playground in it, for the page tests.
-    MdBook,
-    /// Builds a site with a playground in it, for the page tests.
-    Hugo,
-    /// The browser for the tests.
-    Chromium,
-    /// A font with Han characters, without which the layout can't be measured in Chinese.
-    ChineseFont,
-    /// Firefox and WebKit, with their drivers.
-    OtherBrowsers,
+    Node,
+    /// The oldest Node.js that we accept.
+    OldestNode,
     /// Packages from npm.
     Packages(Packages),
-    /// Checks the crates that we depend on.
-    CargoDeny,
-    /// Checks the workflows for GitHub.
+    PythonLinters,
+    Go,
     Actionlint,
+    /// A program in Rust, which may have to be compiled.
+    Tool(PinnedTool),
 }
 
-/// The tools to build the page.
-pub const TO_BUILD: [Need; 5] =
-    [Need::Target, Need::Crates, Need::Packages(Packages::Product), Need::WasmBindgen, Need::Trunk];
+pub const BROWSER: Need = Need::System(Package::Browser);
+pub const PYTHON: Need = Need::System(Package::Python);
+pub const RUSTFMT: Need = Need::Component("rustfmt", "fmt");
+pub const PRODUCT: Need = Need::Packages(Packages::Product);
+pub const TESTS: Need = Need::Packages(Packages::Tests);
+pub const WASM_BINDGEN: Need = Need::Tool(setup::WASM_BINDGEN);
 
-/// Installs what is missing. That can take minutes, so it first prints an estimate, and then its progress.
-pub fn install_missing(tools: &mut Toolbox, needs: &[Need]) -> Result<()> {
+/// What cargo needs to compile the page.
+pub const TO_COMPILE: &[Need] = &[Need::Target(WASM), Need::Crates];
+/// What turns the result into a site.
+pub const TO_BUILD: &[Need] = &[Need::Node, PRODUCT, WASM_BINDGEN];
+/// What opens that in Chromium.
+pub const TO_OPEN: &[Need] = &[BROWSER, Need::Node, TESTS];
+/// What opens it in Firefox and WebKit.
+pub const OTHER_BROWSERS: &[Need] = &[
+    Need::System(Package::Firefox),
+    Need::System(Package::WebKit),
+    Need::Tool(setup::GECKODRIVER),
+    Need::Node,
+    TESTS,
+];
+
+/// Installs what is missing, and makes all of it available to later commands.
+pub fn ensure(tools: &mut Toolbox, needs: &[Need]) -> Result<()> {
+    let missing = missing(tools, needs)?;
+    install(tools, &missing, |_| true)
+}
+
+/// Names what is missing, and installs the system's packages with one question. Returns the rest, the slow ones last.
+pub fn missing(tools: &mut Toolbox, needs: &[Need]) -> Result<Vec<Need>> {
     let mut missing = Vec::new();
-    for need in needs {
-        if !need.is_installed(tools)? {
+    for (index, need) in needs.iter().enumerate() {
+        if !needs[..index].contains(need) && !need.find(tools)? {
             missing.push(*need);
         }
     }
-    announce(&missing);
-    for need in needs {
-        if let Some(index) = missing.iter().position(|other| other == need) {
-            print(&format!(
-                "\n{} of {}, usually {}:",
-                index + 1,
-                missing.len(),
-                format_estimate(need.install_time())
+    missing.sort_by_key(|need| (*need != Need::Node, need.is_slow()));
+    if !missing.is_empty() {
+        print(&format!(
+            "Missing, and installed only once: {}.",
+            Vec::from_iter(missing.iter().map(|need| need.name())).join("; ")
+        ));
+    }
+    let packages = Vec::from_iter(
+        missing
+            .iter()
+            .filter_map(|need| if let Need::System(package) = need { Some(*package) } else { None }),
+    );
+    if !packages.is_empty() {
+        package_manager::install(tools, &packages)?;
+    }
+    Ok(missing)
+}
+
+/// Installs the chosen ones of those that were [`missing`].
+pub fn install(tools: &mut Toolbox, missing: &[Need], is_chosen: fn(Need) -> bool) -> Result<()> {
+    for need in missing.iter().filter(|need| is_chosen(**need)) {
+        // It may have come with another one.
+        if !need.find(tools)? && !need.install(tools).and_then(|()| need.find(tools))? {
+            return Err(format!(
+                "even after its installation, this doesn't work: {}. Run this command again in a new terminal, or install that by hand.",
+                need.name()
             ));
         }
-        need.install(tools)?;
     }
     Ok(())
 }
 
-/// Prints how many tools are missing, and how long installing them takes.
-fn announce(missing: &[Need]) {
-    if !missing.is_empty() {
-        let time = missing.iter().map(|need| need.install_time()).sum();
-        let tools =
-            if missing.len() == 1 { "1 tool is".to_owned() } else { format!("{} tools are", missing.len()) };
-        print(&format!(
-            "{tools} missing. Installing takes about {} on two cores and happens only once.",
-            format_estimate(time)
-        ));
-    }
-}
-
 impl Need {
-    /// How long installing the tool takes on two cores.
-    fn install_time(self) -> Duration {
-        Duration::from_secs(match self {
-            Need::Target | Need::Crates => 5,
-            Need::Hugo | Need::ChineseFont => 10,
-            Need::Packages(_) => 5,
-            Need::Go | Need::Java => 20,
-            Need::Chromium | Need::OtherBrowsers => 35,
-            Need::Trunk | Need::WasmPack | Need::MdBook | Need::CargoDeny if conda::is_installed() => 5,
-            Need::Actionlint if conda::is_installed() => 5,
-            Need::WasmBindgen | Need::Actionlint => 35,
-            Need::WasmBindgenTests => 75,
-            Need::WasmPack | Need::MdBook => 120,
-            Need::Trunk | Need::CargoDeny => 300,
-        })
+    /// Whether installing it can take minutes.
+    pub fn is_slow(self) -> bool {
+        matches!(self, Need::Tool(_))
     }
 
-    fn is_installed(self, tools: &Toolbox) -> Result<bool> {
+    fn name(self) -> String {
         match self {
-            Need::Target => Ok(setup::has_target(tools)),
-            Need::Crates => Ok(setup::has_crates(tools)),
-            Need::Trunk => setup::trunk().is_installed(tools),
-            Need::WasmBindgen => setup::wasm_bindgen()?.is_installed(tools),
-            Need::WasmBindgenTests => setup::wasm_bindgen_tests()?.is_installed(tools),
-            Need::WasmPack => setup::wasm_pack().is_installed(tools),
-            Need::MdBook => setup::mdbook().is_installed(tools),
-            Need::CargoDeny => setup::cargo_deny().is_installed(tools),
-            Need::Actionlint => actionlint::is_installed(tools),
-            Need::Go => go::has_go(tools),
-            Need::Java => Ok(debian::has_java()),
-            Need::Hugo => Ok(debian::has_hugo()),
-            Need::ChineseFont => Ok(debian::has_chinese_font()),
-            Need::Chromium => Ok(chromium::is_installed()),
-            Need::OtherBrowsers => {
-                Ok(debian::has_other_browsers() && setup::geckodriver().is_installed(tools)?)
-            }
+            Need::System(package) => package.description().to_owned(),
+            Need::Target(target) => format!("Rust's target {target}"),
+            Need::Component(name, _) => name.to_owned(),
+            Need::Crates => "the crates in Cargo.lock".to_owned(),
+            Need::Node => format!("Node.js {} or newer, with npm", node::OLDEST),
+            Need::OldestNode => format!("Node.js {}", node::OLDEST),
+            Need::Packages(packages) => format!("the npm packages of {}/package.json", packages.folder()),
+            Need::PythonLinters => "ruff and mypy".to_owned(),
+            Need::Go => "Go".to_owned(),
+            Need::Actionlint => "actionlint".to_owned(),
+            Need::Tool(tool) => tool.program.to_owned(),
+        }
+    }
+
+    /// Whether it is installed. If so, later commands find it.
+    fn find(self, tools: &mut Toolbox) -> Result<bool> {
+        let cargo_can = |args: &[&str]| Ok(run::output_of(tools.cargo().args(args)).is_some());
+        match self {
+            Need::System(package) => find_package(package, tools),
+            Need::Target(target) => Ok(setup::has_target(tools, target)),
+            Need::Component(_, command) => cargo_can(&[command, "--version"]),
+            Need::Crates => cargo_can(&["fetch", "--frozen"]),
+            Need::Node => node::find(tools),
+            Need::OldestNode => Ok(node::with_oldest(tools)?.has_version("node", node::OLDEST)),
             Need::Packages(packages) => packages.are_installed(),
+            Need::PythonLinters => python::find_linters(tools),
+            Need::Go => go::find(tools),
+            Need::Actionlint => actionlint::find(tools),
+            Need::Tool(tool) => tool.find(tools),
         }
     }
 
     fn install(self, tools: &mut Toolbox) -> Result<()> {
+        let what = format!("installing {}", self.name());
         match self {
-            Need::Target => setup::ensure_target(tools),
-            Need::Crates => setup::ensure_crates(tools),
-            Need::Trunk => setup::ensure_tool(tools, &setup::trunk()),
-            Need::WasmBindgen => setup::ensure_tool(tools, &setup::wasm_bindgen()?),
-            Need::WasmBindgenTests => setup::ensure_tool(tools, &setup::wasm_bindgen_tests()?),
-            Need::WasmPack => setup::ensure_tool(tools, &setup::wasm_pack()),
-            Need::MdBook => setup::ensure_tool(tools, &setup::mdbook()),
-            Need::CargoDeny => setup::ensure_tool(tools, &setup::cargo_deny()),
-            Need::Actionlint => actionlint::ensure_installed(tools),
-            Need::Go => go::ensure_go(tools),
-            Need::Java => debian::ensure_java(tools),
-            Need::Hugo => debian::ensure_hugo(tools),
-            Need::ChineseFont => debian::ensure_chinese_font(tools),
-            Need::Chromium => chromium::ensure(tools),
-            Need::OtherBrowsers => debian::ensure_other_browsers(tools),
-            Need::Packages(packages) => packages.ensure(tools),
+            // `missing` has installed them all at once.
+            Need::System(_) => Ok(()),
+            Need::Target(target) => setup::rustup_add(tools, "target", target),
+            Need::Component(name, _) => setup::rustup_add(tools, "component", name),
+            Need::Crates => {
+                run::logged(tools.cargo().args(["fetch", "--locked"]), &what, &setup::log("fetch")?)
+            }
+            Need::Node => node::install(tools),
+            Need::OldestNode => node::download(tools, node::OLDEST),
+            Need::Packages(packages) => packages.install(tools, &what),
+            Need::PythonLinters => python::install_linters(tools),
+            Need::Go => go::install(tools),
+            Need::Actionlint => actionlint::install(tools),
+            Need::Tool(tool) => tool.install(tools),
         }
     }
+}
+
+fn find_package(package: Package, tools: &mut Toolbox) -> Result<bool> {
+    let has = |program| tools.find(program).is_some();
+    let output = |program, arg| run::output_of(tools.command(program).arg(arg));
+    Ok(match package {
+        Package::Node => node::find(tools)?,
+        Package::Python => python::find(tools),
+        Package::Browser => chromium::find(tools)?,
+        Package::ChromeDriver => has("chromedriver"),
+        Package::ChineseFont => {
+            !System::current().is_linux()
+                || output("fc-list", ":lang=zh").is_some_and(|fonts| !fonts.is_empty())
+        }
+        // macOS has a `javac` that only says that Java is missing.
+        Package::Java => output("javac", "-version").is_some(),
+        Package::Hugo => has("hugo"),
+        Package::Firefox => has("firefox-esr") || has("firefox"),
+        Package::WebKit => ["WebKitWebDriver", "xvfb-run", "xauth"].into_iter().all(has),
+    })
 }

@@ -1,42 +1,48 @@
 //! Node.js and its packages.
 
+use std::env;
 use std::fs;
 
 use crate::Result;
-use crate::conda;
-use crate::debian;
+use crate::package_manager;
 use crate::run;
-use crate::setup::{self, Toolbox};
+use crate::setup;
+use crate::system::{Package, System};
+use crate::toolbox::Toolbox;
 
-const MIN_MAJOR_VERSION: u32 = 18;
-const CONDA_VERSION: u32 = 22;
+/// The oldest version that we accept, and test. Ubuntu 24.04 has 18.19.
+pub const OLDEST: &str = "18.19.0";
+/// The version that we install.
+const VERSION: &str = "22.21.1";
 
-/// Makes sure that a recent Node.js is installed.
-pub fn ensure_node(tools: &mut Toolbox) -> Result<()> {
-    if run::on_path("node").is_none() {
-        install_node(tools)?;
-    }
-    let version = run::output_of(tools.command("node").arg("--version")).unwrap_or_default();
-    match major(&version) {
-        Some(found) if found >= MIN_MAJOR_VERSION => Ok(()),
-        _ => Err(format!(
-            "Node.js {MIN_MAJOR_VERSION} or newer is required, but `node --version` prints “{version}”; install a \
-             newer version from https://nodejs.org and run this command again."
-        )),
-    }
+/// Looks for a Node.js that is recent enough, and has npm.
+pub fn find(tools: &mut Toolbox) -> Result<bool> {
+    Ok(setup::find(tools, &setup::root("node", VERSION)?, |tools| {
+        tools.find("npm").is_some()
+            && run::output_of(tools.command("node").arg("--version"))
+                .is_some_and(|version| is_recent(&version))
+    }))
 }
 
-/// From conda-forge, which needs no root, or else from Debian.
-fn install_node(tools: &mut Toolbox) -> Result<()> {
-    let folder = setup::cache()?.join("tools").join(format!("node-{CONDA_VERSION}"));
-    if !folder.join("bin/node").exists() {
-        let Some(mut install) = conda::install(&format!("nodejs={CONDA_VERSION}"), &folder) else {
-            return debian::install(tools, &["nodejs", "npm"], "Node.js");
-        };
-        run::logged(&mut install, "downloading Node.js", &setup::log("node")?)?;
-    }
-    tools.prepend_to_path(folder.join("bin"));
-    Ok(())
+/// Installs it in our own folder, or else with the package manager.
+pub fn install(tools: &Toolbox) -> Result<()> {
+    download(tools, VERSION).or_else(|problem| {
+        run::print(&problem);
+        package_manager::install(tools, &[Package::Node])
+    })
+}
+
+/// Installs a version in our own folder. NODEJS_ORG_MIRROR names another server, as it does for node-gyp.
+pub fn download(tools: &Toolbox, version: &str) -> Result<()> {
+    let server = env::var("NODEJS_ORG_MIRROR").unwrap_or("https://nodejs.org/dist".to_owned());
+    let [archive, _] = System::current().archives(env::consts::ARCH);
+    let url = format!("{}/v{version}/node-v{version}-{archive}", server.trim_end_matches('/'));
+    setup::download(tools, &format!("nodejs={version}"), &url, &setup::root("node", version)?)
+}
+
+/// These tools, but with the oldest Node.js.
+pub fn with_oldest(tools: &Toolbox) -> Result<Toolbox> {
+    Ok(tools.with(&setup::root("node", OLDEST)?))
 }
 
 /// A folder with a `package.json`.
@@ -51,20 +57,12 @@ pub enum Packages {
 }
 
 impl Packages {
-    /// Installs them, and Node.js.
-    pub fn ensure(self, tools: &mut Toolbox) -> Result<()> {
-        ensure_node(tools)?;
-        if self.are_installed()? {
-            return Ok(());
-        }
-        if run::output_of(tools.command("npm").arg("--version")).is_none() {
-            debian::install(tools, &["npm"], "npm")?;
-        }
+    /// Installs them.
+    pub fn install(self, tools: &Toolbox, what: &str) -> Result<()> {
         let mut npm = tools.command("npm");
         // `npm install git+https://…` builds the page, too, and passes on its own settings. Its script must not run again.
         npm.args(["ci", "--include=dev", "--no-global", "--ignore-scripts"]).current_dir(self.folder());
-        let what = format!("installing the npm packages of {}/package.json", self.folder());
-        run::logged(&mut npm, &what, &setup::log("npm")?)?;
+        run::logged(&mut npm, what, &setup::log("npm")?)?;
         fs::write(self.stamp(), self.lock()?)
             .map_err(|error| format!("can't write {}: {error}.", self.stamp()))
     }
@@ -75,7 +73,8 @@ impl Packages {
         Ok(fs::read(self.stamp()).is_ok_and(|installed| installed == wanted))
     }
 
-    fn folder(self) -> &'static str {
+    /// The folder of their `package.json`.
+    pub fn folder(self) -> &'static str {
         match self {
             Packages::Product => ".",
             Packages::Tests => "tests",
@@ -94,18 +93,23 @@ impl Packages {
     }
 }
 
-/// The major version: 20 for `v20.1.2`.
-fn major(version: &str) -> Option<u32> {
-    version.strip_prefix('v')?.split('.').next()?.parse().ok()
+fn is_recent(version: &str) -> bool {
+    let numbers = |version: &str| {
+        Vec::from_iter(
+            version.trim_start_matches('v').split('.').map(|number| number.parse().unwrap_or(0_u32)),
+        )
+    };
+    // Version 19 and the first of 20 lack functions that 18.19 has.
+    (numbers(OLDEST)..vec![19]).contains(&numbers(version)) || vec![20, 10] <= numbers(version)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::major;
+    use super::is_recent;
 
     #[test]
-    fn the_major_version_is_the_first_number() {
-        assert_eq!(major("v20.20.2"), Some(20));
-        assert_eq!(major(""), None);
+    fn only_versions_that_have_all_functions_of_the_oldest_are_accepted() {
+        assert!(["v18.19.1", "v20.20.2", "v24.0.0"].into_iter().all(is_recent));
+        assert!(!["v12.22.9", "v18.9.0", "v19.9.0", "v20.0.0", ""].into_iter().any(is_recent));
     }
 }

@@ -1,22 +1,26 @@
 //! Serves the page on this machine and rebuilds it when a file changes.
 
-use std::env;
-use std::io::{self, ErrorKind, Read, Write};
-use std::net::{Ipv4Addr, TcpListener, TcpStream};
+mod http;
+mod watch;
+
+use std::io::ErrorKind;
+use std::mem;
+use std::net::{Ipv4Addr, TcpListener};
 use std::path::Path;
-use std::process::{Command, ExitCode, Stdio};
+use std::process::{self, ExitCode};
+use std::sync::{Arc, Mutex};
 use std::thread;
-use std::time::Duration;
+use std::time::Instant;
 
 use crate::Result;
-use crate::needs::{self, Need};
+use crate::needs;
+use crate::progress::lock;
 use crate::run::{self, print};
-use crate::setup::{self, Toolbox};
-
-/// Where the served page is built. It is not dist/, so that tests can run at the same time.
-const FOLDER: &str = "target/site";
-/// Tells trunk's hook that the page is served, and so reloads itself.
-pub const SERVED: &str = "RAFT_PLAYGROUND_SERVED";
+use crate::system::System;
+use crate::toolbox::Toolbox;
+use crate::unpacked;
+use http::Site;
+use watch::Sources;
 
 /// The options of `cargo xtask serve`.
 #[derive(Debug, PartialEq, Eq)]
@@ -61,125 +65,56 @@ fn port(arg: Option<&str>) -> Result<u16> {
 
 /// Serves the page until interrupted.
 pub fn serve(options: &Options) -> Result<ExitCode> {
-    ensure_port(options.port)?;
-    setup::ensure_compiler()?;
-    let mut tools = Toolbox::new();
-    needs::install_missing(&mut tools, &[Need::Target, Need::Crates])?;
-    // The page compiles while tools are installed. If that fails, trunk's build reports the error.
-    let has_tools = setup::trunk().is_installed(&tools)? && setup::wasm_bindgen()?.is_installed(&tools)?;
-    let build = || run::spawn_silently(setup::build_page_command(&tools, options.release));
-    let mut background = if has_tools { None } else { build() };
-    let installed = needs::install_missing(&mut tools, &needs::TO_BUILD);
-    if let Some(background) = &mut background {
-        if installed.is_err() {
-            let _ = background.kill();
-        } else {
-            print("compiling the page …");
-        }
-        let _ = background.wait();
+    let profile = if options.release { "page" } else { &options.profile };
+    // It is not dist/, so that tests can run at the same time.
+    let folder = run::target_directory().join("site").join(profile);
+    let site = Arc::new(Mutex::new(Site { folder: folder.clone(), ..Site::default() }));
+    http::start(listen(options.port)?, Arc::clone(&site));
+    let (mut tools, address) = (Toolbox::new(), format!("http://127.0.0.1:{}/", options.port));
+    print(&format!("Building the page. {address} shows the progress."));
+    if options.open {
+        let mut open = tools.command(System::current().opener());
+        open.arg(&address);
+        thread::spawn(move || run::output_of(&mut open));
     }
-    installed?;
-    setup::remove_tool_builds();
-
-    // Installing the tools may have taken minutes, so the port may be taken by now.
-    ensure_port(options.port)?;
-    start_announcing(options.port)?;
-    let mut trunk = tools.command("trunk");
-    exec_trunk(trunk.env(SERVED, "1").args(trunk_arguments(options)))
+    let mut missing = needs::missing(&mut tools, &[needs::TO_COMPILE, needs::TO_BUILD].concat())?;
+    needs::install(&mut tools, &missing, |need| needs::TO_COMPILE.contains(&need))?;
+    for number in 1_u64.. {
+        let (sources, start) = (Sources::below(Path::new(".")), Instant::now());
+        let built =
+            unpacked::build(&mut tools, &mem::take(&mut missing), profile, &folder, &["--from", "xtask"])?;
+        lock(&site).error = built.clone().err().unwrap_or_default();
+        if let Err(problem) = built {
+            run::report_error(&format!("{problem}The page is built again when a file changes."));
+        } else if mem::replace(&mut lock(&site).build, format!("{}-{number}", process::id())).is_empty() {
+            print(&format!("\n    Raft Playground: {address}\n    Example courses: {address}course.html"));
+            print("    The page is rebuilt when a file changes. Press Ctrl-C to stop.\n");
+        } else {
+            print(&format!("Rebuilt in {} s.", start.elapsed().as_secs()));
+        }
+        sources.wait_for_change(Path::new("."));
+        print("A file has changed …");
+    }
+    Ok(ExitCode::SUCCESS)
 }
 
-fn trunk_arguments(options: &Options) -> Vec<String> {
-    let port = options.port.to_string();
-    let mut arguments = vec!["serve", "--offline=true", "--skip-version-check", "--address", "127.0.0.1"];
-    arguments.extend(["--port", &port, "--dist", FOLDER]);
-    // Otherwise trunk lists every host name of this machine.
-    arguments.extend(["--disable-address-lookup", "true", "--no-autoreload=false"]);
-    arguments.extend(if options.release {
-        vec!["--release"]
-    } else {
-        vec!["--cargo-profile", &options.profile]
-    });
-    arguments.extend(options.open.then_some("--open"));
-    arguments.into_iter().map(str::to_owned).collect()
-}
-
-fn ensure_port(port: u16) -> Result<()> {
-    let Err(error) = TcpListener::bind((Ipv4Addr::LOCALHOST, port)) else {
-        return Ok(());
-    };
+fn listen(port: u16) -> Result<TcpListener> {
     let other = if port < 65535 { port.max(1023) + 1 } else { 8081 };
-    Err(match error.kind() {
+    TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(|error| match error.kind() {
         ErrorKind::AddrInUse => format!(
             "Port {port} is in use, perhaps by another `cargo xtask serve`; stop that, or use \
              another port: `cargo xtask serve --port {other}`."
         ),
         ErrorKind::PermissionDenied => {
-            format!("Only root can use port {port}; use another port: `cargo xtask serve --port {other}`.")
+            format!("You are not allowed to use port {port}; use another port: `cargo xtask serve --port {other}`.")
         }
         _ => format!("Port {port} can't be used ({error}); try `cargo xtask serve --port {other}`."),
     })
 }
 
-/// Replaces this process with trunk, so that Ctrl-C or a signal stops the server and frees the port.
-#[cfg(unix)]
-fn exec_trunk(trunk: &mut Command) -> Result<ExitCode> {
-    use std::os::unix::process::CommandExt;
-    Err(format!("can't start trunk: {}.", trunk.exec()))
-}
-
-#[cfg(not(unix))]
-fn exec_trunk(trunk: &mut Command) -> Result<ExitCode> {
-    crate::run::pass_through(trunk).map(|()| ExitCode::SUCCESS)
-}
-
-/// Starts a second process that prints the address when the page is ready, because this process becomes trunk.
-fn start_announcing(port: u16) -> Result<()> {
-    let cannot = |error: io::Error| format!("can't start this program a second time: {error}.");
-    let program = env::current_exe().map_err(cannot)?;
-    let args = ["announce".to_owned(), port.to_string(), std::process::id().to_string()];
-    Command::new(program).args(args).stdin(Stdio::null()).spawn().map_err(cannot)?;
-    Ok(())
-}
-
-/// Waits until the page is served, then prints its address. Gives up when the parent process ends.
-pub fn announce(port: &str, parent: &str) -> Result<()> {
-    let port = self::port(Some(port))?;
-    while is_parent_alive(parent) {
-        if is_served(port).unwrap_or(false) {
-            print(&format!("\n    Raft Playground: http://127.0.0.1:{port}/"));
-            if Path::new(FOLDER).join("course.html").exists() {
-                print(&format!("    Example courses: http://127.0.0.1:{port}/course.html"));
-            }
-            print("    The page is rebuilt when a file changes. Press Ctrl-C to stop.\n");
-            return Ok(());
-        }
-        thread::sleep(Duration::from_millis(200));
-    }
-    Ok(())
-}
-
-#[cfg(unix)]
-fn is_parent_alive(parent: &str) -> bool {
-    std::os::unix::process::parent_id().to_string() == parent
-}
-
-#[cfg(not(unix))]
-fn is_parent_alive(_parent: &str) -> bool {
-    true
-}
-
-fn is_served(port: u16) -> io::Result<bool> {
-    let mut connection = TcpStream::connect((Ipv4Addr::LOCALHOST, port))?;
-    connection.set_read_timeout(Some(Duration::from_secs(2)))?;
-    write!(connection, "GET / HTTP/1.1\r\nHost: 127.0.0.1:{port}\r\nConnection: close\r\n\r\n")?;
-    let mut status = [0; 12];
-    connection.read_exact(&mut status)?;
-    Ok(status.ends_with(b" 200"))
-}
-
 #[cfg(test)]
 mod tests {
-    use super::{Options, ensure_port};
+    use super::{Options, listen};
     use std::net::TcpListener;
 
     #[test]
@@ -203,7 +138,7 @@ mod tests {
     fn a_port_in_use_suggests_another() {
         let taken = TcpListener::bind("127.0.0.1:0").unwrap();
         let port = taken.local_addr().unwrap().port();
-        let problem = ensure_port(port).unwrap_err();
+        let problem = listen(port).unwrap_err();
         assert!(problem.starts_with(&format!("Port {port} is in use")), "{problem}");
     }
 }

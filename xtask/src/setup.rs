@@ -1,222 +1,182 @@
-//! Finds and installs the tools that build the page.
+//! Finds and installs the tools that need no root, in a folder of our own.
 
 use std::env;
 use std::fs;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+use std::io;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::Result;
 use crate::conda;
 use crate::run;
+use crate::system::{self, System};
+use crate::toolbox::Toolbox;
 
 /// Rust's compilation target for browsers.
 pub const WASM: &str = "wasm32-unknown-unknown";
 
-/// The tools installed so far. Programs started through it find them on their PATH.
-pub struct Toolbox {
-    folders: Vec<PathBuf>,
-    variables: Vec<(&'static str, String)>,
-}
-
-impl Toolbox {
-    /// A toolbox with only the tools on PATH.
-    pub fn new() -> Toolbox {
-        Toolbox { folders: Vec::new(), variables: Vec::new() }
-    }
-
-    /// A command with the tools' folders first on its PATH.
-    pub fn command(&self, program: &str) -> Command {
-        let path = env::var_os("PATH").unwrap_or_default();
-        let folders = self.folders.iter().cloned().chain(env::split_paths(&path));
-        let mut command = Command::new(program);
-        if let Ok(path) = env::join_paths(folders) {
-            command.env("PATH", path);
-        }
-        command.envs(self.variables.iter().map(|(name, value)| (name, value)));
-        // Trunk rejects the usual NO_COLOR=1.
-        if env::var_os("NO_COLOR").is_some_and(|value| !value.is_empty()) {
-            command.env("NO_COLOR", "true");
-        }
-        command
-    }
-
-    /// The cargo that started this program.
-    pub fn cargo(&self) -> Command {
-        self.command(&env::var("CARGO").unwrap_or("cargo".to_owned()))
-    }
-
-    /// Sets an environment variable for all programs that are started later.
-    pub fn set(&mut self, variable: &'static str, value: String) {
-        self.variables.push((variable, value));
-    }
-
-    /// Puts a folder first on the PATH of all programs that are started later.
-    pub fn prepend_to_path(&mut self, folder: PathBuf) {
-        if !self.folders.contains(&folder) {
-            self.folders.insert(0, folder);
-        }
-    }
-}
-
 /// A program in an exact version.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PinnedTool {
-    program: &'static str,
-    version: String,
+    pub program: &'static str,
+    version: &'static str,
     /// Its package on crates.io, or the folder with its source here.
     package: &'static str,
     /// Whether conda-forge has this version under the name of the program.
     conda: bool,
-    /// Whether to compile it without its default features.
-    no_default_features: bool,
+    /// More options of `cargo install`.
+    options: &'static [&'static str],
+}
+
+/// Generates the JavaScript that loads the wasm. Its version is that of the crate. `xtask/bindgen` compiles in a third of the time of
+/// the complete one.
+pub const WASM_BINDGEN: PinnedTool =
+    PinnedTool { package: "xtask/bindgen", conda: false, ..tool("wasm-bindgen", "0.2.126") };
+/// The complete wasm-bindgen, with the runner for tests in a browser.
+pub const WASM_BINDGEN_TESTS: PinnedTool = PinnedTool {
+    program: "wasm-bindgen-test-runner",
+    package: "wasm-bindgen-cli",
+    // It locks crates that are too new for some registry mirrors. Its default features are for websites with HTTPS.
+    options: &["--no-default-features", "--config", "profile.dev.package.walrus.opt-level=1"],
+    ..WASM_BINDGEN
+};
+/// Runs tests in a browser.
+pub const WASM_PACK: PinnedTool = tool("wasm-pack", "0.14.0");
+/// Only a test of `Trunk.toml` needs it. This is the latest release that compiles with Rust 1.95.
+pub const TRUNK: PinnedTool = tool("trunk", "0.21.14");
+/// The tests put a playground into a book. They need neither its server nor its search, which take the longest to compile.
+pub const MDBOOK: PinnedTool =
+    PinnedTool { options: &["--locked", "--no-default-features"], ..tool("mdbook", "0.5.2") };
+/// Checks the licenses, sources and duplicates of crates.
+pub const CARGO_DENY: PinnedTool = tool("cargo-deny", "0.19.0");
+/// Compares the public items of two versions of a crate.
+pub const SEMVER_CHECKS: PinnedTool = PinnedTool { conda: false, ..tool("cargo-semver-checks", "0.48.0") };
+/// Controls Firefox.
+pub const GECKODRIVER: PinnedTool = tool("geckodriver", "0.37.1");
+
+const fn tool(name: &'static str, version: &'static str) -> PinnedTool {
+    PinnedTool { program: name, version, package: name, conda: true, options: &["--locked"] }
 }
 
 impl PinnedTool {
-    /// The folder where the tool is installed.
-    fn root(&self) -> Result<PathBuf> {
-        let name = self.package.rsplit('/').next().unwrap_or_default();
+    /// Looks for the tool on PATH and in the cache.
+    pub fn find(self, tools: &mut Toolbox) -> Result<bool> {
+        Ok(self == WASM_BINDGEN && WASM_BINDGEN_TESTS.find(tools)?
+            || find(tools, &self.root()?, |tools| tools.has_version(self.program, self.version)))
+    }
+
+    /// Downloads the tool with conda or `cargo binstall` if one of them is installed, and otherwise compiles it.
+    pub fn install(self, tools: &mut Toolbox) -> Result<()> {
+        let (PinnedTool { program, version, package, .. }, root) = (self, self.root()?);
+        let conda =
+            self.conda.then(|| conda::install(tools, &format!("{program}={version}"), &root)).flatten();
+        let binstall = (self.is_published() && tools.find("cargo-binstall").is_some()).then(|| {
+            let mut binstall = tools.cargo();
+            // Don't let it compile: `compile` is faster.
+            binstall.args(["binstall", "--no-confirm", "--disable-strategies", "compile", "--root"]);
+            binstall.arg(&root).arg(format!("{package}@{version}"));
+            binstall
+        });
+        for mut download in conda.into_iter().chain(binstall) {
+            if run::logged(&mut download, &format!("downloading {program} {version}"), &log(program)?).is_ok()
+                && self.find(tools)?
+            {
+                return Ok(());
+            }
+        }
+        self.compile(tools, &root)
+    }
+
+    fn compile(self, tools: &Toolbox, root: &Path) -> Result<()> {
+        // The page may compile at the same time. It takes longer, so it goes first.
+        let mut install = tools.with_low_priority(tools.cargo());
+        if self.is_published() {
+            install.args(["install", self.package, "--version", self.version]);
+        } else {
+            install.args(["install", "--path", self.package]);
+        }
+        // A debug build takes a quarter of the time, and is hardly slower to use.
+        install.args(self.options).args(["--debug", "--force"]).env_remove("RUSTFLAGS");
+        // Without these, a tool compiles and runs faster.
+        for setting in ["DEBUG", "DEBUG_ASSERTIONS", "OVERFLOW_CHECKS", "INCREMENTAL"] {
+            install.env(format!("CARGO_PROFILE_DEV_{setting}"), "false");
+        }
+        install.env("CARGO_PROFILE_DEV_CODEGEN_UNITS", "1").arg("--root").arg(root);
+        // All tools share a directory, so that common crates compile once and an interrupted installation can continue.
+        install.arg("--target-dir").arg(cache()?.join("build"));
+        run::logged(
+            &mut install,
+            &format!("compiling {} {}", self.program, self.version),
+            &log(self.program)?,
+        )
+    }
+
+    fn root(self) -> Result<PathBuf> {
         // Our own tool changes more often than its version.
-        let source = fs::read(format!("{}/src/main.rs", self.package));
-        let revision = source
+        let revision = fs::read(format!("{}/src/main.rs", self.package))
             .map(|source| format!("-{:x}", BuildHasherDefault::<DefaultHasher>::new().hash_one(source)))
             .unwrap_or_default();
-        Ok(cache()?.join("tools").join(format!("{name}-{}{revision}", self.version)))
+        root(self.package.rsplit('/').next().unwrap_or_default(), &(self.version.to_owned() + &revision))
     }
 
     /// Whether the tool comes from crates.io, and not from a folder here.
-    fn is_published(&self) -> bool {
+    fn is_published(self) -> bool {
         !self.package.contains('/')
     }
-
-    /// Whether the tool is on PATH or in the cache, in its pinned version.
-    pub fn is_installed(&self, tools: &Toolbox) -> Result<bool> {
-        Ok(self.is_on_path(tools) || self.is_in(&self.root()?))
-    }
-
-    fn is_on_path(&self, tools: &Toolbox) -> bool {
-        has_version(tools.command(self.program), &self.version)
-    }
-
-    fn is_in(&self, root: &Path) -> bool {
-        has_version(Command::new(root.join("bin").join(self.program)), &self.version)
-    }
 }
 
-/// Builds and serves the page.
-pub fn trunk() -> PinnedTool {
-    // The latest release that compiles with Rust 1.95.
-    tool("trunk", "0.21.14")
+/// The folder in which we install a tool.
+pub fn root(name: &str, version: &str) -> Result<PathBuf> {
+    Ok(cache()?.join("tools").join(format!("{name}-{version}")))
 }
 
-/// Generates the JavaScript that loads the wasm. This is `xtask/bindgen`, which compiles in a third of the time, unless
-/// the complete wasm-bindgen is already installed.
-pub fn wasm_bindgen() -> Result<PinnedTool> {
-    let complete = wasm_bindgen_tests()?;
-    if complete.is_in(&complete.root()?) {
-        return Ok(complete);
-    }
-    let version = wasm_bindgen_version()?;
-    Ok(PinnedTool {
-        program: "wasm-bindgen",
-        version,
-        package: "xtask/bindgen",
-        conda: false,
-        no_default_features: false,
-    })
+/// Whether a tool `works` as the user has it, or else as we have installed it in `root`. Later commands then get that one.
+pub fn find(tools: &mut Toolbox, root: &Path, works: impl Fn(&Toolbox) -> bool) -> bool {
+    [tools.clone(), tools.with(root)].into_iter().find(works).map(|found| *tools = found).is_some()
 }
 
-/// The complete wasm-bindgen, with the runner for tests in a browser.
-pub fn wasm_bindgen_tests() -> Result<PinnedTool> {
-    let version = wasm_bindgen_version()?;
-    let program = "wasm-bindgen-test-runner";
-    // The default features are for websites with HTTPS.
-    Ok(PinnedTool { program, version, package: "wasm-bindgen-cli", conda: false, no_default_features: true })
-}
-
-/// The version of the wasm-bindgen crate in Cargo.lock, which the tool must match.
-fn wasm_bindgen_version() -> Result<String> {
-    let lock = fs::read_to_string("Cargo.lock")
-        .map_err(|error| format!("can't read Cargo.lock: {error}; restore it from Git."))?;
-    locked_version(&lock, "wasm-bindgen").ok_or(
-        "Cargo.lock has no version of wasm-bindgen, which the tool must match; restore Cargo.lock \
-         from Git."
-            .to_owned(),
-    )
-}
-
-/// Runs tests in a browser.
-pub fn wasm_pack() -> PinnedTool {
-    tool("wasm-pack", "0.14.0")
-}
-
-/// Builds books from Markdown. The page tests put a playground into one.
-pub fn mdbook() -> PinnedTool {
-    // The tests don't need its server and search, which take the longest to compile.
-    PinnedTool { no_default_features: true, ..tool("mdbook", "0.5.2") }
-}
-
-/// Checks the licenses, sources and duplicates of crates.
-pub fn cargo_deny() -> PinnedTool {
-    tool("cargo-deny", "0.19.0")
-}
-
-/// Controls Firefox.
-pub fn geckodriver() -> PinnedTool {
-    tool("geckodriver", "0.37.1")
-}
-
-fn tool(name: &'static str, version: &str) -> PinnedTool {
-    PinnedTool {
-        program: name,
-        version: version.to_owned(),
-        package: name,
-        conda: true,
-        no_default_features: false,
-    }
-}
-
-/// Installs Rust's standard library for wasm.
-pub fn ensure_target(tools: &Toolbox) -> Result<()> {
-    if has_target(tools) {
+/// Installs a package from conda-forge, or else its makers' archive. Neither needs root.
+pub fn download(tools: &Toolbox, package: &str, url: &str, root: &Path) -> Result<()> {
+    let log = log("download")?;
+    let conda = conda::install(tools, package, root);
+    if conda.is_some_and(|mut conda| run::logged(&mut conda, &format!("downloading {package}"), &log).is_ok())
+    {
         return Ok(());
     }
-    ensure_rustup(&format!("Rust's {WASM} target"))?;
-    let what = format!("installing Rust's {WASM} target");
-    run::logged(tools.command("rustup").args(["target", "add", WASM]), &what, &log("target")?)
+    // An interrupted download must not look like an installation.
+    let partial = root.with_added_extension("partial");
+    let cannot = |error: io::Error| format!("can't write {}: {error}.", root.display());
+    fs::create_dir_all(&partial).map_err(cannot)?;
+    let mut curl = tools.command("curl");
+    curl.args(["--fail", "--location", "--connect-timeout", "10", "--output", "archive", url]);
+    run::logged(curl.current_dir(&partial), &format!("downloading {url}"), &log)?;
+    let mut tar = Command::new(System::current().tar(system::folder_in));
+    run::logged(
+        tar.args(["-xf", "archive", "--strip-components", "1"]).current_dir(&partial),
+        "unpacking it",
+        &log,
+    )?;
+    let _ = fs::remove_dir_all(root);
+    fs::remove_file(partial.join("archive")).and_then(|()| fs::rename(&partial, root)).map_err(cannot)
 }
 
-/// Whether Rust's standard library for wasm is installed.
-pub fn has_target(tools: &Toolbox) -> bool {
-    let libraries = ["--print", "target-libdir", "--target", WASM];
+/// Whether Rust's standard library for a target is installed.
+pub fn has_target(tools: &Toolbox, target: &str) -> bool {
+    let libraries = ["--print", "target-libdir", "--target", target];
     run::output_of(tools.command("rustc").args(libraries)).is_some_and(|folder| Path::new(&folder).is_dir())
 }
 
-/// Installs a component of the Rust toolchain, such as clippy, unless `cargo COMMAND` works.
-pub fn ensure_component(tools: &Toolbox, component: &str, command: &str) -> Result<()> {
-    if has_component(tools, command) {
-        return Ok(());
-    }
-    ensure_rustup(component)?;
-    let add = ["component", "add", component];
-    run::logged(tools.command("rustup").args(add), &format!("installing {component}"), &log(component)?)
-}
-
-fn has_component(tools: &Toolbox, command: &str) -> bool {
-    run::output_of(tools.cargo().args([command, "--version"])).is_some()
-}
-
-/// Downloads all crates in Cargo.lock, because trunk and wasm-pack build offline.
-pub fn ensure_crates(tools: &Toolbox) -> Result<()> {
-    if has_crates(tools) {
-        return Ok(());
-    }
-    let fetch = ["fetch", "--locked"];
-    run::logged(tools.cargo().args(fetch), "downloading the crates in Cargo.lock", &log("fetch")?)
-}
-
-/// Whether all crates in Cargo.lock are downloaded.
-pub fn has_crates(tools: &Toolbox) -> bool {
-    run::output_of(tools.cargo().args(["fetch", "--locked", "--offline"])).is_some()
+/// Installs a `target` or a `component` of Rust.
+pub fn rustup_add(tools: &Toolbox, kind: &str, name: &str) -> Result<()> {
+    tools.find("rustup").ok_or(format!(
+        "Rust's {kind} {name} is missing, and so is rustup, which installs it; install Rust from https://rustup.rs and run this command again."
+    ))?;
+    run::logged(
+        tools.command("rustup").args([kind, "add", name]),
+        &format!("installing Rust's {kind} {name}"),
+        &log(name)?,
+    )
 }
 
 /// The command that compiles and lints all native tests and programs. Cargo enables the features that tests need only when
@@ -227,123 +187,17 @@ pub fn build_tests_command(tools: &Toolbox) -> Command {
     build
 }
 
+/// The variable of [`with_clippy`], and its value.
+pub const CLIPPY: (&str, &str) = ("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
+
 /// Lets clippy compile the project's crates. Unlike `cargo clippy`, the result can run, so lints and tests share a build.
 pub fn with_clippy(cargo: &mut Command) -> &mut Command {
-    cargo.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver")
-}
-
-/// The command that compiles the page's program like trunk, so that trunk can reuse the result.
-pub fn build_page_command(tools: &Toolbox, for_release: bool) -> Command {
-    let mut build = tools.cargo();
-    build.args(["build", "--quiet", "--locked", "--target", WASM, "--bin", "playground"]);
-    // The profiles set in index.html.
-    build.args(["--profile", if for_release { "page" } else { "serve" }]);
-    build
-}
-
-/// Checks that there is a C compiler, which Rust needs for linking.
-pub fn ensure_compiler() -> Result<()> {
-    // The same list as in xtask/cc, which cargo uses as the linker.
-    let found = ["cc", "gcc", "clang"].iter().any(|compiler| run::on_path(compiler).is_some());
-    if found { Ok(()) } else { Err(run::NO_COMPILER.to_owned()) }
+    cargo.envs([CLIPPY])
 }
 
 /// The log file of an installation.
 pub fn log(name: &str) -> Result<PathBuf> {
     Ok(cache()?.join("log").join(name).with_extension("log"))
-}
-
-fn ensure_rustup(what: &str) -> Result<()> {
-    match run::on_path("rustup") {
-        Some(_) => Ok(()),
-        None => Err(format!(
-            "{} is missing, and rustup, which installs it, isn't available; install Rust from \
-             https://rustup.rs and run this command again.",
-            what
-        )),
-    }
-}
-
-/// Installs a tool if it is missing, and adds it to the PATH of later commands.
-pub fn ensure_tool(tools: &mut Toolbox, tool: &PinnedTool) -> Result<()> {
-    if tool.is_on_path(tools) {
-        return Ok(());
-    }
-    let root = tool.root()?;
-    if !tool.is_in(&root) {
-        fetch_tool(tools, tool, &root).or_else(|_| compile_tool(tools, tool, &root))?;
-    }
-    if !tool.is_in(&root) {
-        return Err(format!(
-            "{} was installed in {} but doesn't report version {}; delete that folder and run \
-             this command again.",
-            tool.program,
-            root.display(),
-            tool.version
-        ));
-    }
-    tools.prepend_to_path(root.join("bin"));
-    Ok(())
-}
-
-/// Downloads a compiled tool from conda-forge or with `cargo binstall`, if one of them is installed.
-fn fetch_tool(tools: &Toolbox, tool: &PinnedTool, root: &Path) -> Result<()> {
-    let PinnedTool { program, version, package, .. } = tool;
-    let is_published = tool.is_published();
-    let conda = tool.conda.then(|| conda::install(&format!("{program}={version}"), root)).flatten();
-    let binstall = || {
-        run::output_of(tools.cargo().args(["binstall", "-V"]))?;
-        let mut binstall = tools.cargo();
-        // Don't let it compile: `compile_tool` is faster.
-        binstall.args(["binstall", "--no-confirm", "--disable-strategies", "compile", "--root"]);
-        binstall.arg(root).arg(format!("{package}@{version}"));
-        Some(binstall)
-    };
-    let what = format!("downloading {program} {version}");
-    let mut installers = conda.into_iter().chain(is_published.then(binstall).flatten()).peekable();
-    if is_published && installers.peek().is_none() {
-        let helpers = if tool.conda { "conda, micromamba or cargo-binstall" } else { "cargo-binstall" };
-        run::print(&format!(
-            "{program} has to be compiled. To save that time, install {helpers}, or {program} {version} itself, for \
-             example with brew."
-        ));
-    }
-    let log = log(&format!("{program}-download"))?;
-    let is_fetched =
-        installers.any(|mut command| run::logged(&mut command, &what, &log).is_ok() && tool.is_in(root));
-    is_fetched.then_some(()).ok_or(format!("{program} {version} can't be downloaded."))
-}
-
-fn compile_tool(tools: &Toolbox, tool: &PinnedTool, root: &Path) -> Result<()> {
-    ensure_compiler()?;
-    // The page may compile at the same time. It takes longer, so it goes first.
-    let mut install = run::with_low_priority(tools.cargo());
-    install.arg("install");
-    if !tool.is_published() {
-        install.args(["--path", tool.package, "--locked"]);
-    } else {
-        install.args([tool.package, "--version", &tool.version]);
-        // It locks crates that are too new for some registry mirrors.
-        install.args((tool.package != "wasm-bindgen-cli").then_some("--locked"));
-    }
-    // A debug build of trunk takes two minutes instead of eight, and is hardly slower to use.
-    install.arg("--debug").env_remove("RUSTFLAGS");
-    // Without these, a tool compiles and runs faster.
-    for setting in ["DEBUG", "DEBUG_ASSERTIONS", "OVERFLOW_CHECKS", "INCREMENTAL"] {
-        install.env(format!("CARGO_PROFILE_DEV_{setting}"), "false");
-    }
-    install.env("CARGO_PROFILE_DEV_CODEGEN_UNITS", "1");
-    if tool.package == "wasm-bindgen-cli" {
-        // As in xtask/bindgen.
-        install.args(["--config", "profile.dev.package.walrus.opt-level=1"]);
-    }
-    install.args(tool.no_default_features.then_some("--no-default-features"));
-    install.arg("--root").arg(root);
-    // All tools share a directory, so that common crates compile once and an interrupted installation can
-    // continue.
-    install.arg("--target-dir").arg(cache()?.join("build"));
-    let what = format!("compiling {} {}", tool.program, tool.version);
-    run::logged(&mut install, &what, &log(tool.program)?)
 }
 
 /// Deletes the files from compiling the tools. They are large and no longer needed, unless another command is compiling
@@ -364,24 +218,6 @@ fn is_in_use(build: &Path) -> bool {
         .is_ok_and(|lock| matches!(lock.try_lock(), Err(fs::TryLockError::WouldBlock)))
 }
 
-/// Whether the program runs and reports this version.
-pub fn has_version(mut program: Command, version: &str) -> bool {
-    run::output_of(program.arg("--version")).is_some_and(|output| reports_version(&output, version))
-}
-
-/// Whether output such as `trunk 0.21.14`, `mdbook v0.5.4` or `wasm-bindgen 0.2.126 (…)` has this version.
-fn reports_version(output: &str, version: &str) -> bool {
-    output.split_whitespace().nth(1).map(|word| word.trim_start_matches('v')) == Some(version)
-}
-
-/// The version of a package in a Cargo.lock file.
-fn locked_version(lock: &str, package: &str) -> Option<String> {
-    let name = format!("name = \"{package}\"");
-    let mut lines = lock.lines().skip_while(|line| *line != name);
-    let version = lines.nth(1)?.strip_prefix("version = \"")?;
-    Some(version.trim_end_matches('"').to_owned())
-}
-
 /// The folder for installed tools and their logs.
 pub fn cache() -> Result<PathBuf> {
     let configured = env::var_os("XDG_CACHE_HOME").map(PathBuf::from).filter(|path| path.is_absolute());
@@ -393,7 +229,7 @@ pub fn cache() -> Result<PathBuf> {
 
 #[cfg(test)]
 mod tests {
-    use super::{is_in_use, locked_version, reports_version};
+    use super::{WASM_BINDGEN, is_in_use};
     use std::{env, fs, process};
 
     #[test]
@@ -405,31 +241,20 @@ mod tests {
         assert!(!is_in_use(&build));
         lock.lock().unwrap();
         assert!(is_in_use(&build));
+        drop(lock);
         fs::remove_dir_all(build).unwrap();
-    }
-
-    #[test]
-    fn a_tool_must_have_exactly_the_required_version() {
-        assert!(reports_version("trunk 0.21.14", "0.21.14"));
-        assert!(reports_version("mdbook v0.5.4", "0.5.4"));
-        assert!(reports_version("wasm-bindgen 0.2.126 (abc)", "0.2.126"));
-        assert!(!reports_version("wasm-bindgen 0.2.12", "0.2.126"));
-        assert!(!reports_version("", "0.2.126"));
     }
 
     #[test]
     fn our_wasm_bindgen_has_the_version_of_the_crate() {
         let [page, ours] = [include_str!("../../Cargo.lock"), include_str!("../bindgen/Cargo.lock")];
-        let version = locked_version(page, "wasm-bindgen").unwrap();
-        assert_eq!(locked_version(ours, "wasm-bindgen-lean").as_ref(), Some(&version));
-        assert_eq!(locked_version(ours, "wasm-bindgen-cli-support"), Some(version));
-    }
-
-    #[test]
-    fn the_version_of_a_crate_is_read_from_the_lock_file() {
-        let lock = "[[package]]\nname = \"wasm-bindgen-shared\"\nversion = \"0.1.0\"\n\n\
-                    [[package]]\nname = \"wasm-bindgen\"\nversion = \"0.2.126\"\nsource = \"…\"\n";
-        assert_eq!(locked_version(lock, "wasm-bindgen").as_deref(), Some("0.2.126"));
-        assert_eq!(locked_version(lock, "trunk"), None);
+        for (lock, name) in
+            [(page, "wasm-bindgen"), (ours, "wasm-bindgen-lean"), (ours, "wasm-bindgen-cli-support")]
+        {
+            assert!(
+                lock.contains(&format!("name = \"{name}\"\nversion = \"{}\"", WASM_BINDGEN.version)),
+                "{name}"
+            );
+        }
     }
 }

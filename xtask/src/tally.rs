@@ -20,12 +20,14 @@ impl Tally {
 
     /// The tally of a command. One that fails without reporting a failed test, for example because it doesn't compile, counts as
     /// one failure.
-    pub fn with_success(self, is_success: bool) -> Tally {
-        Tally { failed: self.failed.max(usize::from(!is_success)), ..self }
+    pub fn of(output: &str, is_success: bool) -> Tally {
+        let mut tally = Tally::default();
+        output.lines().for_each(|line| tally.read(line.trim()));
+        Tally { failed: tally.failed.max(usize::from(!is_success)), ..tally }
     }
 
     /// Adds the results in a line of a test runner's output, if it has any.
-    pub fn read(&mut self, line: &str) {
+    fn read(&mut self, line: &str) {
         if let Some(result) = line.strip_prefix("test result: ") {
             self.passed += number_before(result, "passed");
             self.failed += number_before(result, "failed");
@@ -65,9 +67,7 @@ mod tests {
     use super::Tally;
 
     fn check(output: &str, passed: usize, failed: usize) {
-        let mut tally = Tally::default();
-        output.lines().for_each(|line| tally.read(line));
-        assert_eq!(tally, Tally { passed, failed });
+        assert_eq!(Tally::of(output, true), Tally { passed, failed });
     }
 
     #[test]

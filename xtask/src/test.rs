@@ -3,13 +3,14 @@
 //! | module | purpose |
 //! | --- | --- |
 //! | `parts` | the three groups and their parts |
-//! | `suites` | what the parts run |
+//! | `suites`, `elsewhere` | what the parts run |
 //! | `changed` | which parts of `test full` a change can affect |
 //! | `jobs`, `times` | run files of tests side by side, the slowest first |
 //!
-//! A part whose tool is missing fails and names the tool, so that no test is skipped unnoticed.
+//! If a tool can't be installed, the run ends at once and names it, so that no test is skipped unnoticed.
 
 mod changed;
+mod elsewhere;
 mod jobs;
 mod parts;
 mod suites;
@@ -18,7 +19,7 @@ mod times;
 use std::env;
 use std::fs;
 use std::path::Path;
-use std::process::{Child, ExitCode};
+use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use crate::Result;
@@ -26,7 +27,9 @@ use crate::chromium;
 use crate::dist;
 use crate::needs::{self, Need};
 use crate::run::{self, format_estimate, print};
+use crate::running::Running;
 use crate::setup;
+use crate::system::System;
 use crate::tally::Tally;
 use parts::{Group, PARTS, Part};
 use suites::Runner;
@@ -56,20 +59,16 @@ pub fn usage() -> String {
 
 /// Runs the given parts, and of the tests in JavaScript only the given files, if there are any. A failing part doesn't stop the
 /// others.
-pub fn test(args: &[&str]) -> Result<ExitCode> {
+pub fn test(args: &[&str], caller: &Path) -> Result<ExitCode> {
     let start = Instant::now();
     let (files, names): (Vec<&str>, Vec<&str>) = args.iter().partition(|arg| arg.ends_with(".mjs"));
-    if let Some(file) = files.iter().find(|file| !Path::new(file).is_file()) {
-        return Err(format!(
-            "There is no file {file}; name a file of tests such as tests/page/crash.test.mjs."
-        ));
-    }
-    let mut runner = Runner::new(&files, Times::load());
+    let files = files.into_iter().map(|file| from_root(file, caller)).collect::<Result<Vec<_>>>()?;
+    let mut runner = Runner::new(files.clone(), Times::load());
     let parts = match names[..] {
         ["full", "--changed", ref revision @ ..] if revision.len() <= 1 => {
             changed::choose(revision.first().copied(), &mut runner.tools)?
         }
-        [] if !files.is_empty() => choose(&[part_for(files[0])])?,
+        [] if !files.is_empty() => choose(&[part_for(&files[0])])?,
         _ => choose(&names)?,
     };
     let _ = fs::remove_dir_all(run::target_directory().join("test-failures"));
@@ -78,19 +77,28 @@ pub fn test(args: &[&str]) -> Result<ExitCode> {
         .zip(&parts)
         .map(|(number, part)| run_part(part, &format!("{number} of {}", parts.len()), &mut runner))
         .collect();
-    for mut build in background {
-        let _ = build.wait();
-    }
+    background.into_iter().for_each(|build| _ = build.wait());
     setup::remove_tool_builds();
     runner.times.save()?;
     print(&runner.times.report());
     Ok(report(&outcomes, start.elapsed()))
 }
 
+/// The path from the repository's root of a file that was named in the folder `caller`.
+fn from_root(file: &str, caller: &Path) -> Result<String> {
+    let path = caller.join(file).canonicalize().or_else(|_| fs::canonicalize(file)).unwrap_or_default();
+    let root = fs::canonicalize(".").map_err(|error| format!("can't find the repository: {error}."))?;
+    let path = path.strip_prefix(root).map_err(|_| {
+        format!("There is no file {file}; name a file of tests such as tests/page/crash.test.mjs.")
+    })?;
+    Ok(System::current().with_slashes(path))
+}
+
 /// The part that runs a file with the least to build.
 fn part_for(file: &str) -> &'static str {
     match file.split('/').nth(1) {
         Some("node") => "node",
+        Some("clone") => "clone",
         Some("tools") => "tools",
         _ => "page",
     }
@@ -117,43 +125,36 @@ fn choose(names: &[&str]) -> Result<Vec<&'static Part>> {
 }
 
 /// Installs the tools of these parts, and returns the builds that it has started meanwhile.
-fn prepare(parts: &[&Part], Runner { tools, times, .. }: &mut Runner) -> Result<Vec<Child>> {
-    if parts.iter().any(|part| part.needs.contains(&Need::Chromium)) {
-        // First, so that its advice comes before the wait.
-        chromium::offer_shell(tools);
+fn prepare(parts: &[&Part], Runner { tools, times, .. }: &mut Runner) -> Result<Vec<Running>> {
+    // Clippy compiles the tests.
+    let mut all_needs = [needs::TO_COMPILE, &[Need::Component("clippy", "clippy")]].concat();
+    all_needs.extend(parts.iter().flat_map(|part| part.needs.concat()));
+    let missing = needs::missing(tools, &all_needs)?;
+    needs::install(tools, &missing, |need| !need.is_slow())?;
+    let needs_page =
+        parts.iter().any(|part| part.uses_shipped_page()) || env::var_os(RELEASE_FOLLOWS).is_some();
+    if needs_page {
+        chromium::offer_shell(tools)?;
     }
-    // It compiles the tests.
-    setup::ensure_component(tools, "clippy", "clippy")?;
-    needs::install_missing(tools, &[Need::Target, Need::Crates])?;
     let time = parts.iter().filter_map(|part| times.of(part.name)).sum();
-    print(&format!("This usually takes {}.", format_estimate(time)));
-    let mut all_needs = Vec::new();
-    for need in parts.iter().flat_map(|part| part.needs) {
-        if !all_needs.contains(need) {
-            all_needs.push(*need);
-        }
-    }
-    // Installing tools, and the end of a build, leave a core idle. Each part repeats its build, and reports any error.
+    print(&format!("Once all is compiled, this usually takes {}.", format_estimate(time)));
+    // Compiling tools, and the end of a build, leave a core idle. Each part repeats its build, and reports any error.
     let has = |name| parts.iter().any(|part| part.name == name);
     let mut builds = Vec::new();
     if has("clippy") && has("browser") {
-        builds.extend([setup::build_tests_command(tools), suites::build_wasm_tests_command(tools)]);
+        builds.push((setup::build_tests_command(tools), suites::COMPILING));
+        builds.push((suites::build_wasm_tests_command(tools), "compiling the tests for wasm"));
     }
-    let needs_page =
-        parts.iter().any(|part| part.uses_shipped_page()) || env::var_os(RELEASE_FOLLOWS).is_some();
     if needs_page && env::var_os(dist::BUILT_PAGE).is_none() {
-        builds.push(dist::build_command(tools));
+        builds.push((dist::build_command(tools), dist::COMPILING));
         // It is needed last, and the tests in a browser leave it a core.
         let mut splitter = dist::splitter(tools, "build");
         setup::with_clippy(&mut splitter);
-        builds.push(run::with_low_priority(splitter));
+        builds.push((tools.with_low_priority(splitter), "compiling the splitter"));
     }
-    let background = builds.into_iter().filter_map(run::spawn_silently).collect();
-    if let Err(problem) = needs::install_missing(tools, &all_needs) {
-        // Only the parts that need the missing tool fail.
-        run::report_error(&problem);
-    }
-    Ok(background)
+    let background = builds.iter_mut().map(|(build, what)| Running::start(build, what)).collect();
+    needs::install(tools, &missing, Need::is_slow)?;
+    background
 }
 
 fn run_part(part: &'static Part, position: &str, runner: &mut Runner) -> Outcome {
@@ -161,8 +162,7 @@ fn run_part(part: &'static Part, position: &str, runner: &mut Runner) -> Outcome
     print(&format!("\n== {} ({position}{}): {}", part.name, usually.unwrap_or_default(), part.about));
     let start = Instant::now();
     runner.is_whole = part.group == Group::Full;
-    let result = needs::install_missing(&mut runner.tools, part.needs).and_then(|()| (part.run)(runner));
-    let tally = result.unwrap_or_else(|problem| {
+    let tally = (part.run)(runner).unwrap_or_else(|problem| {
         run::report_error(&problem);
         Tally::check(false)
     });

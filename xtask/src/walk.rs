@@ -5,10 +5,10 @@
 use std::path::Path;
 
 use crate::Result;
-use crate::chromium;
-use crate::debian;
+use crate::dist;
+use crate::needs;
 use crate::run;
-use crate::setup::Toolbox;
+use crate::toolbox::Toolbox;
 
 const BROWSERS: [&str; 3] = ["chromium", "firefox", "webkit"];
 const NUMERIC_OPTIONS: [&str; 4] = ["--from", "--seeds", "--steps", "--minutes"];
@@ -59,12 +59,7 @@ impl Options {
 
 /// Walks through the built page at random, or replays an earlier walk.
 pub fn walk(tools: &mut Toolbox, Options { browser, args }: &Options) -> Result<()> {
-    crate::ensure_page(tools)?;
-    if browser == BROWSERS[0] {
-        chromium::ensure(tools)?
-    } else {
-        debian::ensure_other_browsers(tools)?
-    }
+    dist::ensure_page(tools, if browser == BROWSERS[0] { needs::TO_OPEN } else { needs::OTHER_BROWSERS })?;
     run::pass_through(tools.command("node").args(["tests/page/walk.mjs", "--browser", browser]).args(args))
 }
 

@@ -5,12 +5,12 @@ use std::process::Command;
 use super::parts::{Group, Part};
 use crate::Result;
 use crate::run::{self, print};
-use crate::setup::Toolbox;
+use crate::toolbox::Toolbox;
 
 /// What every build depends on. In these lists, a path stands for all that begin with it, and one with `!` takes some back.
 const BUILD: &str = "Cargo.toml Cargo.lock rust-toolchain.toml .cargo/ xtask/src/test";
 /// What makes the page as it ships, and opens it.
-const PAGE: &str = "index.html Trunk.toml package xtask/ !xtask/times.tsv tests/package tests/sweep.mjs \
+const PAGE: &str = "index.html package xtask/ !xtask/times.tsv tests/package tests/command.mjs tests/sweep.mjs \
     tests/page/serve.mjs tests/page/visit.mjs tests/page/test.mjs tests/page/reuse.mjs tests/page/clock.mjs \
     tests/page/timers.mjs";
 /// The crates that run and check a cluster.
@@ -18,7 +18,7 @@ const ENGINE: &str = "crates/raft/ crates/sim/ crates/check/ crates/scenario/ cr
     crates/language/ crates/tr/";
 
 /// The files that each part of `test full` depends on, besides [`BUILD`].
-const INPUTS: [(&str, &[&str]); 8] = [
+const INPUTS: [(&str, &[&str]); 12] = [
     ("go", &["lab/adapters/go/ lab/examples/go/ tests/trace/loggers/ xtask/vet.sh"]),
     ("doc", &["crates/ src/ player/ lab/src/ bench/"]),
     ("adapters", &[ENGINE, "lab/ crates/guests/ crates/swarm/"]),
@@ -58,6 +58,15 @@ const INPUTS: [(&str, &[&str]); 8] = [
         tests/page/measure.mjs tests/page/harness.mjs tests/page/walk tests/page/webdriver.mjs",
         ],
     ),
+    ("systems", &["xtask/src/ lab/src/ lab/tests/ lab/Cargo.toml"]),
+    ("oldest-node", &[PAGE, "tests/node/ www/service-worker/"]),
+    ("public-items", &["crates/"]),
+    (
+        "clone",
+        &[
+            ".gitattributes Trunk.toml index.html webdriver.json build.rs package xtask/src/ xtask/unpacked.mjs tests/clone/",
+        ],
+    ),
 ];
 
 /// The parts that the changes since a revision can affect, also those that aren't committed. Prints which and why. Without
@@ -77,10 +86,10 @@ pub fn choose(revision: Option<&str>, tools: &mut Toolbox) -> Result<Vec<&'stati
         let reasons = affecting(part.name, &files);
         let more = if reasons.len() > 3 { format!(" and {} more", reasons.len() - 3) } else { String::new() };
         if reasons.is_empty() {
-            print(&format!("  skip {:<10} nothing that it depends on", part.name));
+            print(&format!("  skip {:<12} nothing that it depends on", part.name));
             continue;
         }
-        print(&format!("  run  {:<10} {}{more}", part.name, reasons[..reasons.len().min(3)].join(", ")));
+        print(&format!("  run  {:<12} {}{more}", part.name, reasons[..reasons.len().min(3)].join(", ")));
         parts.push(part);
     }
     if let Some(lessons) = only_lessons(&affecting("lessons", &files)) {
@@ -131,7 +140,7 @@ mod tests {
         assert_eq!(parts_for("lab/examples/go/go.mod"), ["go", "adapters", "tools"]);
         assert_eq!(
             parts_for("crates/raft/src/lib.rs"),
-            ["doc", "adapters", "sweeps", "lessons", "mutants", "tools"]
+            ["doc", "adapters", "sweeps", "lessons", "mutants", "tools", "public-items"]
         );
         assert_eq!(parts_for("Cargo.lock").len(), Group::Full.parts().count());
         assert_eq!(parts_for("tests/page/crash.test.mjs"), [""; 0]);

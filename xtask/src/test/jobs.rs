@@ -10,7 +10,9 @@ use std::time::{Duration, Instant};
 
 use super::times::Times;
 use crate::Result;
+use crate::progress::Activity;
 use crate::run::{self, print};
+use crate::running::strip_colors;
 use crate::tally::Tally;
 
 /// A file that takes longer is named after the run: for a sample, and for a whole sweep.
@@ -34,7 +36,7 @@ struct Running {
     log: PathBuf,
 }
 
-/// Runs the files, prints the output of each when it ends, and records its time. `is_whole` tells a whole sweep from a sample.
+/// Runs the files, prints the output of each that fails, and records their times. `is_whole` tells a whole sweep from a sample.
 pub fn run_all(mut jobs: Vec<Job>, is_whole: bool, times: &mut Times) -> Result<Tally> {
     if jobs.is_empty() {
         return Err(
@@ -46,6 +48,7 @@ pub fn run_all(mut jobs: Vec<Job>, is_whole: bool, times: &mut Times) -> Result<
     // A new file may be slow.
     jobs.sort_by_key(|job| Reverse(times.of(&job.name).unwrap_or(budget)));
     let cores = thread::available_parallelism().map_or(1, usize::from);
+    let (activity, count) = (Activity::begin("running the tests"), jobs.len());
     let (mut waiting, mut running, mut tally) = (jobs.into_iter(), Vec::new(), Tally::default());
     loop {
         // One more than there are cores, because a browser often waits for its next frame.
@@ -55,11 +58,19 @@ pub fn run_all(mut jobs: Vec<Job>, is_whole: bool, times: &mut Times) -> Result<
         if running.is_empty() {
             return Ok(tally);
         }
+        let names = Vec::from_iter(running.iter().map(|job| job.name.trim_start_matches("tests/")));
+        activity.update(&format!(
+            "{} of {count} files, now {}",
+            count - waiting.len() - running.len(),
+            names.join(", ")
+        ));
         thread::sleep(Duration::from_millis(20));
         running.retain_mut(|job| {
             let Some((output, result)) = job.result(HANGS_AFTER * budget) else { return true };
             let time = job.start.elapsed();
-            print(&format!("\n-- {}: {:.1} s\n{}", job.name, time.as_secs_f64(), output.trim()));
+            if result.failed > 0 {
+                print(&format!("\n-- {}: {:.1} s\n{}", job.name, time.as_secs_f64(), output.trim()));
+            }
             times.record_file(&job.name, time, budget);
             tally = tally + result;
             false
@@ -88,9 +99,8 @@ impl Running {
             let _ = self.child.kill().and_then(|()| self.child.wait());
             output += "\nerror: This file didn't end, and was stopped.";
         }
-        let mut tally = Tally::default();
-        output.lines().for_each(|line| tally.read(run::strip_colors(line).trim()));
-        Some((output, tally.with_success(status.is_some_and(|status| status.success()))))
+        let tally = Tally::of(&strip_colors(&output), status.is_some_and(|status| status.success()));
+        Some((output, tally))
     }
 }
 
@@ -99,27 +109,34 @@ mod tests {
     use super::*;
 
     fn tally_of(name: &str, script: &str, limit: Duration) -> Tally {
-        let mut command = Command::new("sh");
-        command.args(["-c", script]);
+        let mut command = Command::new("node");
+        command.args(["-e", script]);
         let mut job = start(Job { name: name.to_owned(), command }).unwrap();
         std::iter::repeat_with(|| job.result(limit)).flatten().next().unwrap().1
     }
 
     #[test]
     fn results_on_stdout_and_stderr_are_counted() {
-        let script = "echo 'test result: \x1b[32mok\x1b[m. 2 passed; 0 failed;'; echo 'ℹ pass 3' >&2";
+        let script =
+            "console.log('test result: \x1b[32mok\x1b[m. 2 passed; 0 failed;'); console.error('ℹ pass 3')";
         assert_eq!(tally_of("both", script, Duration::MAX), Tally { passed: 5, failed: 0 });
     }
 
     #[test]
     fn a_file_that_fails_without_a_count_is_one_failure() {
-        assert_eq!(tally_of("crash", "exit 101", Duration::MAX), Tally { passed: 0, failed: 1 });
-        let script = "echo 'test result: FAILED. 2 passed; 3 failed;'; exit 101";
+        assert_eq!(
+            tally_of("crash", "process.exitCode = 101", Duration::MAX),
+            Tally { passed: 0, failed: 1 }
+        );
+        let script = "console.log('test result: FAILED. 2 passed; 3 failed;'); process.exitCode = 101";
         assert_eq!(tally_of("failure", script, Duration::MAX), Tally { passed: 2, failed: 3 });
     }
 
     #[test]
     fn a_file_that_hangs_is_stopped_and_fails() {
-        assert_eq!(tally_of("hang", "exec sleep 600", Duration::ZERO), Tally { passed: 0, failed: 1 });
+        assert_eq!(
+            tally_of("hang", "setTimeout(() => {}, 600_000)", Duration::ZERO),
+            Tally { passed: 0, failed: 1 }
+        );
     }
 }

@@ -1,10 +1,13 @@
 //! The three groups of tests and their parts. `CONTRIBUTING.md` has the same as a table.
 
+use super::elsewhere::{self, TARGETS};
 use super::suites::{self, Runner};
 use crate::Result;
 use crate::lint;
-use crate::needs::Need;
+use crate::needs::{Need, OTHER_BROWSERS, PRODUCT, PYTHON, RUSTFMT, TESTS, TO_BUILD, TO_OPEN};
 use crate::node::Packages;
+use crate::setup;
+use crate::system::Package;
 use crate::tally::Tally;
 
 /// Which command runs a part.
@@ -34,7 +37,7 @@ pub struct Part {
     /// What it checks, in a few words.
     pub about: &'static str,
     /// Its tools.
-    pub needs: &'static [Need],
+    pub needs: &'static [&'static [Need]],
     /// Runs it, once those are installed.
     pub run: fn(&mut Runner) -> Result<Tally>,
 }
@@ -42,37 +45,37 @@ pub struct Part {
 impl Part {
     /// Whether it needs the release build of the page.
     pub fn uses_shipped_page(&self) -> bool {
-        self.group != Group::Test && self.needs.contains(&Need::Trunk)
+        self.group != Group::Test && self.needs.contains(&TO_BUILD)
     }
 }
 
-const PRODUCT: Need = Need::Packages(Packages::Product);
-const TESTS: Need = Need::Packages(Packages::Tests);
-const FOR_PAGE: &[Need] = &[Need::Chromium, PRODUCT, TESTS, Need::Trunk, Need::WasmBindgen];
-const FOR_CHINESE_PAGE: &[Need] =
-    &[Need::Chromium, Need::ChineseFont, PRODUCT, TESTS, Need::Trunk, Need::WasmBindgen];
+const JAVA: Need = Need::System(Package::Java);
+const WASM_PACK: &[Need] = &[Need::Tool(setup::WASM_PACK), Need::Tool(setup::WASM_BINDGEN_TESTS)];
+const FOR_PAGE: &[&[Need]] = &[TO_OPEN, TO_BUILD];
+/// Without a font that has Han characters, the layout can't be measured in Chinese.
+const FOR_SHIPPED: &[&[Need]] = &[TO_OPEN, TO_BUILD, &[PYTHON, Need::System(Package::ChineseFont)]];
 
 /// In each group the fast ones come first, so that simple mistakes show up early, and the page compiles meanwhile.
-pub static PARTS: [Part; 23] = [
+pub static PARTS: [Part; 27] = [
     Part {
         group: Group::Test,
         name: "format",
         about: "code formatting (cargo fmt)",
-        needs: &[],
+        needs: &[&[RUSTFMT]],
         run: suites::format,
     },
     Part {
         group: Group::Test,
         name: "javascript",
         about: "formatting and lints (Biome) of JavaScript and CSS, and types (TypeScript)",
-        needs: &[PRODUCT, TESTS],
+        needs: &[&[Need::Node, PRODUCT, TESTS]],
         run: |runner| lint::javascript(&mut runner.tools),
     },
     Part {
         group: Group::Test,
         name: "node",
         about: "the translations and the styles",
-        needs: &[PRODUCT],
+        needs: &[&[Need::Node, PRODUCT]],
         run: suites::node,
     },
     Part {
@@ -86,7 +89,7 @@ pub static PARTS: [Part; 23] = [
         group: Group::Test,
         name: "native",
         about: "the native tests, except slow ones",
-        needs: &[],
+        needs: &[&[Need::Node, PYTHON]],
         run: suites::native,
     },
     Part {
@@ -107,7 +110,7 @@ pub static PARTS: [Part; 23] = [
         group: Group::Test,
         name: "browser",
         about: "tests in a browser (wasm-pack)",
-        needs: &[Need::Chromium, Need::WasmPack, Need::WasmBindgenTests],
+        needs: &[TO_OPEN, WASM_PACK],
         run: suites::browser,
     },
     Part {
@@ -121,21 +124,21 @@ pub static PARTS: [Part; 23] = [
         group: Group::Release,
         name: "python",
         about: "formatting, lints (Ruff) and types (mypy) of Python",
-        needs: &[],
+        needs: &[&[Need::PythonLinters]],
         run: |runner| lint::python(&mut runner.tools),
     },
     Part {
         group: Group::Release,
         name: "deny",
         about: "licenses, sources and duplicates of crates (cargo deny)",
-        needs: &[Need::CargoDeny],
+        needs: &[&[Need::Tool(setup::CARGO_DENY)]],
         run: |runner| lint::deny(&mut runner.tools),
     },
     Part {
         group: Group::Release,
         name: "workflows",
         about: "the workflows for GitHub (actionlint)",
-        needs: &[Need::Actionlint],
+        needs: &[&[Need::Actionlint]],
         run: |runner| lint::workflows(&mut runner.tools),
     },
     Part {
@@ -156,14 +159,14 @@ pub static PARTS: [Part; 23] = [
         group: Group::Release,
         name: "shipped",
         about: "the page as it ships and the judge of Write Raft, with a sample of each sweep",
-        needs: FOR_CHINESE_PAGE,
+        needs: FOR_SHIPPED,
         run: suites::shipped,
     },
     Part {
         group: Group::Full,
         name: "go",
         about: "formatting (gofmt) and lints (go vet) of Go",
-        needs: &[Need::Go],
+        needs: &[&[Need::Go]],
         run: |runner| lint::go(&mut runner.tools),
     },
     Part {
@@ -177,35 +180,35 @@ pub static PARTS: [Part; 23] = [
         group: Group::Full,
         name: "adapters",
         about: "raft-lab with Rafts in Go, Java and JavaScript",
-        needs: &[Need::Go, Need::Java, PRODUCT],
+        needs: &[&[Need::Go, JAVA, PYTHON, Need::Node, PRODUCT]],
         run: suites::adapters,
     },
     Part {
         group: Group::Full,
         name: "sweeps",
         about: "the whole native sweeps",
-        needs: &[],
+        needs: &[&[PYTHON]],
         run: suites::sweeps,
     },
     Part {
         group: Group::Full,
         name: "lessons",
         about: "every lesson on every screen, from its first picture, and in the pseudo-language",
-        needs: FOR_CHINESE_PAGE,
+        needs: FOR_SHIPPED,
         run: suites::lessons,
     },
     Part {
         group: Group::Full,
         name: "site",
         about: "every kind of page under the security policy, offline and after a deployment, axe on all screens and the whole manual, and random walks",
-        needs: FOR_CHINESE_PAGE,
+        needs: FOR_SHIPPED,
         run: suites::site,
     },
     Part {
         group: Group::Full,
         name: "mutants",
         about: "the judge of Write Raft with all mutants and all typical mistakes",
-        needs: FOR_PAGE,
+        needs: FOR_SHIPPED,
         run: suites::mutants,
     },
     Part {
@@ -213,18 +216,40 @@ pub static PARTS: [Part; 23] = [
         name: "tools",
         about: "npm, site generators, other compilers, Firefox, WebKit, and xtask's commands",
         needs: &[
-            Need::Chromium,
-            PRODUCT,
-            TESTS,
-            Need::Packages(Packages::Tools),
-            Need::Trunk,
-            Need::WasmBindgen,
-            Need::Go,
-            Need::Java,
-            Need::MdBook,
-            Need::Hugo,
-            Need::OtherBrowsers,
+            TO_OPEN,
+            TO_BUILD,
+            OTHER_BROWSERS,
+            &[Need::Packages(Packages::Tools), Need::Go, JAVA, PYTHON],
+            &[Need::Tool(setup::MDBOOK), Need::System(Package::Hugo)],
         ],
         run: suites::tools,
+    },
+    Part {
+        group: Group::Full,
+        name: "systems",
+        about: "lints of xtask and raft-lab for Windows and macOS",
+        needs: &[&[Need::Target(TARGETS[0]), Need::Target(TARGETS[1])]],
+        run: elsewhere::systems,
+    },
+    Part {
+        group: Group::Full,
+        name: "oldest-node",
+        about: "the build and the first tests with the oldest Node.js",
+        needs: &[TO_OPEN, TO_BUILD, &[Need::OldestNode]],
+        run: elsewhere::oldest_node,
+    },
+    Part {
+        group: Group::Full,
+        name: "public-items",
+        about: "programs that use the released crates still compile",
+        needs: &[&[Need::Tool(setup::SEMVER_CHECKS)]],
+        run: elsewhere::public_items,
+    },
+    Part {
+        group: Group::Full,
+        name: "clone",
+        about: "trunk, cargo test and wasm-pack in a fresh clone",
+        needs: &[TO_OPEN, WASM_PACK, &[Need::Tool(setup::TRUNK), Need::System(Package::ChromeDriver)]],
+        run: |runner| runner.run_node(&["tests/clone/"]),
     },
 ];

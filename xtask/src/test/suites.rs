@@ -6,7 +6,7 @@
 //!   need Go, Java or real time, and those whose names start with `sweep_`. Tests whose names start with `by_hand` run only on request.
 
 use std::env;
-use std::io;
+use std::fs;
 use std::path::Path;
 use std::process::Command;
 
@@ -16,12 +16,16 @@ use crate::Result;
 use crate::dist::{self, BUILT_PAGE};
 use crate::lab;
 use crate::lint;
-use crate::run::{self, check};
-use crate::setup::{self, Toolbox, WASM};
+use crate::run::{self, check, count};
+use crate::setup::{self, WASM};
 use crate::sources;
+use crate::system::System;
 use crate::tally::Tally;
+use crate::toolbox::Toolbox;
+use crate::unpacked;
 
-const XTASK: [&str; 2] = ["--manifest-path", "xtask/Cargo.toml"];
+/// What [`setup::build_tests_command`] does.
+pub const COMPILING: &str = "compiling the native tests";
 
 /// What the parts of a run share.
 pub struct Runner {
@@ -38,8 +42,7 @@ pub struct Runner {
 
 impl Runner {
     /// A runner without tools.
-    pub fn new(files: &[&str], times: Times) -> Runner {
-        let files = files.iter().map(|file| file.to_string()).collect();
+    pub fn new(files: Vec<String>, times: Times) -> Runner {
         let has_shipped_page = env::var_os(BUILT_PAGE).is_some();
         Runner { tools: Toolbox::new(), times, is_whole: false, files, has_shipped_page }
     }
@@ -62,8 +65,14 @@ impl Runner {
         self.run_jobs(files.into_iter().map(job).collect())
     }
 
-    /// Runs those with the page as it ships, which is built once.
+    /// Runs those with the page as it ships.
     fn run_shipped(&mut self, paths: &[&str]) -> Result<Tally> {
+        self.build_shipped()?;
+        self.run_node(paths)
+    }
+
+    /// Builds that page, once.
+    pub fn build_shipped(&mut self) -> Result<()> {
         self.tools.set(lab::BUILT, native_program(&self.tools, "raft-lab")?);
         if !self.has_shipped_page {
             let prerender = native_program(&self.tools, "prerender")?;
@@ -72,21 +81,22 @@ impl Runner {
         }
         // Otherwise xtask's commands would build the page again while other tests use it.
         self.tools.set(BUILT_PAGE, env::var(BUILT_PAGE).unwrap_or(dist::FOLDER.into()));
-        self.run_node(paths)
+        Ok(())
     }
 
     /// Runs the native test programs of the workspace whose source files are chosen. Cargo would run one after the other.
     fn run_native(&mut self, is_chosen: fn(&str) -> bool, options: &[&str]) -> Result<Tally> {
+        run::step(&mut setup::build_tests_command(&self.tools), COMPILING)?;
         let mut build = setup::build_tests_command(&self.tools);
         let messages = run::output_of(build.arg("--message-format=json"))
             .ok_or("The native tests don't compile; `cargo xtask test clippy` shows why.")?;
         let root = env::current_dir().unwrap_or_default();
-        let job = |(program, manifest, source): (&str, &str, &str)| {
-            let name = Path::new(source).strip_prefix(&root).ok()?.to_string_lossy().into_owned();
-            let mut command = self.tools.command(program);
+        let job = |[program, manifest, source]: [String; 3]| {
+            let name = System::current().with_slashes(Path::new(&source).strip_prefix(&root).ok()?);
+            let mut command = self.tools.command(&program);
             // By this, `raft-lab` would take itself for `cargo xtask`.
             command.env_remove("CARGO_PKG_NAME");
-            command.arg("--quiet").args(options).current_dir(Path::new(manifest).parent()?);
+            command.arg("--quiet").args(options).current_dir(Path::new(&manifest).parent()?);
             let suffix = if options.is_empty() || self.is_whole { "" } else { " (slow)" };
             is_chosen(&name).then(|| Job { name: name + suffix, command })
         };
@@ -99,22 +109,26 @@ impl Runner {
 }
 
 /// The program, its manifest and its source file, if this message of cargo is about a test program.
-fn test_program(message: &str) -> Option<(&str, &str, &str)> {
+fn test_program(message: &str) -> Option<[String; 3]> {
     let after = |name: &str, opening: &str| Some(message.split_once(&format!("\"{name}\":{opening}"))?.1);
-    let text = |name| after(name, "\"")?.split('"').next();
+    let text = |name| Some(after(name, "\"")?.split('"').next()?.replace(r"\\", r"\"));
     after("profile", "{")?.split('}').next()?.contains("\"test\":true").then_some(())?;
-    Some((text("executable")?, text("manifest_path")?, text("src_path")?))
+    Some([text("executable")?, text("manifest_path")?, text("src_path")?])
 }
 
 /// The path of a program in the debug build of the tests, which is fast enough, and avoids another build.
 fn native_program(tools: &Toolbox, name: &str) -> Result<String> {
-    run::pass_through(setup::build_tests_command(tools).arg("--quiet"))?;
-    Ok(run::target_directory().join("debug").join(name).to_string_lossy().into_owned())
+    run::step(&mut setup::build_tests_command(tools), COMPILING)?;
+    Ok(run::target_directory()
+        .join("debug")
+        .join(name)
+        .with_extension(env::consts::EXE_EXTENSION)
+        .to_string_lossy()
+        .into_owned())
 }
 
 /// Checks the formatting of Rust.
 pub fn format(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
-    setup::ensure_component(tools, "rustfmt", "fmt")?;
     let format = ["fmt", "--all", "--check"];
     let checks = lint::WORKSPACES.map(|folder| check(tools.cargo().args(format).current_dir(folder)));
     checks.into_iter().sum::<Result<Tally>>().map(lint::with_format_hint)
@@ -129,8 +143,7 @@ pub fn node(runner: &mut Runner) -> Result<Tally> {
 
 /// Compiles all native tests, so that the other parts only run them.
 pub fn clippy(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
-    Ok(lint(&mut setup::build_tests_command(tools))?
-        + lint(tools.cargo().args(["test", "--no-run"]).args(XTASK))?)
+    lint(&mut setup::build_tests_command(tools))
 }
 
 /// Compiles the tests for wasm.
@@ -147,14 +160,14 @@ pub fn build_wasm_tests_command(tools: &Toolbox) -> Command {
 
 /// Compiles with Clippy. A warning doesn't stop the build, but fails the check.
 fn lint(build: &mut Command) -> Result<Tally> {
-    let is_warning = |found: &mut bool, line: &str| *found |= line.starts_with("warning");
-    let (status, warned) = run::tee(setup::with_clippy(build), io::stdout(), is_warning)?;
-    Ok(Tally::check(status.success() && !warned))
+    run::check_output(setup::with_clippy(build), |output| {
+        Tally::check(output.is_success && !output.text.lines().any(|line| line.starts_with("warning")))
+    })
 }
 
-/// Runs the native tests that aren't ignored, and those of xtask.
+/// Runs the native tests that aren't ignored.
 pub fn native(runner: &mut Runner) -> Result<Tally> {
-    Ok(runner.run_native(|_| true, &[])? + cargo_test(&runner.tools, &XTASK)?)
+    runner.run_native(|_| true, &[])
 }
 
 /// Runs the ignored tests, except the whole sweeps and those of `raft-lab`.
@@ -176,13 +189,12 @@ pub fn sweeps(runner: &mut Runner) -> Result<Tally> {
 
 /// Runs the examples in the documentation.
 pub fn doctest(runner: &mut Runner) -> Result<Tally> {
-    cargo_test(&runner.tools, &["--doc"])
-}
-
-fn cargo_test(tools: &Toolbox, options: &[&str]) -> Result<Tally> {
-    count(setup::with_clippy(
-        tools.cargo().args(["test", "--quiet", "--workspace", "--no-fail-fast"]).args(options),
-    ))
+    count(setup::with_clippy(&mut runner.tools.cargo()).args([
+        "test",
+        "--workspace",
+        "--no-fail-fast",
+        "--doc",
+    ]))
 }
 
 /// Builds the documentation.
@@ -198,17 +210,19 @@ pub fn swarm(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
     Ok(swarm("2000", "10")? + swarm("300", "60")?)
 }
 
-/// Runs `wasm-pack test`.
+/// Runs `wasm-pack test`, with a driver that fits every version of Chrome and Edge.
 pub fn browser(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
-    count(setup::with_clippy(tools.command("wasm-pack").args(["test", "--headless", "--chrome"])))
+    let mut wasm_pack = tools.command("wasm-pack");
+    wasm_pack.args(["test", "--headless", "--chrome", "--chromedriver"]).args(tools.find("node"));
+    count(setup::with_clippy(&mut wasm_pack).env("CHROMEDRIVER_ARGS", "tests/page/chromedriver.mjs"))
 }
 
-/// Runs the main job in a debug build. With the profile and the compiler of `browser`, trunk has little left to compile.
+/// Runs the main job in a debug build. With the profile and the compiler of `browser`, little is left to compile.
 pub fn page(runner: &mut Runner) -> Result<Tally> {
-    let folder = run::target_directory().join("tested-site");
-    let mut trunk = runner.tools.command("trunk");
-    trunk.args(["build", "--offline=true", "--skip-version-check", "--dist"]).arg(&folder);
-    run::pass_through(setup::with_clippy(&mut trunk))?;
+    let (folder, mut tools) = (run::target_directory().join("tested-site"), runner.tools.clone());
+    let _ = fs::remove_dir_all(&folder);
+    tools.set(setup::CLIPPY.0, setup::CLIPPY.1.to_owned());
+    unpacked::build(&mut tools, &[], "dev", &folder, &[])??;
     runner.tools.set(BUILT_PAGE, folder.to_string_lossy().into_owned());
     runner.run_node(&["tests/page/main_job"])
 }
@@ -259,12 +273,6 @@ pub fn tools(runner: &mut Runner) -> Result<Tally> {
     runner.run_shipped(&["tests/tools/"])
 }
 
-/// Runs a command that prints how many tests passed and failed.
-fn count(command: &mut Command) -> Result<Tally> {
-    let (status, tally) = run::counted(command, io::stdout())?;
-    Ok(tally.with_success(status.success()))
-}
-
 #[cfg(test)]
 mod tests {
     use super::test_program;
@@ -274,10 +282,13 @@ mod tests {
         let message = |is_test| {
             format!(
                 r#"{{"manifest_path":"/a/Cargo.toml","target":{{"src_path":"/a/lib.rs","test":true}},
-                "profile":{{"opt_level":"0","test":{is_test}}},"executable":"/a/program"}}"#
+                "profile":{{"opt_level":"0","test":{is_test}}},"executable":"C:\\a\\program.exe"}}"#
             )
         };
-        assert_eq!(test_program(&message(true)), Some(("/a/program", "/a/Cargo.toml", "/a/lib.rs")));
+        assert_eq!(
+            test_program(&message(true)),
+            Some([r"C:\a\program.exe", "/a/Cargo.toml", "/a/lib.rs"].map(String::from))
+        );
         assert_eq!(test_program(&message(false)), None);
     }
 }

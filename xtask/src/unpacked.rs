@@ -1,0 +1,64 @@
+//! Builds the page with its program in one file, for `serve` and the first group of tests. Trunk builds the same.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+use std::thread;
+
+use crate::Result;
+use crate::needs::{self, Need};
+use crate::run;
+use crate::running::Running;
+use crate::setup::{self, WASM};
+use crate::toolbox::Toolbox;
+
+/// The command that compiles the page's program.
+pub fn compile_command(tools: &Toolbox, profile: &str) -> Command {
+    let mut build = tools.cargo();
+    build.args(["build", "--locked", "--target", WASM, "--bin", "playground", "--profile", profile]);
+    build
+}
+
+/// Builds the page into a folder, with these options of `xtask/site.mjs`. All else happens while the program compiles, also installing
+/// the `missing` tools that cargo doesn't need. The outer error is about the tools, and the inner one about the sources.
+pub fn build(
+    tools: &mut Toolbox,
+    missing: &[Need],
+    profile: &str,
+    folder: &Path,
+    options: &[&str],
+) -> Result<Result<()>> {
+    let compiler = Running::start(&mut compile_command(tools, profile), "compiling the page")?;
+    needs::install(tools, missing, |need| !need.is_slow())?;
+    let for_site = tools.clone();
+    thread::scope(|scope| {
+        let site = scope.spawn(|| add_site(&for_site, folder, options));
+        needs::install(tools, missing, Need::is_slow)?;
+        setup::remove_tool_builds();
+        let program = compiler.finish().and_then(|()| add_program(tools, profile, folder));
+        Ok(program.and(site.join().expect("it returns its errors")))
+    })
+}
+
+/// Adds the scripts, the styles and the pages.
+pub fn add_site(tools: &Toolbox, folder: &Path, options: &[&str]) -> Result<()> {
+    run::step(tools.command("node").arg("xtask/unpacked.mjs").arg(folder), "bundling the scripts")?;
+    run::step(tools.command("node").arg("xtask/site.mjs").arg(folder).args(options), "writing the pages")
+}
+
+fn add_program(tools: &Toolbox, profile: &str, folder: &Path) -> Result<()> {
+    let wasm = run::target_directory()
+        .join(WASM)
+        .join(if profile == "dev" { "debug" } else { profile })
+        .join("playground.wasm");
+    let modified = |file: &Path| fs::metadata(file).and_then(|file| file.modified()).ok();
+    // wasm-bindgen writes this file last.
+    if modified(&wasm) < modified(&folder.join("playground.js")) {
+        return Ok(());
+    }
+    let mut bindgen = tools.command("wasm-bindgen");
+    bindgen
+        .args(["--target", "web", "--no-typescript", "--out-name", "playground", "--out-dir"])
+        .args([folder, &wasm]);
+    run::step(&mut bindgen, "running wasm-bindgen")
+}
