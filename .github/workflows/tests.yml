@@ -19,8 +19,8 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    # Each takes up to half an hour on two cores. Without conda, a first run compiles the tools for another 20 minutes.
-    timeout-minutes: 75
+    # `test full` takes up to an hour on two cores. Without conda, a first run compiles the tools for another 25 minutes.
+    timeout-minutes: 120
     container:
       # xtask installs the browsers with apt-get. On Ubuntu, they are snaps.
       image: rust:1.95.0-bookworm
@@ -37,6 +37,8 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+          # `test full` compares the public items with those of an earlier commit.
+          fetch-depth: 0
       # Debian 12 has Node.js 18, and a package of the page tests needs 20.
       - uses: actions/setup-node@v6
         with:
@@ -68,3 +70,29 @@ jobs:
           name: test-failures
           path: target/test-failures
           if-no-files-found: ignore
+
+  # As a new user: without a cache, and with the browser that the system has.
+  two-commands:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos-latest, windows-latest, ubuntu-latest]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install
+      - name: cargo xtask serve
+        shell: bash
+        timeout-minutes: 20
+        run: |
+          touch serve.log
+          cargo xtask serve >> serve.log 2>&1 &
+          until grep -E '^error|Raft Playground: ' serve.log; do sleep 5; done
+          cat serve.log
+          curl --fail --silent --output served.wasm http://127.0.0.1:8080/playground_bg.wasm
+          node -e "new WebAssembly.Module(fs.readFileSync('served.wasm'))"
+          kill $!
+      - run: cargo xtask test
