@@ -89,8 +89,7 @@ impl PinnedTool {
     }
 
     fn compile(self, tools: &Toolbox, root: &Path) -> Result<()> {
-        // The page may compile at the same time. It takes longer, so it goes first.
-        let mut install = tools.with_low_priority(tools.cargo());
+        let mut install = tools.cargo();
         if self.is_published() {
             install.args(["install", self.package, "--version", self.version]);
         } else {

@@ -147,10 +147,9 @@ fn prepare(parts: &[&Part], Runner { tools, times, .. }: &mut Runner) -> Result<
     }
     if needs_page && env::var_os(dist::BUILT_PAGE).is_none() {
         builds.push((dist::build_command(tools), dist::COMPILING));
-        // It is needed last, and the tests in a browser leave it a core.
         let mut splitter = dist::splitter(tools, "build");
         setup::with_clippy(&mut splitter);
-        builds.push((tools.with_low_priority(splitter), "compiling the splitter"));
+        builds.push((splitter, "compiling the splitter"));
     }
     let background = builds.iter_mut().map(|(build, what)| Running::start(build, what)).collect();
     needs::install(tools, &missing, Need::is_slow)?;

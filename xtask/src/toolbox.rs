@@ -48,15 +48,6 @@ impl Toolbox {
         self.command(&env::var("CARGO").unwrap_or("cargo".to_owned()))
     }
 
-    /// Copies a command, to run with a quarter of a core that another wants too. With less, it would starve on a busy computer.
-    pub fn with_low_priority(&self, command: Command) -> Command {
-        let Some(nice) = System::current().nice().and_then(|nice| self.find(nice)) else { return command };
-        let mut nice = Command::new(nice);
-        nice.args(["-n", "5"]).arg(command.get_program()).args(command.get_args());
-        nice.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?))));
-        nice
-    }
-
     /// Whether a program runs and reports this version.
     pub fn has_version(&self, program: &str, version: &str) -> bool {
         run::output_of(self.command(program).arg("--version"))
