@@ -115,7 +115,10 @@ impl Player {
                 && !receipts.iter().any(|receipt| receipt.fate == Fate::Waiting && receipt.server == *server)
         };
         let last = done.max_by_key(|receipt| receipt.changed).map(|receipt| receipt.server);
-        last.filter(is_promising).or(world.leader()).or(running.iter().next())
+        // Before any answer, the visitor knows only the earliest leader, however long they wait after a split.
+        let earliest =
+            world.hosts().iter().filter(|host| host.leading().is_some()).min_by_key(|host| host.term());
+        last.or(earliest.map(Host::id)).filter(is_promising).or(world.leader()).or(running.iter().next())
     }
 
     /// During a pause, takes the one-shot requests and their redirects to their servers, so that the visitor sees them in a log.

@@ -250,6 +250,16 @@ fn a_write_on_each_side_gives_the_classic_scene() {
 }
 
 #[test]
+fn a_slow_first_write_after_a_split_still_goes_to_the_old_leader() {
+    let mut page = visit("seed=7");
+    says(&mut page, "has won the election");
+    press(&mut page, &[Split]);
+    says(&mut page, "both think that they lead");
+    press(&mut page, &[Send, Send]);
+    says(&mut page, "Your x←2 is committed. Your x←1 still waits at");
+}
+
+#[test]
 fn ten_quick_taps_are_ten_entries_in_order() {
     for mut page in seeds() {
         for _ in 0..10 {
