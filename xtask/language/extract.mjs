@@ -39,7 +39,8 @@ const filesIn = (folder) =>
  */
 export function textsInRust(files) {
   const manifest = fileURLToPath(new URL("../texts/Cargo.toml", import.meta.url));
-  const lines = execFileSync("cargo", ["run", "--quiet", "--locked", "--manifest-path", manifest, ...files], { encoding: "utf8" });
+  const input = files.join("\n");
+  const lines = execFileSync("cargo", ["run", "--quiet", "--locked", "--manifest-path", manifest], { input, encoding: "utf8" });
   return [...lines.matchAll(/^(.*?)\t(.*?)\t(.*)$/gm)]
     .filter(([, file, marker]) => !(ENGLISH.test(file) && ["button", "help"].includes(marker)))
     .map(([, file, , text]) => ({ text: text.replaceAll("\\n", "\n"), context: "", file }));

@@ -1,8 +1,9 @@
 //! Prints the texts in Rust files that are marked for translation, for `xtask/language/extract.mjs`.
 //!
-//! Each line has a file, a tab, the marker, a tab, and the text with `\n` for a line break. Tests are left out.
+//! Standard input names the files, one in each line, because Windows limits the length of a command.
+//! Each printed line has a file, a tab, the marker, a tab, and the text with `\n` for a line break. Tests are left out.
 
-use std::{env, fs};
+use std::{fs, io};
 
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
 use quote::ToTokens;
@@ -20,7 +21,8 @@ const MARKERS: [(&str, &[usize]); 7] = [
 ];
 
 fn main() -> Result<(), String> {
-    for file in env::args().skip(1) {
+    for file in io::stdin().lines() {
+        let file = file.map_err(|error| format!("can't read the list of files: {error}"))?;
         let source = fs::read_to_string(&file).map_err(|error| format!("can't read {file}: {error}"))?;
         let items = syn::parse_file(&source).map_err(|error| format!("can't parse {file}: {error}"))?.items;
         let mut print =
