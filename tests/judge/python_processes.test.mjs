@@ -5,6 +5,7 @@ import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { after, test } from "node:test";
+import { PYTHON } from "../python.mjs";
 import { IS_WHOLE, sampleOf } from "../sweep.mjs";
 import { judge } from "./python/judging.mjs";
 import { changed, MISTAKES } from "./python/programs.mjs";
@@ -16,7 +17,7 @@ after(() => rmSync(folder, { recursive: true }));
 /** What `raft-lab try` says about a few seeds. It is stopped before it shortens a run. */
 function inProcesses(text, seeds = IS_WHOLE ? 3 : 1) {
   writeFileSync(join(folder, "my_raft.py"), text);
-  const words = `try --seeds ${seeds} --seconds 3 -- python3 raft.py my_raft.py`.split(" ");
+  const words = ["try", `--seeds=${seeds}`, "--seconds=3", "--", PYTHON, "raft.py", "my_raft.py"];
   const lab = spawn(resolve(process.env.BUILT_LAB ?? "target/debug/raft-lab"), words, { cwd: folder });
   let output = "";
   const read = (bytes) => {

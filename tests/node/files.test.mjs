@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
 
-/** These mean the same in every folder. */
-const IN_ANY_FOLDER = ["tsconfig.json", "types.ts"];
+/** These mean the same in every folder. The Finder of macOS writes the first. */
+const IN_ANY_FOLDER = [".DS_Store", "tsconfig.json", "types.ts"];
 
 test("no two files of www have the same name", () => {
   const files = readdirSync("www", { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());

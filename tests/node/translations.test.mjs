@@ -1,7 +1,7 @@
 // The translations in po/ are whole, and true to their originals. `cargo xtask translate` lists the same.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
@@ -59,9 +59,10 @@ test("a translated page has the sections, the lessons and the numbers of its ori
 test("updating the file lists a changed text, and keeps its old translation to start from", (t) => {
   const cwd = mkdtempSync(join(tmpdir(), "translate-"));
   t.after(() => rmSync(cwd, { recursive: true }));
-  // Without `.cargo`, cargo would compile xtask/texts again, with another linker.
-  for (const name of [".cargo", "crates", "index.html", "player", "scenarios", "src", "www", "xtask"])
-    symlinkSync(resolve(name), join(cwd, name));
+  // Without `.cargo`, cargo would compile xtask/texts again, with another linker. On Windows, only a junction needs no privilege.
+  for (const name of [".cargo", "crates", "player", "scenarios", "src", "www", "xtask"])
+    symlinkSync(resolve(name), join(cwd, name), "junction");
+  copyFileSync("index.html", join(cwd, "index.html"));
   mkdirSync(join(cwd, "po"));
   const file = join(cwd, "po/zh-Hans.po");
   writeFileSync(file, readFileSync("po/zh-Hans.po", "utf8").replace('msgid "Menu"', 'msgid "Old menu"'));

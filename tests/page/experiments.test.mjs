@@ -2,6 +2,7 @@
 import { execFileSync } from "node:child_process";
 import assert from "node:assert/strict";
 import { after } from "node:test";
+import { fileURLToPath } from "node:url";
 import { test } from "./test.mjs";
 import { aLeader, control, holds, look, newPage, ready, saved, shows, start, state } from "./visit.mjs";
 
@@ -30,7 +31,7 @@ test("the page measures the same values as the terminal", async () => {
   await measured(page);
   const { name, bytes } = await saved(page, () => control(page, "save-values").click());
   assert.equal(name, "raft-commit.csv");
-  const lab = process.env.BUILT_LAB ?? new URL("../../target/debug/raft-lab", import.meta.url).pathname;
+  const lab = process.env.BUILT_LAB ?? fileURLToPath(new URL("../../target/debug/raft-lab", import.meta.url));
   assert.equal(bytes.toString(), execFileSync(lab, ["experiment", "commit", "--csv"], { encoding: "utf8" }));
   assert.equal((await saved(page, () => control(page, "save-curves").click())).name, "raft-commit.svg");
   await alone(page);

@@ -6,6 +6,7 @@
 // Each shows what its alt text says, so look at those that changed. They have 256 colors if Python has Pillow.
 import { spawnSync } from "node:child_process";
 import { readdirSync, writeFileSync } from "node:fs";
+import { PYTHON } from "../python.mjs";
 import { FACES } from "../../www/site/font-faces.js";
 import { MARK } from "../../www/site/mark.js";
 import { EXERCISES } from "../../www/write/tasks/exercises.js";
@@ -169,7 +170,7 @@ function withFewColors(png) {
   const program = `import sys; from PIL import Image
 picture = Image.open(sys.stdin.buffer).convert("RGB").quantize(method=Image.Quantize.MAXCOVERAGE, kmeans=1)
 picture.save(sys.stdout.buffer, "PNG", optimize=True)`;
-  const { status, stdout } = spawnSync("python3", ["-c", program], { input: png });
+  const { status, stdout } = spawnSync(PYTHON, ["-c", program], { input: png });
   if (status !== 0) console.log("With Python's Pillow, this picture would be smaller:");
   return status === 0 ? stdout : png;
 }

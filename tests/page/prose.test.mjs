@@ -38,7 +38,7 @@ test("a link goes to a moment; with Ctrl it works like any other link", async ()
   await holds(page, (state) => 300_000 <= state.now_us);
   assert.equal(new URL(page.url()).hash, "");
   const opened = context.waitForEvent("page");
-  await page.getByRole("link", { name: "the moment" }).click({ modifiers: ["Control"] });
+  await page.getByRole("link", { name: "the moment" }).click({ modifiers: ["ControlOrMeta"] });
   await (await opened).waitForURL(/#elsewhere$/);
   assert.deepEqual(errors, []);
 });

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { after } from "node:test";
+import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { inflateRawSync } from "node:zlib";
 import { reSigned } from "./sessions.mjs";
@@ -12,7 +13,7 @@ import { allThere, holds, newPage, start, state, until } from "./visit.mjs";
 const { browser, site, open, stop } = await start();
 after(stop);
 
-const ROOT = new URL("../..", import.meta.url).pathname;
+const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const released = (name) => readFile(`${ROOT}tests/released/${name}`, "utf8");
 const links = JSON.parse(await released("links.json"));
 

@@ -69,8 +69,8 @@ test("a scenario is stepped through, edited, corrected and run, with the keyboar
   await tabTo(page, "TEXTAREA");
   const text = page.locator("textarea");
   const before = await text.inputValue();
-  await page.keyboard.press("Control+Home");
-  await page.keyboard.press("End");
+  const toEndOfFirstLine = process.platform === "darwin" ? ["Meta+ArrowUp", "Meta+ArrowRight"] : ["Control+Home", "End"];
+  for (const key of toEndOfFirstLine) await page.keyboard.press(key);
   await page.keyboard.type("\nserfers 5");
   await page.locator(".drawn .wrong", { hasText: "serfers 5" }).waitFor();
   assert.match(await page.locator(".errors").innerText(), /line 2 “serfers”.*did you mean “servers”/);

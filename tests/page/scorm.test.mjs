@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { after } from "node:test";
+import { PYTHON } from "../python.mjs";
 import { files, zip } from "../../xtask/scorm.mjs";
 import { DIST } from "./serve.mjs";
 import { test } from "./test.mjs";
@@ -239,6 +240,6 @@ test("a package has the chosen lessons, in their order", () => {
 test("the package is a zip archive that another library reads, and the same each time", () => {
   const archive = zip(files(DIST));
   const list = "import io, sys, zipfile; z = zipfile.ZipFile(io.BytesIO(sys.stdin.buffer.read())); print(z.testzip(), *z.namelist())";
-  assert.equal(String(execFileSync("python3", ["-c", list], { input: archive })), "None imsmanifest.xml scorm.html raft-playground.html\n");
+  assert.equal(String(execFileSync(PYTHON, ["-c", list], { input: archive })), "None imsmanifest.xml scorm.html raft-playground.html\n");
   assert.ok(archive.equals(zip(files(DIST))));
 });

@@ -2,7 +2,7 @@
 import { createServer } from "node:http";
 import { createRequire } from "node:module";
 import { readFile } from "node:fs/promises";
-import { extname, join, normalize, resolve } from "node:path";
+import { extname, join, posix, resolve } from "node:path";
 import { setTimeout as timer } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { brotliCompressSync, constants } from "node:zlib";
@@ -43,7 +43,7 @@ export async function serveFolder(folder, { brotli = false, headers = {} } = {})
     return bodies.get(path);
   };
   const server = createServer(async (request, response) => {
-    const path = normalize(new URL(request.url, "http://localhost").pathname).replace(/\/$/, "/index.html");
+    const path = posix.normalize(new URL(request.url, "http://localhost").pathname).replace(/\/$/, "/index.html");
     try {
       const bytes = await body(path);
       if (site.slowNet) await timer(site.slowNet.latency + (1_000 * bytes.length) / site.slowNet.downloadThroughput);

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { after } from "node:test";
+import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { test } from "./test.mjs";
 import { aLeader, control, saved, shows, start, state } from "./visit.mjs";
@@ -9,7 +10,7 @@ import { aLeader, control, saved, shows, start, state } from "./visit.mjs";
 const { open, stop } = await start();
 after(stop);
 
-const ROOT = new URL("../..", import.meta.url).pathname;
+const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
 /** What the terminal program prints for a scenario. */
 async function inTheTerminal(scenario) {

@@ -249,7 +249,7 @@ test("the panel works with the keyboard alone", async () => {
   await fieldIs("election-timeout", "160–300 ms");
   assert.equal(await on(), "timeout-min");
   await tabTo("heartbeat");
-  await page.keyboard.press("Control+a");
+  await page.keyboard.press("ControlOrMeta+a");
   await page.keyboard.type("40");
   await page.keyboard.press("Enter");
   await fieldIs("heartbeat", "40 ms");
@@ -267,7 +267,7 @@ test("the panel works with the keyboard alone", async () => {
   await tabTo("clock-1-slider");
   await page.keyboard.press("ArrowLeft");
   await fieldIs("clock-1", "99 %");
-  await field("heartbeat").press("Control+z");
+  await field("heartbeat").press("ControlOrMeta+z");
   await page.keyboard.press("Escape");
   assert.deepEqual(errors, []);
 });

@@ -39,7 +39,7 @@ test("by keyboard, a pause runs the code and Esc, then Tab, leaves it, and the c
   await result(page);
   const area = editor(page);
   while (!(await area.evaluate((area) => area.matches(":focus")))) await page.keyboard.press("Tab");
-  await page.keyboard.press("Control+a");
+  await page.keyboard.press("ControlOrMeta+a");
   const mine = "return prevLogIndex <= lastIndex() && log[prevLogIndex].term === prevLogTerm;";
   await page.keyboard.type(mine);
   await pauseTyping(page);

@@ -24,10 +24,10 @@ test("it indents, closes brackets, comments, completes the fields of args, searc
   await keyboard.type("if (args.prevLogT");
   await page.getByRole("option", { name: /^prevLogTerm/ }).click();
   await keyboard.type(") {\nnothing;");
-  await keyboard.press("Control+/");
+  await keyboard.press("ControlOrMeta+/");
   assert.equal(await textIn(page), "  if (args.prevLogTerm) {\n    // nothing;\n  }");
   assert.equal(await page.locator(".squiggle").count(), 0);
-  await keyboard.press("Control+f");
+  await keyboard.press("ControlOrMeta+f");
   await keyboard.type("args");
   await page.locator(".cm-searchMatch").waitFor();
   assert.deepEqual(await axeFindings(page), []);
@@ -35,7 +35,7 @@ test("it indents, closes brackets, comments, completes the fields of args, searc
   await write(page, "\n\nreturn 1 +* 2;");
   assert.ok(await page.locator(".squiggle").count());
   assert.match(await page.locator(".wrong").getAttribute("data-note"), /^SyntaxError/);
-  await keyboard.press("Control+Home");
+  await keyboard.press("ControlOrMeta+Home");
   await page.locator(".result .line").click();
   await keyboard.type("//");
   assert.equal(await textIn(page), "\n\n//return 1 +* 2;");

@@ -62,7 +62,7 @@ export const textIn = (pageOrFrame) =>
 
 /** Types this instead of the learner's part. Playwright's `fill` would replace only the lines in sight. */
 export async function replace(pageOrFrame, code) {
-  await editor(pageOrFrame).press("Control+a");
+  await editor(pageOrFrame).press("ControlOrMeta+a");
   await editor(pageOrFrame).page().keyboard.insertText(code);
 }
 
