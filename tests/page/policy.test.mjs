@@ -65,7 +65,7 @@ const drop = (page, text) =>
 /** The number of elements with a style attribute. */
 const styled = (page) => look(page, (root) => root.querySelectorAll("[style]").length);
 
-test("the policy allows only its own two inline scripts, no style attribute, no evaluation and no other server", () => {
+test("the policy allows only its own inline scripts, no style attribute, no evaluation and no other server", () => {
   const directives = Object.fromEntries(POLICY.split(";").map((one) => one.trim().split(/ (.*)/s).slice(0, 2)));
   assert.equal(directives["default-src"], "'none'");
   const digest = (file, part = /[^]*/) => {

@@ -63,6 +63,7 @@ const [POSTER_SCRIPT, PICTURE_STYLE, PAGE_STYLES] = [
   styleOf("playground"),
   ["page", "header"].map(styleOf),
 ];
+const ADDRESS_SCRIPT = minifyScript(read("www/site/address.js"), {});
 /** @param {object} attributes */
 const pathOf = (attributes) =>
   `<path ${Object.entries(attributes)
@@ -86,7 +87,7 @@ export const inlineSources = (scripts, styles = []) => ({
 });
 
 /** Everything that the site needs. docs/embedding.md has the same for a server's header. */
-export const policyOf = ({ scripts, styles } = inlineSources([])) =>
+export const policyOf = ({ scripts, styles } = inlineSources([ADDRESS_SCRIPT])) =>
   `default-src 'none'; script-src 'self' ${scripts} blob:; style-src 'self' ${styles}; connect-src 'self'; frame-src 'self'; worker-src 'self' blob:; img-src 'self' data: blob:; font-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'`;
 
 /** The scripts and styles of a page that aren't in the folder of the version. With it in the address, no cache has an older one. */
@@ -126,6 +127,8 @@ export function render(site, { language = LANGUAGES[0], ...page }, source) {
     styles: page.playground ? PAGE_STYLES : [],
     mark: MARK_PATHS,
     icon: `data:image/svg+xml,${ICON.replace(/[<>#]/g, encodeURIComponent)}`,
+    addressScript: site.version && site.hasFolders !== false && !page.isMissing && ADDRESS_SCRIPT,
+    file: page.path.match(/([^/]+)(?<!\bindex)\.html$/)?.[1],
     posterScript: POSTER_SCRIPT,
     pictureStyle: PICTURE_STYLE,
     ...page,
