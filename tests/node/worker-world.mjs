@@ -1,12 +1,15 @@
 // A small site, its host and one visitor's browser, in which the real service worker runs without a browser or a clock.
 import { createHash } from "node:crypto";
 import { setImmediate as turn } from "node:timers/promises";
+import { HTML, SHELL, sealOf, spareOf } from "../../www/service-worker/hash.js";
 import { listingOf } from "../../xtask/site/offline.mjs";
+import { ADDRESSES, EDITS, pageAt } from "./worker-hosts.mjs";
 
 export const TOP = "https://old.example/raft/";
 export const LESSONS = ["one", "two", "three"];
 const PLACES = ["", ...LESSONS.map((lesson) => `learn/${lesson}/`)];
 const SIGN_IN = '<!doctype html><script src="app-0123456789ab.js"></script>Please sign in';
+const BODY = '<meta charset><a href="../check.html">4711@uni.example</a></html>';
 
 /** The files of a build. Two builds share each version, as when only a page has changed. */
 export async function buildOf(number) {
@@ -18,13 +21,26 @@ export async function buildOf(number) {
     "site/shell-2.html",
     ...PLACES.flatMap((at) => [at, `${at}text.html`]),
   ];
-  const shared = ["raft-playground.js", "header.js", "header.css", "site/fonts/fonts.css", "manual/", "check.html"];
+  const shared = [
+    "raft-playground.js",
+    "header.js",
+    "header.css",
+    "site/fonts/fonts.css",
+    "manual/",
+    "check.html",
+    "course.html",
+    "course/",
+  ];
   const program = ["playground.js", "playground_bg.wasm", "python/python.wasm", ...LESSONS.map((lesson) => `lessons/${lesson}.raft`)];
   const files = new Map([
     ...[...ofLanguage, ...ofLanguage.map((path) => `zh/${path}`), ...shared].map((path) => [path, `<${path} of ${version}, ${number}>`]),
     ...program.map((name) => [`${version}/${name}`, `${name}, ${number >> 1}`]),
   ]);
+  for (const [path, text] of files) {
+    if (HTML.test(path)) files.set(path, text + BODY + (await sealOf(path, Buffer.from(text + BODY), version)));
+  }
   const listing = await listingOf(new Map([...files].map(([path, text]) => [path, Buffer.from(text)])), version, PLACES, "");
+  for (const [path, text] of files) if (SHELL.test(path)) files.set(spareOf(path), text);
   return { version, listing, files: files.set("version.txt", `${version}\n`).set("service-worker.js", `worker of ${version}, ${number}`) };
 }
 
@@ -37,6 +53,9 @@ const withFields = (response, fields) =>
 export class World {
   /** For a path, the name of a bad answer, or nothing. */
   trouble = (_path) => undefined;
+  /** What the host does to pages, and to their addresses. */
+  edit = EDITS.nothing;
+  addressOf = ADDRESSES["adds a folder's slash"];
   /** How many entries the caches can have. */
   quota = Infinity;
   /** The texts by their addresses, for each cache. */
@@ -52,6 +71,8 @@ export class World {
   constructor(code, build) {
     this.create = new Function("self", "LISTING", "caches", "fetch", "crypto", "setTimeout", "clearTimeout", "setInterval", code);
     this.build = build;
+    /** What a stale proxy has. */
+    this.earlier = build;
   }
 
   /** Lets all go on until the promise is settled. Timers end only when nothing else can happen. */
@@ -74,10 +95,14 @@ export class World {
     await turn();
     signal?.throwIfAborted();
     if (!["reload", "no-store"].includes(cache) && this.kept.has(path)) return new Response(this.kept.get(path));
-    const [trouble, text] = [this.trouble(path), this.build.files.get(path)];
+    const trouble = this.trouble(path);
+    const { files } = trouble === "stale" ? this.earlier : this.build;
+    const page = pageAt(path, (path) => files.has(path));
+    const [text, at] = page === undefined ? [files.get(path), path] : [files.get(page), this.addressOf(page, path)];
     const ok = (text) => {
       if (path.startsWith("app-")) this.kept.set(path, text);
-      return new Response(text);
+      if (at !== path && redirect === "manual") return Response.redirect(TOP + at);
+      return withFields(new Response(page === undefined ? text : this.edit(text, TOP + page)), { redirected: at !== path });
     };
     // A page's own request hangs until the visitor gives up.
     if (trouble === "down" || (trouble === "hang" && !signal)) throw new TypeError("Failed to fetch");
@@ -197,10 +222,14 @@ export class World {
   }
 
   /** The text that a page gets; undefined if that fails. */
-  async request(path, mode = "cors") {
+  async request(path, mode = "cors", redirects = 0) {
+    if (redirects > 20) throw new Error(`${path} redirects in a circle.`);
     const request = { url: TOP + path, mode, method: "GET" };
     try {
       const response = (await this.active?.dispatch("fetch", { request })) ?? (await this.fetch(request));
+      const next = response.headers.get("location");
+      // Without `await`, so that a circle isn't caught below.
+      if (next && !next.includes("?missed")) return this.request(next.slice(TOP.length), mode, redirects + 1);
       return response.ok ? await response.text() : undefined;
     } catch {
       return undefined;
@@ -215,9 +244,9 @@ export class World {
   }
 
   /** Opens a lesson. Returns its page and the files that this loads, each with what has arrived. */
-  async open(folder, lesson) {
+  async open(folder, lesson, slash = "/") {
     const place = `${folder}learn/${lesson}/`;
-    const page = await this.request(place, "navigate");
+    const page = await this.request(place.slice(0, -1) + slash, "navigate");
     const version = page?.match(/app-\w+/)?.[0];
     const program = ["playground.js", "playground_bg.wasm", `lessons/${lesson}.raft`].map((name) => `${version}/${name}`);
     const paths = version ? [`raft-playground.js?v=${version}`, `${place}text.html?v=${version}`, ...program] : [];

@@ -1,10 +1,11 @@
-// The law of the service worker: whatever happens between a visitor, a host and a network, only our bytes are stored, a whole copy
+// The law of the service worker: whatever happens between a visitor, a host and a network, only our files are stored, a whole copy
 // opens offline until its owner removes it, and a good network brings the newest version. tests/page/offline.test.mjs has a browser.
 import assert from "node:assert/strict";
 import { setMaxListeners } from "node:events";
 import { test } from "node:test";
 import { bundle } from "../../xtask/esbuild.mjs";
 import { IS_WHOLE, sampleOf } from "../sweep.mjs";
+import { ADDRESSES, EDITS } from "./worker-hosts.mjs";
 import { buildOf, LESSONS, TOP, World } from "./worker-world.mjs";
 
 // Many downloads listen to one signal.
@@ -12,11 +13,17 @@ setMaxListeners(100);
 
 const CODE = await bundle("service-worker/main.js", { options: { format: "iife", minify: false } });
 const BUILDS = await Promise.all([0, 1, 2, 3, 4, 5].map(buildOf));
-const TROUBLES = ["html", "404", "503", "redirect", "hang", "stall", "cut", "down"];
+const TROUBLES = ["html", "404", "503", "redirect", "hang", "stall", "cut", "down", "stale"];
 const FOLDERS = ["", "zh/"];
+const LINKS = ["course", "course/", "check.html", "check", "check/", "manual", "zh", "zh/learn/one"];
 const RELEASED_CACHE = `raft-playground ${TOP} app-ffffffffffff`;
 
-const isOurs = (path, text) => BUILDS.some(({ files }) => files.get(path) === text && text);
+/** Whether a text is a whole file of one of these builds. A host may have edited it, unless it is a shell. */
+function isOurs(path, text, builds = BUILDS) {
+  const own = path === "course/" ? "course.html" : path;
+  const edits = /shell/.test(path) ? [EDITS.nothing] : Object.values(EDITS);
+  return builds.some(({ files }) => files.has(own) && edits.some((edit) => edit(files.get(own), TOP + own) === text));
+}
 const works = ({ version, files }) =>
   version && files.every(([path, text]) => isOurs(path, text) && (!/app-/.test(text) || text.includes(version)));
 
@@ -67,8 +74,10 @@ async function play(code, seed) {
     visit,
     "visit again": visit,
     deploy() {
-      world.build = pick(BUILDS);
+      [world.earlier, world.build] = [world.build, pick(BUILDS)];
     },
+    "change the host": () => Object.assign(world, { edit: pick(Object.values(EDITS)), addressOf: pick(Object.values(ADDRESSES)) }),
+    "follow links": () => Promise.all(LINKS.map((path) => world.request(path, "navigate"))),
     "let the network fail"() {
       const [trouble, share, start] = [pick(TROUBLES), pick([1, 1, 3, 12]), pick([0, 0, 1, 2, 9, 20])];
       let count = 0;
@@ -108,8 +117,9 @@ async function play(code, seed) {
 
   async function checkClaims() {
     for (const [name, texts] of world.caches) {
+      const builds = BUILDS.filter(({ listing }) => name.includes(listing.build));
       for (const [address, text] of name === RELEASED_CACHE ? [] : texts) {
-        assert.ok(address.includes("wanted?") || isOurs(address.slice(TOP.length), text), `only our bytes are stored: ${address}`);
+        assert.ok(address.includes("wanted?") || isOurs(address.slice(TOP.length), text, builds), `only its build is stored: ${address}`);
       }
     }
     const { trouble, kept } = world;
@@ -120,11 +130,12 @@ async function play(code, seed) {
       if (isWanted && missing === 0) whole.add(folder);
       if (!whole.has(folder)) continue;
       assert.equal(missing, 0, "a whole copy stays whole");
-      assert.ok(works(await world.open(folder, pick(LESSONS))), "a whole copy opens offline");
+      assert.ok(works(await world.open(folder, pick(LESSONS), pick(["/", ""]))), "a whole copy opens offline");
     }
     Object.assign(world, { trouble, kept });
   }
 
+  STEPS["change the host"]();
   const history = [];
   try {
     for (let left = 25; left > 0; left -= 1) {
@@ -135,18 +146,31 @@ async function play(code, seed) {
     STEPS.mend();
     await world.finish(visit());
     const second = await world.finish(visit());
-    assert.ok(works(second) && isOurs(second.page.match(/<(\S*)/)[1], second.page), "the second visit works");
-    assert.ok([...world.build.files.values()].includes(second.page), "the second visit has the newest version");
+    assert.ok(works(second), "the second visit works");
+    assert.ok(isOurs(second.page.match(/<([\w./-]*) of /)[1], second.page, [world.build]), "the second visit has the newest version");
     await world.finish(checkClaims());
     assert.deepEqual(whole, chosen, "what is wanted becomes whole");
     assert.equal(world.caches.size, 1, "no other version takes up room");
+    await world.finish(Promise.all([STEPS["follow links"](), world.request("course.html", "navigate")]));
+    world.trouble = () => "down";
+    assert.ok((await world.finish(STEPS["follow links"]())).every(Boolean), "a visited page opens offline at each of its addresses");
   } catch (error) {
     throw new Error(`seed ${seed}: ${error.message}\n${history.join(", ")}`, { cause: error });
   }
 }
 
-test("no visits, deployments, rollbacks, bad answers and full disks cost a copy, or keep the newest version away", async () => {
+test("no visits, deployments, rollbacks, hosts, bad answers and full disks cost a copy, or keep the newest version away", async () => {
   for (let seed = 1; seed <= (IS_WHOLE ? 300 : 20); seed += 1) await play(CODE, seed);
+});
+
+test("wrong bytes are told from a download that fails", async () => {
+  for (const [trouble, expected] of Object.entries({ html: true, cut: true, 503: false, down: false })) {
+    const world = new World(CODE, BUILDS[0]);
+    await world.update();
+    world.trouble = () => trouble;
+    const { failure, isChanged = false } = await world.ask({ action: "store", folder: "" });
+    assert.deepEqual([failure, isChanged], ["NetworkError", expected], trouble);
+  }
 });
 
 const PLANTED = {
@@ -159,6 +183,17 @@ const PLANTED = {
   "waits for a host that hangs": ["let timer = setTimeout(abort, SILENCE_MS);", "let timer;"],
   "doesn't go on by itself": ['host === "current" && (await missing(', "false && (await missing("],
   "removes only its own files": ["await deleteCaches((await ourCaches()).filter((name) => name !== CACHE));", ""],
+  "refuses a page that the host has edited": ["text.match(SEAL)?.[1]", 'text.startsWith("<" + path) && text.match(SEAL)?.[1]'],
+  "stores a page that is cut off": ["{8})-->/", "{8})/"],
+  "takes any seal for the right one": ["text.match(SEAL)?.[1]", "SEAL.test(text) && HASHES[path]"],
+  "stores a shell that the host has edited": [
+    "text.match(SEAL)?.[1]",
+    "(SHELL.test(path) && /href='/.test(text) ? HASHES[path] : text.match(SEAL)?.[1])",
+  ],
+  "has no spare for a shell": ["[path, spareOf(path)]", "[path]"],
+  "redirects in a circle": ["event.respondWith(page(`", "event.respondWith(((to) => Response.redirect(TOP + to))(`"],
+  "knows no page without .html": ["isKnown(withHtml(path))", "false"],
+  "refuses course.html for course/": [", HASHES[withHtml(path)]", ""],
 };
 
 for (const [bug, [right, wrong]] of sampleOf(Object.entries(PLANTED), 4)) {

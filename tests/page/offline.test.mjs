@@ -4,10 +4,11 @@ import { readdirSync, readFileSync } from "node:fs";
 import { after } from "node:test";
 import { gzipSync } from "node:zlib";
 import { versionOf } from "../../xtask/version.mjs";
+import { ADDRESSES, EDITS } from "../node/worker-hosts.mjs";
 import { IS_WHOLE, LESSONS, sampleOf } from "../sweep.mjs";
 import { versionsRun } from "./host.mjs";
 import { DIST, launch } from "./serve.mjs";
-import { cacheNames, lessonWorks, open, says, settle, update, visitor } from "./stored.mjs";
+import { cacheNames, lessonWorks, open, says, settle, storeAll, update, visitor } from "./stored.mjs";
 import { test } from "./test.mjs";
 import { axeFindings, elapse, holds, named, openPanel, ready, state, until } from "./visit.mjs";
 import { result } from "./writing.mjs";
@@ -169,6 +170,53 @@ test("a page that the host redirects opens offline, and a page for signing in is
   host.isDown = true;
   await page.goto(`${host.url}check.html`);
   assert.match(await page.title(), /^Check homework/);
+});
+
+const editAll = (html, address) => Object.values(EDITS).reduce((html, edit) => edit(html, address), html);
+
+test("a host that begins to change pages and their addresses still brings its new version, which works offline", async () => {
+  const { host, page } = await visitor(browser);
+  await open(page, `${host.url}course/`);
+  Object.assign(host, { edit: editAll, addressOf: ADDRESSES["strips slashes and .html"] });
+  await update(page, host);
+  await page.goto(`${host.url}course/elections.html`);
+  await storeAll(page, `${host.url}zh/offline`);
+  host.isDown = true;
+
+  await page.goto(`${host.url}course/`);
+  await page.getByRole("link", { name: "Elections", exact: true }).click();
+  await page.waitForURL(`${host.url}course/elections.html`);
+  await page.goto(`${host.url}zh/learn/log-figure-8`);
+  await lessonWorks(page, "log-figure-8");
+  assert.deepEqual(await page.evaluate(versionsRun), [host.version]);
+  assert.equal(await page.locator("#site [data-control=lessons]").evaluate(({ href }) => href), `${host.url}zh/learn/`);
+  await page.goto(`${host.url}zh?write=1`);
+  assert.equal((await result(page)).result, "wrong");
+});
+
+for (const [habit, addressOf] of sampleOf(Object.entries(ADDRESSES).toReversed(), 3)) {
+  test(`without a worker, each page finds its own address on a host that ${habit}`, async () => {
+    const { host, page } = await visitor(browser);
+    Object.assign(host, { edit: editAll, addressOf }).files.set("service-worker.js", null);
+    for (const path of ["manual/", "zh/", "course.html", "course/recipes.html", "learn/log-figure-8/", "zh/learn/log-figure-8/"]) {
+      await page.goto(`${host.url}${path.replace(/\/$/, "")}?theme=dark#main`);
+      assert.equal(page.url(), `${host.url}${path}?theme=dark#main`);
+      if (path.includes("learn")) await lessonWorks(page, "log-figure-8");
+    }
+    await page.goto(`${host.url.slice(0, -1)}?write=1`);
+    assert.equal((await result(page)).result, "wrong");
+  });
+}
+
+test("a file that the host has changed isn't blamed on the connection, in a download or in an update", async () => {
+  const { host, page } = await visitor(browser);
+  await open(page, `${host.url}offline/`);
+  host.files.set("manual/index.html", "Minified");
+  await page.locator("#store").click();
+  await says(page, "a file arrived changed");
+  host.deploy();
+  await page.reload();
+  await says(page, "its files arrive changed");
 });
 
 test("a site touches only its own caches and files, also when its host removes the worker", async () => {

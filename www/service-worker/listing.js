@@ -1,6 +1,6 @@
 // Which files of the site the service worker stores, and under which addresses. A *path* is an address from the top folder,
 // without a query or `index.html`.
-import { hashOf } from "./hash.js";
+import { HTML, hashOf } from "./hash.js";
 
 export const { version: VERSION, build: BUILD, hashes: HASHES, languages: LANGUAGES, program: PROGRAM } = LISTING;
 export const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
@@ -10,8 +10,12 @@ export const FIRST_FILE = `${VERSION}/playground_bg.wasm`;
 
 const KNOWN = new Set([...Object.keys(HASHES), ...Object.values(LANGUAGES).flatMap(({ places }) => places)]);
 
-/** Whether these are the bytes that the build has made. @param {string} path @param {Blob} body */
-export const isOurs = async (path, body) => (await hashOf(path, new Uint8Array(await body.arrayBuffer()), VERSION)) === HASHES[path];
+/** Some hosts answer `course` and `course/` with `course.html`, also if there is such a folder. @param {string} path */
+export const withHtml = (path) => path.replace(/\/?$/, ".html");
+
+/** Whether this is the file that the build has made. @param {string} path @param {Blob} body */
+export const isOurs = async (path, body) =>
+  [HASHES[path], HASHES[withHtml(path)]].includes(await hashOf(path, new Uint8Array(await body.arrayBuffer()), VERSION));
 
 /** The version that an address, a page or a script names. @param {string} text */
 export const versionIn = (text) => text.match(/\bapp-[0-9a-f]{12}\b/)?.[0];
@@ -49,7 +53,7 @@ export function shellFor(path) {
  * @param {string[]} paths
  */
 export function withNeeds(paths) {
-  const pages = paths.filter((path) => !versionIn(path) && /(^|\/|\.html)$/.test(path));
+  const pages = paths.filter((path) => !versionIn(path) && HTML.test(path));
   // A shell stands in for a place, and fetches its text.
   const files = paths.map((path) => (shellFor(path) ? `${path}text.html` : path)).filter(isKnown);
   return [

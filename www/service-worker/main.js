@@ -17,9 +17,23 @@ import {
   wanted,
   wantedFiles,
 } from "./caches.js";
-import { FIRST_FILE, isKnown, LANGUAGES, languageOf, pathOf, shellFor, TOP, VERSION, versionIn, withNeeds, worker } from "./listing.js";
+import {
+  FIRST_FILE,
+  isKnown,
+  LANGUAGES,
+  languageOf,
+  pathOf,
+  shellFor,
+  TOP,
+  VERSION,
+  versionIn,
+  withHtml,
+  withNeeds,
+  worker,
+} from "./listing.js";
 import { askHost, download, isOfNetwork, newestPage } from "./network.js";
 /** @import { Question, Status } from "../site/protocol.js" */
+/** @typedef {Error & { isChanged?: boolean }} Failure */
 
 /** How often a page that waits for the copy hears how far it is. */
 const PROGRESS_MS = 500;
@@ -36,16 +50,22 @@ let filling;
 /** The site's open pages. Other projects may share its origin. */
 const windows = async () => (await worker.clients.matchAll({ includeUncontrolled: true })).filter(({ url }) => url.startsWith(TOP));
 
-/** Tells the open pages if this is a failure of the cache (www/site/keep.js). @param {Error} error */
+/** www/site/keep.js listens. @param {object} news */
+async function tellPages(news) {
+  for (const page of await windows()) page.postMessage(news);
+}
+
+/** Tells the open pages if this is a failure of the cache. @param {Error} error */
 async function report(error, isOfUpdate = false) {
-  if (!isOfNetwork(error)) for (const page of await windows()) page.postMessage({ failure: error.name, isOfUpdate });
+  if (!isOfNetwork(error)) await tellPages({ failure: error.name, isOfUpdate });
 }
 
 worker.addEventListener("install", (event) => {
   // If this rejects, the old worker stays with its copy. Without a wanted copy, a cache that fails is no reason for that.
-  const excuse = async (/** @type {Error} */ error) => {
+  const excuse = async (/** @type {Failure} */ error) => {
     const isWanted = (await wanted().catch(() => [])).length > 0;
     await report(error, isWanted);
+    if (error.isChanged) await tellPages({ isChanged: true });
     if (isWanted || isOfNetwork(error)) throw error;
   };
   event.waitUntil(
@@ -64,7 +84,10 @@ worker.addEventListener("fetch", (event) => {
   const version = versionIn(request.url) ?? VERSION;
   if (request.mode === "navigate") {
     if (isKnown(path)) event.respondWith(page(path, event));
-    else if (isKnown(`${path}/`)) event.respondWith(Response.redirect(`${TOP}${path}/${new URL(request.url).search}`));
+    // The host comes first, because it may have a folder of its own with this name.
+    else if (isKnown(withHtml(path))) event.respondWith(fetch(request).catch(() => page(withHtml(path), event)));
+    // The host could send a redirect back, so the page corrects its address itself (www/site/address.js).
+    else if (isKnown(`${path}/`)) event.respondWith(page(`${path}/`, event));
   } else if (version !== VERSION) event.respondWith(storedOf(path, version).then((response) => response ?? fetch(request)));
   // What isn't ours is passed on, as without a worker.
   else if (isKnown(path)) event.respondWith(file(path, event).catch(() => fetch(request)));
@@ -168,7 +191,7 @@ worker.addEventListener("message", (event) => {
   const [port] = event.ports;
   const { action, folder } = /** @type {Question} */ (event.data);
   const tell = (/** @type {Partial<Status>} */ status) => port?.postMessage(status);
-  const fail = (/** @type {Error} */ error) => (port ? tell({ failure: error.name }) : report(error));
+  const fail = (/** @type {Failure} */ error) => (port ? tell({ failure: error.name, isChanged: error.isChanged }) : report(error));
   const answer = async () => {
     await ACTIONS[action]?.(event.data, tell).catch(fail);
     if (port && folder !== undefined) await statusOf(folder).then(tell, fail);

@@ -1,4 +1,5 @@
 // What the service worker asks its host. Any answer may be a page for signing in, a part of a file, or another version.
+import { SHELL, spareOf } from "./hash.js";
 import { isOurs, TOP, VERSION, versionIn } from "./listing.js";
 
 /** A request fails when nothing has arrived for this long. */
@@ -44,21 +45,28 @@ export const isOfNetwork = (error) => error instanceof DOMException && error.nam
 const copyOf = (/** @type {{ response: Response, body: Blob }} */ { response, body }) => new Response(body, response);
 
 /**
- * A file of this build. Rejects if the host has other bytes.
+ * A file of this build. If the host has other bytes, it rejects with an error that has `isChanged`.
  *
  * @param {string} path
  * @param {AbortSignal} [signal]
  */
 export async function download(path, signal) {
-  // The browser's own cache may have the wrong bytes, and the second try replaces them.
-  for (const cache of /** @type {const} */ (["default", "reload"])) {
-    const answer = await get(TOP + path, { cache, signal });
-    const { response, body } = answer;
-    // Browsers keep compiled code only for an answer with an address.
-    if (response.status === 200 && (await isOurs(path, body)))
-      return path.startsWith(VERSION) && !response.redirected ? response : copyOf(answer);
+  let isChanged = false;
+  for (const source of SHELL.test(path) ? [path, spareOf(path)] : [path]) {
+    // The browser's own cache may have the wrong bytes, and the second try replaces them.
+    for (const cache of /** @type {const} */ (["default", "reload"])) {
+      const answer = await get(TOP + source, { cache, signal });
+      const { response, body } = answer;
+      if (response.status === 200 && (await isOurs(path, body))) {
+        if (source !== path)
+          return new Response(body, { headers: { ...Object.fromEntries(response.headers), "content-type": "text/html" } });
+        // Browsers keep compiled code only for an answer with an address.
+        return path.startsWith(VERSION) && !response.redirected ? response : copyOf(answer);
+      }
+      isChanged = response.status === 200;
+    }
   }
-  throw failure(path);
+  throw Object.assign(failure(path), { isChanged });
 }
 
 /**
@@ -92,7 +100,7 @@ export async function askHost() {
   // Only a host that has the site, before and after, can mean a 404. Some answer each unknown address with the start page.
   const version = versionFrom(front);
   const script = await ask("service-worker.js", { cache: "no-cache" });
-  const isGone = script?.response.status === 404 || (script?.version === version && script?.text.startsWith("<"));
+  const isGone = script?.response.status === 404 || (script?.version === version && script?.text.trim().startsWith("<"));
   if (script?.response.status === 410 || (version && isGone && versionFrom(await ask("version.txt")) === version)) return "off";
   return version === VERSION ? "current" : "odd";
 }

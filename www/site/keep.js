@@ -14,11 +14,17 @@ export const version = new URL(import.meta.url).searchParams.get("v") ?? "";
 export const missed = [new URLSearchParams(location.search).get("missed")].find((address) => address?.startsWith(top));
 
 const REPORTED = "raft-playground cache reported";
+const CHANGED = tr(
+  "The new version can't be stored, because its files arrive changed, so you see the earlier one. If that goes on, tell the site's owner.",
+);
 
 /** It rejects if the browser has no service workers, or the first download fails. A stored worker needs no network. */
 const registered = (async () => {
   const { serviceWorker } = navigator;
-  serviceWorker.addEventListener("message", ({ data }) => data.failure && report(failureText(data.failure, data.isOfUpdate)));
+  serviceWorker.addEventListener("message", ({ data }) => {
+    if (data.isChanged) report(CHANGED);
+    else if (data.failure) report(failureText(data.failure, data.isOfUpdate));
+  });
   const known = await serviceWorker.getRegistration(top);
   // Another project may have a worker for a folder above.
   if (known?.scope !== top || !known.active) return serviceWorker.register(script);

@@ -46,13 +46,14 @@ async function send(action) {
 }
 
 /** @param {Partial<Status>} status @param {Action} action */
-function show({ files = 0, missing = files, size, download, isWanted, failure, isDone }, action) {
+function show({ files = 0, missing = files, size, download, isWanted, failure, isChanged, isDone }, action) {
   const isStoring = action === "store" && !isDone;
   if (!isDone && !isStoring) return;
   const done = files - missing;
   const isWhole = !isStoring && isWanted && missing === 0;
   if (isStoring) say(tr("Storing …"));
   else if (isWhole) say(tr(`The course is available offline. Its files take up ${megabytes(size)} MB.`));
+  else if (failure && isChanged) say(CHANGED);
   else if (failure && failure !== "NetworkError") say(failureText(failure));
   else if (isWanted) say(tr(`The download has failed, and ${done} of ${files} files are stored. Check your connection, and try again.`));
   else if (action === "remove") say(tr("The offline copy was removed."));
@@ -74,6 +75,9 @@ function say(text) {
   if (said.textContent !== text) said.textContent = text;
 }
 
+const CHANGED = tr(
+  "The download has failed, because a file arrived changed. Sign in if your network asks for it, and reload this page. If that doesn't help, tell the site's owner.",
+);
 const UNREACHABLE = tr("Nothing is stored yet, and the site doesn't answer. Check your connection, and reload this page.");
 
 function sayOff() {
@@ -87,7 +91,7 @@ async function explain() {
   if (!isSecureContext) return say(tr("Browsers store a site only if its address begins with https."));
   const answer = await fetch(script, { cache: "no-store", signal: AbortSignal.timeout(PATIENCE_MS) }).catch(() => undefined);
   const text = (await answer?.text().catch(() => "")) ?? "";
-  const isStartPage = text.startsWith("<") && text.includes(version);
+  const isStartPage = text.trim().startsWith("<") && text.includes(version);
   if (isStartPage || [404, 410].includes(answer?.status ?? 0)) sayOff();
   else say(text.includes(version) ? failureText("") : UNREACHABLE);
 }

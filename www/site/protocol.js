@@ -33,6 +33,7 @@
  * @property {boolean} isWanted
  * @property {Host} host
  * @property {string} failure the name of an error
+ * @property {boolean} isChanged whether a `NetworkError` is about wrong bytes. Earlier pages take any other name for a failure of the cache
  * @property {boolean} isDone whether this is the last message
  */
 

@@ -1,11 +1,11 @@
 // What lets the site work offline and be installed: the service worker with its list of files, the pages that it needs, and the
 // manifests. It is written last, because it lists all other files.
 import { webcrypto } from "node:crypto";
-import { copyFileSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { appendFileSync, copyFileSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
 import { gzipSync } from "node:zlib";
 import { isFileOfViews } from "../../www/element/views.js";
-import { hashOf } from "../../www/service-worker/hash.js";
+import { hashOf, SHELL, sealOf, spareOf } from "../../www/service-worker/hash.js";
 import { bundle } from "../esbuild.mjs";
 import { digestOfFiles } from "../version.mjs";
 import { DESCRIPTION, read, rootOf, write } from "./html.mjs";
@@ -17,8 +17,8 @@ import { LANGUAGES, render } from "./template.mjs";
 Object(globalThis).crypto ??= webcrypto;
 
 const ICONS = [192, 512].map((size) => ({ src: `site/icon-${size}.png`, sizes: `${size}x${size}`, type: "image/png" }));
-/** They are for others, or say which version the server has. */
-const NEVER = /^(raft-playground\.html|404\.html|version\.txt|host\.js|service-worker\.js|npm\/|\.)/;
+/** They are for others, say which version the server has, or are spares. */
+const NEVER = /^(raft-playground\.html|404\.html|version\.txt|host\.js|service-worker\.js|npm\/|\.)|\bshell-\d\.txt$/;
 /** In a language's folder. A chapter's text only repeats its lessons. */
 const WHOLE = /^(site\/|(glossary|paxos)\/$|(learn|recap|paper)\/.*text\.html$)/;
 const BASE = /^(offline\/|manifest\.json|site\/(shell-\d\.html|(text|figure)\.css|\w+\.js))$/;
@@ -42,6 +42,11 @@ export async function addOffline(dist, site) {
 
   const files = readdirSync(dist, { recursive: true, encoding: "utf8" }).map((file) => file.replaceAll(sep, "/"));
   const kept = files.filter((file) => !NEVER.test(file) && statSync(join(dist, file)).isFile()).sort();
+  for (const file of kept) {
+    const seal = await sealOf(file, readFileSync(join(dist, file)), site.version);
+    if (seal) appendFileSync(join(dist, file), seal);
+    if (SHELL.test(file)) copyFileSync(join(dist, file), join(dist, spareOf(file)));
+  }
   const contents = new Map(kept.map((file) => [file.replace(/(?<=^|\/)index\.html$/, ""), readFileSync(join(dist, file))]));
   const code = await bundle("service-worker/main.js", { options: { format: "iife" } });
   const listing = await listingOf(contents, site.version, places, code);
