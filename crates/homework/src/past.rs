@@ -23,7 +23,7 @@ impl<'a> Past<'a> {
                 let (head, text) = rest?.strip_prefix(HEADER_PREFIX)?.split_once('\n')?;
                 let end = text.find(&format!("\n{HEADER_PREFIX}")).map(|end| end + 1);
                 rest = end.map(|end| &text[end..]);
-                if head == name {
+                if head.trim_end() == name {
                     return Some(&text[..end.unwrap_or(text.len())]);
                 }
             }
@@ -41,5 +41,13 @@ mod tests {
         assert_eq!(past.texts("b").collect::<Vec<_>>(), ["title B\n"]);
         assert_eq!(past.texts("a").count(), 2);
         assert_eq!(past.texts("c").count(), 0);
+    }
+
+    #[test]
+    fn released_codes_are_valid_if_the_earlier_texts_have_windows_line_ends() {
+        let list = include_str!("../past-lessons.txt").replace('\n', "\r\n");
+        for code in include_str!("../../../tests/released/codes.txt").lines() {
+            assert!(crate::check_with(&code.parse().expect(code), Past::new(&list)).expect(code).is_solved);
+        }
     }
 }
