@@ -1,11 +1,14 @@
-//! The `adapter` command: prints a file of `lab/adapters`, which connects a program to `try`.
+//! The `adapter` command: prints or saves a file of `lab/adapters`, which connects a program to `try`.
 //!
 //! The adapters run inside other people's programs, and most of them write the log from the program's variables. An
 //! adapter leaves out what it can't see for certain, so that the log doesn't claim to be complete.
 
+use std::io;
+
 use clap::Args;
 
-use crate::terminal::Terminal;
+use crate::platform::Platform;
+use crate::terminal::{Terminal, sanitize};
 
 /// The part of a shell script that unpacks the package `raftlab` for Go, and these other files.
 macro_rules! go_files {
@@ -41,16 +44,40 @@ const ADAPTERS: [(&str, &str); 7] = [
 /// The options of `adapter`.
 #[derive(Args, Debug, PartialEq, Eq)]
 #[command(
-    after_help = "Save it next to your program (docs/own-raft.md):\n  raft-lab adapter python > raft_lab.py"
+    after_help = "Save it next to your program (docs/own-raft.md):\n  raft-lab adapter python --save raft_lab.py"
 )]
 pub(crate) struct Options {
     /// The language of your program.
     #[arg(value_parser = ADAPTERS.map(|(name, _)| name))]
     language: String,
+    /// Save it in this file instead of printing it. A file with other content is never replaced.
+    // With `>`, Windows PowerShell would write UTF-16, which Python and the compilers reject.
+    #[arg(long, value_name = "FILE")]
+    save: Option<String>,
 }
 
-/// Prints an adapter.
-pub(crate) fn run(options: &Options, terminal: &mut Terminal<'_>) {
+/// Prints or saves an adapter, and returns whether that has worked.
+pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Terminal<'_>) -> bool {
     let text = ADAPTERS.iter().find(|(name, _)| *name == options.language).map_or("", |(_, text)| text);
-    terminal.print(text.trim_end());
+    let Some(file) = options.save.as_deref().filter(|file| *file != "-") else {
+        terminal.print(text.trim_end());
+        return true;
+    };
+    let saved = save(file, text, platform);
+    match &saved {
+        Ok(()) => terminal.print(&format!("The adapter is in {}.", sanitize(file))),
+        Err(why) => terminal.print_error(&format!("{}: can't save the adapter: {why}", sanitize(file))),
+    }
+    saved.is_ok()
+}
+
+fn save(file: &str, text: &str, platform: &dyn Platform) -> io::Result<()> {
+    if !platform.is_file(file) {
+        return platform.save(file, text);
+    }
+    // Git may have changed the line ends.
+    if io::read_to_string(platform.open(file)?).is_ok_and(|old| old.lines().eq(text.lines())) {
+        return Ok(());
+    }
+    Err(io::Error::other("this file has other content. Rename or delete it, and try again."))
 }

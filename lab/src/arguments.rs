@@ -43,7 +43,7 @@ pub(crate) enum Portable {
     Trace(trace::Options),
     /// Try your own Raft under simulated faults.
     Try(r#try::Options),
-    /// Print the adapter that your program needs for `try`.
+    /// Print or save the adapter that your program needs for `try`.
     Adapter(adapter::Options),
     /// Begin a Raft in Rust.
     New(new::Options),

@@ -1,5 +1,6 @@
 //! The tests of this crate, in one program, because that compiles faster than one for each file.
 
+mod adapter;
 mod catch;
 mod codes;
 mod cost;

@@ -172,7 +172,9 @@ test("its command raft-lab tries a Raft in Python, and finds its mistake", async
   ]);
   assert.match(lab("--version").said, /^raft-lab \d+\.\d+\.\d+\n$/);
   assert.equal(lab("run", "log-figure-8").status, 2);
-  await writeFile(join(folder, "raft_lab.py"), lab("adapter", "python").said);
+  const save = (language) => lab("adapter", language, "--save", "raft_lab.py").status;
+  assert.deepEqual(["python", "python", "java"].map(save), [0, 0, 1]);
+  assert.equal(await readFile(join(folder, "raft_lab.py"), "utf8"), lab("adapter", "python").said);
   const right = await readFile(join(REPOSITORY, "lab/examples/raft.py"), "utf8");
   const wrong = right.replace("2 * len(self.votes) >", "2 * len(self.votes) >=");
   assert.notEqual(wrong, right);
