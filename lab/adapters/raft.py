@@ -487,7 +487,7 @@ def main() -> None:
     if len(sys.argv) != 2 or not os.path.isfile(sys.argv[1]):
         sys.exit(f"{f'There is no file {sys.argv[1]}.' if len(sys.argv) == 2 else 'Name one file.'} Usage: {USAGE}")
     try:
-        process = Process(json.loads("" if sys.stdin.isatty() else sys.stdin.readline()))
+        process = Process(json.loads("" if sys.stdin.isatty() else sys.stdin.buffer.readline()))
     except (ValueError, LookupError, TypeError):
         sys.exit(f"This is one server of a cluster that raft-lab starts. Usage: {USAGE}")
     path, pipe, sys.stdout = os.path.abspath(sys.argv[1]), sys.stdout, sys.stderr
@@ -499,7 +499,7 @@ def main() -> None:
     try:
         process.start(path)
         print('{"wait":0}', file=pipe, flush=True)
-        for line in sys.stdin:
+        for line in sys.stdin.buffer:
             event = json.loads(line)
             process.turn(event["now"], event.get("message"))
             pipe.write("".join(json.dumps(one, separators=(",", ":")) + "\n" for one in process.lines))

@@ -32,7 +32,8 @@ from typing import Any, Iterator, NamedTuple
 # ── Time and the disk ──
 
 SECOND = 1_000_000
-lines, pipe = sys.stdin, sys.stdout.buffer
+# As bytes, because Windows would decode them with its code page.
+lines, pipe = sys.stdin.buffer, sys.stdout.buffer
 first = json.loads(lines.readline())
 now: int = first["now"]
 disk: str = first["disk"]
@@ -761,7 +762,7 @@ random.seed(first["seed"])
 sys.stdin = Input()
 # As in Maelstrom, standard error is a log, even if a line looks like a message.
 outputs: list[Any] = [Output(1, ""), Output(2, "stderr: ")]
-sys.stdout, sys.stderr = (io.TextIOWrapper(raw, "utf-8", "replace", write_through=True) for raw in outputs)
+sys.stdout, sys.stderr = (io.TextIOWrapper(raw, "utf-8", "replace", "\n", write_through=True) for raw in outputs)
 time.time = time.monotonic = lambda: 1_700_000_000 + now / SECOND
 time.sleep, select.select = sleep, poll  # type: ignore[assignment]  # They take only the usual types of arguments.
 sys.modules["raft_lab"] = sys.modules[__name__]
