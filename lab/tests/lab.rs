@@ -1,5 +1,7 @@
 //! The output and the exit status of the command line tool.
 
+use std::env::consts::EXE_EXTENSION;
+use std::fs;
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 
@@ -206,7 +208,7 @@ fn json_prints_one_object_per_file() {
     });
     check_json("run --json -", CRASH, 0, std::slice::from_ref(&passed));
 
-    let message = "can't read this file: No such file or directory (os error 2)";
+    let message = format!("can't read this file: {}", fs::read("no.raft").unwrap_err());
     let failures = json!([{ "message": message }]);
     let unread = json!({ "file": "no.raft", "title": null, "passed": false, "failures": failures });
     check_json("run --json - no.raft", CRASH, 1, &[passed, unread]);
@@ -305,17 +307,16 @@ fn completions_have_the_commands_and_their_options() {
     assert_eq!(run_lab("completions cobol", "").0, 2);
 }
 
-#[cfg(unix)]
 #[test]
 fn help_uses_the_name_that_the_program_was_called_by() {
-    use std::os::unix::process::CommandExt;
-
     let usage = |name: &str, package: &str| {
-        let mut lab = Command::new(env!("CARGO_BIN_EXE_raft-lab"));
-        let output = lab.arg0(name).arg("--help").env("CARGO_PKG_NAME", package).output();
+        let folder = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).expect("there is room");
+        let program = folder.path().join(name).with_extension(EXE_EXTENSION);
+        fs::hard_link(env!("CARGO_BIN_EXE_raft-lab"), &program).expect("it is on the same disk");
+        let output = Command::new(program).arg("--help").env("CARGO_PKG_NAME", package).output();
         String::from_utf8(output.expect("it is built").stdout).expect("it writes UTF-8")
     };
-    assert!(usage("/usr/bin/raft-lab", "").contains("Usage: raft-lab <COMMAND>"));
+    assert!(usage("raft-lab", "").contains("Usage: raft-lab <COMMAND>"));
     assert!(usage("lab", "").contains("Usage: lab <COMMAND>"));
     assert!(usage("raft-lab", "xtask").contains("Usage: cargo xtask <COMMAND>"));
 }

@@ -7,6 +7,7 @@ mod write_raft;
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::LazyLock;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::{env, fs};
 
@@ -47,10 +48,16 @@ fn lab(name: &str, program: &str, adapted: bool, options: &[&str]) -> (bool, Str
     fs::write(folder.join("server.py"), program).expect("there is room");
     let adapter = concat!(env!("CARGO_MANIFEST_DIR"), "/adapters/raft_lab.py");
     let program: Vec<&str> =
-        ["python3"].into_iter().chain(adapted.then_some(adapter)).chain(["server.py"]).collect();
+        [python()].into_iter().chain(adapted.then_some(adapter)).chain(["server.py"]).collect();
     let output = try_in(&folder, options, &program);
     fs::remove_dir_all(&folder).expect("it was created");
     output
+}
+
+/// The interpreter, which `cargo xtask test` names in `PYTHON`.
+pub(crate) fn python() -> &'static str {
+    static NAMED: LazyLock<Option<String>> = LazyLock::new(|| env::var("PYTHON").ok());
+    NAMED.as_deref().unwrap_or(if cfg!(windows) { "python" } else { "python3" })
 }
 
 /// A new folder.
@@ -65,7 +72,12 @@ fn folder(name: &str) -> PathBuf {
 /// The words of a command. Servers may run in another folder, so `FOLDER` stands for that of their files.
 fn words<'a>(command: &'a str, folder: &'a Path) -> Vec<&'a str> {
     let folder = folder.to_str().expect("its name is text");
-    command.split(' ').map(|word| if word == "FOLDER" { folder } else { word }).collect()
+    let expand = |word| match word {
+        "FOLDER" => folder,
+        "PYTHON" => python(),
+        _ => word,
+    };
+    command.split(' ').map(expand).collect()
 }
 
 fn try_in(folder: &Path, options: &[&str], program: &[&str]) -> (bool, String) {

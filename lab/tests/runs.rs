@@ -1,10 +1,11 @@
 //! What `raft-lab try` does around a program: its folders, what it says at the end, and Ctrl-C.
 
 use std::fs;
-use std::io::{BufRead, BufReader};
-use std::process::{Command, Output, Stdio};
+use std::process::{Command, Output};
 
 use tempfile::TempDir;
+
+use crate::own::python;
 
 /// A server in simulated time that refuses every request. `started()` and `asked()` come before it.
 const SERVER: &str = r#"
@@ -29,9 +30,10 @@ fn prepare(own: &str, options: &str) -> (TempDir, Command) {
     fs::write(folder.path().join("server.py"), program).expect("there is room");
     fs::create_dir(folder.path().join("tmp")).expect("there is room");
     let mut lab = Command::new(env!("CARGO_BIN_EXE_raft-lab"));
-    lab.current_dir(&folder).env("TMPDIR", folder.path().join("tmp"));
+    // Windows reads `TMP`.
+    lab.current_dir(&folder).envs(["TMPDIR", "TMP"].map(|name| (name, folder.path().join("tmp"))));
     lab.args(["try", "--servers", "1", "--seconds", "3"]).args(options.split(' '));
-    lab.args(["--", "python3", "-u", "server.py"]);
+    lab.args(["--", python(), "-u", "server.py"]);
     (folder, lab)
 }
 
@@ -94,12 +96,15 @@ def started():
 
 /// Runs a command, and presses Ctrl-C after its first line of progress, which must have these words.
 #[cfg(unix)]
-fn interrupted(lab: &mut Command, cue: &str) -> std::process::Output {
+fn interrupted(lab: &mut Command, cue: &str) -> Output {
+    use std::io::{BufRead, BufReader};
+    use std::process::Stdio;
+
     let mut lab = lab.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it was built");
     let first = BufReader::new(lab.stderr.as_mut().expect("it is piped")).lines().next();
     assert!(first.expect("it says something").is_ok_and(|line| line.contains(cue)));
-    let kill = format!("kill -INT {}", lab.id());
-    assert!(Command::new("sh").args(["-c", &kill]).status().expect("there is a shell").success());
+    let kill = format!("import os, signal; os.kill({}, signal.SIGINT)", lab.id());
+    assert!(Command::new(python()).args(["-c", &kill]).status().expect("it is installed").success());
     lab.wait_with_output().expect("it ends")
 }
 

@@ -22,7 +22,7 @@ pub(crate) const PYTHON: Language = Language {
     mistakes: include_str!("python-mistakes.txt"),
     habits: include_str!("python-habits.txt"),
     compile: None,
-    run: "python3 raft_lab.py raft.py",
+    run: "PYTHON raft_lab.py raft.py",
 };
 
 pub(crate) const JAVA: Language = Language {

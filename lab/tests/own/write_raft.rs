@@ -3,7 +3,7 @@
 use std::fs;
 use std::process::Command;
 
-use super::{EARLY_CRASH, folder, try_in};
+use super::{EARLY_CRASH, folder, python, try_in};
 
 const SHORT: [&str; 4] = ["--seeds", "1", "--seconds", "2"];
 const ON_DISK: &str = r#"["current_term", "voted_for", "log"]"#;
@@ -27,7 +27,7 @@ fn check(program: &str, options: &[&str], expected: &[&str]) {
     let adapter = Command::new(env!("CARGO_BIN_EXE_raft-lab")).args(["adapter", "python-raft"]).output();
     fs::write(folder.join("raft.py"), adapter.expect("it was built").stdout).expect("there is room");
     fs::write(folder.join("my_raft.py"), program).expect("there is room");
-    let (_, output) = try_in(&folder, options, &["python3", "raft.py", "my_raft.py"]);
+    let (_, output) = try_in(&folder, options, &[python(), "raft.py", "my_raft.py"]);
     fs::remove_dir_all(&folder).expect("it was created");
     assert!(expected.iter().all(|part| output.contains(part)), "{expected:?}: {output}");
     assert!(!output.contains("logs no events"), "{output}");
