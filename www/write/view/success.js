@@ -49,7 +49,7 @@ export function nextSteps(fileName) {
     );
   const inProcesses = fileName.endsWith(".py") && [
     paragraph(tr("It also runs as real processes:")),
-    ...[`${LAB} adapter python-raft > raft.py`, `${LAB} try -- python3 raft.py ${fileName}`].map(command),
+    ...[`${LAB} adapter python-raft --save raft.py`, `${LAB} try -- python3 raft.py ${fileName}`].map(command),
   ];
   return make(
     "div",
