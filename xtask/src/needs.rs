@@ -24,6 +24,7 @@ pub enum Need {
     /// The crates of `Cargo.lock`.
     Crates,
     Node,
+    RecentNode,
     /// The oldest Node.js that we accept.
     OldestNode,
     /// Packages from npm.
@@ -116,6 +117,7 @@ impl Need {
             Need::Component(name, _) => name.to_owned(),
             Need::Crates => "the crates in Cargo.lock".to_owned(),
             Need::Node => format!("Node.js {} or newer, with npm", node::OLDEST),
+            Need::RecentNode => format!("Node.js {} or newer", node::RECENT),
             Need::OldestNode => format!("Node.js {}", node::OLDEST),
             Need::Packages(packages) => format!("the npm packages of {}/package.json", packages.folder()),
             Need::PythonLinters => "ruff and mypy".to_owned(),
@@ -133,7 +135,8 @@ impl Need {
             Need::Target(target) => Ok(setup::has_target(tools, target)),
             Need::Component(_, command) => cargo_can(&[command, "--version"]),
             Need::Crates => cargo_can(&["fetch", "--frozen"]),
-            Need::Node => node::find(tools),
+            Need::Node => node::find(tools, node::OLDEST),
+            Need::RecentNode => node::find(tools, node::RECENT),
             Need::OldestNode => Ok(node::with_oldest(tools)?.has_version("node", node::OLDEST)),
             Need::Packages(packages) => packages.are_installed(),
             Need::PythonLinters => python::find_linters(tools),
@@ -153,7 +156,7 @@ impl Need {
             Need::Crates => {
                 run::logged(tools.cargo().args(["fetch", "--locked"]), &what, &setup::log("fetch")?)
             }
-            Need::Node => node::install(tools),
+            Need::Node | Need::RecentNode => node::install(tools),
             Need::OldestNode => node::download(tools, node::OLDEST),
             Need::Packages(packages) => packages.install(tools, &what),
             Need::PythonLinters => python::install_linters(tools),
@@ -168,7 +171,7 @@ fn find_package(package: Package, tools: &mut Toolbox) -> Result<bool> {
     let has = |program| tools.find(program).is_some();
     let output = |program, arg| run::output_of(tools.command(program).arg(arg));
     Ok(match package {
-        Package::Node => node::find(tools)?,
+        Package::Node => node::find(tools, node::OLDEST)?,
         Package::Python => python::find(tools),
         Package::Browser => chromium::find(tools)?,
         Package::ChromeDriver => has("chromedriver"),

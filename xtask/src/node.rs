@@ -12,15 +12,17 @@ use crate::toolbox::Toolbox;
 
 /// The oldest version that we accept, and test. Ubuntu 24.04 has 18.19.
 pub const OLDEST: &str = "18.19.0";
+/// The last two groups of tests need this one. Those in between lack functions that the oldest has.
+pub const RECENT: &str = "20.15.0";
 /// The version that we install.
 const VERSION: &str = "22.21.1";
 
-/// Looks for a Node.js that is recent enough, and has npm.
-pub fn find(tools: &mut Toolbox) -> Result<bool> {
+/// Looks for a Node.js that is at least [`OLDEST`] or [`RECENT`], and has npm.
+pub fn find(tools: &mut Toolbox, least: &str) -> Result<bool> {
     Ok(setup::find(tools, &setup::root("node", VERSION)?, |tools| {
         tools.find("npm").is_some()
             && run::output_of(tools.command("node").arg("--version"))
-                .is_some_and(|version| is_recent(&version))
+                .is_some_and(|version| fits(&version, least))
     }))
 }
 
@@ -93,23 +95,27 @@ impl Packages {
     }
 }
 
-fn is_recent(version: &str) -> bool {
+fn fits(version: &str, least: &str) -> bool {
     let numbers = |version: &str| {
         Vec::from_iter(
             version.trim_start_matches('v').split('.').map(|number| number.parse().unwrap_or(0_u32)),
         )
     };
-    // Version 19 and the first of 20 lack functions that 18.19 has.
-    (numbers(OLDEST)..vec![19]).contains(&numbers(version)) || vec![20, 10] <= numbers(version)
+    (numbers(least)..vec![19]).contains(&numbers(version)) || numbers(RECENT) <= numbers(version)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::is_recent;
+    use super::{OLDEST, RECENT, fits};
 
     #[test]
     fn only_versions_that_have_all_functions_of_the_oldest_are_accepted() {
-        assert!(["v18.19.1", "v20.20.2", "v24.0.0"].into_iter().all(is_recent));
-        assert!(!["v12.22.9", "v18.9.0", "v19.9.0", "v20.0.0", ""].into_iter().any(is_recent));
+        assert!(["v18.19.1", "v20.20.2", "v24.0.0"].into_iter().all(|version| fits(version, OLDEST)));
+        assert!(!fits("v18.19.1", RECENT));
+        assert!(
+            !["v12.22.9", "v18.9.0", "v19.9.0", "v20.0.0", ""]
+                .into_iter()
+                .any(|version| fits(version, OLDEST))
+        );
     }
 }

@@ -10,7 +10,7 @@ use crate::toolbox::Toolbox;
 /// What every build depends on. In these lists, a path stands for all that begin with it, and one with `!` takes some back.
 const BUILD: &str = "Cargo.toml Cargo.lock rust-toolchain.toml .cargo/ xtask/src/test";
 /// What makes the page as it ships, and opens it.
-const PAGE: &str = "index.html package xtask/ !xtask/times.tsv tests/package tests/command.mjs tests/sweep.mjs \
+const PAGE: &str = "index.html package xtask/ !xtask/times.tsv tests/package tests/command.mjs tests/python.mjs tests/sweep.mjs \
     tests/page/serve.mjs tests/page/visit.mjs tests/page/test.mjs tests/page/reuse.mjs tests/page/clock.mjs \
     tests/page/timers.mjs";
 /// The crates that run and check a cluster.
