@@ -95,6 +95,13 @@ impl PinnedTool {
 
     fn compile(self, tools: &Toolbox, root: &Path) -> Result<()> {
         let mut install = tools.cargo();
+        // The page compiles beside this one, and leaves a core idle at its end. A larger tool would starve on a busy computer.
+        if self == WASM_BINDGEN
+            && let Some(nice) = System::current().nice().filter(|nice| tools.find(nice).is_some())
+        {
+            install = tools.command(nice);
+            install.args(["-n", "5"]).arg(tools.cargo().get_program());
+        }
         if self.is_published() {
             install.args(["install", self.package, "--version", self.version]);
         } else {

@@ -217,6 +217,11 @@ impl System {
         }
     }
 
+    /// The program that lowers the priority of another. That of Git for Windows would rewrite the paths in its arguments.
+    pub fn nice(self) -> Option<&'static str> {
+        (self != Windows).then_some("nice")
+    }
+
     /// A relative path as Git and our lists write it.
     pub fn with_slashes(self, path: &Path) -> String {
         let path = path.to_string_lossy();

@@ -101,5 +101,6 @@ fn each_system_gets_archives_that_it_can_unpack() {
 fn windows_needs_no_program_or_path_of_unix() {
     assert_eq!([Windows, MacOs, Ubuntu].map(System::opener), ["explorer", "open", "xdg-open"]);
     assert_eq!((Windows.pythons()[0], MacOs.pythons()[0]), ("python", "python3"));
+    assert_eq!([Windows, MacOs].map(System::nice), [None, Some("nice")]);
     assert_eq!(Windows.with_slashes(Path::new(r"lab\tests\native.rs")), "lab/tests/native.rs");
 }
