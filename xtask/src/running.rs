@@ -74,7 +74,7 @@ impl Running {
         if is_success && text.lines().any(|line| line.starts_with("warning")) {
             print(&text);
         }
-        if is_success { Ok(()) } else { Err(format!("the build has failed:\n{text}")) }
+        if is_success { Ok(()) } else { Err(format!("The build has failed:\n{text}")) }
     }
 }
 
