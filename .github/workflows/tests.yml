@@ -39,7 +39,7 @@ jobs:
           persist-credentials: false
           # `test full` compares the public items with those of an earlier commit.
           fetch-depth: 0
-      # Debian 12 has Node.js 18, and a package of the page tests needs 20.
+      # Otherwise xtask would download a later version, and 20 would not be tested.
       - uses: actions/setup-node@v6
         with:
           node-version: 20

@@ -29,10 +29,8 @@ pub fn install_shell(tools: &Toolbox) -> Result<()> {
 fn offer(tools: &Toolbox, what: &str, commands: Option<Vec<String>>) -> Result<()> {
     let system = System::current();
     let has_manager = |lines: &Vec<String>| {
-        lines[0]
-            .split(' ')
-            .take(1)
-            .all(|manager| run::output_of(tools.command(manager).arg("--version")).is_some())
+        let manager = lines[0].split(' ').next().unwrap_or_default();
+        run::output_of(tools.command(manager).arg("--version")).is_some()
     };
     let Some(mut lines) = commands.filter(has_manager) else {
         return Err(format!("this computer lacks {what}; install that, and run this command again."));

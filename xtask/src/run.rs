@@ -39,6 +39,7 @@ pub fn target_directory() -> PathBuf {
 
 /// The standard output of a program; `None` if it is missing or fails.
 pub fn output_of(command: &mut Command) -> Option<String> {
+    let _activity = Activity::begin(&command_line(command));
     let output = command.stdin(Stdio::null()).stderr(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
