@@ -67,8 +67,8 @@ test("a released host page with an iframe and messages still works", async () =>
 });
 
 test("a released script with run and swarm still works", async () => {
-  // `cargo xtask test` has already compiled the program, and passes its path in BUILT_LAB.
-  const env = { ...process.env, RAFT: process.env.BUILT_LAB ?? "cargo xtask" };
+  // The script would split a path at its spaces. xtask runs the program in BUILT_LAB, which is already compiled.
+  const env = { ...process.env, RAFT: "cargo xtask" };
   const { stdout } = await promisify(execFile)("sh", ["tests/released/terminal.sh"], { cwd: ROOT, env });
   assert.match(stdout, /all is well\n$/);
 });
