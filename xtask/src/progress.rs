@@ -71,7 +71,7 @@ fn report(last_line: &mut Instant, now: Instant, mut output: impl Write) {
     }
 }
 
-/// Prints nothing while `dialog` talks to the user. It must not call [`print`].
+/// Prints nothing while `dialog` talks to the user. It must not call [`print()`].
 pub fn hold<T>(dialog: impl FnOnce() -> T) -> T {
     let (_activity, _silence) = (Activity::begin("waiting for you in the terminal"), lock(&LAST_LINE));
     dialog()

@@ -89,7 +89,9 @@ impl Shared {
     fn add(&mut self, line: &str) {
         let line = strip_colors(line);
         let steps = steps_of_cargo(line.trim());
-        if line.trim().is_empty() || line.starts_with("   Compiling ") {
+        if line.trim().is_empty()
+            || ["   Compiling ", "    Checking ", " Documenting "].iter().any(|step| line.starts_with(step))
+        {
             return;
         }
         if let Some(activity) = &self.activity {
