@@ -65,6 +65,7 @@ test(
     t.after(() => server.kill());
     await server.prints("shows the progress");
     const page = await browser.newPage();
+    t.after(() => page.close());
     await page.goto(`http://127.0.0.1:${port}/playground/`);
     await page.getByText(/compiling the page|running wasm-bindgen/).waitFor();
     await page.getByRole("alert").getByText("nowhere.css").waitFor({ timeout: BUILD_MS });
