@@ -80,8 +80,13 @@ pub fn public_items(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
 fn released_sources(tools: &Toolbox, folder: &Path) -> Result<PathBuf> {
     let (sources, archive) = (folder.join(RELEASED), folder.join("released.tar"));
     fs::create_dir_all(&sources).map_err(|error| format!("can't make {}: {error}.", sources.display()))?;
-    run::output_of(tools.command("git").args(["archive", RELEASED, "--output"]).arg(&archive))
-        .ok_or(format!("This clone lacks the commit {RELEASED}; run `git fetch --unshallow`."))?;
+    run::output_of(
+        tools
+            .command("git")
+            .args(["-c", "core.autocrlf=false", "archive", RELEASED, "--output"])
+            .arg(&archive),
+    )
+    .ok_or(format!("This clone lacks the commit {RELEASED}; run `git fetch --unshallow`."))?;
     run::pass_through(
         Command::new(System::current().tar(system::folder_in)).arg("-xf").arg(archive).current_dir(&sources),
     )?;
