@@ -227,8 +227,7 @@ impl Needs {
         } else if tag + label <= spare {
             tag
         } else {
-            // This keeps the island of a partition off the logs.
-            (spare - label).max(0.0).min(tag / 4.0)
+            0.0
         };
         layout.view.center.y = below - spare / 2.0;
         self.add_clients(&mut layout, count * pitch);
