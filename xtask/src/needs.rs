@@ -64,7 +64,7 @@ pub fn ensure(tools: &mut Toolbox, needs: &[Need]) -> Result<()> {
     install(tools, &missing, |_| true)
 }
 
-/// Names what is missing, and installs the system's packages with one question. Returns the rest, the slow ones last.
+/// Names what is missing, and installs the system's packages with one question. Returns all that was missing, the slow ones last.
 pub fn missing(tools: &mut Toolbox, needs: &[Need]) -> Result<Vec<Need>> {
     let mut missing = Vec::new();
     for (index, need) in needs.iter().enumerate() {

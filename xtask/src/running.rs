@@ -30,6 +30,13 @@ pub struct Output {
     pub text: String,
 }
 
+impl Output {
+    /// Whether cargo or the compiler has printed a warning.
+    pub fn has_warning(&self) -> bool {
+        self.text.lines().any(|line| line.starts_with("warning"))
+    }
+}
+
 impl Running {
     /// Starts a program. `what` it does, such as "compiling the page", appears in the progress.
     pub fn start(command: &mut Command, what: &str) -> Result<Running> {
@@ -70,11 +77,14 @@ impl Running {
 
     /// Waits for its end, and prints its warnings. The error of a failure has all of its output.
     pub fn finish(self) -> Result<()> {
-        let Output { is_success, text } = self.wait();
-        if is_success && text.lines().any(|line| line.starts_with("warning")) {
-            print(&text);
+        let output = self.wait();
+        if !output.is_success {
+            return Err(format!("The build has failed:\n{}", output.text));
         }
-        if is_success { Ok(()) } else { Err(format!("The build has failed:\n{text}")) }
+        if output.has_warning() {
+            print(&output.text);
+        }
+        Ok(())
     }
 }
 

@@ -5,6 +5,7 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
+use std::sync::LazyLock;
 
 /// An operating system. A distribution of Linux also stands for those that are derived from it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,7 +79,10 @@ pub fn folder_in(variable: &str) -> Option<PathBuf> {
 impl System {
     /// The system of this computer.
     pub fn current() -> System {
-        System::of(env::consts::OS, &fs::read_to_string("/etc/os-release").unwrap_or_default())
+        static CURRENT: LazyLock<System> = LazyLock::new(|| {
+            System::of(env::consts::OS, &fs::read_to_string("/etc/os-release").unwrap_or_default())
+        });
+        *CURRENT
     }
 
     fn of(os: &str, os_release: &str) -> System {

@@ -22,7 +22,7 @@ impl Toolbox {
         Toolbox { path, variables: Vec::new() }
     }
 
-    /// The same, but the programs of the installation in this folder come first.
+    /// A copy of this toolbox that looks first in the installation at `root`.
     pub fn with(&self, root: &Path) -> Toolbox {
         let own = System::current().program_folders(root);
         let path =

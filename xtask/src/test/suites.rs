@@ -161,7 +161,7 @@ pub fn build_wasm_tests_command(tools: &Toolbox) -> Command {
 /// Compiles with Clippy. A warning doesn't stop the build, but fails the check.
 fn lint(build: &mut Command) -> Result<Tally> {
     run::check_output(setup::with_clippy(build), |output| {
-        Tally::check(output.is_success && !output.text.lines().any(|line| line.starts_with("warning")))
+        Tally::check(output.is_success && !output.has_warning())
     })
 }
 
