@@ -1,7 +1,7 @@
 //! Go, which builds the servers that `raft-lab try` is tested with.
 
 use std::env;
-use std::path::Path;
+use std::path::PathBuf;
 use std::process::Command;
 
 use crate::Result;
@@ -17,8 +17,9 @@ const MIN_MINOR_VERSION: u32 = 21;
 
 /// Looks for a recent Go: the one in GO, on PATH, or our own. The tests find it on PATH and in GO.
 pub fn find(tools: &mut Toolbox) -> Result<bool> {
-    if let Some(root) = Path::new(&env::var("GO").unwrap_or_default()).ancestors().nth(2) {
-        *tools = tools.with(root);
+    let named = env::var("GO").ok().filter(|go| !go.is_empty());
+    if let Some(root) = named.and_then(|go| root_of(tools, &go)) {
+        *tools = tools.with(&root);
     }
     tools.set("GO", "go".to_owned());
     Ok(setup::find(tools, &setup::root("go", VERSION)?, |tools| {
@@ -40,8 +41,12 @@ pub fn install(tools: &Toolbox) -> Result<()> {
 
 /// Its gofmt, which isn't always on PATH.
 pub fn gofmt(tools: &Toolbox) -> Command {
-    let root = run::output_of(tools.command("go").args(["env", "GOROOT"])).unwrap_or_default();
-    tools.with(Path::new(&root)).command("gofmt")
+    tools.with(&root_of(tools, "go").unwrap_or_default()).command("gofmt")
+}
+
+/// Where a Go is installed. Its program can be a link or a wrapper with any name, such as `go1.22`.
+fn root_of(tools: &Toolbox, go: &str) -> Option<PathBuf> {
+    run::output_of(tools.command(go).args(["env", "GOROOT"])).map(PathBuf::from)
 }
 
 /// The second number of the version: 25 for `go version go1.25.5 linux/amd64`.
