@@ -174,25 +174,27 @@ test("a page that the host redirects opens offline, and a page for signing in is
 
 const editAll = (html, address) => Object.values(EDITS).reduce((html, edit) => edit(html, address), html);
 
-test("a host that begins to change pages and their addresses still brings its new version, which works offline", async () => {
-  const { host, page } = await visitor(browser);
-  await open(page, `${host.url}course/`);
-  Object.assign(host, { edit: editAll, addressOf: ADDRESSES["strips slashes and .html"] });
-  await update(page, host);
-  await page.goto(`${host.url}course/elections.html`);
-  await storeAll(page, `${host.url}zh/offline`);
-  host.isDown = true;
+if (IS_WHOLE) {
+  test("a host that begins to change pages and their addresses still brings its new version, which works offline", async () => {
+    const { host, page } = await visitor(browser);
+    await open(page, `${host.url}course/`);
+    Object.assign(host, { edit: editAll, addressOf: ADDRESSES["strips slashes and .html"] });
+    await update(page, host);
+    await page.goto(`${host.url}course/elections.html`);
+    await storeAll(page, `${host.url}zh/offline`);
+    host.isDown = true;
 
-  await page.goto(`${host.url}course/`);
-  await page.getByRole("link", { name: "Elections", exact: true }).click();
-  await page.waitForURL(`${host.url}course/elections.html`);
-  await page.goto(`${host.url}zh/learn/log-figure-8`);
-  await lessonWorks(page, "log-figure-8");
-  assert.deepEqual(await page.evaluate(versionsRun), [host.version]);
-  assert.equal(await page.locator("#site [data-control=lessons]").evaluate(({ href }) => href), `${host.url}zh/learn/`);
-  await page.goto(`${host.url}zh?write=1`);
-  assert.equal((await result(page)).result, "wrong");
-});
+    await page.goto(`${host.url}course/`);
+    await page.getByRole("link", { name: "Elections", exact: true }).click();
+    await page.waitForURL(`${host.url}course/elections.html`);
+    await page.goto(`${host.url}zh/learn/log-figure-8`);
+    await lessonWorks(page, "log-figure-8");
+    assert.deepEqual(await page.evaluate(versionsRun), [host.version]);
+    assert.equal(await page.locator("#site [data-control=lessons]").evaluate(({ href }) => href), `${host.url}zh/learn/`);
+    await page.goto(`${host.url}zh?write=1`);
+    assert.equal((await result(page)).result, "wrong");
+  });
+}
 
 for (const [habit, addressOf] of sampleOf(Object.entries(ADDRESSES).toReversed(), 3)) {
   test(`without a worker, each page finds its own address on a host that ${habit}`, async () => {
