@@ -10,6 +10,7 @@ mod table;
 use std::collections::BTreeMap;
 
 use catch::Level;
+use scenario::{QuizAnswer, QuizQuestion};
 
 use crate::number::NumberMatch;
 use crate::written::checked_after_run;
@@ -232,8 +233,16 @@ fn feedback(checked: &Checked) -> Vec<String> {
     }
 }
 
+/// A wrong answer as the student saw it. It begins as in the code, because scripts read this column.
 fn wrong_answer(reply: &Reply) -> Option<String> {
     let given = reply.given.filter(|_| !reply.is_right())?;
     let words = reply.question.reply_to(given).map_or(String::new(), |words| format!(": {words}"));
-    Some(format!("{given}{words}"))
+    let choice = quoted_choice(&reply.question, given).map_or(String::new(), |choice| format!(": {choice}"));
+    Some(format!("{given}{choice}{words}"))
+}
+
+/// The words on the button of an answer, if that is a choice.
+fn quoted_choice(question: &QuizQuestion, answer: QuizAnswer) -> Option<String> {
+    let QuizAnswer::Choice(index) = answer else { return None };
+    question.choices.get(usize::from(index)).map(|(_, words)| format!("“{}”", words.as_str()))
 }

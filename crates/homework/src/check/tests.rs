@@ -180,3 +180,16 @@ fn an_own_scenario_has_codes_too() {
     }
     assert!(matches!(check_own(&code, &text.replace("title A", "title B")), Err(Problem::NoText(_))));
 }
+
+#[test]
+fn the_lecturer_reads_the_words_of_an_answer_with_the_servers_of_the_lesson_and_of_the_student() {
+    let code = code("log-you-sell", &["B", "B"], 0).unwrap();
+    let class = crate::Class::check(format!("4711,{code}").as_bytes());
+    let summary = class.summary();
+    assert!(summary.contains("1 right: “After copying”"), "{summary}");
+    assert!(summary.contains("1 answered “Wait for S3”: You don't need every server."), "{summary}");
+    let seen = check(&code).unwrap().replies[1].question.choices[1].1.to_string();
+    assert_ne!(seen, "Wait for S3");
+    let replies = &class.results().nth(1).unwrap()[7];
+    assert!(replies.starts_with(&format!("B: “{seen}”: You don't")), "{replies}");
+}

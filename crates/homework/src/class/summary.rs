@@ -5,10 +5,10 @@ use std::cmp::Reverse;
 use catch::Level;
 use lessons::{LESSONS, Lesson};
 use raft::Flaw;
-use scenario::{QuizAnswer, flaw_does};
+use scenario::{QuizAnswer, QuizQuestion, Scenario, flaw_does};
 
-use super::ClassRow;
 use super::students::students;
+use super::{ClassRow, quoted_choice};
 use crate::{Checked, Reply, Task, own_name};
 
 /// How many codes are valid, and how many students chose each wrong answer.
@@ -54,9 +54,13 @@ pub(super) fn of(rows: &[ClassRow]) -> String {
                 _ => (lesson.title(), lesson.name.to_owned()),
             };
             lines.push(format!("\n{title} ({name}): {} valid", same.len()));
-            for index in 0..same[0].replies.len() {
+            let written: Vec<QuizQuestion> =
+                Scenario::parse(text).iter().flat_map(Scenario::questions).collect();
+            for (index, Reply { question, .. }) in same[0].replies.iter().enumerate() {
+                // The servers have other names in each variant, but the lines are the same.
+                let question = written.iter().find(|other| other.line == question.line).unwrap_or(question);
                 let replies: Vec<&Reply> = same.iter().map(|checked| &checked.replies[index]).collect();
-                lines.extend(answers(text, &replies));
+                lines.extend(answers(question, &replies));
             }
             let shown = same.iter().filter(|checked| checked.task == Some(Task::Shown)).count();
             if same[0].task.is_some() {
@@ -77,19 +81,23 @@ pub(super) fn of(rows: &[ClassRow]) -> String {
     lines.join("\n")
 }
 
-/// A question, with its answers.
-fn answers(lesson: &str, replies: &[&Reply]) -> Vec<String> {
+/// A question as the lesson has it, with the answers to its variants.
+fn answers(question: &QuizQuestion, replies: &[&Reply]) -> Vec<String> {
     let mut answers: Vec<(usize, String)> = Vec::new();
     for reply in replies.iter().filter(|reply| !reply.is_right()) {
-        let text = describe_answer(lesson, reply);
+        let text = describe_answer(question, reply);
         match answers.iter_mut().find(|(_, answer)| *answer == text) {
             Some((count, _)) => *count += 1,
             None => answers.push((1, text)),
         }
     }
-    let question = format!("  {}", line(lesson, replies[0].question.line));
-    let right = format!("  {:>5} right", replies.iter().filter(|reply| reply.is_right()).count());
-    let mut lines = vec![question, right];
+    let right = replies.iter().filter(|reply| reply.is_right()).count();
+    // In an own scenario, the right answer can depend on the seed.
+    let is_common = |answer: &QuizAnswer| replies.iter().all(|reply| reply.question.answer == Some(*answer));
+    let words =
+        replies[0].question.answer.filter(is_common).and_then(|answer| quoted_choice(question, answer));
+    let words = words.map_or(String::new(), |words| format!(": {words}"));
+    let mut lines = vec![format!("  {}", question.text.as_str()), format!("  {right:>5} right{words}")];
     // The most frequent ones first, then by alphabet. There are few, and a sort would make the page larger.
     while let Some(first) = (0..answers.len()).min_by_key(|&at| (Reverse(answers[at].0), &answers[at].1)) {
         let (count, answer) = answers.swap_remove(first);
@@ -98,20 +106,16 @@ fn answers(lesson: &str, replies: &[&Reply]) -> Vec<String> {
     lines
 }
 
-/// A wrong answer in the words of the lesson, because the servers have other names in each variant.
-fn describe_answer(lesson: &str, reply: &Reply) -> String {
+/// A wrong answer to a variant, in the words of the lesson's own question.
+fn describe_answer(question: &QuizQuestion, reply: &Reply) -> String {
     let Some(given) = reply.given else {
         return "chose Show answer".to_owned();
     };
-    match (reply.question.replies.iter().find(|(_, to, _)| *to == given), given) {
-        (Some((number, ..)), _) => format!("answered {}", line(lesson, *number)),
+    let words = |answer: QuizAnswer| quoted_choice(question, answer).unwrap_or_else(|| answer.to_string());
+    let index = reply.question.replies.iter().position(|(_, to, _)| *to == given);
+    match (index.and_then(|index| question.replies.get(index)), given) {
+        (Some((_, answer, text)), _) => format!("answered {}: {}", words(*answer), text.as_str()),
         (None, QuizAnswer::Servers(_)) => "answered other servers".to_owned(),
-        (None, given) => format!("answered {given}"),
+        (None, given) => format!("answered {}", words(given)),
     }
-}
-
-/// A line of the lesson without its first word. Variants have the same lines.
-fn line(lesson: &str, number: u32) -> &str {
-    let line = lesson.lines().nth(number as usize - 1).unwrap_or_default();
-    line.split_once(' ').map_or(line, |(_, words)| words.trim())
 }
