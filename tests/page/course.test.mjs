@@ -1,9 +1,10 @@
 // The course pages: what the text says is true in the playgrounds beside it.
 import assert from "node:assert/strict";
 import { after } from "node:test";
-import { sampleOf } from "../sweep.mjs";
+import { FACES } from "../../www/site/font-faces.js";
+import { IS_WHOLE, sampleOf } from "../sweep.mjs";
 import { test } from "./test.mjs";
-import { axeFindings, drawn, newPage, ONLY_COLOURS, start, until } from "./visit.mjs";
+import { axeFindings, drawn, newPage, ONLY_COLOURS, pass, ready, start, until } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -33,8 +34,7 @@ const MOMENTS = {
       [
         ["Crash the leader", "S1 is crashed and no leader", 0],
         ["wait for a new one", "a leader and leader term >= 2", 0],
-        ["Crash the leader", "no leader", 0],
-        ["wait for a new one", "a leader and leader term >= 3", 0],
+        ["crash the second leader", "S1 S3 is crashed and leader term >= 3", 0],
         ["crash the third", "not majority is running and no leader", 1],
         // Without a majority, the two start one election after another.
         ["wait two seconds", "no leader and not all term < 8", 1],
@@ -44,8 +44,7 @@ const MOMENTS = {
     split: [
       "all is candidate and all term 1 and no leader",
       [
-        ["Continue", "one leader", 0],
-        ["go back", "all term 1 and no leader", 0],
+        ["Spread their timers", "one leader", 0],
         ["remove the randomness", "all is candidate and all term 1 and no leader", 0],
         ["wait three seconds", "no leader and all term >= 12", 1],
       ],
@@ -59,8 +58,7 @@ const MOMENTS = {
       [
         ["S3 asks S2", "S2 said refused-vote and S3 is candidate", 0],
         ["wait for a leader", "S2 leads", 1],
-        ["go back", "S2 is follower and S2 term 1", 1],
-        ["switch the rule off", null, 1],
+        ["switch the rule off", "S2 is follower and S2 term 1", 1],
         ["let S3 start an election", "S3 leads and S3 log 0 and violation leader-completeness", 2],
       ],
     ],
@@ -104,7 +102,6 @@ const MOMENTS = {
       [
         ["S1 crashes, S5 wins", "S5 leads term 5", 0],
         ["S5 repairs the logs", "S2 S3 S4 S5 entry 2 term 3", 1],
-        ["go back to (c)", "S1 leads term 4 and S1 S2 S3 entry 2 term 2", 1],
         ["S1 commits entry 3", "S1 commit 3 and S2 S3 entry 3 term 4", 1],
         ["S1 crashes, S5 starts an election", "S2 S3 said refused-vote and not S5 leads", 2],
       ],
@@ -115,7 +112,44 @@ const MOMENTS = {
     ],
   },
 };
-const PAGES = ["course.html", ...Object.keys(MOMENTS), "course/recipes.html"];
+const TO_START = "At the start";
+const WITH_CLUSTER = ["course.html", ...Object.keys(MOMENTS), "zh/course/worksheet.html", "course/worksheet.html"];
+const PAGES = [...WITH_CLUSTER, "course/recipes.html"];
+
+/** What each caption claims, as a condition. A caption that isn't listed counts as false. */
+const CLAIMS = [
+  [/^Five servers have just started/, "all is follower and all term 0"],
+  [/^One timer runs out first/, "minority is candidate and no leader"],
+  [/^A majority voted for it/, "leader leads term 1"],
+  [/^S1 has started term 1/, "S1 is candidate and S1 term 1"],
+  [/^(S\d) (?:has won the election, and leads|becomes leader of|leads) term (\d+)\./, "$1 leads term $2"],
+  [/^(S\d) asks for votes/, "$1 is candidate"],
+  [/^(All four became candidates|S1, S2, S3 and S4 ask for votes)/, "all is candidate"],
+  [/^There is no leader/, "no leader"],
+  [/Only 2 of 5 servers are running/, "not majority is running"],
+  [/^(S\d) has crashed/, "$1 is crashed"],
+  [/^(S\d) is running again/, "$1 is running"],
+  [/^S1 still leads term 1/, "S1 leads term 1 and S5 leads term 2"],
+  [/^(S\d) has heard of a higher term, and stepped down/, "$1 is follower"],
+  [/^S1 and S2 had entry 1/, "S1 is crashed and S3 log 0"],
+  [/^A rule of Raft is off\. Can you make that do harm/, "no violation"],
+  [/^Leader Completeness is broken/, "violation leader-completeness"],
+  [/^State Machine Safety is broken/, "violation state-machine-safety"],
+  [/^S1 is the leader, and all logs are empty/, "S1 leads and all log 0"],
+  [/^S1 adds the command/, "S1 log 1 and S2 S3 log 0"],
+  [/^(S2 and S3 have added the entry|Both have stored it)/, "all log 1 and all commit 0"],
+  [/^S1 commits entry 1/, "S1 commit 1"],
+  [/^The client has its answer/, "C1 answered and S2 S3 value x none"],
+  [/^The next heartbeat told/, "all value x 7"],
+  [/^S1 leads\. S4 and S5 are down/, "S1 leads and S4 S5 is crashed"],
+  [/^Your (\w)←(\d) is committed/, "leader value $1 $2"],
+  [/S1 and S3 have different logs|^S3 rejects a message/, "S1 entry 3 term 3 and S3 entry 3 term 2"],
+  [/^S1 retries S3 from entry 3/, "S1 next S3 3"],
+  [/^S3 stores entry 3 from S1/, "S3 entry 3 term 3"],
+  [/^Entry 2 is x = 2 on S1 and S2/, "S1 S2 entry 2 term 1 and leader value x 3"],
+  [/^A majority has entry 2 from term 2/, "majority entry 2 term 2 and S1 leads term 4 and S1 commit 0"],
+  [/^S1 leads term 4 and sees its old entry 2/, "S1 leads term 4 and S1 applied 2"],
+];
 
 /** Opens a page and records its errors, including violations of its content security policy. */
 async function open(path, options) {
@@ -145,7 +179,62 @@ const answers = (page, id) =>
     (section) => [...section.querySelectorAll("[data-raft-show]")].filter((answer) => answer.checkVisibility()).length,
   );
 
+/** Presses a button of the text, also in an answer that is still hidden, and waits until its statements have run. */
+async function press(page, id, words) {
+  await section(page, id).evaluate((section, words) => {
+    const button = [...section.querySelectorAll("button")].find(({ textContent }) => textContent === words);
+    const [playground, last] = [section.querySelector("raft-playground"), button.dataset.raft ? "run" : "seek"];
+    window.isDone = false;
+    playground[last] = (argument) => {
+      delete playground[last];
+      return playground[last](argument).finally(() => Object.assign(window, { isDone: true }));
+    };
+    button.click();
+  }, words);
+  await until(page, () => window.isDone);
+  await pass(page, 20);
+}
+
+/** The captions in and below a playground that aren't true now. */
+async function falseCaptions(page, id) {
+  const captions = await section(page, id).locator("#sentence, figcaption").allInnerTexts();
+  assert.notDeepEqual(captions, []);
+  const found = [];
+  for (const caption of captions.map((text) => text.replace(/\s+/g, " "))) {
+    const claims = CLAIMS.flatMap(([words, condition]) => caption.match(words)?.[0].replace(words, condition) ?? []);
+    if (!claims.length || !(await holds(page, id, claims.join(" and ")))) found.push(caption);
+  }
+  return found;
+}
+
+test("a caption that stays while its cluster changes is found", async () => {
+  const { page } = await open("course/elections.html");
+  await come(page, "crash");
+  await page.locator("#crash").evaluate((element) => element.insertAdjacentHTML("afterend", "<figcaption>S1 leads term 1.</figcaption>"));
+  await press(page, "crash", TO_START);
+  assert.deepEqual(await falseCaptions(page, "crash"), []);
+  await press(page, "crash", "wait for a new one");
+  assert.deepEqual(await falseCaptions(page, "crash"), ["S1 leads term 1."]);
+});
+
 for (const [path, moments] of Object.entries(MOMENTS)) {
+  for (const [id, [first, acts]] of sampleOf(Object.entries(moments).toReversed(), 3)) {
+    test(`${path}: in “${id}” the buttons work in any order, and no caption contradicts its picture`, async () => {
+      const { page, errors } = await open(path);
+      await come(page, id);
+      const buttons = (await section(page, id).getByText(TO_START).count()) ? [[TO_START, first], ...acts] : acts;
+      const pairs = buttons.flatMap((one) => buttons.flatMap((other) => [one, other]));
+      const found = new Set();
+      for (const [words, condition] of [...buttons.toReversed(), ...(IS_WHOLE ? pairs : [])]) {
+        await press(page, id, words);
+        const texts = [...(await falseCaptions(page, id)), ...(await page.locator(".raft-note, .notice").allInnerTexts())];
+        if (!(await holds(page, id, condition))) texts.push(`expected ${condition}`);
+        for (const text of texts) found.add(`after “${words}”: ${text}`);
+      }
+      assert.deepEqual([...found, ...errors], []);
+    });
+  }
+
   for (const [id, [first, acts]] of sampleOf(Object.entries(moments), 3)) {
     test(`${path}: in “${id}” every button does what the text says`, async () => {
       const { page, errors, close } = await open(path);
@@ -158,9 +247,9 @@ for (const [path, moments] of Object.entries(MOMENTS)) {
         .then((panels) => panels.includes("logs"));
       assert.equal(await page.locator(`#${id} .logs`).count(), hasLogs ? 1 : 0, "the logs are shown only if the page asks for them");
       for (const [words, condition, shown] of acts) {
-        if (condition) assert.ok(!(await holds(page, id, condition)) || words === "remove the randomness", `before “${words}”`);
+        assert.ok(!(await holds(page, id, condition)), `before “${words}”`);
         await section(page, id).getByRole("button", { name: words, exact: true }).first().click();
-        if (condition) await untilHolds(page, id, condition);
+        await untilHolds(page, id, condition);
         await until(
           page,
           ([id, shown]) => {
@@ -191,7 +280,7 @@ for (const [path, moments] of Object.entries(MOMENTS)) {
     );
     assert.equal(found.length, 6);
     for (const [id, words] of found) {
-      const tried = moments[id][1].map(([words]) => words);
+      const tried = [TO_START, ...moments[id][1].map(([words]) => words)];
       assert.deepEqual(
         words.filter((act) => !tried.includes(act)),
         [],
@@ -236,6 +325,41 @@ for (const viewport of sampleOf(
     assert.deepEqual(told, []);
   });
 }
+
+for (const path of sampleOf(WITH_CLUSTER, 2)) {
+  test(`${path} has its typefaces, and a whole playground on the first screen of a laptop and of a phone`, async () => {
+    const { page, errors } = await open(path);
+    await ready(page);
+    const loaded = await page.evaluate(async () => [...(await document.fonts.ready)].filter(({ status }) => status === "loaded").length);
+    assert.equal(loaded, path.startsWith("zh/") ? 0 : FACES.length);
+    for (const [width, height] of [
+      [1366, 650],
+      [390, 664],
+    ]) {
+      await page.setViewportSize({ width, height });
+      await drawn(page);
+      const playground = page.locator("raft-playground").first();
+      const box = await playground.boundingBox();
+      assert.ok(box.y + box.height <= height, `at ${width} px it ends at ${box.y + box.height}`);
+      await playground.locator('[data-server="1"]').waitFor();
+    }
+    assert.deepEqual(errors, []);
+  });
+}
+
+test("free play in an iframe has automatic requests, unless its address says load=0", async () => {
+  for (const [query, hasRequests] of [
+    ["", true],
+    ["&load=0", false],
+  ]) {
+    site.pages.set("/framed.html", `<!doctype html><iframe src="./?seed=1&start=1s${query}"></iframe>`);
+    const { page, close } = await open("framed.html");
+    const [frame] = page.mainFrame().childFrames();
+    await ready(frame);
+    assert.equal(await frame.evaluate(() => document.querySelector("raft-playground").holds("leader log >= 1")), hasRequests);
+    await close();
+  }
+});
 
 test("a lesson works with the keyboard alone", async () => {
   const { page, errors } = await open("course/elections.html");

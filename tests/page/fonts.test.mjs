@@ -71,10 +71,11 @@ for (const path of ["playground/", "write/"]) {
 }
 
 test("no font is requested to save data, in Chinese, or on a host page", async () => {
+  site.pages.set("/host.html", "<!doctype html><script type=module src=raft-playground.js></script><raft-playground></raft-playground>");
   for (const [path, prefetches] of [
     ["playground/", false],
     ["zh/playground/", true],
-    ["course/elections.html", true],
+    ["host.html", true],
   ]) {
     const { page, asked } = await visitor({ prefetches });
     await page.goto(site.url + path);
