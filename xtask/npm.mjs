@@ -23,9 +23,9 @@ const OURS = {
 };
 /** lab/node/judge.mjs imports it. */
 const JUDGING = "raft-lab/judging.js";
-/** The single file holds everything a second time, and the pages of text are for a website (xtask/site.mjs). */
+/** The single file and the kit hold everything a second time, and the pages of text are for a website (xtask/site.mjs). */
 const LEFT_OUT =
-  /^(npm|raft-playground\.html|\..*|site|zh|manual|glossary|paxos|offline|404\.html|sitemap\.xml|(robots|version)\.txt|service-worker\.js|manifest\.json)$/;
+  /^(npm|raft-playground(\.html|-kit\.zip)|\..*|site|zh|manual|glossary|paxos|offline|404\.html|sitemap\.xml|(robots|version)\.txt|service-worker\.js|manifest\.json)$/;
 
 const [dist, folder, lab, url] = process.argv.slice(2);
 

@@ -1,5 +1,5 @@
-// Writes the page as it ships, except for its HTML: the program in parts, the scripts, the styles, and the single file. All that a
-// script loads is in the folder of its version (version.mjs).
+// Writes the page as it ships, except for its HTML: the program in parts, the scripts, the styles, the single file and the kit.
+// All that a script loads is in the folder of its version (version.mjs).
 //
 //     node xtask/pack.mjs DIRECTORY PARTS [URL]
 //
@@ -8,11 +8,12 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isFileOfViews } from "../www/element/views.js";
+import { KIT, kit } from "./kit.mjs";
 import { piecesOf } from "./language/pieces.mjs";
 import { TRANSLATED } from "./language/po.mjs";
 import { oneFile } from "./one_file.mjs";
 import { compactPython } from "./python.mjs";
-import { scripts } from "./scripts/bundles.mjs";
+import { scripts, standaloneScript } from "./scripts/bundles.mjs";
 import { catalogs, programStyles, publicFiles, toolFiles } from "./scripts/files.mjs";
 import { programIn } from "./scripts/program.mjs";
 import { writeAll } from "./site/html.mjs";
@@ -29,13 +30,13 @@ const wasm = { "playground_bg.wasm": first, ...parts };
 const early = [...sandbox, ...Object.keys(parts).filter((name) => isFileOfViews(name))].map((name) => wasm[name]);
 const pieces = TRANSLATED.map((language) => piecesOf(language, early, parts, LESSONS));
 
+const programScripts = { "sandbox.js": glue.forSandbox, "playground.js": glue.forPages, "standalone.js": await standaloneScript() };
 /** The files of the program, by the names that the scripts know. */
 const program = {
   ...wasm,
   ...styles,
   ...Object.fromEntries(pieces.flatMap(({ first, parts }, index) => [[`${TRANSLATED[index]}.txt`, first], ...parts])),
-  "sandbox.js": glue.forSandbox,
-  "playground.js": glue.forPages,
+  ...programScripts,
 };
 /** Users of bundlers copy `playground*` and panels.css (npm.md). @param {string} name */
 const fileOf = (name) => (/^(playground|panels)/.test(name) ? name : `playground-${name}`);
@@ -52,13 +53,14 @@ const layout = { version: "", program: Object.fromEntries(Object.keys(program).m
 const contents = [versioned, unversioned, await scripts(layout)].flatMap(Object.values);
 const version = `app-${digestOfFiles(contents).slice(0, 12)}`;
 
-const inline = { ...wasm, "tools.css": styles["tools.css"], ...wholeCatalogs, "sandbox.js": glue.forSandbox };
+const inline = { ...wasm, "tools.css": styles["tools.css"], ...wholeCatalogs, ...programScripts };
 const singleFile = { layout, glue: glue.inline, program: inline, panels: styles["panels.css"], others: { ...tools, ...unversioned } };
 writeAll(join(dist, version), versioned);
 writeAll(dist, {
   ...unversioned,
   ...(await scripts({ ...layout, version })),
   "raft-playground.html": await oneFile(singleFile),
+  [KIT]: await kit(version, { ...inline, ...styles }),
   "version.txt": `${version}\n`,
   [LAYOUT_FILE]: JSON.stringify(layout),
 });

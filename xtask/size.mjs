@@ -8,6 +8,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress } from "node:zlib";
+import { unzipSync } from "fflate";
+import { KIT } from "./kit.mjs";
 import { TRANSLATED } from "./language/po.mjs";
 import { versionOf } from "./version.mjs";
 
@@ -56,4 +58,6 @@ for (const [name, files] of [...rows, /** @type {const} */ (["everything", paths
   console.log(`${name.padEnd(22)}${String(kilobytes).padStart(6)} KB ${signed.padStart(4)}  in ${count}`);
   manual = manual.replace(figure, String(kilobytes));
 }
+const kit = readFileSync(join(dist, KIT));
+console.log(`${join(dist, KIT)} is the kit: ${Object.keys(unzipSync(kit)).length} files, ${kit.length.toLocaleString("en")} bytes`);
 if (process.env.RENEW) writeFileSync(MANUAL, manual);

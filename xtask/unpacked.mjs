@@ -3,11 +3,11 @@
 //
 //     node xtask/unpacked.mjs DIRECTORY
 import { wholePython } from "./python.mjs";
-import { scripts } from "./scripts/bundles.mjs";
+import { scripts, standaloneScript } from "./scripts/bundles.mjs";
 import { catalogs, programStyles, publicFiles, toolFiles } from "./scripts/files.mjs";
 import { writeAll } from "./site/html.mjs";
 
-const ofProgram = { ...programStyles(), ...catalogs() };
+const ofProgram = { ...programStyles(), ...catalogs(), "standalone.js": await standaloneScript() };
 const names = ["playground.js", "playground_bg.wasm", ...Object.keys(ofProgram)];
 /** The sandbox runs the page's own glue code. */
 const program = { ...Object.fromEntries(names.map((name) => [name, name])), "sandbox.js": "playground.js" };

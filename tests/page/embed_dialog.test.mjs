@@ -31,7 +31,7 @@ const preview = (page, holds, argument) =>
 const isAt = (element, digest) => element.state.digest === digest;
 const hasLeft = (element, digest) => element.state.digest !== digest;
 
-/** Steps through a scenario, and opens the dialog. */
+/** Steps through a scenario, and opens the dialog for that moment with all tools. */
 async function openDialog(query, steps, options) {
   const visit = await open(query, options);
   await visit.page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
@@ -39,6 +39,8 @@ async function openDialog(query, steps, options) {
   await holds(visit.page, (state, steps) => state.events === steps, steps);
   await visit.page.keyboard.press("<");
   await visit.page.locator("dialog.embed").waitFor();
+  await menu(visit.page, "start").selectOption({ index: 0 });
+  await menu(visit.page, "panels").selectOption("All panels");
   return visit;
 }
 
@@ -101,6 +103,7 @@ test("a session with manual actions is embedded as a link with its history", asy
   for (let step = 0; step < 30; step += 1) await page.keyboard.press("ArrowRight");
   for (const key of ["2", "c", "Escape", "<"]) await page.keyboard.press(key);
   const { digest, events } = await state(page);
+  await menu(page, "panels").selectOption("All panels");
   await preview(page, isAt, digest);
   const snippet = await copied(page, "copy-tag");
   assert.match(snippet, /<raft-playground link="r1z\.[\w-]+" /);
@@ -152,15 +155,24 @@ test("the dialog works with the keyboard alone, and no key reaches the page behi
     });
   await preview(page, isAt, digest);
   const passed = [];
-  for (let tabs = 0; tabs < 150 && (await focused()) !== "copy-markdown"; tabs += 1) {
+  for (let tabs = 0; tabs < 150 && (await focused()) !== "server"; tabs += 1) {
     await page.keyboard.press("Tab");
     passed.push(await focused());
     if ((await focused()) === "embed-autoplay") await page.keyboard.press("Space");
   }
-  for (const stop of ["embed-start", "embed-size", "embed-panels", "header", "server", "copy-tag", "copy-frame"]) {
+  for (const stop of [
+    "embed-start",
+    "embed-size",
+    "embed-panels",
+    "header",
+    "server",
+    "save-kit",
+    "copy-tag",
+    "save-page",
+    "copy-markdown",
+  ]) {
     assert.ok(passed.includes(stop), `${stop} can be reached: ${passed.join(" ")}`);
   }
-  assert.equal(await focused(), "copy-markdown");
   await preview(page, (element) => element.hasAttribute("autoplay") && element.getAttribute("autoplay") !== "false");
   await check(page, "embed-autoplay").press("Space");
   await preview(page, isAt, digest);

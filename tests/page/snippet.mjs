@@ -6,7 +6,8 @@ const ADDRESS = "https://raft.example/";
 
 /** Opens a snippet; `form` is tag, frame, link or markdown. */
 export async function openSnippet(browser, site, form, snippet) {
-  const text = snippet.replaceAll(ADDRESS, site.url);
+  // The site stands in for the kit's folder.
+  const text = snippet.replaceAll(ADDRESS, site.url).replace('src="raft-playground/', 'src="');
   const { page, errors, close } = await newPage(browser, { viewport: { width: 1000, height: 700 } });
   if (form === "tag" || form === "frame") {
     const body = `<!doctype html><html lang="en"><meta charset="utf-8"><title>A course</title><p>Before.</p>${text}<p>After.</p>`;

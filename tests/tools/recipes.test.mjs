@@ -1,7 +1,7 @@
 // The recipes: each snippet is copied from the page, built and opened.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after } from "node:test";
@@ -11,6 +11,7 @@ import { compile } from "@mdx-js/mdx";
 import { build } from "esbuild";
 import { createElement } from "react";
 import { renderToString } from "react-dom/server";
+import { embedFigure, showsFigure, unzipKit } from "../page/kit.mjs";
 import { DIST, launch, serveDist, serveFolder } from "../page/serve.mjs";
 import { test } from "../page/test.mjs";
 import { holds, newPage, ready, state, until } from "../page/visit.mjs";
@@ -107,13 +108,37 @@ test("plain HTML", async () => {
   await close();
 });
 
+test("an MkDocs site in a folder of its server, also with the block from Embed in pages of any depth", async () => {
+  const author = await newPage(browser);
+  await author.page.goto(`${site.url}?paused`);
+  await embedFigure(author.page);
+  const copied = (id) => author.page.locator(`[data-snippet=${id}]`).inputValue();
+  const [setting, block] = [await copied("copy-mkdocs-setting"), await copied("copy-element")];
+  assert.equal(setting.trim(), snippet("mkdocs", "mkdocs.yml"));
+
+  const notes = await folder();
+  await writeAll(notes, "mkdocs");
+  // The theme would get its highlighter from another site.
+  await write(notes, "mkdocs.yml", `site_name: Consensus\ntheme: { name: mkdocs, highlightjs: false }\n${setting}`);
+  for (const name of ["index", "a/b/figure"]) await write(notes, `docs/${name}.md`, `# A figure\n\nBefore.\n${block}After.\n`);
+  unzipKit(join(notes, "docs"));
+  // `cargo xtask test full` installs it.
+  await run("mkdocs", ["build", "--strict", "--site-dir", "public/course"], { cwd: notes });
+  for (const [path, check] of Object.entries({ "raft/elections/": actsAsPrinted, "": showsFigure, "a/b/figure/": showsFigure })) {
+    const { page, errors, close } = await open(join(notes, "public"), `course/${path}`);
+    await check(page);
+    assert.deepEqual(errors, []);
+    await close();
+  }
+});
+
 test("an mdBook", async () => {
   const book = await folder();
   await write(book, "book.toml", '[book]\ntitle = "Consensus"\n');
   await write(book, "src/SUMMARY.md", "# Summary\n\n- [Elections](elections.md)\n- [More](part/more.md)\n");
   await write(book, "src/part/more.md", "# More\n");
   await writeAll(book, "mdbook");
-  await cp(DIST, join(book, "src/raft-playground"), { recursive: true });
+  unzipKit(join(book, "src"));
   // `cargo xtask test full` installs it, and puts it on the PATH.
   await run("mdbook", ["build", book]);
   const { page, errors, close } = await open(join(book, "book"), "elections.html");
@@ -133,7 +158,7 @@ test("a VitePress site", async () => {
   await symlink(PACKAGES, join(site, "node_modules"));
   await write(site, "docs/index.md", "# Consensus\n\n[First lesson](elections.md)\n");
   await writeAll(site, "vitepress");
-  await cp(DIST, join(site, "docs/public/raft-playground"), { recursive: true });
+  unzipKit(join(site, "docs/public"));
   await run(join(PACKAGES, ".bin/vitepress"), ["build", "docs"], { cwd: site });
   const { page, errors, close } = await open(join(site, "docs/.vitepress/dist"), "elections.html");
   await actsAsPrinted(page);
@@ -183,7 +208,7 @@ test("a Hugo site in a folder of its server", async () => {
   await write(site, "hugo.toml", 'baseURL = "https://school.example/course/"\ntitle = "Consensus"\n');
   await write(site, "layouts/_default/single.html", '<!doctype html><html lang="en"><title>{{ .Title }}</title>{{ .Content }}</html>');
   await writeAll(site, "hugo");
-  await cp(DIST, join(site, "static/raft-playground"), { recursive: true });
+  unzipKit(join(site, "static"));
   // `cargo xtask test full` installs it.
   await run("hugo", ["--minify", "--destination", "public/course"], { cwd: site });
   const { page, errors, close } = await open(join(site, "public"), "course/elections/");
@@ -256,7 +281,7 @@ test("Quarto’s header and raw block, as they appear in the page", async () => 
 test("a Custom HTML block of WordPress, as it appears in the page", async () => {
   const site = await folder();
   await mkdir(join(site, "wp-content/uploads"), { recursive: true });
-  await symlink(DIST, join(site, "wp-content/uploads/raft-playground"));
+  unzipKit(join(site, "wp-content/uploads"));
   await write(site, "index.html", `<!doctype html><html lang="en"><body>${snippet("wordpress")}</body></html>`);
   const { page, errors, close } = await open(site, "index.html");
   await actsAsPrinted(page);

@@ -22,6 +22,7 @@ import { poster } from "./screens.js";
 import { SETTINGS } from "./setting-names.js";
 import { Settings } from "./settings.js";
 import { whenNear } from "./sight.js";
+import { silenceUntilUsed } from "./silence.js";
 import { firstViews } from "./views.js";
 import { WriteRun } from "./write-run.js";
 /** @import { ControllerClass } from "./facade.js" */
@@ -54,6 +55,7 @@ class Controller {
   #waiting;
   /** @type {Run | undefined} After a panic, this is the aborted run. */
   #run;
+  #endSilence = () => {};
 
   /**
    * @param {HTMLElement} host
@@ -100,7 +102,7 @@ class Controller {
   }
 
   play() {
-    return this.#call((playground) => playground.play());
+    return this.#use((playground) => playground.play());
   }
 
   pause() {
@@ -108,18 +110,18 @@ class Controller {
   }
 
   step() {
-    return this.#call((playground) => playground.step());
+    return this.#use((playground) => playground.step());
   }
 
   /** @param {unknown} moment */
   seek(moment) {
-    return this.#call((playground) => playground.seek(String(moment)));
+    return this.#use((playground) => playground.seek(String(moment)));
   }
 
   /** @param {unknown} statements */
   run(statements) {
     this.#playgroundRun?.saveCheckpoint();
-    return this.#call((playground) => playground.run(String(statements)));
+    return this.#use((playground) => playground.run(String(statements)));
   }
 
   /** @param {unknown} scenario */
@@ -173,6 +175,8 @@ class Controller {
     const { signal } = this.#connection;
     settings.readAddress();
     isolateEvents(host, root, !settings.ownsAddress, signal);
+    const isEmbedded = (!settings.ownsAddress || window !== parent) && !this.#outer;
+    if (isEmbedded) this.#endSilence = silenceUntilUsed(root, signal);
     const openLink = () => this.#call((playground) => playground.open(location.hash)).catch(() => {});
     addEventListener("hashchange", () => settings.ownsAddress && openLink(), { signal });
     // Print doesn't wait for a download, but a program that is here can draw a picture at once.
@@ -274,6 +278,17 @@ class Controller {
     } catch (why) {
       throw why instanceof Error ? why : new Error(String(why));
     }
+  }
+
+  /**
+   * A call that changes the run. After a click on a button of the host page, the visitor wants to hear the result.
+   *
+   * @template T
+   * @param {(playground: Playground) => T} act
+   */
+  #use(act) {
+    if (navigator.userActivation?.isActive) this.#endSilence();
+    return this.#call(act);
   }
 
   /** @param {string} scenario @param {boolean} byMessage */

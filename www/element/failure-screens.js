@@ -46,6 +46,14 @@ export function panicScreen(language, { message, seed, session, goBack, startAga
   ]);
 }
 
+/** For the kit and a saved page. @param {string} language */
+export function withoutWriteRaftScreen(language) {
+  const tr = translatorFor(language);
+  return screen(language, tr("Write Raft isn't part of this copy"), [
+    paragraph(tr("This copy plays lessons, figures and free play. The exercises need the whole site of Raft Playground.")),
+  ]);
+}
+
 /** @param {string} lang @param {string} title @param {Node[]} children */
 const screen = (lang, title, children) =>
   element("div", { className: "screen", role: "alert", dir: "ltr", lang }, [element("h2", {}, [title]), ...children]);

@@ -119,3 +119,17 @@ export function releaseSwallowedContent(host) {
   console.warn(`<${tag} /> is not closed, so HTML treats everything after it as its content. Write <${tag}></${tag}>.`, host);
   host.after(...[...host.childNodes].filter((node) => !(node instanceof Element && node.matches('script[type="text/raft"]'))));
 }
+
+/**
+ * A scenario that is the child of no playground, and is nearest to this one. One with an id is for a script of the page.
+ *
+ * @param {HTMLElement} host
+ */
+export function strayScenarioOf(host) {
+  const tag = host.localName;
+  const all = [
+    .../** @type {ParentNode} */ (host.getRootNode()).querySelectorAll(`${tag}, :not(${tag}) > script[type="text/raft"]:not([id])`),
+  ];
+  const index = all.indexOf(host);
+  return [all[index + 1], index === 1 ? all[0] : undefined].find((near) => near?.localName === "script");
+}

@@ -3,12 +3,12 @@ import { panicScreen } from "./failure-screens.js";
 import { holdEvents } from "./held-events.js";
 import { instanceNumber } from "./loader.js";
 import { outliveTranslation } from "./machine-translation.js";
-import { dispatch } from "./manners.js";
+import { dispatch, strayScenarioOf } from "./manners.js";
 import { actAsOwnPage } from "./own-page.js";
 import { createWorker } from "./program/addresses.js";
 import { reload } from "./program/version.js";
 import { documentParsed, INTERFACE_VERSION, Run, shownSeed } from "./run.js";
-import { loading, sheetsHiding } from "./screens.js";
+import { element, loading, sheetsHiding } from "./screens.js";
 import { SETTINGS } from "./setting-names.js";
 import { watchSight } from "./sight.js";
 import { firstViews } from "./views.js";
@@ -18,10 +18,20 @@ import { firstViews } from "./views.js";
 const PANIC = "raft-playground-panic";
 /** The visitor asks to reload the page (src/features/loading.rs). */
 const RELOAD = "raft-playground-reload";
+/** The program asks for a download. It gets a promise back in the event's array. */
+const DOWNLOAD = "raft-playground-download";
+/** The visitor saves a picture (src/platform/picture.rs). */
+const SAVE_PICTURE = "raft-playground-save-picture";
 /** With these events, visitors change something. */
 const ACTIONS = ["pointerdown", "click", "keydown", "change", "drop", "paste"];
 /** A running playground adapts to a change of these settings, and keeps its cluster. */
 const ADAPTABLE = ["speed", "panels", "controls"];
+
+/** @param {Event} event */
+function savePicture(event) {
+  const { detail } = /** @type {CustomEvent} */ (event);
+  detail.resolve(import("../picture/save.js").then(({ save }) => save(detail)));
+}
 
 export class PlaygroundRun extends Run {
   #options;
@@ -80,6 +90,7 @@ export class PlaygroundRun extends Run {
     if (picture?.size) playground.keep_shape(picture.size[0], picture.size[1]);
     await this.#hideUntil(this.#options.restore?.(playground));
     const app = await this.#firstRendering();
+    this.#label(app);
     if (picture) held.addFromPicture(picture, focused);
     else if (this.#hadFocus) app.focus({ preventScroll: true });
     // A panel that the settings name. If it fails, the playground says so in its place.
@@ -154,6 +165,12 @@ export class PlaygroundRun extends Run {
     addEventListener(PANIC, onPanic, { signal });
     document.addEventListener("keydown", (event) => this.#onPageKey(event), { signal });
     for (const type of ACTIONS) root.addEventListener(type, () => this.saveCheckpoint(), { signal, capture: true });
+    const onDownload = (/** @type {Event} */ event) => {
+      const { detail } = /** @type {CustomEvent} */ (event);
+      detail.push(import("./downloads.js").then(({ download }) => download(detail[0], detail[1])));
+    };
+    root.addEventListener(DOWNLOAD, onDownload, { signal, capture: true });
+    root.addEventListener(SAVE_PICTURE, savePicture, { signal, capture: true });
     root.addEventListener(RELOAD, () => this.#reloadForUpdate(), { signal, capture: true });
   }
 
@@ -179,12 +196,32 @@ export class PlaygroundRun extends Run {
     }
   }
 
+  /** The program names a playground after its scenario, but the author's name comes first. @param {HTMLElement} app */
+  #label(app) {
+    const { label } = this.context.settings;
+    if (!label) return;
+    this.container.after(element("span", { id: "host-label", hidden: true }, [label]));
+    app.setAttribute("aria-labelledby", "host-label");
+  }
+
   #announce() {
     const events = this.#earlyEvents ?? [];
     this.#earlyEvents = undefined;
     this.#updatePrintLink(this.state.playing);
     this.emit("ready", { version: INTERFACE_VERSION });
     for (const [type, detail] of events) this.emit(type, detail);
+    this.#reportStrayScenario();
+  }
+
+  /** Without this, the author would only see a cluster that isn't theirs. */
+  #reportStrayScenario() {
+    const { host, settings } = this.context;
+    const script = settings.scenarioText === undefined && !settings.get("scenario") && !settings.get("link") && strayScenarioOf(host);
+    if (!script) return;
+    const message = `This playground's scenario is ignored, because its text/raft script is outside the element. Markdown moves it there: put <div> and </div> around <${host.localName}>, without empty lines.`;
+    console.error(message, script);
+    this.container.before(element("p", { className: "mistake", lang: "en" }, [message]));
+    this.emit("error", { message });
   }
 
   /** Gets each event of the program. @param {string} type @param {string} json */

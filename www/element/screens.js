@@ -43,6 +43,7 @@ export function baseSheet() {
       .waiting::after { content: attr(data-printed); }
       .printed { display: block; }
     }
+    .mistake { margin: 0; padding: .5em .8em; border: 2px solid #c33; font: small/1.4 system-ui, sans-serif; }
     .screen { margin: auto; padding: 2em 1.2em; max-width: 44em; }
     .screen pre { white-space: pre-wrap; overflow-wrap: anywhere; }
     .screen p { margin: .6em 0; }
@@ -93,9 +94,9 @@ export const paragraph = (textContent) => element("p", { textContent });
 /** @param {string} textContent @param {() => void} onclick */
 export const button = (textContent, onclick) => element("button", { textContent, onclick, type: "button" });
 
-/** Saves a text as a file. @param {string} name @param {string} text */
-export function save(name, text) {
-  const href = URL.createObjectURL(new Blob([text]));
+/** Saves a file. @param {string} name @param {string | Blob} content */
+export function save(name, content) {
+  const href = URL.createObjectURL(content instanceof Blob ? content : new Blob([content]));
   element("a", { href, download: name }).click();
   URL.revokeObjectURL(href);
 }

@@ -88,10 +88,16 @@ export class Settings {
     return this.scenarioText === undefined && name && /^[a-z\d-]+$/.test(name) ? name : undefined;
   }
 
+  /** The name that the author has given to the element. */
+  get label() {
+    return this.#host.getAttribute("aria-label") || this.#host.title;
+  }
+
   /** What stands for the playground until it has loaded. */
   get title() {
-    const scenario = this.#host.getAttribute("scenario");
-    return this.#host.title || (!scenarioIn(scenario) && scenario) || "Raft Playground";
+    const text = this.scenarioText;
+    const ofScenario = text === undefined ? this.#host.getAttribute("scenario") : text.match(/^[ \t]*title[ \t]+(.*)/m)?.[1];
+    return this.label || ofScenario || "Raft Playground";
   }
 
   /** Everything that decides what is shown, as a text to compare. */

@@ -22,6 +22,7 @@ export interface Program {
   settings(): string[];
   locked(query: string): string[];
   lessons(): string[];
+  course(): Promise<string>;
   review(text: string): Promise<string>;
   check_codes(file: Uint8Array, past: string, passes: Uint8Array, separator: string): Promise<string>;
   unfinished_code(lesson: string, number: string, answers: string): Promise<string | undefined>;

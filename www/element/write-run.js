@@ -2,6 +2,7 @@
 // the outer element act.
 import { WRITE_IN } from "../language/translated.js";
 import { controllerOf } from "./facade.js";
+import { withoutWriteRaftScreen } from "./failure-screens.js";
 import { documentParsed, INTERFACE_VERSION, Run } from "./run.js";
 import { loading, translatorFor } from "./screens.js";
 import { SETTINGS_WITH_LANG } from "./setting-names.js";
@@ -29,6 +30,12 @@ export class WriteRun extends Run {
   }
 
   async begin() {
+    if (!(this.language in WRITE_IN)) {
+      const message = "Write Raft isn't part of this copy. Copy all of dist/ to use it.";
+      this.show([withoutWriteRaftScreen(this.language)]);
+      this.emit("error", { message });
+      throw new Error(message);
+    }
     try {
       this.#servers = await this.#mount();
     } catch (error) {

@@ -12,5 +12,5 @@ export const LANGUAGES = ["en"];
  */
 export const SCREEN_TEXTS = {};
 
-/** @type {Record<string, () => Promise<typeof import("../write/view/view.js")>>} Loads Write Raft in a language. */
+/** @type {Record<string, () => Promise<typeof import("../write/view/view.js")>>} Loads Write Raft in a language, if this copy has it. */
 export const WRITE_IN = {};

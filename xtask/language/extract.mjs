@@ -55,7 +55,7 @@ export function extract() {
   const lessons = filesIn("scenarios").filter((file) => /^scenarios\/[^/]+\.raft$/.test(file));
   return [
     ...from(["index.html"], (source) => [...(source.match(IN_TEMPLATE) ?? []), DESCRIPTION]),
-    ...from(["www/site/offline.html"], (source) => source.match(IN_TEMPLATE) ?? []),
+    ...from(["www/site/offline.html", "www/course/worksheet.html"], (source) => source.match(IN_TEMPLATE) ?? []),
     ...textsInRust(rust),
     ...from(scripts, (source) => callsIn(source).map(({ text }) => text)),
     ...from(

@@ -13,6 +13,7 @@ import { moduleOf, objectOf, translatedModule, urlOf } from "./generated.mjs";
  * @property {Record<string, string>} program the files of the program in that folder, by the names that the scripts know
  * @property {string[]} sandbox the names of the wasm files that the sandbox of Write Raft runs
  * @property {string} [url] where the site is published
+ * @property {boolean} [isKit] whether it lacks Write Raft, the pages for homework, and a file for each lesson
  */
 
 /** The scripts that pages load, by their modules. They are in the top folder, and their addresses never change. */
@@ -27,6 +28,8 @@ const PUBLIC = {
 const INNER = {
   "embed/prose.js": "prose.js",
   "embed/frame.js": "frame.js",
+  "element/downloads.js": "downloads.js",
+  "picture/save.js": "picture.js",
   "element/program/load.js": "files.js",
   "element/program/background-worker.js": "worker.js",
   "write/tasks/tasks.js": "write/tasks.js",
@@ -69,10 +72,10 @@ export async function scripts(layout, options) {
     ...LANGUAGE_TAGS.flatMap((language) =>
       Object.entries(OF_LANGUAGE).map(([module, name]) => ({ module, language, path: inVersion(writeFolderOf(language), name) })),
     ),
-  ];
+  ].filter(({ module }) => !layout.isKit || !/^(write|homework|site)\//.test(module));
   /** @type {(module: string, language: string) => string | undefined} */
   const pathOf = (module, language) => all.find((script) => script.module === module && script.language === language)?.path;
-  const translated = translatedModule();
+  const translated = translatedModule({ hasWriteRaft: !layout.isKit });
 
   const bundled = all.map(async ({ module: entry, language, path }) => {
     const addressOf = (/** @type {string} */ target) => relativeAddress(path, target);
@@ -94,6 +97,16 @@ export async function scripts(layout, options) {
     return /** @type {const} */ ([path, code]);
   });
   return Object.fromEntries(await Promise.all(bundled));
+}
+
+/** The element for a saved page, which contains the program (www/element/downloads.js). */
+export function standaloneScript() {
+  const modules = {
+    "language/translated.js": translatedModule({ hasWriteRaft: false }),
+    "element/program/load.js": 'export * from "./load-inline.js";',
+    "element/program/glue.js": 'export * from "./glue-inline.js";',
+  };
+  return bundle("element/raft-playground.js", { modules });
 }
 
 /** The script for `raft-lab judge`, as the npm package has it at this path. @param {Layout} layout @param {string} path */
@@ -119,12 +132,13 @@ function relativeAddress(script, target) {
  * @param {Layout} layout
  * @param {(path: string) => string} addressOf
  */
-export function addressesModule({ version, program, sandbox, url }, addressOf) {
+export function addressesModule({ version, program, sandbox, url, isKit }, addressOf) {
   const inVersion = (/** @type {string} */ file) => urlOf(addressOf(posix.join(version, file)));
   return moduleOf({
     ADDRESSES: objectOf(Object.entries(program).map(([name, file]) => [name, inVersion(file)])),
     SANDBOX: JSON.stringify(sandbox),
     VERSION: JSON.stringify(version),
+    HAS_SITE: String(Boolean(version) && !isKit),
     PUBLISHED_AT: JSON.stringify(url ?? ""),
     PAST_LESSONS: inVersion("past-lessons.txt"),
     createWorker: `() => new Worker(${inVersion("worker.js")}, { type: "module" })`,

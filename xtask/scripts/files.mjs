@@ -31,7 +31,7 @@ export const publicFiles = () => ({
   "header.css": bundleStyle("styles/header"),
   "homework.css": bundleStyle("homework/homework"),
   // Authors copy the example courses, so these stay readable.
-  "course.css": read("www/course/overview.css"),
+  "course.css": read("www/course/course.css"),
   "course/course.css": read("www/course/course.css"),
   [FRAME]: read("www/write/sandbox/frame.html"),
 });

@@ -17,7 +17,7 @@ export const moduleOf = (code) =>
     .join("\n");
 
 /** The source of www/language/translated.js. */
-export function translatedModule() {
+export function translatedModule({ hasWriteRaft = true } = {}) {
   const scripts = readdirSync("www/element").filter((file) => file.endsWith(".js"));
   const texts = scripts.flatMap((file) => callsIn(read(`www/element/${file}`))).map(({ text }) => text);
   const translations = TRANSLATED.map((tag) => {
@@ -27,6 +27,6 @@ export function translatedModule() {
   return moduleOf({
     LANGUAGES: JSON.stringify(LANGUAGE_TAGS),
     SCREEN_TEXTS: JSON.stringify(Object.fromEntries(translations)),
-    WRITE_IN: objectOf(LANGUAGE_TAGS.map((tag) => [tag, `() => import("../write/view/view.js?${tag}")`])),
+    WRITE_IN: objectOf((hasWriteRaft ? LANGUAGE_TAGS : []).map((tag) => [tag, `() => import("../write/view/view.js?${tag}")`])),
   });
 }

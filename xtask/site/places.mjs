@@ -15,13 +15,14 @@ import { LANGUAGES, render, styleOf } from "./template.mjs";
 /** @typedef {{ width: number, height: number, html: string }} Shape the cluster of a picture, for a stage of this size */
 
 /** The pages of www/ that fill the template's blocks, by their addresses. */
-const FOR_TEACHERS = {
+export const FOR_TEACHERS = {
   "homework.html": "homework/homework.html",
   "check.html": "homework/check.html",
   "course.html": "course/overview.html",
   "course/index.html": "course/overview.html",
   "course/elections.html": "course/elections.html",
   "course/replication.html": "course/replication.html",
+  "course/worksheet.html": "course/worksheet.html",
   "course/recipes.html": "course/recipes.html",
 };
 
@@ -87,7 +88,11 @@ export function addPlaces(dist, site, language, drawn) {
  */
 export function addTeachersPages(dist, site) {
   for (const [path, source] of Object.entries(FOR_TEACHERS)) {
-    write(join(dist, path), render({ ...site, policy: "", tail: "", hasFonts: false }, { path, section: "teach" }, read(`www/${source}`)));
+    const own = { ...site, policy: "", tail: "", hasFonts: site.hasFonts && source.startsWith("course/") };
+    const isTranslated = path === "course/worksheet.html";
+    for (const language of isTranslated ? LANGUAGES : [LANGUAGES[0]]) {
+      write(join(dist, language.folder, path), render(own, { path, language, isTranslated, section: "teach" }, read(`www/${source}`)));
+    }
   }
 }
 

@@ -20,6 +20,7 @@ import { previewOf } from "./previews.mjs";
  *
  * @typedef {object} Site
  * @property {string} [version] the folder of the program, if it has one; only such a site works offline
+ * @property {string} [program] the path to the program, in a copy that doesn't work offline
  * @property {string} [url] where the site is published
  * @property {boolean} [hasFolders] whether each place has a folder; otherwise links lead there with `?at=`
  * @property {boolean} [hasFonts] whether its English pages use the files of fonts.mjs

@@ -5,7 +5,7 @@
 //! 2. `xtask/split` divides the wasm by its call graph into the first file and the parts, and wasm-bindgen generates the
 //!    JavaScript for the first file.
 //! 3. `xtask/pack.mjs` bundles each script with esbuild, so that a host page requests the program one round trip earlier.
-//!    It also writes the single file.
+//!    It also writes the single file and the kit.
 //! 4. `xtask/site.mjs` writes the pages of the site from their template, `index.html`, with what `src/prerender.rs` has drawn,
 //!    and the service worker.
 //! 5. With `--url`, `xtask/publish.mjs` adds a sitemap and the pictures for previews.

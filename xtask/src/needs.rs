@@ -30,6 +30,7 @@ pub enum Need {
     /// Packages from npm.
     Packages(Packages),
     PythonLinters,
+    MkDocs,
     Go,
     Actionlint,
     /// A program in Rust, which may have to be compiled.
@@ -121,6 +122,7 @@ impl Need {
             Need::OldestNode => format!("Node.js {}", node::OLDEST),
             Need::Packages(packages) => format!("the npm packages of {}/package.json", packages.folder()),
             Need::PythonLinters => "ruff and mypy".to_owned(),
+            Need::MkDocs => "MkDocs".to_owned(),
             Need::Go => "Go".to_owned(),
             Need::Actionlint => "actionlint".to_owned(),
             Need::Tool(tool) => tool.program.to_owned(),
@@ -139,7 +141,8 @@ impl Need {
             Need::RecentNode => node::find(tools, node::RECENT),
             Need::OldestNode => Ok(node::with_oldest(tools)?.has_version("node", node::OLDEST)),
             Need::Packages(packages) => packages.are_installed(),
-            Need::PythonLinters => python::find_linters(tools),
+            Need::PythonLinters => python::find_programs(tools, python::LINTERS),
+            Need::MkDocs => python::find_programs(tools, python::MKDOCS),
             Need::Go => go::find(tools),
             Need::Actionlint => actionlint::find(tools),
             Need::Tool(tool) => tool.find(tools),
@@ -159,7 +162,8 @@ impl Need {
             Need::Node | Need::RecentNode => node::install(tools),
             Need::OldestNode => node::download(tools, node::OLDEST),
             Need::Packages(packages) => packages.install(tools, &what),
-            Need::PythonLinters => python::install_linters(tools),
+            Need::PythonLinters => python::install_programs(tools, python::LINTERS, &what),
+            Need::MkDocs => python::install_programs(tools, python::MKDOCS, &what),
             Need::Go => go::install(tools),
             Need::Actionlint => actionlint::install(tools),
             Need::Tool(tool) => tool.install(tools),
@@ -181,6 +185,7 @@ fn find_package(package: Package, tools: &mut Toolbox) -> Result<bool> {
         }
         // macOS has a `javac` that only says that Java is missing.
         Package::Java => output("javac", "-version").is_some(),
+        Package::Rsvg => has("rsvg-convert"),
         Package::Hugo => has("hugo"),
         Package::Firefox => has("firefox-esr") || has("firefox"),
         Package::WebKit => ["WebKitWebDriver", "xvfb-run", "xauth"].into_iter().all(has),

@@ -1,4 +1,4 @@
-//! Python, which runs the examples of `raft-lab`, and Ruff and mypy, which check it.
+//! Python, which runs the examples of `raft-lab`, and the tools that are written in it.
 
 use std::env;
 use std::path::PathBuf;
@@ -13,8 +13,11 @@ use crate::toolbox::Toolbox;
 
 /// The variable with the path of Python.
 const PYTHON: &str = "PYTHON";
-/// Each linter with its version, which conda-forge and PyPI both have.
-const LINTERS: [(&str, &str); 2] = [("ruff", "0.16.9"), ("mypy", "2.3.0")];
+
+/// Programs that are installed together, each with a version that conda-forge and PyPI both have.
+pub type Programs = &'static [(&'static str, &'static str)];
+pub const LINTERS: Programs = &[("ruff", "0.16.9"), ("mypy", "2.3.0")];
+pub const MKDOCS: Programs = &[("mkdocs", "1.6.1")];
 
 /// Looks for Python, and sets PYTHON for the tests.
 pub fn find(tools: &mut Toolbox) -> bool {
@@ -29,19 +32,19 @@ fn with_module(tools: &Toolbox, module: &str) -> Option<String> {
     names.find_map(|name| run::output_of(tools.command(name).args(["-X", "utf8", "-c", &script])))
 }
 
-/// Looks for Ruff and mypy in their pinned versions.
-pub fn find_linters(tools: &mut Toolbox) -> Result<bool> {
-    Ok(setup::find(tools, &root()?, |tools| {
-        LINTERS.iter().all(|(name, version)| tools.has_version(name, version))
+/// Looks for these programs in their pinned versions.
+pub fn find_programs(tools: &mut Toolbox, programs: Programs) -> Result<bool> {
+    Ok(setup::find(tools, &root(programs)?, |tools| {
+        programs.iter().all(|(name, version)| tools.has_version(name, version))
     }))
 }
 
 /// Installs them from conda-forge, or else from PyPI into a virtual environment.
-pub fn install_linters(tools: &Toolbox) -> Result<()> {
-    let (root, what, log) = (root()?, "installing ruff and mypy", setup::log("python")?);
-    let [ruff, mypy] = LINTERS.map(|(name, version)| format!("{name}=={version}"));
-    if let Some(mut install) = conda::install(tools, &ruff, &root) {
-        return run::logged(install.arg(mypy), what, &log);
+pub fn install_programs(tools: &Toolbox, programs: Programs, what: &str) -> Result<()> {
+    let (root, log) = (root(programs)?, setup::log("python")?);
+    let pinned = Vec::from_iter(programs.iter().map(|(name, version)| format!("{name}=={version}")));
+    if let Some(mut install) = conda::install(tools, &pinned[0], &root) {
+        return run::logged(install.args(&pinned[1..]), what, &log);
     }
     if with_module(tools, "ensurepip").is_none() {
         package_manager::install(tools, &[Package::Python])?;
@@ -54,12 +57,13 @@ pub fn install_linters(tools: &Toolbox) -> Result<()> {
         &log,
     )?;
     run::logged(
-        tools.with(&root).command("python").args(["-m", "pip", "install", "--no-compile", &ruff, &mypy]),
+        tools.with(&root).command("python").args(["-m", "pip", "install", "--no-compile"]).args(pinned),
         what,
         &log,
     )
 }
 
-fn root() -> Result<PathBuf> {
-    setup::root("ruff-mypy", &LINTERS.map(|(_, version)| version).join("-"))
+fn root(programs: Programs) -> Result<PathBuf> {
+    let (names, versions): (Vec<_>, Vec<_>) = programs.iter().copied().unzip();
+    setup::root(&names.join("-"), &versions.join("-"))
 }

@@ -61,7 +61,7 @@ impl Toolbox {
 }
 
 fn reports_version(output: &str, version: &str) -> bool {
-    output.split_whitespace().take(2).any(|word| word.trim_start_matches('v') == version)
+    output.split_whitespace().take(3).any(|word| word.trim_start_matches('v') == version)
 }
 
 #[cfg(test)]
@@ -71,6 +71,7 @@ mod tests {
     #[test]
     fn a_tool_must_have_exactly_the_required_version() {
         assert!(reports_version("v1.7.12\nbuilt with go", "1.7.12"));
+        assert!(reports_version("mkdocs, version 1.6.1 from /lib", "1.6.1"));
         assert!(reports_version("mdbook v0.5.4", "0.5.4"));
         assert!(reports_version("wasm-bindgen 0.2.126 (abc)", "0.2.126"));
         assert!(!reports_version("wasm-bindgen 0.2.12", "0.2.126"));

@@ -10,7 +10,8 @@ pub(crate) fn local_only_warning(what_works: &str, address: &str) -> Html {
     html! { <p>{ format!("{what_works} only on this computer, because the playground runs on it.") }</p> }
 }
 
-fn is_local(link: &str) -> bool {
+/// Whether an address only works on this computer.
+pub(crate) fn is_local(link: &str) -> bool {
     let host = link.split('/').nth(2).unwrap_or_default();
     link.starts_with("file:")
         || ["localhost", "127.0.0.1"].contains(&host.split(':').next().unwrap_or_default())

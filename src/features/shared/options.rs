@@ -227,12 +227,16 @@ pub const ATTRIBUTES: [Attribute; 21] = [
         .allowed("an interval from 100ms to 60s, or 0 for no requests")
         .describe("The interval between automatic requests in free play.")
         .read(|options, value| set(&mut options.load, read_load(value).ok_or(None))),
-    attribute("panels", "names", "all, behind Tools")
-        .allowed("all, none, or names of panels, each with a - before it to hide it")
-        .describe("The visible panels, which are then there from the start. The first one in the list is open, unless it is `compare`.")
+    attribute("panels", "names", "default")
+        .allowed("default, all, none, or names of panels, each with a - before it to hide it")
+        .describe("The visible panels, which are then there from the start. The first one in the list is open, unless it is `compare`. \
+             If the list begins with `default`, the tools stay behind Details: `default -tape` only removes the timeline.")
         .read(|options, value| {
-            let result = set_list(&mut options.panels, Panels::read(value));
-            options.names_panels = !value.is_empty() && result.is_ok() || options.panels != Panels::default();
+            let changes = value.strip_prefix("default");
+            let list = changes.map_or_else(|| value.to_owned(), |changes| format!("all{changes}"));
+            let result = set_list(&mut options.panels, Panels::read(&list));
+            let names_any = !value.is_empty() && result.is_ok() || options.panels != Panels::default();
+            options.names_panels = names_any && changes.is_none();
             result
         }),
     attribute("controls", "names", "all")
@@ -307,10 +311,12 @@ impl Options {
         } else {
             player.start_at(start)
         }
-        let has_moment =
-            self.start.is_some() || self.pin.is_some() || self.link.is_some() || player.is_playing();
-        if player.current_lesson().is_some() && !has_moment && !self.names_panels {
-            player.skip_description();
+        if self.start.is_none() && self.pin.is_none() && self.link.is_none() {
+            if player.current_lesson().is_some() && !player.is_playing() && !self.names_panels {
+                player.skip_description();
+            } else {
+                player.skip_missing_description();
+            }
         }
         (player, is_open)
     }

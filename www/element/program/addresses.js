@@ -7,8 +7,11 @@ export const ADDRESSES = {};
 /** @type {string[]} The wasm files for the sandbox of Write Raft: the first file, and then those of its part. */
 export const SANDBOX = [];
 
-/** @type {string} The folder of this version, if there is one. Only then each lesson has a file of its own, next to the program. */
+/** @type {string} The folder of this version, if there is one. */
 export const VERSION = "";
+
+/** @type {boolean} Whether all of dist/ is there. Only that has the kit, and a file for each lesson next to the program. */
+export const HAS_SITE = false;
 
 /** @type {string} The address of the site, if `cargo xtask dist --url` has named it. */
 export const PUBLISHED_AT = "";

@@ -1,5 +1,5 @@
-// xtask/one_file.mjs generates this module from wasm-bindgen's glue code.
+// What wasm-bindgen has generated, in a page that contains the program: from xtask/one_file.mjs, or glue-inline.js.
 import type { Program } from "../types.js";
 
 /** Each call gives another instance. */
-export function createProgram(): Program;
+export function createProgram(textOfFile: (name: string) => Promise<string>): Program | Promise<Program>;

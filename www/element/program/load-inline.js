@@ -1,4 +1,5 @@
-// Loads the program from the page itself. The single file has this instead of load.js (xtask/one_file.mjs).
+// Loads the program from the page itself. The single file (xtask/one_file.mjs) and a saved page (../downloads.js) have this instead
+// of load.js.
 
 import { createProgram } from "./glue.js";
 
@@ -10,13 +11,15 @@ const textOf = (id) => document.getElementById(id)?.textContent ?? "";
 /** @param {string} text */
 const css = (text) => `data:text/css,${encodeURIComponent(text)}`;
 
-const poster = /** @type {HTMLTemplateElement} */ (document.getElementById("poster"));
-export const style = css(poster.content.querySelector("style")?.textContent ?? "");
+const poster = /** @type {HTMLTemplateElement | null} */ (document.getElementById("poster"));
+export const style = css(poster?.content.querySelector("style")?.textContent ?? textOf("playground.css"));
 export const panels = css(textOf("panels.css"));
 /** It comes with the parts. */
 export const tools = undefined;
 /** The views and the lessons are in the file. */
 export const preload = undefined;
+
+export const fileNames = () => [...document.querySelectorAll('script[type="application/gzip;base64"]')].map(({ id }) => id);
 
 /** @param {string} name a file of the program */
 export async function fetchFile(name) {
@@ -24,13 +27,17 @@ export async function fetchFile(name) {
   return new Response(body?.pipeThrough(new DecompressionStream("gzip")), { headers: { "content-type": "application/wasm" } });
 }
 
+/** @param {string} name */
+const textOfFile = async (name) => (await fetchFile(name)).text();
+
 /** @param {string} language */
-export const fetchCatalog = async (language) => (language === "en" ? "" : (await fetchFile(`${language}.txt`)).text());
+export const fetchCatalog = async (language) => (language === "en" ? "" : textOfFile(`${language}.txt`));
 
 /** Each call creates another instance, with memory that no panic has damaged. */
 export async function load(_attempt = 0, language = "en") {
-  const program = createProgram();
+  const program = await createProgram(textOfFile);
   await program.start?.(fetchFile("playground_bg.wasm"), { part: fetchFile });
-  program.install_language(await fetchCatalog(language));
+  const catalogs = fileNames().filter((name) => name.endsWith(`${language}.txt`));
+  for (const catalog of await Promise.all(catalogs.map(textOfFile))) program.install_language(catalog);
   return program;
 }

@@ -1,7 +1,7 @@
 // Loads the program from a web server. The single file has load-inline.js instead.
 
 import { isFileOfViews } from "../views.js";
-import { ADDRESSES, VERSION } from "./addresses.js";
+import { ADDRESSES, HAS_SITE } from "./addresses.js";
 import { importFrom } from "./import.js";
 /** @import { Program } from "../types.js" */
 
@@ -11,6 +11,8 @@ export { isStored } from "./version.js";
 export const style = ADDRESSES["playground.css"];
 export const panels = ADDRESSES["panels.css"];
 export const tools = ADDRESSES["tools.css"];
+
+export const fileNames = () => Object.keys(ADDRESSES);
 
 /** @param {string} name a file of the program */
 export const fetchFile = (name) => fetch(ADDRESSES[name]);
@@ -54,8 +56,8 @@ const lessonFiles = (name, language) =>
  * @param {string} language
  */
 export function preload(views, lesson, language) {
-  const parts = Object.keys(ADDRESSES).filter((name) => isFileOfViews(name, views));
-  const texts = VERSION && lesson ? lessonFiles(lesson, language) : [];
+  const parts = fileNames().filter((name) => isFileOfViews(name, views));
+  const texts = HAS_SITE && lesson ? lessonFiles(lesson, language) : [];
   for (const { href } of [...parts.map((name) => ADDRESSES[name]), ...texts]) {
     if (preloaded.has(href)) continue;
     const response = fetch(href);
@@ -107,7 +109,7 @@ export async function load(attempt = 0, language = "en") {
   const lesson = (/** @type {string} */ name) => withTexts(lessonFiles(name, language).map(fetchLesson));
   // `cargo xtask serve` builds the program in one file.
   if (!program.start) await program.default({ module_or_path: first });
-  else await program.start(first, { part, lesson: VERSION ? lesson : undefined });
+  else await program.start(first, { part, lesson: HAS_SITE ? lesson : undefined });
   program.install_language(await catalog);
   return program;
 }

@@ -29,7 +29,7 @@ const INPUTS: [(&str, &[&str]); 12] = [
             PAGE,
             ENGINE,
             "scenarios/ !scenarios/regressions/ crates/lessons/ src/ player/ po/ www/ !www/write/ !www/course/ \
-        tests/page/layout tests/page/poster tests/page/pseudo_language",
+        tests/page/layout tests/page/saved_pictures. www/picture/ tests/page/poster tests/page/pseudo_language",
         ],
     ),
     (
@@ -55,7 +55,7 @@ const INPUTS: [(&str, &[&str]); 12] = [
         &[
             PAGE,
             "www/ src/ player/ crates/ lab/ bench/ docs/trace.md tests/tools/ tests/trace/ tests/page/browsers.mjs \
-        tests/page/measure.mjs tests/page/harness.mjs tests/page/walk tests/page/webdriver.mjs",
+        tests/page/kit.mjs tests/page/measure.mjs tests/page/harness.mjs tests/page/walk tests/page/webdriver.mjs",
         ],
     ),
     ("systems", &["xtask/src/ lab/src/ lab/tests/ lab/Cargo.toml"]),

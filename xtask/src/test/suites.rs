@@ -235,7 +235,12 @@ pub fn shipped(runner: &mut Runner) -> Result<Tally> {
 
 /// Runs the sweeps over the lessons.
 pub fn lessons(runner: &mut Runner) -> Result<Tally> {
-    runner.run_shipped(&["tests/page/layout.", "tests/page/poster.", "tests/page/pseudo_language."])
+    runner.run_shipped(&[
+        "tests/page/layout.",
+        "tests/page/poster.",
+        "tests/page/pseudo_language.",
+        "tests/page/saved_pictures.",
+    ])
 }
 
 /// Runs the sweeps over the pages of the site.

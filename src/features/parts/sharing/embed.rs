@@ -2,6 +2,7 @@
 
 mod command;
 pub(crate) mod dialog;
+mod download;
 pub mod settings;
 pub mod snippet;
 mod start;
@@ -22,6 +23,10 @@ pub struct State {
     settings: EmbedSettings,
     /// What is known about the starting moment, while the dialog is open.
     start_search: Option<StartSearch>,
+    /// The scenario to embed instead of the visitor's run.
+    figure: Option<String>,
+    /// The line for the reader, from *Share*.
+    note: String,
 }
 
 impl Feature for State {
@@ -31,6 +36,9 @@ impl Feature for State {
 
     fn sync(&mut self, _: &Player, screen: &mut Screen) {
         self.start_search.take_if(|_| !screen.has_dialog(DIALOG));
+        if !screen.has_any_dialog() {
+            self.note.clear();
+        }
     }
 
     fn tick(&mut self, _: u64, _: &mut Player, screen: &mut Screen) {

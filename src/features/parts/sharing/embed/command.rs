@@ -1,9 +1,9 @@
 //! The code that embeds the playground.
 
 use super::settings::{EmbedSettings, StartChoice};
-use super::snippet::Form;
-use super::start::{MAX_URL_LENGTH, is_unchanged_lesson};
-use super::{DIALOG, State};
+use super::snippet::{Form, MAX_URL_LENGTH};
+use super::start::{figure_snippet, is_unchanged_scenario};
+use super::{DIALOG, State, download};
 use crate::control::{Control, button};
 use crate::features::prelude::*;
 
@@ -12,6 +12,16 @@ commands! {
         /// Open the dialog.
         Open = button("embed", "Embed", translatable("Embed this playground"))
             .help("Create a tag, a frame or a link for your own page, with a preview").keys(&["<"]);
+        /// Open the dialog for the text of a scenario, instead of the visitor's run.
+        OpenFigure(String);
+        /// Save the text of a scenario as one HTML file.
+        SaveFigure(String);
+        /// Save what the dialog shows as one HTML file.
+        SavePage = button("save-page", "Save HTML file", "Save this playground as one HTML file");
+        /// Download the kit.
+        SaveKit = button("save-kit", "Download kit", "Download the files for your own site");
+        /// The visitor has typed a line for the reader in *Share*.
+        Note(String);
         /// Close the dialog.
         Close = button("close-embed", "", "Close").icon(icon::CLOSE).always();
         /// Copy the code to the clipboard.
@@ -25,6 +35,8 @@ commands! {
 
 const FORMS: &[(Form, Control)] = &[
     (Form::Tag, button("copy-tag", "Copy tag", "Copy the tag")),
+    (Form::MkDocsSetting, button("copy-mkdocs-setting", "Copy setting", "Copy the setting for MkDocs")),
+    (Form::Element, button("copy-element", "Copy block", "Copy the tag without its script")),
     (Form::Frame, button("copy-frame", "Copy frame", "Copy the frame")),
     (Form::Link, button("copy-embed-link", "Copy link", "Copy the link")),
     (Form::Markdown, button("copy-markdown", "Copy Markdown", "Copy the Markdown")),
@@ -36,7 +48,7 @@ impl CommandHandler<State> for Command {
         let Some(snippet) = cx.state.snippet(cx.screen) else {
             return Availability::Disabled("The code is not ready".into());
         };
-        let is_long = form != Form::Tag && MAX_URL_LENGTH < snippet.write(Form::Link).len();
+        let is_long = form.is_address() && MAX_URL_LENGTH < snippet.write(Form::Link).len();
         Availability::disabled_if(is_long, "The address is too long for web servers. Use the tag instead")
     }
 
@@ -47,16 +59,16 @@ impl CommandHandler<State> for Command {
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            Command::Open => {
-                state.settings.speed = player.speed();
-                state.settings.has_tools =
-                    screen.shows_tools || state.settings.panels.len() < super::settings::PANELS.len();
-                let is_whole_lesson = !state.settings.has_tools && is_unchanged_lesson(player);
-                state.settings.start =
-                    if is_whole_lesson { StartChoice::Beginning } else { StartChoice::Here };
-                state.find_start(player, screen);
-                screen.open_dialog(DIALOG, player);
+            Command::Open => state.open(None, player, screen),
+            Command::OpenFigure(text) => state.open(Some(text), player, screen),
+            Command::SaveFigure(text) => download::save_page(&figure_snippet(text, screen), player, screen),
+            Command::SavePage => {
+                if let Some(snippet) = state.snippet(screen) {
+                    download::save_page(&snippet, player, screen);
+                }
             }
+            Command::SaveKit => download::save_kit(screen),
+            Command::Note(note) => note.trim().clone_into(&mut state.note),
             Command::Close if screen.has_dialog(DIALOG) => screen.close_dialog(player),
             Command::Close => {}
             Command::Packed(link) => state.take_link(&link),
@@ -65,10 +77,25 @@ impl CommandHandler<State> for Command {
                 screen.effects.extend(code.map(SideEffect::Copy));
             }
             Command::SetSettings(settings) => {
-                if std::mem::replace(&mut state.settings, *settings).start != state.settings.start {
+                let before = std::mem::replace(&mut state.settings, *settings);
+                // With the tools, a scenario begins before its first step.
+                let is_other_beginning =
+                    before.start == StartChoice::Beginning && before.has_tools != state.settings.has_tools;
+                if before.start != state.settings.start || is_other_beginning {
                     state.find_start(player, screen);
                 }
             }
         }
+    }
+}
+
+impl State {
+    fn open(&mut self, figure: Option<String>, player: &mut Player, screen: &mut Screen) {
+        let has_steps = figure.is_some() || is_unchanged_scenario(player);
+        self.settings.start = if has_steps { StartChoice::Beginning } else { StartChoice::Here };
+        self.settings.speed = if figure.is_some() { player::Speed::default() } else { player.speed() };
+        self.figure = figure;
+        self.find_start(player, screen);
+        screen.open_dialog(DIALOG, player);
     }
 }

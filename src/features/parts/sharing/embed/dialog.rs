@@ -13,6 +13,7 @@ use crate::features::shared::controls::groups;
 use crate::features::shared::draw::menu;
 use crate::features::shared::local::local_only_warning;
 use crate::features::shared::options::Theme;
+use crate::features::shared::route::page_href;
 use crate::ui::{input_value, style};
 
 /// The dialog, while it is open.
@@ -24,28 +25,26 @@ pub(crate) fn embed(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
     let onclose = on.reform(|_: Event| embed::Command::Close.into());
     let (settings, snippet) = (&cx.state.settings, cx.state.snippet(cx.screen));
     let notice = cx.screen.notice_in_dialog(cx.player).map(|notice| notice.text.clone());
+    let title = if cx.state.figure.is_some() { "Embed this figure" } else { "Embed this playground" };
     html! {
         <dialog class="share embed" aria-labelledby="embed-title" {onclose}>
             <div class="card-top">
-                <h2 id="embed-title">{ "Embed this playground" }</h2>{ button(embed::Command::Close, None, on) }
+                <h2 id="embed-title">{ title }</h2>{ button(embed::Command::Close, None, on) }
             </div>
             <div class="made">
+                <div class="result">
+                    <p class="error" role="alert">{ cx.state.embed_error().unwrap_or_default() }</p>
+                    if let Some(snippet) = &snippet {
+                        { with_kit(snippet, &cx.view, on) }
+                        { preview(snippet) }
+                        { addresses(snippet, &cx.view, on) }
+                    }
+                </div>
                 <div class="wishes">
                     { start(cx, on) }
                     { size(settings, on) }
                     { panels(settings, on) }
                     { locks(settings, on) }
-                </div>
-                <div class="result">
-                    <p class="error" role="alert">{ cx.state.embed_error().unwrap_or_default() }</p>
-                    if let Some(snippet) = &snippet {
-                        <h3>{ "Copy into your page" }</h3>
-                        { local_only_warning("These snippets work", &cx.screen.location.address) }
-                        for form in Form::ALL {
-                            { snippet_with_button(snippet, form, &cx.view, on) }
-                            { (form == Form::Frame).then(|| preview(snippet)) }
-                        }
-                    }
                 </div>
             </div>
             <p class="told" role="status">{ notice }</p>
@@ -64,6 +63,9 @@ fn start(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
         ("Beginning", StartChoice::Beginning),
         ("Another moment or line", StartChoice::At(other.to_owned())),
     ];
+    // A figure isn't the run that the page shows.
+    let starts =
+        starts.into_iter().filter(|(_, start)| cx.state.figure.is_none() || *start != StartChoice::Here);
     let starts = starts.map(|(name, start)| (name, EmbedSettings { start, ..settings.clone() }));
     let speeds = Speed::choices().map(|speed| (speed.label(), EmbedSettings { speed, ..settings.clone() }));
     html! {
@@ -100,14 +102,14 @@ fn size(settings: &EmbedSettings, on: &Callback<Command>) -> Html {
 }
 
 fn panels(settings: &EmbedSettings, on: &Callback<Command>) -> Html {
-    let presets = PRESETS.into_iter().chain([("Custom", &*settings.panels)]);
     let with = |panels: &[&'static str], has_tools| EmbedSettings {
         panels: panels.to_vec(),
         has_tools,
         ..settings.clone()
     };
     let frame = ("Text, cluster and logs; tools on request", with(&PANELS, false));
-    let presets = [frame].into_iter().chain(presets.map(|(name, panels)| (name, with(panels, true))));
+    let presets = [frame].into_iter().chain(PRESETS.map(|(name, panels)| (name, with(panels, true))));
+    let presets = presets.chain([("Custom", settings.clone())]);
     html! {
         <fieldset>
             <legend>{ "Panels" }</legend>
@@ -236,34 +238,89 @@ fn preview(snippet: &Snippet) -> Html {
         element.add_attribute(name, value.to_owned());
     }
     if let Reproduction::Text { text, .. } = &snippet.reproduction {
-        element.add_child(html! { <script type="text/raft">{ text }</script> });
+        element.add_attribute("scenario", text.clone());
     }
     // Keys pressed in the preview belong to the preview.
     let onkeydown = |event: KeyboardEvent| event.stop_propagation();
     html! {
-        <section class="preview" aria-label="Preview" {onkeydown}>
-            <div ~style={style(snippet.style())}>{ Html::from(element) }</div>
-        </section>
+        <>
+            <h3>{ "What your readers see" }</h3>
+            <section class="preview" aria-label="Preview" {onkeydown}>
+                <div ~style={style(snippet.style())}>{ Html::from(element) }</div>
+            </section>
+        </>
+    }
+}
+
+/// The steps for an author's own site, and the file for an author without one.
+fn with_kit(snippet: &Snippet, cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let code = |form, label| snippet_with_button(snippet, form, label, cx, on);
+    let download = |command: embed::Command, lead: &str, about: &str| {
+        html! { <div class="download"><p><b>{ lead }</b>{ about }</p>{ cx.button(command, on) }</div> }
+    };
+    html! {
+        <>
+            { download(embed::Command::SaveKit, "For your own site, download the kit once. ",
+                "It has the folder raft-playground, which plays all your figures. Then follow one of these lists.") }
+            <div class="recipes">
+                <section>
+                    <h3>{ "In an HTML page" }</h3>
+                    <ol>
+                        <li>{ "Put the kit's folder beside your page." }</li>
+                        <li>{ code(Form::Tag, "Paste this into the page:") }</li>
+                        <li>{ "Upload both to your web server." }</li>
+                    </ol>
+                    if let Some(root) = cx.screen.root() {
+                        <a href={page_href("course/recipes.html", root, &snippet.page)} target="_blank">{ "Recipes for Hugo, mdBook, slides and more" }</a>
+                    }
+                </section>
+                <section>
+                    <h3>{ "In MkDocs" }</h3>
+                    <ol>
+                        <li>{ "Put the kit's folder into docs/." }</li>
+                        <li>{ code(Form::MkDocsSetting, "Add this to mkdocs.yml:") }</li>
+                        <li>{ code(Form::Element, "Paste this into any Markdown page:") }</li>
+                    </ol>
+                </section>
+            </div>
+            { download(embed::Command::SavePage, "Without a site, save one HTML file. ",
+                "It works from a disk, or as an upload to a learning platform, without a network.") }
+        </>
+    }
+}
+
+/// The snippets that lead to this site.
+fn addresses(snippet: &Snippet, cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let forms = [
+        (Form::Frame, "A frame, for pages that allow no scripts:"),
+        (Form::Link, "A link:"),
+        (Form::Markdown, "A link in Markdown:"),
+    ];
+    html! {
+        if !snippet.page.is_empty() {
+            <h3>{ "Without any download" }</h3>
+            { local_only_warning("These snippets work", &snippet.page) }
+            for (form, label) in forms {
+                { snippet_with_button(snippet, form, label, cx, on) }
+            }
+        }
     }
 }
 
 /// A snippet, with a button that copies it.
-fn snippet_with_button(snippet: &Snippet, form: Form, cx: &ViewContext, on: &Callback<Command>) -> Html {
+fn snippet_with_button(
+    snippet: &Snippet,
+    form: Form,
+    label: &str,
+    cx: &ViewContext,
+    on: &Callback<Command>,
+) -> Html {
     let control = embed::Command::Copy(form);
-    let (name, help) = match form {
-        Form::Tag => (
-            "Tag",
-            "for pages that allow scripts, whose text can then control it. On another site, it needs this server to allow CORS",
-        ),
-        Form::Frame => ("Frame", "for pages that allow frames, but no scripts"),
-        Form::Link => ("Link", "for pages that allow neither"),
-        Form::Markdown => ("Markdown", "a link with its title"),
-    };
     let select = |event: FocusEvent| event.target_unchecked_into::<HtmlTextAreaElement>().select();
     html! {
         <div class="snippet">
-            <label><span>{ name }<small>{ ": " }{ help }</small></span>
-                <textarea readonly=true rows="2" spellcheck="false" data-snippet={control.control().id}
+            <label><span>{ label }</span>
+                <textarea readonly=true rows={if form.is_address() { "2" } else { "3" }} spellcheck="false" data-snippet={control.control().id}
                     value={snippet.write(form)} onfocus={select} />
             </label>
             { cx.button(control, on) }

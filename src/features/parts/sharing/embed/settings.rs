@@ -105,7 +105,6 @@ impl EmbedSettings {
     pub fn show(&mut self, name: &'static str, is_shown: bool) {
         let is_wanted = |known: &&str| if *known == name { is_shown } else { self.panels.contains(known) };
         self.panels = PANELS.into_iter().filter(is_wanted).collect();
-        self.has_tools = true;
     }
 
     /// Locks or unlocks a group or a control.
@@ -116,9 +115,12 @@ impl EmbedSettings {
 
     /// The attributes for these settings, except the starting moment.
     pub(crate) fn attributes(&self, tab: Tab) -> Vec<AttributeValue> {
-        let panels = if self.panels.len() == PANELS.len() {
-            let open = if tab == Tab::default() { "" } else { tab.name() };
-            self.has_tools.then(|| format!("all {open}").trim_end().to_owned())
+        let panels = if !self.has_tools {
+            let hidden = PANELS.into_iter().filter(|name| !self.panels.contains(name));
+            let hidden: String = hidden.flat_map(|name| [" -", name]).collect();
+            (!hidden.is_empty()).then(|| format!("default{hidden}"))
+        } else if self.panels.len() == PANELS.len() {
+            Some(if tab == Tab::default() { "all".to_owned() } else { format!("all {}", tab.name()) })
         } else if self.panels.is_empty() {
             Some("none".to_owned())
         } else {
@@ -134,6 +136,7 @@ impl EmbedSettings {
             ("autoplay", Some(if self.autoplay { String::new() } else { "false".to_owned() })),
             ("speed", Some(self.speed.to_string())),
             ("theme", self.theme.name().map(str::to_owned)),
+            ("lang", (language::tag() != "en").then(|| language::tag().to_owned())),
         ];
         all.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
     }

@@ -1,6 +1,21 @@
 //! The code that embeds a playground in another page.
 
+use language::{translatable, translated};
+
+use crate::features::shared::local::is_local;
 pub use crate::link::query;
+
+/// Web servers refuse longer addresses, and some programs cut them.
+pub(super) const MAX_URL_LENGTH: usize = 7_500;
+
+/// The script of the kit, from a page beside its folder.
+const SCRIPT: &str = "raft-playground/raft-playground.js";
+
+const NEEDS_KIT: &str =
+    translatable("This figure needs JavaScript, and its folder raft-playground on a web server.");
+const NEEDS_SCRIPTS: &str = translatable(
+    "This figure needs JavaScript. If it doesn't start, download this file and open it in a browser.",
+);
 
 /// An embedded playground.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -9,6 +24,8 @@ pub struct Snippet {
     pub page: String,
     /// Its title, for screen readers and where it cannot be shown.
     pub title: String,
+    /// The author's line for the reader; it may be empty.
+    pub note: String,
     /// The settings that apply however it reaches its moment: names from the table, and values.
     pub settings: Vec<AttributeValue>,
     /// How it reaches its moment.
@@ -38,6 +55,13 @@ pub enum Reproduction {
     },
 }
 
+impl Reproduction {
+    /// With this text. Its link is filled in later.
+    pub(super) fn of_text(text: String) -> Reproduction {
+        Reproduction::Text { text, settings: Vec::new(), link: String::new() }
+    }
+}
+
 /// The size in CSS pixels.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Size {
@@ -55,6 +79,10 @@ const FRAME_HEIGHT: u16 = 680;
 pub enum Form {
     /// The custom element and its script.
     Tag,
+    /// The custom element, for a site that loads the script on each page.
+    Element,
+    /// The lines of `mkdocs.yml` that do so.
+    MkDocsSetting,
     /// A frame, for pages without scripts.
     Frame,
     /// An address.
@@ -64,15 +92,19 @@ pub enum Form {
 }
 
 impl Form {
-    /// All formats, the most useful first.
-    pub const ALL: [Form; 4] = [Form::Tag, Form::Frame, Form::Link, Form::Markdown];
+    /// Whether it has all settings in an address of the playground's own page.
+    pub fn is_address(self) -> bool {
+        matches!(self, Form::Frame | Form::Link | Form::Markdown)
+    }
 }
 
 impl Snippet {
     /// The code for the page.
     pub fn write(&self, form: Form) -> String {
         match form {
-            Form::Tag => self.tag(),
+            Form::Tag => self.block(&format!("<script type=\"module\" src=\"{SCRIPT}\"></script>\n")),
+            Form::Element => self.block(""),
+            Form::MkDocsSetting => format!("extra_javascript:\n  - path: {SCRIPT}\n    type: module\n"),
             Form::Frame => self.frame(),
             Form::Link => self.address(),
             Form::Markdown => self.markdown(),
@@ -102,25 +134,55 @@ impl Snippet {
         format!("width:{width};max-width:100%{height}")
     }
 
-    fn tag(&self) -> String {
-        let folder = self.page.rsplit_once('/').map_or("", |(folder, _)| folder);
-        let script = escape_html(&format!("{folder}/raft-playground.js"));
-        let mut tag = format!("<script type=\"module\" src=\"{script}\"></script>\n<raft-playground");
-        for (name, value) in self.attributes() {
-            // In HTML, true needs no value.
-            if value.is_empty() {
-                tag.extend([" ", name]);
-            } else {
-                tag.extend([" ", name, "=\"", &escape_html(value), "\""]);
-            }
+    /// A whole page, to which the program is appended.
+    pub fn document(&self) -> String {
+        let page = if self.has_public_page() { attribute("page", &self.page) } else { String::new() };
+        let theme = self.settings.iter().find(|(name, _)| *name == "theme");
+        format!(
+            "<!doctype html>\n<html lang=\"{}\">\n<meta charset=\"utf-8\">\n<title>{}</title>\n\
+             <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
+             <meta name=\"color-scheme\" content=\"{}\">\n<link rel=\"icon\" href=\"data:,\">\n\
+             <style>body{{margin:0;font-family:system-ui}}main{{display:flex;flex-direction:column;height:100dvh}}\
+             raft-playground{{flex:1;min-height:0}}p{{margin:.6em 1em}}</style>\n<main>\n{}</main>\n",
+            language::tag(),
+            escape_html(&self.title),
+            theme.map_or("light dark", |(_, theme)| theme),
+            self.element(&(page + " loading=\"eager\""), translated(NEEDS_SCRIPTS)),
+        )
+    }
+
+    /// Markdown leaves a `div` as it is, up to the first empty line.
+    fn block(&self, script: &str) -> String {
+        let (address, mut title) = (self.address(), escape_html(&self.title));
+        if self.has_public_page() && address.len() <= MAX_URL_LENGTH {
+            title = format!("<a{}>{title}</a>", attribute("href", &address));
         }
-        tag.extend([" style=\"", &self.style(), "\">\n"]);
+        let fallback = format!("{title}<br>{}", translated(NEEDS_KIT));
+        format!("<div>\n{script}{}</div>\n", self.element(&attribute("style", &self.style()), &fallback))
+    }
+
+    /// The note, and the element with further attributes and its content. Both are HTML.
+    fn element(&self, more: &str, fallback: &str) -> String {
+        let mut attributes: String = self.attributes().map(|(name, value)| attribute(name, value)).collect();
+        attributes += more;
+        // Not in a script: nothing can be escaped there, and some site generators remove it.
         if let Reproduction::Text { text, .. } = &self.reproduction {
-            tag.extend(["<script type=\"text/raft\">\n", text.trim_end(), "\n</script>\n"]);
+            attributes += " scenario=\"";
+            for line in text.trim().lines().map(str::trim_end) {
+                attributes.extend([if line.is_empty() { "&#10;" } else { "\n" }, &escape_html(line)]);
+            }
+            attributes += "\"";
         }
-        let (address, title) = (escape_html(&self.address()), escape_html(&self.title));
-        tag.extend(["<a href=\"", &address, "\">", &title, "</a>\n</raft-playground>\n"]);
-        tag
+        format!("{}<raft-playground{attributes}>\n<p>{fallback}</p>\n</raft-playground>\n", self.note_html())
+    }
+
+    fn note_html(&self) -> String {
+        if self.note.is_empty() { String::new() } else { format!("<p>{}</p>\n", escape_html(&self.note)) }
+    }
+
+    /// Whether a reader can open the playground's own page.
+    fn has_public_page(&self) -> bool {
+        self.page.starts_with("http") && !is_local(&self.page)
     }
 
     fn frame(&self) -> String {
@@ -128,8 +190,9 @@ impl Snippet {
         let width = width.map_or_else(|| "100%".to_owned(), |width| width.to_string());
         let height = height.unwrap_or(FRAME_HEIGHT);
         let (address, title) = (escape_html(&self.address()), escape_html(&self.title));
+        let note = self.note_html();
         format!(
-            "<iframe src=\"{address}\" title=\"{title}\" width=\"{width}\" height=\"{height}\" \
+            "{note}<iframe src=\"{address}\" title=\"{title}\" width=\"{width}\" height=\"{height}\" \
              style=\"border:0;max-width:100%\" loading=\"lazy\" allow=\"clipboard-write; fullscreen\"></iframe>\n"
         )
     }
@@ -137,7 +200,8 @@ impl Snippet {
     fn markdown(&self) -> String {
         // Brackets would end the address too early.
         let address = self.address().replace('(', "%28").replace(')', "%29");
-        format!("[{}]({address})\n", escape_markdown(&self.title))
+        let words = if self.note.is_empty() { &self.title } else { &self.note };
+        format!("[{}]({address})\n", escape_markdown(words))
     }
 
     fn address(&self) -> String {
@@ -145,15 +209,20 @@ impl Snippet {
     }
 }
 
-/// Whether a text can be placed in a script element, where nothing can be escaped.
+/// Whether an attribute can have this scenario. In a single line, a semicolon would end the statement.
 pub fn fits(text: &str) -> bool {
-    let text = text.to_ascii_lowercase();
-    !["</script", "<script", "<!--", "\0"].iter().any(|end| text.contains(end))
+    text.trim().contains('\n') && !text.contains('\0')
 }
 
-/// Escapes a text for HTML, between tags or in an attribute.
+/// An attribute, after a space. In HTML, true needs no value.
+fn attribute(name: &str, value: &str) -> String {
+    if value.is_empty() { format!(" {name}") } else { format!(" {name}=\"{}\"", escape_html(value)) }
+}
+
+/// Escapes a text for HTML, between tags or in an attribute. Site generators read braces as their own code.
 fn escape_html(text: &str) -> String {
-    let entities = [('&', "&amp;"), ('"', "&quot;"), ('<', "&lt;"), ('>', "&gt;")];
+    let entities =
+        [('&', "&amp;"), ('"', "&quot;"), ('<', "&lt;"), ('>', "&gt;"), ('{', "&#123;"), ('`', "&#96;")];
     entities.iter().fold(text.to_owned(), |text, (character, code)| text.replace(*character, code))
 }
 

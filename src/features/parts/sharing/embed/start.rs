@@ -4,8 +4,8 @@ use experiment::Session;
 use player::{Pin, Place, SessionSource};
 use scenario::Statement;
 
-use super::settings::StartChoice;
-use super::snippet::{AttributeValue, Reproduction, Snippet};
+use super::settings::{EmbedSettings, StartChoice};
+use super::snippet::{AttributeValue, Reproduction, Size, Snippet};
 use super::{State, snippet};
 use crate::features::prelude::*;
 use crate::features::shared::options::Options;
@@ -13,8 +13,8 @@ use crate::features::shared::screen::WITHOUT_TOOLS;
 
 /// The progress of the search for the starting moment.
 pub(super) enum StartSearch {
-    /// A second player is seeking the moment.
-    Seeking(Box<Player>, Reproduction),
+    /// A second player is seeking the moment, which is the first step if the flag is set.
+    Seeking(Box<Player>, Reproduction, bool),
     /// The moment is found, and its link is being made.
     Packing(StartingMoment),
     /// The moment is found, and its link is ready if it needs one.
@@ -27,12 +27,10 @@ pub(super) enum StartSearch {
 #[derive(Clone)]
 pub(super) struct StartingMoment {
     reproduction: Reproduction,
-    pin: String,
+    /// `None` at the first step, because a scenario opens there only without a moment.
+    pin: Option<String>,
     title: String,
 }
-
-/// Web servers refuse longer addresses, and some programs cut them.
-pub(crate) const MAX_URL_LENGTH: usize = 7_500;
 
 /// A reproduction by a link, whose fragment is filled in later.
 const BY_LINK: Reproduction = Reproduction::Link(String::new());
@@ -40,11 +38,16 @@ const BY_LINK: Reproduction = Reproduction::Link(String::new());
 impl State {
     /// Looks for the starting moment that the visitor has chosen.
     pub(super) fn find_start(&mut self, player: &Player, screen: &mut Screen) {
+        let run = self.figure.clone().map_or_else(|| reproduction_of(player), Reproduction::of_text);
+        let has_steps = self.figure.is_some() || is_unchanged_scenario(player);
         self.start_search = Some(match &self.settings.start {
-            StartChoice::Here => start_here(player, screen),
-            StartChoice::Beginning => seek_start(Place::Start, None, player, screen),
+            StartChoice::Here => start_here(run, player, screen),
+            StartChoice::Beginning if has_steps && !self.settings.has_tools => {
+                seek_start(without_description(run), None, player, screen)
+            }
+            StartChoice::Beginning => seek_start(run, Some(Place::Start), player, screen),
             StartChoice::At(text) => match Place::parse(text) {
-                Ok(place) => seek_start(place, Some(text.trim()), player, screen),
+                Ok(place) => seek_start(starting_at(run, text.trim()), Some(place), player, screen),
                 Err(why) => StartSearch::Failed(why),
             },
         });
@@ -66,18 +69,14 @@ impl State {
         else {
             return None;
         };
-        // The embedded playground has nothing to compare at first.
-        let tab = Some(screen.tab).filter(|tab| *tab != Tab::Compare).unwrap_or_default();
-        let mut settings = self.settings.attributes(tab);
-        // Without a moment, a lesson opens at its first step, as it does on the site.
-        let is_lesson =
-            matches!(reproduction, Reproduction::Settings(settings) if settings[0].0 == "scenario");
-        if !is_lesson || self.settings.has_tools || self.settings.start != StartChoice::Beginning {
-            settings.push(("pin", pin.clone()));
-        }
+        // A reader has nothing to compare at first, and the scenario's text has the answers.
+        let tab = Some(screen.tab).filter(|tab| ![Tab::Compare, Tab::Scenario].contains(tab));
+        let mut settings = self.settings.attributes(tab.unwrap_or_default());
+        settings.extend(pin.clone().map(|pin| ("pin", pin)));
         Some(Snippet {
             page: screen.location.address.clone(),
             title: title.clone(),
+            note: self.note.clone(),
             settings,
             reproduction: reproduction.clone(),
             size: self.settings.size().ok()?,
@@ -86,13 +85,15 @@ impl State {
 
     /// Continues the second player for one frame.
     pub(super) fn continue_seeking(&mut self, screen: &mut Screen) {
-        let Some(StartSearch::Seeking(probe, reproduction)) = &mut self.start_search else { return };
+        let Some(StartSearch::Seeking(probe, reproduction, is_first_step)) = &mut self.start_search else {
+            return;
+        };
         probe.frame(0, &mut |_| {});
         probe.settle();
         if !probe.is_under_way() && !probe.is_opening() {
             self.start_search = Some(match probe.notices.list().first() {
                 Some(wrong) => StartSearch::Failed(wrong.text.clone()),
-                None => describe_start(reproduction.clone(), probe, screen),
+                None => describe_start(reproduction.clone(), *is_first_step, probe, screen),
             });
         }
     }
@@ -109,29 +110,56 @@ impl State {
     }
 }
 
-fn start_here(player: &Player, screen: &mut Screen) -> StartSearch {
+/// A figure with the default settings, and without its link.
+pub(super) fn figure_snippet(text: String, screen: &Screen) -> Snippet {
+    let (probe, _) = Options { text: Some(text.clone()), ..Options::default() }.player(0, Vec::new());
+    Snippet {
+        page: screen.location.address.clone(),
+        title: title_of(&probe),
+        note: String::new(),
+        settings: EmbedSettings::default().attributes(Tab::default()),
+        reproduction: without_description(Reproduction::of_text(text)),
+        size: Size { width: None, height: None },
+    }
+}
+
+/// An author's own scenario would open with its description, which is its first comment.
+fn without_description(mut reproduction: Reproduction) -> Reproduction {
+    if let Reproduction::Text { text, .. } = &mut reproduction
+        && !lessons::about(text).is_empty()
+    {
+        *text = text.split_inclusive('\n').filter(|line| !line.trim_start().starts_with('#')).collect();
+    }
+    reproduction
+}
+
+fn start_here(run: Reproduction, player: &Player, screen: &mut Screen) -> StartSearch {
     let now = player.world().now();
     let reproduction = if !player.has_past() {
-        reproduction_of(player)
+        run
     } else if player.run.next_at().is_none_or(|next| now < next) {
         let at = Statement::At { time: now, event: None }.to_string();
-        starting_at(reproduction_of(player), Some(at.trim_start_matches("at").trim()))
+        starting_at(run, at.trim_start_matches("at").trim())
     } else {
         // A time means the moment after all events at that time.
         BY_LINK
     };
-    describe_start(reproduction, player, screen)
+    describe_start(reproduction, false, player, screen)
 }
 
-/// Starts a second player, as the embedded one will start, and sends it to the chosen place.
-fn seek_start(place: Place, words: Option<&str>, player: &Player, screen: &Screen) -> StartSearch {
-    let reproduction = reproduction_of(player);
+/// Starts a second player, as the embedded one will start, and sends it to the chosen place or the first step.
+fn seek_start(
+    reproduction: Reproduction,
+    place: Option<Place>,
+    player: &Player,
+    screen: &Screen,
+) -> StartSearch {
     let mut options = match &reproduction {
         Reproduction::Settings(settings) => parse_settings(settings),
         Reproduction::Text { text, .. } => Options { text: Some(text.clone()), ..Options::default() },
         Reproduction::Link(link) => Options { link: Some(link.clone()), ..Options::default() },
     };
-    (options.start, options.autoplay) = (Some(place), Some(false));
+    (options.start, options.autoplay) = (place, Some(false));
     let (mut probe, _) = options.player(player.seed(), Vec::new());
     if let Reproduction::Link(_) = reproduction {
         match screen.session(player).and_then(|session| Session::parse(&session)) {
@@ -139,17 +167,27 @@ fn seek_start(place: Place, words: Option<&str>, player: &Player, screen: &Scree
             Err(why) => return StartSearch::Failed(why.to_string()),
         }
     }
-    StartSearch::Seeking(Box::new(probe), starting_at(reproduction, words))
+    StartSearch::Seeking(Box::new(probe), reproduction, place.is_none())
+}
+
+fn title_of(player: &Player) -> String {
+    let servers = text::count(player.world().hosts().len() as u64, "server", "servers");
+    player.scenario_title().map_or(format!("Raft cluster with {servers}"), lesson_line)
 }
 
 /// The current moment, with the way to reach it. Asks for a link, if one is needed.
-fn describe_start(reproduction: Reproduction, player: &Player, screen: &mut Screen) -> StartSearch {
-    let servers = text::count(player.world().hosts().len() as u64, "server", "servers");
-    let mut title = player.scenario_title().map_or(format!("Raft cluster with {servers}"), str::to_owned);
-    if player.has_past() {
+fn describe_start(
+    reproduction: Reproduction,
+    is_first_step: bool,
+    player: &Player,
+    screen: &mut Screen,
+) -> StartSearch {
+    let mut title = title_of(player);
+    if player.has_past() && !is_first_step {
         title += &format!(", at {} s", text::seconds(player.world().now()));
     }
-    let start = StartingMoment { pin: Pin::of(player.world()).to_string(), reproduction, title };
+    let pin = (!is_first_step).then(|| Pin::of(player.world()).to_string());
+    let start = StartingMoment { pin, reproduction, title };
     // The settings of the embedded playground decide its panel and its speed.
     match (&start.reproduction, screen.session_with(vec![WITHOUT_TOOLS.to_owned()], player)) {
         (Reproduction::Settings(_), _) => StartSearch::Found(start),
@@ -161,9 +199,9 @@ fn describe_start(reproduction: Reproduction, player: &Player, screen: &mut Scre
     }
 }
 
-/// Whether the name of a lesson reproduces this run.
-pub(super) fn is_unchanged_lesson(player: &Player) -> bool {
-    player.lesson().is_some() && matches!(reproduction_of(player), Reproduction::Settings(_))
+/// Whether the name or the text of a scenario with steps reproduces this run.
+pub(super) fn is_unchanged_scenario(player: &Player) -> bool {
+    player.stops().next().is_some() && reproduction_of(player) != BY_LINK
 }
 
 /// The shortest way to reproduce this run.
@@ -181,7 +219,7 @@ fn reproduction_of(player: &Player) -> Reproduction {
     }
     match player.reading().own_text().filter(|text| snippet::fits(text)) {
         Some(text) if is_same(&Options { text: Some(text.to_owned()), ..Options::default() }) => {
-            Reproduction::Text { text: text.to_owned(), settings: Vec::new(), link: String::new() }
+            Reproduction::of_text(text.to_owned())
         }
         _ => BY_LINK,
     }
@@ -199,10 +237,10 @@ fn settings_of(player: &Player) -> Vec<AttributeValue> {
     [("scenario", name.to_owned())].into_iter().chain((!player.has_lessons_seed()).then_some(seed)).collect()
 }
 
-/// Adds a starting moment to a reproduction, if there is one. A link includes its own.
-fn starting_at(mut reproduction: Reproduction, moment: Option<&str>) -> Reproduction {
+/// Adds a starting moment to a reproduction. A link includes its own.
+fn starting_at(mut reproduction: Reproduction, moment: &str) -> Reproduction {
     if let Reproduction::Settings(settings) | Reproduction::Text { settings, .. } = &mut reproduction {
-        settings.extend(moment.map(|moment| ("start", moment.to_owned())));
+        settings.push(("start", moment.to_owned()));
     }
     reproduction
 }

@@ -3,10 +3,14 @@ use proptest::prelude::*;
 use super::*;
 use crate::features::shared::options::Options;
 
+/// The formats that have the settings.
+const FORMS: [Form; 5] = [Form::Tag, Form::Element, Form::Frame, Form::Link, Form::Markdown];
+
 fn snippet(reproduction: Reproduction) -> Snippet {
     Snippet {
         page: "https://raft.example/play/".to_owned(),
         title: "A \"first\" [election] <of> S1 & S2, at 2.4 s".to_owned(),
+        note: String::new(),
         settings: vec![("panels", "why transport".to_owned()), ("autoplay", String::new())],
         reproduction,
         size: Size { width: Some(640), height: Some(420) },
@@ -27,11 +31,11 @@ fn each_format_looks_like_handwritten_code() {
     check(
         Form::Tag,
         &format!(
-            "<script type=\"module\" src=\"https://raft.example/play/raft-playground.js\"></script>\n\
+            "<div>\n<script type=\"module\" src=\"raft-playground/raft-playground.js\"></script>\n\
              <raft-playground scenario=\"election-first\" start=\"line 12\" panels=\"why transport\" autoplay \
              style=\"width:640px;max-width:100%;height:420px\">\n\
-             <a href=\"https://raft.example/play/?{escaped}\">{title}</a>\n\
-             </raft-playground>\n"
+             <p><a href=\"https://raft.example/play/?{escaped}\">{title}</a><br>{NEEDS_KIT}</p>\n\
+             </raft-playground>\n</div>\n"
         ),
     );
     check(
@@ -57,18 +61,21 @@ fn a_text_is_part_of_the_tag_and_other_formats_use_a_link() {
         Reproduction::Text { text, settings: vec![("start", "1s".to_owned())], link: "r1z.AAAA".to_owned() };
     let snippet = snippet(reproduction);
     let tag = snippet.write(Form::Tag);
-    assert!(tag.contains("<script type=\"text/raft\">\ntitle Mine\nsay \"a < b\"\n</script>\n"), "{tag}");
+    assert!(tag.contains(" scenario=\"\ntitle Mine\nsay &quot;a &lt; b&quot;\">\n"), "{tag}");
     assert!(tag.contains("<raft-playground start=\"1s\" panels="), "{tag}");
     let address = snippet.write(Form::Link);
     assert_eq!(address, "https://raft.example/play/?link=r1z.AAAA&panels=why+transport&autoplay");
 }
 
 #[test]
-fn a_text_that_would_end_its_script_does_not_fit() {
-    for text in ["say </ScRiPt >", "# <!-- no", "say <script>", "say \0"] {
-        assert!(!fits(text), "{text}");
+fn a_link_that_only_works_on_this_computer_is_left_out() {
+    for page in ["http://127.0.0.1:8080/", "file:///tmp/raft-playground.html", ""] {
+        let snippet = Snippet { page: page.to_owned(), ..snippet(Reproduction::Link("r1z.A".to_owned())) };
+        assert!(
+            !snippet.write(Form::Tag).contains("href") && !snippet.document().contains("page="),
+            "{page}"
+        );
     }
-    assert!(fits("say a < b > c, 1 <2, </s"));
 }
 
 #[test]
@@ -85,7 +92,8 @@ fn the_full_width_is_a_hundred_percent() {
 /// The settings that a browser reads from the snippet, as a query.
 fn read_again(form: Form, text: &str) -> String {
     match form {
-        Form::Tag => {
+        Form::MkDocsSetting => String::new(),
+        Form::Tag | Form::Element => {
             let tag = text.split_once("<raft-playground").expect("it is an element").1;
             let own = attributes(tag);
             query(own.iter().filter(|(name, _)| *name != "style").map(|(name, value)| (*name, &**value)))
@@ -123,6 +131,7 @@ fn attributes(mut tag: &str) -> Vec<AttributeValue> {
             Some(rest) => {
                 let (value, rest) = rest.split_once('"').expect("a value ends");
                 tag = rest;
+                let value = value.replace("&#123;", "{").replace("&#96;", "`").replace("&#10;", "\n");
                 value.replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"").replace("&amp;", "&")
             }
             None => String::new(),
@@ -171,8 +180,8 @@ proptest! {
         let (expected, notices) = Options::parse(&query(all));
         prop_assert_eq!(notices, [""; 0]);
         let title = title.replace(char::is_control, " ");
-        let snippet = Snippet { page, title, settings, reproduction, size: Size { width, height: Some(300) } };
-        for form in Form::ALL {
+        let snippet = Snippet { page, title, note: String::new(), settings, reproduction, size: Size { width, height: Some(300) } };
+        for form in FORMS {
             let text = snippet.write(form);
             let (options, notices) = Options::parse(&read_again(form, &text));
             prop_assert_eq!(notices, [""; 0], "{}", text);
@@ -181,11 +190,24 @@ proptest! {
     }
 
     #[test]
+    fn any_words_stay_text_and_no_empty_line_ends_the_block(
+        words in "(</script>|<!--|&amp;|&|\"|\\{\\{|`|;|领导者|\n|\n\n|a b){0,12}",
+    ) {
+        let (text, line) = (format!("servers 3\nsay .{words}."), words.replace('\n', " "));
+        let snippet = Snippet { title: line.clone(), note: line, ..snippet(Reproduction::of_text(text.clone())) };
+        for html in [snippet.write(Form::Element), snippet.document()] {
+            let found = attributes(html.split_once("<raft-playground").expect("it is an element").1);
+            prop_assert_eq!(found.last(), Some(&("scenario", format!("\n{text}"))));
+            prop_assert!(!["\n\n", "</script", "<!--", "{{", "`"].iter().any(|code| html.contains(code)), "{}", html);
+        }
+    }
+
+    #[test]
     fn all_values_survive_html_and_addresses(value in any::<String>()) {
         prop_assume!(!value.is_empty());
         let settings = vec![("scenario", value.clone())];
         let snippet = Snippet { settings, ..snippet(Reproduction::Settings(Vec::new())) };
-        for form in Form::ALL {
+        for form in FORMS {
             let found = read_again(form, &snippet.write(form));
             let mut expected = String::from("scenario=");
             crate::link::encode(&value, &mut expected);

@@ -1,6 +1,6 @@
 use super::*;
-use crate::features::embed::settings::{EmbedSettings, PANELS};
-use crate::features::embed::snippet::Form;
+use crate::features::embed::settings::PANELS;
+use crate::features::embed::snippet::{Form, MAX_URL_LENGTH};
 use crate::features::shared::options::Theme;
 use crate::features::tests::{update, visit as page};
 use crate::features::{Command, Page, embed, notices, share, time};
@@ -56,6 +56,10 @@ fn pack(page: &mut Page, out: &[SideEffect]) -> String {
 
 /// Opens a snippet as a host page does, and returns the digest of its starting moment.
 fn opened(snippet: &Snippet) -> u64 {
+    host_page(snippet).player.world().digest()
+}
+
+fn host_page(snippet: &Snippet) -> Page {
     let settings = snippet.attributes().filter(|(name, _)| *name != "link");
     let (mut options, notices) = Options::parse(&snippet::query(settings));
     assert_eq!(notices, [""; 0]);
@@ -71,7 +75,7 @@ fn opened(snippet: &Snippet) -> u64 {
         update(&mut page, FRAME);
     }
     assert!(page.player.notices.list().is_empty(), "{:?}", page.player.notices.list());
-    page.player.world().digest()
+    page
 }
 
 fn names(snippet: &Snippet) -> Vec<&str> {
@@ -122,21 +126,68 @@ fn manual_actions_are_embedded_as_a_link() {
 }
 
 #[test]
-fn a_scenario_text_is_part_of_the_tag_unless_it_would_end_it() {
-    for (say, fits) in [("a < b", true), ("</script>", false)] {
-        let mut page = page("seed=7");
-        page.player
-            .begin_text(&format!("title Mine\nservers 3\nsay {say}\nuntil a leader\nwait 1s\n"))
-            .expect("it is one");
-        step_to_a_time(&mut page, 30);
-        let out = embed(&mut page, embed::Command::Open);
+fn a_scenario_or_a_figure_opens_at_its_first_step_without_the_tools_of_its_author() {
+    let text = "# About it.\ntitle Mine\nservers 3\nuntil a leader\nsay </script>\nwait 1s\nsay Done.\n";
+    for open in [embed::Command::Open, embed::Command::OpenFigure(text.to_owned())] {
+        let mut page = page("seed=7&panels=all+scenario");
+        if open == embed::Command::Open {
+            page.player.begin_text(text).expect("it is one");
+        }
+        step(&mut page, 30);
+        embed(&mut page, open);
+        let out = arrive(&mut page);
         pack(&mut page, &out);
         let snippet = page.state::<embed::State>().snippet(&page.screen).expect("all is known");
-        assert_eq!(matches!(snippet.reproduction, Reproduction::Text { .. }), fits, "{say}");
-        if fits {
-            assert_eq!(opened(&snippet), page.player.world().digest());
-        }
+        let host = host_page(&snippet);
+        assert_eq!(
+            (&*snippet.title, host.player.sentence(), host.screen.shows_tools),
+            ("Mine", Some(0), false)
+        );
     }
+}
+
+#[test]
+fn unticking_a_panel_shows_nothing_new_and_keeps_the_moment() {
+    for (query, name) in
+        ["seed=7", "scenario=election-first"].into_iter().flat_map(|query| PANELS.map(|name| (query, name)))
+    {
+        let mut page = page(query);
+        embed(&mut page, embed::Command::Open);
+        let [before, after] = [true, false].map(|is_shown| {
+            change_settings(&mut page, |settings| settings.show(name, is_shown));
+            arrive(&mut page);
+            host_page(&page.state::<embed::State>().snippet(&page.screen).expect("it is there"))
+        });
+        let shows = |host: &Page, name| host.screen.visible(&host.player).has(name);
+        assert!(!after.screen.panels.has(name), "{query} {name}");
+        assert!(
+            PANELS.into_iter().all(|other| shows(&before, other) || !shows(&after, other)),
+            "{query} {name}"
+        );
+        assert_eq!(after.player.sentence(), before.player.sentence(), "{query} {name}");
+    }
+}
+
+#[test]
+fn the_line_for_the_reader_stands_above_the_playground() {
+    let mut page = page("seed=7");
+    update(&mut page, share::Command::Open);
+    update(&mut page, share::Command::Note("Watch S1 & S2".to_owned()));
+    embed(&mut page, embed::Command::Open);
+    let snippet = page.state::<embed::State>().snippet(&page.screen).expect("it is there");
+    for html in [snippet.write(Form::Tag), snippet.write(Form::Frame), snippet.document()] {
+        assert!(html.contains("<p>Watch S1 &amp; S2</p>"), "{html}");
+    }
+}
+
+#[test]
+fn the_file_of_a_figure_is_named_after_its_title() {
+    let out =
+        embed(&mut page("seed=7"), embed::Command::SaveFigure("title A/B: 日志?\nsay Look.\n".to_owned()));
+    assert!(
+        matches!(&out[..], [SideEffect::SaveWith(_, file)] if file.name == "raft-a-b-日志.html"),
+        "{out:?}"
+    );
 }
 
 #[test]
@@ -145,7 +196,8 @@ fn a_moment_without_an_exact_time_is_embedded_as_a_link() {
     while !page.player.has_past() || page.player.run.next_at() != Some(page.player.world().now()) {
         step(&mut page, 1);
     }
-    let out = embed(&mut page, embed::Command::Open);
+    embed(&mut page, embed::Command::Open);
+    let out = change_settings(&mut page, |settings| settings.start = StartChoice::Here);
     pack(&mut page, &out);
     assert!(matches!(
         page.state::<embed::State>().snippet(&page.screen).expect("all is known").reproduction,
@@ -162,7 +214,7 @@ fn it_can_start_at_the_beginning_at_a_time_or_at_a_line() {
     for start in
         [StartChoice::Beginning, StartChoice::At("1.5s".to_owned()), StartChoice::At("line 6".to_owned())]
     {
-        change_settings(&mut page, |settings| settings.start = start.clone());
+        change_settings(&mut page, |settings| (settings.start, settings.has_tools) = (start.clone(), true));
         arrive(&mut page);
         let snippet = page.state::<embed::State>().snippet(&page.screen).expect("it is there");
         let words = match &start {
@@ -229,7 +281,7 @@ fn if_the_address_is_too_long_only_the_tag_can_be_copied() {
     embed(&mut page, embed::Command::Open);
     let long = format!("https://raft.example/#r1z.{}", "A".repeat(MAX_URL_LENGTH));
     update(&mut page, Command::Share(share::Command::Packed(long)));
-    for form in Form::ALL {
+    for form in [Form::Tag, Form::Frame, Form::Link, Form::Markdown] {
         let out = embed(&mut page, embed::Command::Copy(form));
         assert_eq!(out.len(), usize::from(form == Form::Tag), "{form:?}");
     }
@@ -246,6 +298,8 @@ fn the_chosen_settings_are_used() {
         own.map(|(name, value)| format!("{name}={value}")).collect()
     };
     assert_eq!(set(&page), ["autoplay=false", "speed=auto"]);
+    change_settings(&mut page, |settings| settings.has_tools = true);
+    arrive(&mut page);
     change_settings(&mut page, |settings| {
         (settings.autoplay, settings.theme, settings.panels) =
             (true, Theme::Dark, vec!["caption", "why", "transport"]);

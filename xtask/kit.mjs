@@ -1,0 +1,36 @@
+// The kit: what an author copies to their own site, as a zip archive. It is the program without the site's pages and Write Raft.
+import { zip } from "./scorm.mjs";
+import { scripts } from "./scripts/bundles.mjs";
+import { read, rootOf } from "./site/html.mjs";
+import { FOR_TEACHERS, startPage } from "./site/places.mjs";
+import { render } from "./site/template.mjs";
+import { digestOfFiles } from "./version.mjs";
+
+/** In the top folder of the site. */
+export const KIT = "raft-playground-kit.zip";
+
+/** The pages of the site that the program links to. */
+const MISSING = [...Object.keys(FOR_TEACHERS), "manual/translating/index.html"];
+
+/**
+ * @param {string} siteVersion
+ * @param {Record<string, string | Buffer>} program its files, by the names that the scripts know
+ */
+export async function kit(siteVersion, program) {
+  // A version of its own, so that cached scripts notice when the kit replaces a copy of dist/, or the other way round.
+  const version = `app-${digestOfFiles([siteVersion, KIT]).slice(0, 12)}`;
+  const names = Object.keys(program).filter((name) => !name.includes("sandbox"));
+  const layout = { version, program: Object.fromEntries(names.map((name) => [name, name])), sandbox: [], isKit: true };
+  // Site generators would turn a file in Markdown into a page.
+  const files = {
+    ...Object.fromEntries(names.map((name) => [`${version}/${name}`, program[name]])),
+    ...(await scripts(layout)),
+    ...Object.fromEntries(MISSING.map((path) => [path, read("www/kit/missing.html").replaceAll('href="./', `href="${rootOf(path)}`)])),
+    "index.html": render({ hasFolders: false, program: `${version}/` }, startPage()),
+    "example.html": read("www/kit/example.html"),
+    "README.txt": read("www/kit/README.txt"),
+    "LICENSE.txt": ["LICENSE-MIT", "LICENSE-APACHE"].map(read).join("\n"),
+    "version.txt": `${version}\n`,
+  };
+  return zip(Object.fromEntries(Object.entries(files).map(([path, content]) => [`raft-playground/${path}`, Buffer.from(content)])));
+}
