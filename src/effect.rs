@@ -19,8 +19,10 @@ pub enum SideEffect {
     Copy(String),
     /// Save a file.
     Save(Download),
-    /// Save a picture of the page with this function, which reports a failure as a sentence. A part brings it.
-    SavePicture(fn(&HtmlElement, &Picture, Callback<&'static str>), Picture),
+    /// Complete a file and save it with this function, which reports a failure as a sentence. A part brings it.
+    SaveWith(fn(&HtmlElement, &Download, Callback<&'static str>), Download),
+    /// Save a picture.
+    SavePicture(PictureSaver),
     /// Make a link for a session.
     Pack(String),
     /// Unpack the session of a link.
@@ -122,22 +124,29 @@ pub struct Picture {
     pub form: PictureFormat,
 }
 
-impl Picture {
-    /// Its file name.
-    pub fn file_name(&self) -> String {
-        let ending = match self.form {
-            PictureFormat::Svg => ".svg",
-            PictureFormat::Png => ".png",
-        };
-        format!("{}{ending}", self.name)
-    }
-}
+/// Saves a picture of the playground with this root, and reports a failure as a sentence. A part brings it.
+#[derive(Clone, PartialEq, Debug)]
+pub struct PictureSaver(pub(crate) Callback<(HtmlElement, Callback<&'static str>)>);
+
+impl Eq for PictureSaver {}
 
 /// The format of a picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PictureFormat {
     /// A vector image.
     Svg,
-    /// A bitmap with two pixels for each of the page.
+    /// A bitmap that is fine enough for a slide.
     Png,
+    /// A page of the picture's size, with a bitmap that is fine enough for print.
+    Pdf,
+}
+
+impl PictureFormat {
+    pub(crate) fn extension(self) -> &'static str {
+        match self {
+            PictureFormat::Svg => "svg",
+            PictureFormat::Png => "png",
+            PictureFormat::Pdf => "pdf",
+        }
+    }
 }

@@ -6,6 +6,7 @@ mod command;
 mod copies;
 pub(crate) mod panel;
 mod reasons;
+mod still;
 mod table;
 
 use crate::features::prelude::*;
@@ -15,6 +16,7 @@ use table::Table;
 
 pub use command::Command;
 pub(crate) use reasons::foot_lines;
+pub(crate) use still::StillLogs;
 
 /// The state of this feature.
 pub type State = LogView;

@@ -14,6 +14,7 @@ mod messages;
 mod network;
 mod picture;
 mod servers;
+mod still;
 
 use player::Dropped;
 use sim::BranchId;
@@ -30,6 +31,7 @@ pub(crate) use network::bar::toolbar;
 pub(crate) use picture::PANE;
 pub(crate) use servers::menu::beside_server;
 pub(crate) use servers::{plain, timers};
+pub(crate) use still::still_cluster;
 
 /// The state of the stage: the tool, the chosen link and the recent traffic.
 #[derive(Default)]

@@ -1,5 +1,5 @@
-// Makes the pictures of the README and the manual, docs/NAME.png, from the built page, and with the name `icons` those of
-// the installed site:
+// Makes the pictures of the README and the manual, docs/NAME.png, from the built page; with the name `figure` the animation
+// docs/figure.svg, and with `icons` those of the installed site:
 //
 //     cargo xtask pictures [NAME…]
 //
@@ -10,6 +10,7 @@ import { PYTHON } from "../python.mjs";
 import { FACES } from "../../www/site/font-faces.js";
 import { MARK } from "../../www/site/mark.js";
 import { EXERCISES } from "../../www/write/tasks/exercises.js";
+import { LOST_WRITE, makeFigure, savedBy } from "./figures.mjs";
 import { appears, chooseFile, control, drawn, holds, named, newPage, openPanel, pass, ready, shows, start, state } from "./visit.mjs";
 import { learner, result, write } from "./writing.mjs";
 
@@ -191,17 +192,26 @@ async function writeIcon(size) {
   await close();
 }
 
-const all = [...new Set(PICTURES.map(([name]) => name)), "icons"];
+/** As a visitor saves it. It is laid out best where Arial or Liberation Sans is installed, which most readers have. */
+async function writeFigure() {
+  const { page, close } = await open("playground/?seed=1", { firstVisit: true });
+  await makeFigure(page, LOST_WRITE);
+  writeFileSync("docs/figure.svg", (await savedBy(page, "figure-animation")).bytes);
+  await close();
+}
+
+const OTHERS = { figure: writeFigure, icons: () => Promise.all([192, 512].map(writeIcon)) };
+const all = [...new Set(PICTURES.map(([name]) => name)), ...Object.keys(OTHERS)];
 const names = process.argv.length > 2 ? process.argv.slice(2) : all;
 const unknown = names.find((name) => !all.includes(name));
 if (unknown) {
   console.error(`There is no picture "${unknown}". Choose from: ${all.join(", ")}.`);
   process.exit(2);
 }
-const { browser, site, stop } = await start();
+const { browser, site, open, stop } = await start();
 try {
-  if (names.includes("icons")) await Promise.all([192, 512].map(writeIcon));
-  for (const name of names.filter((name) => name !== "icons")) {
+  for (const name of names.filter((name) => name in OTHERS)) await OTHERS[name]();
+  for (const name of names.filter((name) => !(name in OTHERS))) {
     const pngs = [];
     for (const row of PICTURES.filter((row) => row[0] === name)) pngs.push(await take(row));
     const png = withFewColors(pngs.length === 1 ? pngs[0] : await sideBySide(pngs));

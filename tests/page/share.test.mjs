@@ -260,60 +260,6 @@ test("missing storage causes no problems", async () => {
   assert.deepEqual([...errors, ...other.errors], []);
 });
 
-test("the stage is saved as SVG and PNG, and looks the same as on the page", async () => {
-  for (const colorScheme of ["light", "dark"]) {
-    const { page, errors, close } = await open("?seed=7&speed=1&load=250", { colorScheme });
-    await play(page);
-    const shown = await look(page, (root) => {
-      const box = root.querySelector(".stage svg").getBoundingClientRect();
-      const paper = getComputedStyle(root.querySelector(".app")).backgroundColor;
-      return { width: box.width, height: box.height, paper, servers: root.querySelectorAll("[data-server]").length };
-    });
-    await page.keyboard.press("s");
-    const svg = (await saves(page, "save-svg")).bytes.toString("utf8");
-    assert.doesNotMatch(svg, /class=|style=|var\(|tabindex/, "it needs no style sheet");
-    const { bytes: png } = await saves(page, "save-png");
-    // Open each file as an image of its own.
-    const opened = await page.evaluate(
-      async ([svg, png]) => {
-        const look = async (type, bytes) => {
-          const image = new Image();
-          image.src = `data:${type};base64,${bytes}`;
-          await image.decode();
-          const canvas = document.createElement("canvas");
-          [canvas.width, canvas.height] = [image.naturalWidth, image.naturalHeight];
-          const context = canvas.getContext("2d");
-          context.drawImage(image, 0, 0);
-          const { data } = context.getImageData(0, 0, canvas.width, canvas.height);
-          const colours = new Map();
-          for (let at = 0; at < data.length; at += 4) {
-            const colour = `${data[at]}, ${data[at + 1]}, ${data[at + 2]}`;
-            colours.set(colour, (colours.get(colour) ?? 0) + 1);
-          }
-          const common = [...colours].sort(([, one], [, other]) => other - one).map(([colour]) => colour);
-          return { width: canvas.width, height: canvas.height, paper: `rgb(${common[0]})`, colours: colours.size, common };
-        };
-        return [await look("image/svg+xml", svg), await look("image/png", png)];
-      },
-      [Buffer.from(svg).toString("base64"), png.toString("base64")],
-    );
-    const [lines, dots] = opened;
-    assert.equal(lines.width, Math.round(shown.width));
-    assert.equal(dots.width, Math.trunc(shown.width * 2));
-    for (const picture of opened) {
-      assert.equal(picture.paper, shown.paper, colorScheme);
-      assert.ok(picture.colours > 20, `there is something on it: ${picture.colours} colours`);
-      const isColoured = (colour) => {
-        const parts = colour.split(", ").map(Number);
-        return Math.max(...parts) - Math.min(...parts) > 15;
-      };
-      assert.ok(picture.common.slice(0, 40).some(isColoured), "a term");
-    }
-    assert.deepEqual(errors, []);
-    await close();
-  }
-});
-
 // src/features/tests/open_sessions.rs has many more.
 test("damaged links and files are rejected with a message, and none becomes markup", async () => {
   const { page, errors } = await open("?seed=7&speed=1&load=250");

@@ -4,7 +4,7 @@
 use raft::{LogIndex, Term};
 
 use super::columns::{Column, width_of};
-use super::table::{Cell, HALF_A_PHONE, Row, Table};
+use super::table::{Cell, Row};
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
 
@@ -30,14 +30,14 @@ fn width_class(column: Column) -> &'static str {
     }
 }
 
-/// The row with the indexes.
-pub(super) fn indexes(table: &Table) -> Html {
+/// The row with the indexes. The frames of the `first` row begin in it.
+pub(super) fn indexes(columns: &[Column], first: Option<&Rc<Row>>, has_room: bool) -> Html {
     let header = |&column: &Column| {
         let Column { from, to: index, is_wide, is_tight } = column;
-        let frame = table.rows.first().and_then(|row| frame(row, column));
+        let frame = first.and_then(|row| frame(row, column));
         let words = match () {
             () if column.is_fold() => format!("{from}–{index}"),
-            () if is_wide && !is_tight && HALF_A_PHONE <= table.view.room && index < 1_000 => {
+            () if is_wide && !is_tight && has_room && index < 1_000 => {
                 tr!("entry {index}")
             }
             () => index.to_string(),
@@ -52,7 +52,7 @@ pub(super) fn indexes(table: &Table) -> Html {
         <thead>
             <tr aria-rowindex="1">
                 <th scope="col"><span class="unseen">{ translated("Server") }</span></th>
-                { for table.columns.iter().map(header) }
+                { for columns.iter().map(header) }
                 <th scope="col" class="kv"><span>{ translated("state") }</span></th>
             </tr>
         </thead>
@@ -67,7 +67,7 @@ pub(super) fn log_row((row, columns): &(Rc<Row>, Rc<[Column]>)) -> Html {
     let is_next = row.progress.zip(columns.last()).is_some_and(|(marks, last)| marks.next == last.to + 1);
     html! {
         <tr class={classes!(row.status.name(), row.is_selected.then_some("selected"), row.is_named.then_some("named"))} data-log={row.server.number().to_string()}>
-            <th scope="row">{ row.server }{ " " }{ text::sign(row.status) }</th>
+            <th scope="row">{ row.side.map(|side| html! { <small>{ side }</small> }) }{ row.server }{ " " }{ text::sign(row.status) }</th>
             if 0 < covered {
                 <td class={classes!("cell", "snapshot", row.named.iter().any(|index| *index <= row.base).then_some("named"))} colspan={covered.to_string()} data-index={row.base.to_string()}
                     id={row.chosen.is_some_and(|cell| cell.index.is_some_and(|at| at.0 <= row.base)).then_some(CHOSEN_ID)}>
@@ -150,7 +150,11 @@ fn cell(row: &Row, column: Column, cell: Option<&Cell>, width: u64) -> Html {
 }
 
 /// A description of a cell for screen readers.
-fn label(Cell { terms, command, committed, on_disk, .. }: &Cell, column: Column, term: Term) -> String {
+pub(super) fn label(
+    Cell { terms, command, committed, on_disk, .. }: &Cell,
+    column: Column,
+    term: Term,
+) -> String {
     let Column { from, to: index, .. } = column;
     let entries = match terms[..] {
         [first, _, ..] => tr!("entries {from} to {index}, terms {first} to {term}"),

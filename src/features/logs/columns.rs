@@ -24,6 +24,18 @@ pub(crate) struct Column {
 pub(super) const WIDE: u64 = 3;
 
 impl Column {
+    pub(super) fn single(index: u64) -> Column {
+        Column { from: index, to: index, is_wide: false, is_tight: false }
+    }
+
+    /// The terms that a server has in it, oldest first.
+    pub(super) fn terms(self, host: &Host) -> Vec<Term> {
+        let mut terms: Vec<Term> =
+            (self.from..=self.to).filter_map(|index| host.log().term_at(LogIndex(index))).collect();
+        terms.dedup();
+        terms
+    }
+
     pub(crate) fn is_fold(self) -> bool {
         self.from < self.to
     }

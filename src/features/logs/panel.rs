@@ -10,7 +10,7 @@ use super::cells::{CHOSEN_ID, indexes, log_row};
 use super::columns::width_of;
 use super::copies::Copies;
 use super::reasons::Reason;
-use super::table::Table;
+use super::table::{HALF_A_PHONE, Table};
 use crate::features::prelude::*;
 use crate::features::{logs, look};
 use crate::ui::{keyed, style, use_width};
@@ -138,7 +138,7 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
     html! {
         <table {class} ~style={style(size)} data-style={prerendered} role="grid" tabindex="0" aria-label={translated("Logs of all servers")} aria-activedescendant={chosen}
             aria-colcount={(table.last() + 2).to_string()} {onkeydown} {onclick}>
-            { indexes(table) }
+            { indexes(&table.columns, table.rows.first(), HALF_A_PHONE <= table.view.room) }
             <tbody>
                 for row in table.rows.iter() {
                     { keyed(u64::from(row.server.number()), log_row, (row.clone(), table.columns.clone())) }

@@ -37,6 +37,8 @@ pub(crate) struct Table {
 pub(crate) struct Row {
     pub(crate) server: ServerId,
     pub(crate) status: Status,
+    /// The letter of its side of a partition, where nothing else shows that.
+    pub(crate) side: Option<char>,
     /// The last index in its snapshot, which replaces all entries up to there.
     pub(crate) base: u64,
     /// The term of that index.
@@ -74,7 +76,7 @@ pub(crate) struct FollowerProgress {
 }
 
 /// An entry, or all entries of a fold.
-#[derive(PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Cell {
     /// The terms of its entries, oldest first. Only a fold can have several.
     pub(crate) terms: Vec<Term>,
@@ -90,7 +92,7 @@ pub(crate) struct Cell {
 }
 
 /// A lesson's logs don't fold up to this length, which a phone can show.
-const MAX_UNFOLDED: u64 = 14;
+pub(super) const MAX_UNFOLDED: u64 = 14;
 
 /// The narrow columns that fit beside the cluster on a phone, while the drawer is open.
 pub(super) const HALF_A_PHONE: u64 = 6;
@@ -99,7 +101,7 @@ pub(super) const HALF_A_PHONE: u64 = 6;
 const A_LAPTOP: u64 = 18;
 const UNFOLDED_ON_A_LAPTOP: u64 = 10;
 /// So that empty logs look like logs.
-const MIN_COLUMNS: u64 = 3;
+pub(super) const MIN_COLUMNS: u64 = 3;
 
 /// How many entries of a fold open when one is selected.
 const OPENED: u64 = 3;
@@ -115,15 +117,7 @@ impl Table {
             copies.as_ref().map(|copies| copies.index.0).into_iter().chain(framed).collect();
         let has_indexes = cx.screen.draws(Symbol::Indexes, player);
         let progress = |host: &Host| progress(world, host.id()).filter(|_| has_indexes);
-        let known =
-            |host: &Host| (!player.hides_commits()).then(|| Commits::of(&player.run).known_at(host).0);
-        let marked = |host| {
-            let leaders_view = progress(host)
-                .into_iter()
-                .flat_map(|progress| [progress.matched, progress.next.saturating_sub(1)]);
-            let marks = leaders_view.chain(known(host)).chain([on_disk(host, player, has_tools)]).collect();
-            MarkedLog { host, base: world.snapshot_index(host).0, marks }
-        };
+        let marked = |host| marked(host, progress(host), player, has_tools);
         let logs: Vec<MarkedLog<'_>> = world.hosts().iter().map(marked).collect();
         // In a lesson, the entry that the leader would send next has a column, too.
         let reach = world
@@ -137,32 +131,10 @@ impl Table {
         let framed: Vec<u64> =
             framed.into_iter().filter(|index| columns.iter().any(|column| column.has(*index))).collect();
         let row = |&MarkedLog { host, base, .. }: &MarkedLog<'_>| {
-            let cell = |column: &Column| {
-                let entry = host.log().entry(LogIndex(column.to)).filter(|_| base < column.to)?;
-                let mut terms: Vec<Term> = (column.from..=column.to)
-                    .filter_map(|index| host.log().term_at(LogIndex(index)))
-                    .collect();
-                terms.dedup();
-                Some(Cell {
-                    terms,
-                    label: serial(entry, host, player)
-                        .unwrap_or_else(|| label(entry, Some(host), player.names())),
-                    command: player
-                        .names()
-                        .entry(&entry.command)
-                        .unwrap_or_else(|| text::entry_label(&entry.command)),
-                    committed: known(host).map(|known| column.to <= known),
-                    on_disk: column.to <= on_disk(host, player, has_tools),
-                    // Only the tools show it.
-                    changed: has_tools && !column.is_fold() && player.changed().entry(host, entry.index),
-                })
-            };
+            let cell =
+                |column: &Column| Cell::new(host, *column, player, has_tools).filter(|_| base < column.to);
             let own = named.entries.iter().filter(|(holders, _)| holders.contains(host.id()));
             Rc::new(Row {
-                server: host.id(),
-                status: host.status(),
-                base,
-                base_term: host.log().term_at(LogIndex(base)).map_or(0, |term| term.0),
                 cells: columns.iter().map(cell).collect(),
                 // Beginners see it at each server.
                 machine: host
@@ -178,6 +150,7 @@ impl Table {
                 framed: framed.clone(),
                 is_selected: player.selected_server() == Some(host.id()),
                 chosen: player.cell.filter(|cell| cell.server == host.id()),
+                ..Row::empty(host, base)
             })
         };
         Table {
@@ -228,6 +201,65 @@ impl Table {
         };
         Some(LogCell { index: column, ..at })
     }
+}
+
+impl Row {
+    /// A server and its snapshot, without cells and marks.
+    pub(super) fn empty(host: &Host, base: u64) -> Row {
+        Row {
+            server: host.id(),
+            status: host.status(),
+            side: None,
+            base,
+            base_term: host.log().term_at(LogIndex(base)).map_or(0, |term| term.0),
+            cells: Vec::new(),
+            machine: None,
+            struck: None,
+            harmed: None,
+            progress: None,
+            is_named: false,
+            named: Vec::new(),
+            framed: Vec::new(),
+            is_plain: false,
+            is_selected: false,
+            chosen: None,
+        }
+    }
+}
+
+impl Cell {
+    pub(super) fn new(host: &Host, column: Column, player: &Player, has_tools: bool) -> Option<Cell> {
+        let entry = host.log().entry(LogIndex(column.to))?;
+        Some(Cell {
+            terms: column.terms(host),
+            label: serial(entry, host, player).unwrap_or_else(|| label(entry, Some(host), player.names())),
+            command: player
+                .names()
+                .entry(&entry.command)
+                .unwrap_or_else(|| text::entry_label(&entry.command)),
+            committed: known(host, player).map(|known| column.to <= known),
+            on_disk: column.to <= on_disk(host, player, has_tools),
+            // Only the tools show it.
+            changed: has_tools && !column.is_fold() && player.changed().entry(host, entry.index),
+        })
+    }
+}
+
+pub(super) fn marked<'a>(
+    host: &'a Host,
+    progress: Option<FollowerProgress>,
+    player: &Player,
+    has_tools: bool,
+) -> MarkedLog<'a> {
+    let leaders_view =
+        progress.into_iter().flat_map(|progress| [progress.matched, progress.next.saturating_sub(1)]);
+    let marks = leaders_view.chain(known(host, player)).chain([on_disk(host, player, has_tools)]).collect();
+    MarkedLog { host, base: player.world().snapshot_index(host).0, marks }
+}
+
+/// The last index that a server knows to be committed, unless a question asks about that.
+fn known(host: &Host, player: &Player) -> Option<u64> {
+    (!player.hides_commits()).then(|| Commits::of(&player.run).known_at(host).0)
 }
 
 /// In focus are the entries that a step names, or else the latest ones, and the selected one.
@@ -318,7 +350,7 @@ fn serial(entry: &Entry, host: &Host, player: &Player) -> Option<String> {
 }
 
 /// The values of a state machine, without those that only the entries of a given log have set: `i1`, `i2` and so on.
-fn machine(host: &Host, names: Names<'_>) -> String {
+pub(super) fn machine(host: &Host, names: Names<'_>) -> String {
     // The column is too narrow for a key and a name, or for the keys that a story isn't about.
     if let Some(name) = names.key().and_then(|key| names.value(key, host.key_value().get(key)?)) {
         return name;
@@ -329,7 +361,7 @@ fn machine(host: &Host, names: Names<'_>) -> String {
     text::machine(host).split(' ').filter(|pair| !is_filler(pair)).collect::<Vec<_>>().join(" ")
 }
 
-fn progress(world: &World, server: ServerId) -> Option<FollowerProgress> {
+pub(super) fn progress(world: &World, server: ServerId) -> Option<FollowerProgress> {
     let (_, leader) = world.host(world.leader()?)?.leading()?;
     let (_, progress) = leader.followers().find(|(follower, _)| *follower == server)?;
     Some(FollowerProgress { next: progress.next_index.0, matched: progress.match_index.0 })

@@ -3,6 +3,7 @@
 mod answers;
 mod command;
 mod editor;
+mod picture;
 
 use ::exam::{EXAMPLES, Logs, LogsError, Outlook, Puzzle, PuzzleKind, Verdict};
 

@@ -48,6 +48,7 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) labels_sides: bool,
     /// Whether slow and lossy links have labels.
     pub(crate) labels_faults: bool,
+    pub(crate) has_clients: bool,
     /// The client that sends the visitor's requests, if the visitor can send any.
     pub(crate) visitor: Option<ClientId>,
     /// Whether *You* has receipts, and is a button.
@@ -144,6 +145,7 @@ impl<'a> StageInputs<'a> {
             labels_faults: true,
             visitor: (can_send && !player.has_guests() && !player.world().is_replaying())
                 .then_some(player.request.client),
+            has_clients: true,
             has_receipts: false,
             offers_crash: false,
             offers_healing: false,

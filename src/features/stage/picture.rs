@@ -68,6 +68,17 @@ pub(crate) struct PictureView {
     replies: Html,
 }
 
+impl PictureView {
+    /// Without what only makes sense in motion: the dots, and past messages unless a lesson tells of them.
+    pub(super) fn without_noise(mut self, is_told: bool) -> PictureView {
+        self.messages.retain(|(message, _)| !message.is_quiet && (is_told || message.plate.is_some()));
+        if !is_told {
+            (self.losses, self.replies) = Default::default();
+        }
+        self
+    }
+}
+
 /// The size of a picture that isn't measured. Its words can be read on a phone.
 const UNMEASURED: (u32, u32) = (374, 300);
 
@@ -83,7 +94,8 @@ pub(super) fn layout(inputs: StageInputs<'_>) -> Layout {
         ..Needs::of(all_servers(inputs.run.world()))
     };
     let (width, height) = inputs.size.unwrap_or(UNMEASURED);
-    clients::with_clients(needs, inputs).fit(vector(width.into(), height.into()))
+    let needs = if inputs.has_clients { clients::with_clients(needs, inputs) } else { needs };
+    needs.fit(vector(width.into(), height.into()))
 }
 
 /// The current background.

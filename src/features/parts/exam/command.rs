@@ -2,7 +2,8 @@
 
 use ::exam::{Fate, GivenServer, Logs, Puzzle, PuzzleKind, Verdict};
 
-use super::{Quiz, State};
+use super::{Quiz, State, picture};
+use crate::effect::PictureFormat;
 use crate::features::prelude::*;
 use crate::features::{lesson, look};
 use crate::link::query;
@@ -36,6 +37,12 @@ commands! {
         Play(Option<(usize, bool)>) = one_of(&["run-text"]);
         /// Copy a link to the logs.
         CopyLink = button("exam-link", "Copy link", "Copy a link that keeps these logs").always();
+        /// Save the logs as SVG.
+        SaveSvg = button("exam-svg", "SVG", "Save these logs as SVG").always();
+        /// Save the logs as PNG.
+        SavePng = button("exam-png", "PNG", "Save these logs as PNG").always();
+        /// Save the logs as PDF.
+        SavePdf = button("exam-pdf", "PDF", "Save these logs as PDF").always();
     }
 }
 
@@ -119,6 +126,9 @@ impl CommandHandler<State> for Command {
                     }
                 }
             }
+            Command::SaveSvg => screen.effects.push(picture::save(&state.logs, PictureFormat::Svg)),
+            Command::SavePng => screen.effects.push(picture::save(&state.logs, PictureFormat::Png)),
+            Command::SavePdf => screen.effects.push(picture::save(&state.logs, PictureFormat::Pdf)),
             Command::CopyLink => {
                 let query = query([("logs", &*state.logs.to_string())].into_iter());
                 screen.effects.push(SideEffect::Copy(format!("{}?{query}", screen.location.address)));

@@ -1,8 +1,8 @@
 //! The logs as cells to tap, and as a text to paste.
 
-use ::exam::{Cell, EXAMPLES, GivenServer, Logs, Verdict};
+use ::exam::{Cell, EXAMPLES, Logs, Verdict};
 
-use super::{Pen, State};
+use super::{Pen, State, picture};
 use crate::features::exam;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
@@ -44,6 +44,10 @@ pub(super) fn editor(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
                     { menu("exam-servers", translatable("Size of the cluster"), sizes.collect(), exam::Command::Resize(state.logs.servers().len()), on) }
                     { cx.view.visible_buttons([exam::Command::CopyLink], on) }
                 </div>
+                <div class="exam-row">
+                    <b>{ translated("Save a picture") }</b>
+                    { cx.view.visible_buttons([exam::Command::SaveSvg, exam::Command::SavePng, exam::Command::SavePdf], on) }
+                </div>
                 <div class="exam-row"><b>{ translated("Examples") }</b>{ for EXAMPLES.map(example) }</div>
             }
         </div>
@@ -67,42 +71,15 @@ fn pens(state: &State, on: &Callback<Command>) -> Html {
 }
 
 fn grid(state: &State, on: &Callback<Command>) -> Html {
-    let longest = state.logs.known().map(|(_, log)| log.len()).max().unwrap_or(0);
-    let columns = (longest + 1).clamp(MIN_COLUMNS, Logs::MAX_ENTRIES);
+    let columns = (picture::longest(&state.logs) + 1).clamp(MIN_COLUMNS, Logs::MAX_ENTRIES);
     let proof = match &state.verdict {
         Verdict::Impossible(proof) if !state.is_asking() => proof.cells(),
         _ => Vec::new(),
     };
     let asked = state.quiz.as_ref().and_then(|quiz| quiz.puzzle.entry);
-    let row = |(place, GivenServer { log, term }): (usize, &GivenServer)| {
-        let server = ServerId::new(place as u8 + 1);
-        let cell = |index: usize| {
-            let term = log.as_ref().and_then(|log| log.get(index - 1).copied());
-            let is_marked = proof.contains(&Cell { server, index })
-                || term.is_some_and(|term| asked == Some((index, term)));
-            let (words, name) = match term {
-                Some(term) => (term.to_string(), tr!("{server}, entry {index}: term {term}")),
-                None if log.is_none() => ("?".to_owned(), tr!("{server}, entry {index}: unknown")),
-                None => (String::new(), tr!("{server}, entry {index}: none")),
-            };
-            let class = classes!(
-                term.map(|term| classes!("term-cell", term_class(raft::Term(term)))),
-                is_marked.then_some("marked")
-            );
-            let onclick = state.quiz.is_none().then(|| click(exam::Command::Tap(place, index - 1), on));
-            html! { <td><button type="button" {class} aria-label={name} aria-disabled={onclick.is_none().then_some("true")} {onclick}>{ words }</button></td> }
-        };
-        html! {
-            <tr>
-                <th scope="row">{ server.to_string() }{ term.map(|term| html! { <small>{ tr!("term {term}") }</small> }) }</th>
-                { for (1..=columns).map(cell) }
-            </tr>
-        }
+    let is_marked = |cell: Cell, term: Option<u64>| {
+        proof.contains(&cell) || term.is_some_and(|term| asked == Some((cell.index, term)))
     };
-    html! {
-        <table class="exam-logs" aria-label={translated("Logs of all servers")}>
-            <thead><tr><th scope="col">{ translated("entry") }</th>for index in 1..=columns { <th scope="col">{ index }</th> }</tr></thead>
-            <tbody>{ for state.logs.servers().iter().enumerate().map(row) }</tbody>
-        </table>
-    }
+    let tap = |server, entry| state.quiz.is_none().then(|| click(exam::Command::Tap(server, entry), on));
+    picture::table(&state.logs, columns, &is_marked, &tap)
 }

@@ -1,0 +1,275 @@
+//! The logs in a figure. All its steps have the same columns, so that the eye finds what has changed.
+
+use player::servers::sides;
+use raft::Term;
+use scenario::Symbol;
+use sim::Status;
+
+use super::cells::{indexes, label, log_row};
+use super::columns::{Column, MarkedLog, Wanted, columns};
+use super::table::{self, Cell, FollowerProgress, MAX_UNFOLDED, MIN_COLUMNS, Row};
+use crate::features::prelude::*;
+use crate::ui::style;
+use crate::words;
+
+/// How many entries show their commands.
+const MAX_WIDE: usize = 4;
+/// Beyond this many narrow columns, old terms share a fold.
+const ROOM: u64 = 16;
+/// A longer state machine is left out.
+const MAX_STATE_LETTERS: usize = 14;
+
+/// The logs at one moment.
+pub(crate) struct StillLogs {
+    logs: Vec<Log>,
+    sides: Vec<ServerSet>,
+    /// The indexes that the step of a lesson names.
+    named: Vec<u64>,
+    is_lesson: bool,
+    is_plain: bool,
+}
+
+struct Log {
+    host: Host,
+    base: u64,
+    marks: Vec<u64>,
+    /// One for each entry after the snapshot.
+    cells: Vec<Cell>,
+    machine: String,
+    progress: Option<FollowerProgress>,
+}
+
+/// The logs of all steps, drawn.
+pub(crate) struct StillTables {
+    /// The table of each step, and the same in words.
+    pub(crate) steps: Vec<(Html, String)>,
+    /// What `still.css` needs for the width of the tables.
+    pub(crate) sizes: String,
+}
+
+impl Log {
+    fn of(host: &Host, player: &Player) -> Log {
+        let world = player.world();
+        let progress = table::progress(world, host.id()).filter(|_| player.is_told_to_show(Symbol::Indexes));
+        let MarkedLog { base, marks, .. } = table::marked(host, progress, player, false);
+        let cell = |index| Cell::new(host, Column::single(index), player, false);
+        let cells = (base + 1..=host.log().last_index().0).map_while(cell).collect();
+        let has_state = player.lesson().is_some() && !player.is_for_beginners() && !player.hides_commits();
+        let mut machine = table::machine(host, player.names());
+        if !has_state || host.server().is_none() || MAX_STATE_LETTERS < language::width(&machine) {
+            machine.clear();
+        }
+        Log { host: host.clone(), base, marks, cells, machine, progress }
+    }
+
+    fn cell(&self, index: u64) -> Option<&Cell> {
+        self.cells.get(index.checked_sub(self.base + 1)? as usize)
+    }
+
+    fn term(&self, index: u64) -> Option<Term> {
+        self.cell(index).map(|cell| cell.terms[0])
+    }
+
+    /// The commands that it had `before`, and has deleted.
+    fn deleted(&self, before: &Log) -> Option<String> {
+        let gone = (self.base + 1..=before.host.log().last_index().0)
+            .filter(|index| self.term(*index) != before.term(*index));
+        let mut labels = gone
+            .filter_map(|index| before.cell(index))
+            .map(|cell| &cell.label)
+            .filter(|label| !label.is_empty());
+        Some(labels.next()?.clone() + if labels.next().is_some() { " …" } else { "" })
+    }
+}
+
+impl StillLogs {
+    pub(crate) fn of(player: &Player) -> StillLogs {
+        StillLogs {
+            logs: player.world().hosts().iter().map(|host| Log::of(host, player)).collect(),
+            sides: sides(player.world()),
+            named: player.named().entries.into_iter().map(|(_, index)| index).collect(),
+            is_lesson: player.lesson().is_some(),
+            is_plain: player.is_for_beginners(),
+        }
+    }
+
+    /// Draws the steps. Without a cluster beside them, they have to show the sides of a partition themselves.
+    pub(crate) fn draw(steps: &[&StillLogs], shows_sides: bool) -> StillTables {
+        let columns: Rc<[Column]> = shared_columns(steps).into();
+        let tables: Vec<_> = (0..steps.len()).map(|step| rows(steps, step, &columns, shows_sides)).collect();
+        let all = || tables.iter().flatten();
+        let commands =
+            all().flat_map(|row| row.cells.iter().zip(columns.iter())).filter(|(_, column)| column.is_wide);
+        let command =
+            commands.filter_map(|(cell, _)| Some(language::width(&cell.as_ref()?.label))).fold(3, usize::max);
+        let letters = all()
+            .filter_map(|row| Some(language::width(row.struck.as_ref().or(row.machine.as_ref())?)))
+            .fold(0, usize::max);
+        let wide = columns.iter().filter(|column| column.is_wide).count();
+        let folded = columns.iter().filter(|column| column.is_fold()).count();
+        let sizes = format!(
+            "--wide:{wide};--folded:{folded};--slim:{};--digits:{};--command:{command};--letters:{letters};--sides:{}",
+            columns.len() - wide - folded,
+            columns.last().map_or(1, |column| column.to.to_string().len()),
+            u8::from(all().any(|row| row.side.is_some())),
+        );
+        let draw = |(step, rows): (&&StillLogs, &Vec<Rc<Row>>)| {
+            let cuts = if shows_sides { step.cuts().unwrap_or_default() } else { Vec::new() };
+            let table = html! {
+                <div class="logs">
+                    <table>
+                        { indexes(&columns, None, true) }
+                        <tbody>{ for rows.iter().map(|row| log_row(&(row.clone(), columns.clone()))) }</tbody>
+                    </table>
+                    for below in cuts {
+                        <div class="still-cut" ~style={style(format!("--below:{below}"))}>{ zigzag(12 * columns.len() + 24) }</div>
+                    }
+                </div>
+            };
+            (table, in_words(rows, &columns))
+        };
+        StillTables { steps: steps.iter().zip(&tables).map(draw).collect(), sizes }
+    }
+
+    /// The symbols that occur in the `shown` steps, with their meanings.
+    pub(crate) fn key(steps: &[&StillLogs], shown: std::ops::Range<usize>, shows_sides: bool) -> Html {
+        let columns = shared_columns(steps);
+        let rows: Vec<_> = shown.clone().flat_map(|step| rows(steps, step, &columns, shows_sides)).collect();
+        let has = |is_such: &dyn Fn(&Cell) -> bool| {
+            rows.iter().flat_map(|row| row.cells.iter().flatten()).any(is_such)
+        };
+        let entries =
+            [false, true].into_iter().filter(|is_done| has(&|cell| cell.committed == Some(*is_done)));
+        // A lone server has no star for beginners.
+        let has_signs = shows_sides || steps.iter().any(|step| !step.is_plain || 1 < step.logs.len());
+        let signed = [Status::Leader, Status::Crashed]
+            .into_iter()
+            .filter(|status| has_signs && rows.iter().any(|row| row.status == *status));
+        let is_torn = |step: &&StillLogs| !step.sides.is_empty() && (!shows_sides || step.cuts().is_some());
+        let letters = rows
+            .iter()
+            .filter_map(|row| row.side)
+            .max()
+            .map(|last| ('A'..=last).flat_map(|side| [side, ' ']));
+        html! {
+            <ul class="legend">
+                for is_done in entries {
+                    <li>{ words::entry_symbol(is_done) }</li>
+                }
+                if has(&|cell| !cell.on_disk) {
+                    <li><i class="swatch unsynced" />{ translated("not on disk") }</li>
+                }
+                if let Some(struck) = rows.iter().find_map(|row| row.struck.as_ref()) {
+                    <li class="of-logs"><del>{ struck }</del>{ translated("deleted from the log") }</li>
+                }
+                if rows.iter().any(|row| row.progress.is_some()) {
+                    <li class="of-logs"><i class="tick next" />{ translated("next to send") }</li>
+                    <li class="of-logs"><i class="tick match" />{ translated("matching") }</li>
+                }
+                for status in signed {
+                    <li class={(status == Status::Crashed).then_some("of-logs")}><b>{ text::sign(status) }</b>{ translated(status.name()) }</li>
+                }
+                if steps[shown].iter().any(is_torn) {
+                    <li>{ zigzag(3) }{ translated("network split") }</li>
+                }
+                if let Some(letters) = letters {
+                    <li><b>{ letters.collect::<String>() }</b>{ translated("sides of the split") }</li>
+                }
+            </ul>
+        }
+    }
+
+    fn side(&self, log: &Log) -> Option<usize> {
+        self.sides.iter().position(|side| side.contains(log.host.id()))
+    }
+
+    /// For each cut between two sides, the number of rows below it; `None` unless the rows of each side are neighbors.
+    fn cuts(&self) -> Option<Vec<usize>> {
+        let is_cut = |row: &usize| self.side(&self.logs[row - 1]) != self.side(&self.logs[*row]);
+        let cuts: Vec<usize> = (1..self.logs.len()).filter(is_cut).map(|row| self.logs.len() - row).collect();
+        (cuts.len() == self.sides.len().saturating_sub(1)).then_some(cuts)
+    }
+}
+
+/// The entries that are overwritten get their commands first, then those that some log lacks at some step, the latest first.
+fn shared_columns(steps: &[&StillLogs]) -> Vec<Column> {
+    let logs = || steps.iter().flat_map(|step| &step.logs);
+    let start = logs().map(|log| log.base).min().unwrap_or(0) + 1;
+    let end = |log: &Log| log.host.log().last_index().0.max(log.progress.map_or(0, |marks| marks.next));
+    let last = logs().map(end).fold(start, u64::max);
+    let has_label =
+        |index: &u64| logs().filter_map(|log| log.cell(*index)).any(|cell| !cell.label.is_empty());
+    let is_contested = |index: &u64| {
+        let terms = || logs().filter_map(|log| log.term(*index));
+        terms().min() != terms().max()
+    };
+    // Given logs have no commands, and are about their single entries, like those of the paper.
+    let is_told = steps.iter().any(|step| step.is_lesson) || !has_label(&start);
+    let is_unfolded = last < start + if is_told { MAX_UNFOLDED } else { MIN_COLUMNS };
+    let is_news = |index: &u64| {
+        is_unfolded || *index == last || logs().any(|log| log.host.log().last_index().0 < *index)
+    };
+    let labelled = || (start..=last).rev().filter(has_label);
+    let news = labelled().filter(|index| is_news(index) && !is_contested(index));
+    let most = if steps.iter().any(|step| step.is_plain) { MAX_UNFOLDED as usize } else { MAX_WIDE };
+    let focus = labelled().filter(is_contested).chain(news).take(most).collect();
+    let narrow = if is_unfolded {
+        (start..=last).collect()
+    } else {
+        steps.iter().flat_map(|step| step.named.clone()).collect()
+    };
+    let marked: Vec<_> =
+        logs().map(|log| MarkedLog { host: &log.host, base: log.base, marks: log.marks.clone() }).collect();
+    columns(&marked, &Wanted { last, focus, single: Vec::new(), narrow, room: ROOM, is_tight: false })
+}
+
+fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], shows_sides: bool) -> Vec<Rc<Row>> {
+    let (now, before) = (steps[step], steps[step.saturating_sub(1)]);
+    let has_letters = shows_sides && now.cuts().is_none();
+    let row = |log: &Log| {
+        let Log { host, base, .. } = log;
+        let cell = |column: &Column| Some(Cell { terms: column.terms(host), ..log.cell(column.to)?.clone() });
+        Rc::new(Row {
+            cells: columns.iter().map(cell).collect(),
+            machine: Some(log.machine.clone()),
+            struck: before
+                .logs
+                .iter()
+                .find(|old| old.host.id() == host.id())
+                .and_then(|old| log.deleted(old)),
+            progress: log.progress,
+            is_plain: now.is_plain,
+            side: if has_letters { now.side(log).map(|side| char::from(b'A' + side as u8)) } else { None },
+            ..Row::empty(host, *base)
+        })
+    };
+    now.logs.iter().map(row).collect()
+}
+
+/// The logs for a reader who can't see them. Equal ones are told once.
+fn in_words(rows: &[Rc<Row>], columns: &[Column]) -> String {
+    let mut groups: Vec<(ServerSet, String)> = Vec::new();
+    for row in rows {
+        let snapshot =
+            (0 < row.base).then(|| tr!("snapshot up to entry {}, term {}", row.base, row.base_term));
+        let cells = row.cells.iter().zip(columns).filter_map(|(cell, column)| {
+            let cell = cell.as_ref()?;
+            Some(label(cell, *column, *cell.terms.last()?))
+        });
+        let all: Vec<String> = snapshot.into_iter().chain(cells).collect();
+        let words = if all.is_empty() { tr!("no entries") } else { all.join(translated("; ")) };
+        match groups.iter_mut().find(|(_, other)| *other == words) {
+            Some((servers, _)) => _ = servers.insert(row.server),
+            None => groups.push((ServerSet::from_iter([row.server]), words)),
+        }
+    }
+    let sentence = |(servers, words): (ServerSet, String)| {
+        tr!("{}.", text::servers(servers) + translated(": ") + &words)
+    };
+    groups.into_iter().map(sentence).collect::<Vec<_>>().join(language::gap())
+}
+
+/// The line of a split. It is cut off at the end of its box.
+fn zigzag(teeth: usize) -> Html {
+    html! { <svg><path class="tear" d={format!("M1 5{}", "l5-4 5 4".repeat(teeth))} /></svg> }
+}

@@ -1,0 +1,64 @@
+//! The logs as cells: in the editor, and in a file.
+
+use ::exam::{Cell, GivenServer, Logs};
+
+use crate::effect::PictureFormat;
+use crate::features::prelude::*;
+use crate::features::shared::classes::term_class;
+use crate::platform::picture::save_offprint;
+
+/// The side effect that saves the logs. They may be for an exam, so nothing marks the answer.
+pub(super) fn save(logs: &Logs, form: PictureFormat) -> SideEffect {
+    let picture = html! {
+        <div class="exam-editor" title={translated("Logs of all servers")}>
+            <div role="img" aria-label={logs.lines()}>{ table(logs, longest(logs).max(1), &|_, _| false, &|_, _| None) }</div>
+        </div>
+    };
+    let terms = logs
+        .known()
+        .map(|(_, log)| log.iter().map(u64::to_string).collect::<String>())
+        .filter(|terms| !terms.is_empty());
+    save_offprint(picture, terms.fold("raft-logs".to_owned(), |name, terms| name + "-" + &terms), form)
+}
+
+pub(super) fn longest(logs: &Logs) -> usize {
+    logs.known().map(|(_, log)| log.len()).max().unwrap_or(0)
+}
+
+/// `is_marked` gets a cell with its term, and `tap` the places of a server and an entry.
+pub(super) fn table(
+    logs: &Logs,
+    columns: usize,
+    is_marked: &dyn Fn(Cell, Option<u64>) -> bool,
+    tap: &dyn Fn(usize, usize) -> Option<Callback<MouseEvent>>,
+) -> Html {
+    let row = |(place, GivenServer { log, term }): (usize, &GivenServer)| {
+        let server = ServerId::new(place as u8 + 1);
+        let cell = |index: usize| {
+            let term = log.as_ref().and_then(|log| log.get(index - 1).copied());
+            let (words, name) = match term {
+                Some(term) => (term.to_string(), tr!("{server}, entry {index}: term {term}")),
+                None if log.is_none() => ("?".to_owned(), tr!("{server}, entry {index}: unknown")),
+                None => (String::new(), tr!("{server}, entry {index}: none")),
+            };
+            let class = classes!(
+                term.map(|term| classes!("term-cell", term_class(raft::Term(term)))),
+                is_marked(Cell { server, index }, term).then_some("marked")
+            );
+            let onclick = tap(place, index - 1);
+            html! { <td><button type="button" {class} aria-label={name} aria-disabled={onclick.is_none().then_some("true")} {onclick}>{ words }</button></td> }
+        };
+        html! {
+            <tr>
+                <th scope="row">{ server.to_string() }{ term.map(|term| html! { <small>{ tr!("term {term}") }</small> }) }</th>
+                { for (1..=columns).map(cell) }
+            </tr>
+        }
+    };
+    html! {
+        <table class="exam-logs" aria-label={translated("Logs of all servers")}>
+            <thead><tr><th scope="col">{ translated("entry") }</th>for index in 1..=columns { <th scope="col">{ index }</th> }</tr></thead>
+            <tbody>{ for logs.servers().iter().enumerate().map(row) }</tbody>
+        </table>
+    }
+}

@@ -1,0 +1,114 @@
+use raft::LogIndex;
+
+use super::*;
+use crate::prerender::render;
+
+const ALL: Output = Output::Sheet(PictureFormat::Svg);
+const CALM: &str = "servers 5\noption no-op off\nelect S5\nrequest C1 S5 set x 7\nuntil all commit 1";
+const SPLIT: &str = "partition S4 S5\nrequest C11 S5 set x 8\nuntil S4 log 2";
+const HEALED: &str = "elect S2\nrequest C12 S2 set x 9\nuntil S2 commit 2\nheal\nuntil all commit 2";
+
+/// A player after each piece of a scenario.
+fn played(pieces: &[&str]) -> Vec<Player> {
+    let play = |count: usize| {
+        let mut player = Player::new(sim::Setup::default());
+        player.begin_text(&(pieces[..count].join("\n") + "\nsay End.")).expect("it is a scenario");
+        player.scene = Scene::Frame;
+        player.skip_description();
+        while player.is_under_way() {
+            player.frame(0, &mut |_| {});
+        }
+        assert_eq!(player.sentence(), Some(0), "{:?}", player.run.failures());
+        player
+    };
+    (1..=pieces.len()).map(play).collect()
+}
+
+fn drawn(pieces: &[&str], show: Show, output: Output) -> String {
+    let step = |player: &Player| Step { still: Still::of(player), caption: String::new() };
+    render(sheet("", &played(pieces).iter().map(step).collect::<Vec<_>>(), show, output))
+}
+
+/// The pieces of a text that stand between two marks.
+fn between<'a>(text: &'a str, from: &str, to: &str) -> Vec<&'a str> {
+    text.split(from).skip(1).filter_map(|rest| Some(rest.split_once(to)?.0)).collect()
+}
+
+#[test]
+fn the_key_lists_only_what_occurs() {
+    const WORDS: [&str; 6] = ["stored", "committed", "deleted", "leader", "crashed", "split"];
+    let key = |output| {
+        let sheet = drawn(&[CALM, SPLIT, HEALED], Show::ClusterAndLogs, output);
+        WORDS.into_iter().filter(|word| between(&sheet, "<ul", "</ul>")[0].contains(word)).collect::<Vec<_>>()
+    };
+    assert_eq!(key(Output::Step(0, PictureFormat::Svg)), ["committed", "leader"]);
+    assert_eq!(key(ALL), ["stored", "committed", "deleted", "leader", "split"]);
+}
+
+#[test]
+fn an_overwritten_command_is_struck_out_at_the_servers_that_had_it_one_step_before() {
+    let sheet = drawn(&[CALM, SPLIT, HEALED, "wait 1ms"], Show::Logs, ALL);
+    let struck: Vec<_> = between(&sheet, "<tbody", "</tbody>")
+        .iter()
+        .map(|rows| between(rows, "<del>", "</del>").join(" "))
+        .collect();
+    assert_eq!(struck, ["", "", "x←8 x←8", ""]);
+}
+
+#[test]
+fn logs_alone_show_a_split_as_a_cut_between_neighbors_and_otherwise_as_letters() {
+    let marks = |split, show| {
+        let sheet = drawn(&[CALM, split], show, ALL);
+        (sheet.matches("still-cut").count(), between(&sheet, "<small>", "</small>").concat())
+    };
+    assert_eq!(marks("partition S4 S5", Show::Logs), (1, String::new()));
+    assert_eq!(marks("partition S1 S5", Show::Logs), (0, "ABBBA".to_owned()));
+    assert_eq!(marks("partition S1 S5", Show::ClusterAndLogs), (0, String::new()));
+}
+
+#[test]
+fn all_steps_have_the_same_columns_and_no_cell_says_anything_false_about_an_entry_in_it() {
+    for seed in 1..=7 {
+        let setup = format!("servers {}\nseed {seed}\noption load-interval 20ms\nelect S1\nwait 300ms", 2 + seed);
+        let players = played(&[
+            &setup,
+            "partition S1\nwait 500ms",
+            "compact S2\ncrash S3\nwait 100ms",
+            "heal\nrestart S3\nwait 700ms",
+        ]);
+        let pictures: Vec<String> = draw(&players.iter().map(Still::of).collect::<Vec<_>>(), Show::Logs)
+            .into_iter()
+            .map(render)
+            .collect();
+        for (player, picture) in players.iter().zip(&pictures) {
+            assert_eq!(between(picture, "<thead", "</thead>"), between(&pictures[0], "<thead", "</thead>"));
+            for host in player.world().hosts() {
+                let row = between(picture, &format!("data-log=\"{}\"", host.id().number()), "</tr>")[0];
+                let (mut end, known) = (0, player::Commits::of(&player.run).known_at(host).0);
+                for cell in between(row, "<td", ">").into_iter().filter(|cell| cell.contains("\"cell ")) {
+                    let first = end + 1;
+                    end = between(cell, "data-index=\"", "\"")[0].parse().expect("an index");
+                    for index in (first..=end).filter(|_| !cell.contains("snapshot")) {
+                        let term = host.log().term_at(LogIndex(index)).expect("the server has it");
+                        assert!(
+                            cell.contains(&format!("term {term},")) || cell.contains("striped"),
+                            "{seed}: {cell}"
+                        );
+                        assert_eq!(cell.contains(" done"), index <= known, "{seed}: {cell}");
+                    }
+                }
+                assert_eq!(end, host.log().last_index().0, "{seed}: {row}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_file_is_named_after_its_title_and_what_it_shows() {
+    assert_eq!(file_name("Raft: S1's log (Figure 7)", Show::Logs, ALL), "raft-s1s-log-figure-7-logs");
+    assert_eq!(
+        file_name("../网络分区。", Show::default(), Output::Step(26, PictureFormat::Png)),
+        "raft-网络分区-aa"
+    );
+    assert!(file_name(&"long ".repeat(99), Show::default(), Output::Animation).len() < 2 * MAX_NAME);
+}

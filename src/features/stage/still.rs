@@ -1,0 +1,37 @@
+//! The cluster in a figure: the stage without the visitor's tools, selection and routine messages.
+
+use player::Highlight;
+use scenario::Symbol;
+
+use super::inputs::{Contents, Routine, StageInputs};
+use super::picture::{background, picture, view};
+use crate::features::prelude::*;
+
+/// The cluster at this moment, and its size in pixels. A lesson speaks of clients and messages, which need more room.
+pub(crate) fn still_cluster(player: &Player) -> (Html, (u32, u32)) {
+    let (is_plain, highlight) = (player.is_for_beginners(), Highlight::NOTHING);
+    let is_told = is_plain || player.lesson().is_some() || player.names().are_given();
+    let size = match (is_told, player.world().hosts().len()) {
+        (false, ..=5) => (230, 170),
+        (false, _) => (230, 230),
+        (true, ..=3) if !is_plain => (420, 250),
+        (true, _) => (420, 320),
+    };
+    let inputs = StageInputs {
+        selection: None,
+        highlight: &highlight,
+        visitor: None,
+        is_plain,
+        contents: if is_plain { Contents::Cells } else { Contents::Term },
+        routine: Routine::WithoutReplies,
+        has_clients: is_told,
+        labels_sides: is_told && !is_plain,
+        has_timers: player.is_told_to_show(Symbol::Timers),
+        has_delays: player.is_told_to_show(Symbol::Delays),
+        size: Some(size),
+        min_zoom: 1.0,
+        ..StageInputs::at(player)
+    };
+    let view = view(background(inputs), inputs).without_noise(is_told);
+    (picture(&(view, false, Callback::noop())), size)
+}

@@ -1,0 +1,181 @@
+// The pictures that a visitor saves. src/features/parts/figure/pictures/tests.rs checks what they say.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { after } from "node:test";
+import { inflateSync } from "node:zlib";
+import { LESSONS, sampleOf } from "../sweep.mjs";
+import { LOST_WRITE, makeFigure, savedBy } from "./figures.mjs";
+import { test } from "./test.mjs";
+import { control, inShare, notice, openPanel, saved, start } from "./visit.mjs";
+
+const { browser, site, open, stop } = await start();
+after(stop);
+const viewer = await browser.newPage();
+
+/** Opens an SVG as a document of its own, and returns its lines of text. */
+async function view(bytes) {
+  await viewer.route("**/picture.svg", (route) => route.fulfill({ contentType: "image/svg+xml", body: bytes }), { times: 1 });
+  await viewer.goto(`${site.url}picture.svg`);
+  return viewer.evaluate(() => [...document.querySelectorAll("text")].map((text) => text.textContent));
+}
+
+/** In the viewer: the texts that leave the picture, and those of the logs, the captions and the key that lie on each other. */
+function misplacedTexts() {
+  const whole = document.documentElement.getBoundingClientRect();
+  const all = [...document.querySelectorAll("text")].map((text) => ({ text, box: text.getBoundingClientRect() }));
+  const traced = all.filter(({ text }) => text.ownerSVGElement === document.documentElement);
+  const isBefore = (one, other) => one.right <= other.left + 1.5 || one.bottom <= other.top + 4;
+  const outside = all.filter(({ box }) => box.left < 0 || box.top < 0 || whole.right < box.right || whole.bottom < box.bottom);
+  const covered = traced.filter(({ box }) =>
+    traced.some(({ box: other }) => other !== box && !isBefore(box, other) && !isBefore(other, box)),
+  );
+  return [...outside, ...covered].map(({ text }) => text.textContent);
+}
+
+/** The largest difference in color between an SVG and a PNG, in squares of the size of a letter, because programs smooth edges differently. */
+const difference = (svg, png) =>
+  viewer.evaluate(
+    async (addresses) => {
+      const SQUARE = 12;
+      const images = addresses.map((src) => Object.assign(new Image(), { src }));
+      await Promise.all(images.map((image) => image.decode()));
+      const [{ width, height }] = images;
+      const across = Math.ceil(width / SQUARE);
+      const sums = new Int32Array(4 * across * Math.ceil(height / SQUARE));
+      for (const [index, image] of images.entries()) {
+        const pen = new OffscreenCanvas(width, height).getContext("2d", { willReadFrequently: true });
+        pen.imageSmoothingQuality = "high";
+        pen.drawImage(image, 0, 0, width, height);
+        pen.getImageData(0, 0, width, height).data.forEach((value, at) => {
+          const square = Math.floor((at >> 2) / width / SQUARE) * across + Math.floor(((at >> 2) % width) / SQUARE);
+          sums[4 * square + (at % 4)] += index ? value : -value;
+        });
+      }
+      return sums.reduce((most, sum) => Math.max(most, Math.abs(sum)), 0) / SQUARE ** 2;
+    },
+    [`data:image/svg+xml;base64,${svg.toString("base64")}`, `data:image/png;base64,${png.toString("base64")}`],
+  );
+const MAX_DIFFERENCE = 50;
+const byRsvg = (svg) => execFileSync("rsvg-convert", { input: svg, maxBuffer: 1e8 });
+
+/** Checks what holds for each still picture, and returns its lines of text. */
+async function checked({ name, bytes }) {
+  assert.doesNotMatch(String(bytes), /<(foreignObject|script|style|image)| (class|style|tabindex|textLength)=|var\(|NaN/, name);
+  assert.match(String(bytes), /^<svg[^>]*role="img"[^>]*><title>[^<]+<\/title><desc>[^<]+<\/desc><rect[^>]*fill="#ffffff"/, name);
+  const lines = await view(bytes);
+  assert.deepEqual(await viewer.evaluate(misplacedTexts), [], name);
+  const found = await difference(bytes, byRsvg(bytes));
+  assert.ok(found < MAX_DIFFERENCE, `${name} differs by ${found} in rsvg-convert`);
+  return lines;
+}
+
+async function figure(scenario, options) {
+  const visit = await open("playground/?seed=1", { firstVisit: true, ...options });
+  await makeFigure(visit.page, scenario);
+  return visit;
+}
+
+test("a sheet is the same on any screen, in any theme, and as SVG, PNG and PDF", async () => {
+  const { page, errors } = await figure(LOST_WRITE);
+  const svg = await savedBy(page, "figure-svg");
+  assert.equal(svg.name, "raft-a-cut-off-leader-loses-a-write.svg");
+  const lines = await checked(svg);
+  for (const words of ["(d)", "entry 2", "x←9", "network split"]) assert.ok(lines.includes(words), words);
+  const withoutWord = String(svg.bytes).replace(">x←9<", "><");
+  assert.ok(MAX_DIFFERENCE < (await difference(svg.bytes, byRsvg(withoutWord))), "a missing word would be found");
+
+  const { bytes: png } = await savedBy(page, "figure-png");
+  assert.ok((await difference(svg.bytes, png)) < MAX_DIFFERENCE);
+  assert.ok(png.includes("(a) S5 leads term 1."), "it has the text alternative");
+
+  const pdf = (await savedBy(page, "figure-pdf")).bytes.toString("latin1");
+  const objects = pdf.slice(pdf.match(/startxref\n(\d+)/)[1]).match(/\d{10}(?= 00000 n)/g);
+  for (const [index, offset] of objects.entries()) assert.ok(pdf.startsWith(`${index + 1} 0 obj`, Number(offset)));
+  const [, width, height, pixels] = pdf.match(/Width (\d+)\/Height (\d+).*?stream\n(.*)\nendstream/s);
+  assert.equal(inflateSync(Buffer.from(pixels, "latin1")).length, 3 * width * height);
+
+  await page.emulateMedia({ colorScheme: "dark" });
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.locator("raft-playground").evaluate(({ style }) => style.setProperty("--ink", "yellow"));
+  assert.equal(String((await savedBy(page, "figure-svg")).bytes), String(svg.bytes));
+  await page.locator(".offprint").waitFor({ state: "detached" });
+  assert.deepEqual(errors, []);
+});
+
+test("a caption stays text, keeps its line breaks, and wraps in any script", async () => {
+  const { page, errors } = await figure(LOST_WRITE);
+  const chinese = "网络分区后，旧的领导者无法提交这个条目。".repeat(3);
+  await page
+    .locator(".figure-editor textarea")
+    .first()
+    .fill(`</script> &amp; "]]>\nA & B\n${chinese}\n${"w".repeat(60)}`);
+  await control(page, "figure-logs").click();
+  const lines = await checked(await savedBy(page, "figure-svg"));
+  assert.ok(lines.includes('</script> &amp; "]]>') && lines.includes("A & B"), lines.join("\n"));
+  assert.ok(lines.join("").includes(chinese) && !lines.includes(chinese));
+  assert.deepEqual(errors, []);
+});
+
+test("the animation shows one step at a time without a script, and only the last one with reduced motion", async () => {
+  const { page } = await figure(LOST_WRITE);
+  const { bytes } = await savedBy(page, "figure-animation");
+  assert.doesNotMatch(String(bytes), /<script/);
+  await view(bytes);
+  const shown = () => {
+    const all = Array.from({ length: 50 }, (_, part) => {
+      for (const one of document.getAnimations()) one.currentTime = (part / 50) * one.effect.getTiming().duration;
+      const steps = [...document.querySelectorAll("g[id]")].filter((step) => getComputedStyle(step).opacity !== "0");
+      return steps.map((step) => step.textContent.match(/\(.\)/)).join();
+    });
+    return [...new Set(all)];
+  };
+  assert.deepEqual(await viewer.evaluate(shown), ["(a)", "(b)", "(c)", "(d)"]);
+  await viewer.emulateMedia({ reducedMotion: "reduce" });
+  assert.deepEqual(await viewer.evaluate(shown), ["(d)"]);
+});
+
+test("Share saves Figure 7 with its logs and its sentence", async () => {
+  const { page } = await open("learn/log-figure-7/", { firstVisit: true });
+  await page.keyboard.press("s");
+  await page.locator("dialog").waitFor();
+  const lines = await checked(await saved(page, async () => (await inShare(page, "save-svg")).click()));
+  assert.match(lines.join(" "), /S7 1 1 1 2 2 2 3 3 3 3 3 S1 leads term 8/);
+});
+
+test("drawn logs are saved even if they can't occur", async () => {
+  const { page } = await open("exam/", { firstVisit: true });
+  await page.locator(".exam textarea").fill("S1: 2 1\nS2: ?\nS3 term 4: 1");
+  const lines = await checked(await savedBy(page, "exam-svg"));
+  assert.equal(lines.join(" "), "entry 1 2 S1 2 1 S2 ? ? S3 term 4 1");
+});
+
+test("the visitor is told if the script for pictures can't be downloaded", async () => {
+  const { page } = await open();
+  await page.route("**/picture.js", (route) => route.abort());
+  await openPanel(page, "space-time");
+  await control(page, "strip-save").click();
+  await notice(page, "The picture could not be created").waitFor();
+});
+
+const CROWDED = `title Nine servers with long logs
+servers 9
+option load-interval 10ms
+elect S1
+wait 2s
+say Long logs.
+partition S1 S4
+compact S2
+pause S3
+crash S9
+wait 1s
+say A snapshot and faults.`;
+
+for (const scenario of [CROWDED, ...sampleOf(LESSONS, 60)]) {
+  test(`${scenario.split("\n")[0]}: its sheets can be read, and look the same in rsvg-convert`, async () => {
+    const { page, errors } = await figure(scenario);
+    await checked(await savedBy(page, "figure-svg"));
+    await control(page, "figure-logs").click();
+    await checked(await savedBy(page, "figure-svg"));
+    assert.deepEqual(errors, []);
+  });
+}

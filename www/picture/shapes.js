@@ -1,0 +1,83 @@
+// Copies an SVG of the page with its computed styles as attributes, so that it needs no style sheet.
+import { escaped, isHidden, paint, rounded, tag } from "./markup.js";
+/** @import { Attributes } from "./markup.js" */
+
+/** These are written where they change. */
+const INHERITED = [
+  "stroke-dasharray",
+  "stroke-linecap",
+  "stroke-linejoin",
+  "stroke-width",
+  "font-family",
+  "font-size",
+  "font-weight",
+  "text-anchor",
+];
+/** These are written where they have an effect. */
+const NOT_INHERITED = ["opacity", "transform", "dominant-baseline", "clip-path", "mask", "marker-start", "marker-end", "filter", "rx"];
+const PAGE_ONLY = /^(class|style|tabindex|role|xmlns|textLength|lengthAdjust|aria-.*|data-.*)$/;
+const SHAPES = "rect, circle, ellipse, line, path, polygon, polyline";
+
+/**
+ * @param {Element} element
+ * @param {Attributes} [place] for the outermost element
+ * @param {Attributes} [above] what it inherits
+ * @returns {string}
+ */
+export function copyOf(element, place = {}, above = { "fill-opacity": 1, "stroke-opacity": 1 }) {
+  const style = getComputedStyle(element);
+  const inherited = inheritedBy(style);
+  if (isHidden(style) || (element.matches(SHAPES) && inherited.fill === "none" && inherited.stroke === "none")) return "";
+  /** @type {Attributes} */
+  const own = {};
+  for (const { name, value } of element.attributes) if (!PAGE_ONLY.test(name)) own[name] = value;
+  for (const [name, value] of Object.entries(inherited)) own[name] = value === above[name] ? undefined : value;
+  for (const name of NOT_INHERITED) {
+    const value = style.getPropertyValue(name);
+    if (!["", "none", "auto", "1"].includes(value) && !element.matches("pattern")) own[name] = value.replace(/"|px/g, "");
+  }
+  const children = [...element.childNodes].map((child) =>
+    child instanceof Element ? copyOf(child, {}, inherited) : escaped(child.textContent ?? ""),
+  );
+  const content = children.join("");
+  if (element instanceof SVGTextElement) return text(element, style, own, content);
+  if (element.matches("g") && (!content || Object.values(own).every((value) => value === undefined))) return content;
+  return tag(element.localName, { ...own, ...place }, content);
+}
+
+/** @param {CSSStyleDeclaration} style */
+function inheritedBy(style) {
+  /** @type {Attributes} */
+  const all = Object.fromEntries(
+    INHERITED.map((name) => [
+      name,
+      style
+        .getPropertyValue(name)
+        .replace(/(\d)px/g, "$1")
+        .replaceAll('"', "'"),
+    ]),
+  );
+  for (const name of ["fill", "stroke"]) {
+    const [color, opacity] = [paint(name, style.getPropertyValue(name).replace(/currentcolor/i, style.color)), `${name}-opacity`];
+    all[name] = color[name];
+    all[opacity] = Number(color[opacity] ?? 1) * Number(style.getPropertyValue(opacity));
+  }
+  return all;
+}
+
+/**
+ * Many programs know neither `textLength` nor `paint-order`, so a text is narrowed by a transform, and its halo is a text below it.
+ *
+ * @type {(element: SVGTextElement, style: CSSStyleDeclaration, own: Attributes, content: string) => string}
+ */
+function text(element, style, own, content) {
+  const pen = element.hasAttribute("textLength") && document.createElement("canvas").getContext("2d");
+  if (pen) {
+    pen.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`;
+    const scale = element.textLength.baseVal.value / pen.measureText(element.textContent ?? "").width;
+    if (scale < 1)
+      own.transform = `${own.transform ?? ""} matrix(${rounded(scale)} 0 0 1 ${rounded(Number(own.x ?? 0) * (1 - scale))} 0)`.trim();
+  }
+  const whole = tag("text", own, content);
+  return style.paintOrder.startsWith("stroke") ? whole + tag("text", { ...own, stroke: "none" }, content) : whole;
+}
