@@ -37,7 +37,7 @@ pub(crate) fn layout(page: &Page, drawings: &Drawings, on: &Callback<Command>) -
     };
     html! {
         <>
-            if cx.player.scene.is_list() && cx.screen.location.site.is_none() {
+            if cx.player.scene.is_list() && cx.player.scene != Scene::Figure && cx.screen.location.site.is_none() {
                 <div class="top">{ button(look::Command::Show(Scene::Frame), None, on) }</div>
             }
             { notices::notices(cx.player.notices.list(), on) }

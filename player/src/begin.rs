@@ -46,6 +46,7 @@ impl Player {
         (self.start, self.runs, self.reading) = (run.moment(), self.runs + 1, reading);
         (self.undo, self.branches, self.spotlight, self.cell, self.asked) = Default::default();
         (self.playback.remainder, self.playback.quiet_us) = (0, 0);
+        self.playback.recording_end = None;
         self.playback.reset_reading_time();
         self.caption = self.caption.for_next_run();
         self.events.push(PlayerEvent::RunBegan);

@@ -138,7 +138,12 @@ impl Player {
             Some(warning) => self.warn_of_version(warning),
             // The sender's note says more.
             None if source.is_restore() || notices < self.notices.count() => {}
+            // The reader of a host page or of a figure isn't in the middle of anything.
+            None if source == SessionSource::HostPage || self.is_at_opening_step() => {}
             None => self.inform(OPENED),
+        }
+        if source == SessionSource::HostPage && !self.has_scenario() {
+            self.playback.recording_end = Some(self.run.end().at);
         }
         // A playground that returns has already started there.
         if let Some(start) = self.opening.start.take().filter(|_| source != SessionSource::Return) {

@@ -13,6 +13,8 @@ pub use speed::Speed;
 /// How fast time passes, and how it moves at the moment.
 #[derive(Default)]
 pub(crate) struct Playback {
+    /// Where the run of a host page's link ends. Playback stops there, unless the reader has acted.
+    pub(crate) recording_end: Option<raft::Time>,
     pub(crate) motion: Motion,
     speed: Speed,
     /// Fractions of a virtual microsecond that are left over.

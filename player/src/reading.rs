@@ -85,6 +85,8 @@ pub(crate) struct OpenScenario {
     pub(crate) reviewed: Vec<ReviewItem>,
     /// The student whose variant it is.
     pub(crate) student: Option<Number>,
+    /// The line of each question of a variant, with the answer that gets a point.
+    pub(crate) answer_key: Vec<(u32, Option<QuizAnswer>)>,
     /// Its name in completion codes, if it is a lecturer's own scenario.
     pub(crate) custom_name: Option<String>,
 }

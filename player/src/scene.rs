@@ -15,6 +15,8 @@ pub enum Scene {
     Plan,
     /// Logs that the visitor has drawn.
     Exam,
+    /// The steps of the run, as its author edits them.
+    Figure,
     /// A lesson, or a cluster to play with.
     #[default]
     Frame,
@@ -48,19 +50,27 @@ impl Scene {
             Scene::Incident => "incident",
             Scene::Plan => "plan",
             Scene::Exam => "exam",
+            Scene::Figure => "figure",
             Scene::Frame => "simple",
         }
     }
 
     /// The one with this name.
     pub fn named(name: &str) -> Option<Scene> {
-        let others =
-            [Scene::Welcome, Scene::Lessons, Scene::Incident, Scene::Plan, Scene::Exam, Scene::Frame];
+        let others = [
+            Scene::Welcome,
+            Scene::Lessons,
+            Scene::Incident,
+            Scene::Plan,
+            Scene::Exam,
+            Scene::Figure,
+            Scene::Frame,
+        ];
         others.into_iter().chain(Audience::ALL.map(Scene::For)).find(|scene| scene.name() == name)
     }
 
     /// Whether it is something to read or to choose from, without our cluster.
     pub fn is_list(self) -> bool {
-        matches!(self, Scene::Lessons | Scene::For(_) | Scene::Incident | Scene::Plan | Scene::Exam)
+        !matches!(self, Scene::Welcome | Scene::Frame)
     }
 }

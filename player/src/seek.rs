@@ -106,6 +106,11 @@ impl Player {
     /// Goes to a place and pauses there.
     pub fn seek(&mut self, place: Place) {
         self.set_playing(false);
+        // A host page's button that goes back and acts opens a branch each time, and its readers may have no way to delete one.
+        let is_full = self.run.history().branches().len() == sim::History::<()>::MOST_BRANCHES;
+        if is_full && matches!(self.find(place), Ok(SeekTarget::Line { .. })) {
+            self.begin_without_changes();
+        }
         self.start_seek(StartPosition { place: Some(place), ..StartPosition::default() }, true);
     }
 
@@ -229,6 +234,18 @@ mod tests {
     use sim::Setup;
 
     use super::*;
+
+    #[test]
+    fn a_host_page_can_go_back_to_a_line_and_act_any_number_of_times() {
+        let mut player = Player::new(sim::Setup::default());
+        player.open_host_text("servers 3\nelect S1\nsay S1 leads.");
+        for _ in 0..70 {
+            player.seek(Place::Line(3));
+            assert!(player.world().leader().is_some());
+            player.act(sim::Action::Server(raft::ServerId::new(1), sim::ServerAction::Crash));
+            assert_eq!(player.world().leader(), None);
+        }
+    }
 
     #[test]
     fn a_moment_that_is_too_far_away_is_refused_and_the_run_stays_at_its_beginning() {

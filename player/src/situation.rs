@@ -116,7 +116,7 @@ impl Situation {
                 tr!("{follower} is behind, and {leader} brings its log up to date.")
             }
             Situation::Led(_, _, Remark::Unaware(follower)) => {
-                tr!("{follower} has its log, but must learn what is committed. A restart forgets that.")
+                tr!("{follower} has its log, but must learn from the leader what is committed.")
             }
             Situation::Led(_, _, Remark::Crashed(crashed)) => {
                 have_crashed(crashed) + &tr!("The others are still a majority.")

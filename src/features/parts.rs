@@ -29,6 +29,7 @@ pub mod cards;
 pub mod catch;
 pub mod exam;
 pub mod experiments;
+pub mod figure;
 pub mod files;
 pub mod homework;
 pub mod incidents;

@@ -2,13 +2,16 @@
 
 use super::screens;
 use crate::features::prelude::*;
-use crate::features::{help, look, share};
+use crate::features::shared::draw::labeled_button;
+use crate::features::{figure, help, look, share};
 
 /// The bar. On the site, its header has *Share* and *Help*.
 fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (player, has_tools) = (cx.player, cx.screen.detail(cx.player) == Detail::Tools);
     let title = player.scenario_title().map_or_else(|| tr!("Playground"), lesson_line);
     let title = html! { <b class="played">{ title }</b> };
+    let is_figure =
+        player.lacks_description() && player.practice().is_none() && !cx.screen.tools.has_drawn_logs;
     let playing = if has_tools || !player.has_scenario() { screens::of_playing() } else { None };
     html! {
         <div class="top">
@@ -27,6 +30,9 @@ fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 { (playing.tries)(cx, on) }
                 { (playing.verdict)(cx, on) }
             }
+            if is_figure && !has_tools && cx.screen.location.site.is_some() && cx.screen.offers_figure(player) {
+                { labeled_button(figure::Command::Open, translatable("Edit figure"), on) }
+            }
             if player.student().is_none() && (player.has_scenario() || !has_tools) {
                 { button(look::Command::Present, None, on) }
             }
@@ -39,11 +45,14 @@ fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Where the run belongs: a chapter, the practice, a plan or an incident.
+/// Where the run belongs: a chapter, the practice, a plan or an incident. Homework with questions has its rule there.
 fn crumbs(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     let list = |page: LibraryPage| {
         cx.screen.location.site.as_ref().map(|_| cx.link(Route::Library(page), page.title(), on))
     };
+    if cx.player.first_answers().1 != 0 {
+        return Some(html! { <span>{ translated("First answers count") }</span> });
+    }
     match (cx.player.current_lesson(), cx.player.practice()) {
         (Some(lesson), _) => {
             let page = LibraryPage::Chapter(lesson.chapter()?);

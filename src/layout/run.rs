@@ -6,7 +6,7 @@ use sim::Setup;
 use crate::control::icon;
 use crate::features::prelude::*;
 use crate::features::shared::draw::{self, icon};
-use crate::features::{cluster, evidence, lesson, look, scenarios};
+use crate::features::{cluster, evidence, figure, lesson, look, scenarios};
 use crate::ui::menu;
 
 /// The run, with a menu to restart it or to open another one.
@@ -21,6 +21,9 @@ pub(super) fn run(cx: &ViewContext, title: Html, on: &Callback<Command>) -> Html
                 { cx.visible_buttons([Command::from(scenarios::Command::Show(ScenarioTab::Text)), lesson::Command::Leave.into()], on) }
             } else {
                 { button(look::Command::Present, None, on) }
+            }
+            if cx.screen.location.site.is_some() && cx.screen.offers_figure(cx.player) {
+                { button(figure::Command::Open, None, on) }
             }
             if cx.screen.location.site.is_none() {
                 { cx.visible_buttons([scenarios::Command::ShowMap], on) }

@@ -1,10 +1,10 @@
 //! The timeline, with what other features mark on it, and the playback.
 
-use crate::features::cluster;
 use crate::features::prelude::*;
 use crate::features::shared::pane::{Backdrop, Drawing};
 use crate::features::time::timeline::{Here, TimelinePanel, TimelineView, cursor, here};
 use crate::features::time::transport;
+use crate::features::{cluster, figure};
 use crate::ui::drawn;
 
 /// The timeline and the playback.
@@ -21,6 +21,10 @@ pub(super) fn playback(cx: &ViewContext, timeline: Html, on: &Callback<Command>)
                         { transport::now(cx.player) }
                     } else {
                         { cx.button(cluster::Command::StartAgain, on) }
+                        // The readers of a host page aren't authors.
+                        if cx.screen.location.site.is_some() && cx.screen.offers_figure(cx.player) {
+                            { button(figure::Command::Open, None, on) }
+                        }
                     }
                 }
             </div>

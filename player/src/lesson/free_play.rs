@@ -27,7 +27,8 @@ impl Player {
     pub fn start_again(&mut self) {
         self.end_demonstration();
         if !self.is_free_play() {
-            return self.start(self.seed());
+            self.start(self.seed());
+            return self.skip_missing_description();
         }
         let (mut setup, was_playing) = (self.world().setup().clone(), self.is_playing());
         Flaw::ALL.into_iter().for_each(|flaw| setup.set(Setting::Flaw(flaw, false)));

@@ -72,7 +72,10 @@ impl Player {
     /// Opens a variant of a lesson or of a lecturer's own scenario, which `opened` names: a student's, or another one.
     pub(super) fn open_variant(&mut self, variant: Variant, opened: OpenScenario) {
         if let Ok(scenario) = Scenario::parse(&variant.text) {
-            self.begin_scenario(scenario, Some(OpenScenario { text: variant.text.into(), ..opened }));
+            let answer_key =
+                variant.questions.iter().map(|question| (question.line, question.answer)).collect();
+            let opened = OpenScenario { text: variant.text.into(), answer_key, ..opened };
+            self.begin_scenario(scenario, Some(opened));
             self.restore_answers(&variant.questions);
         }
     }
@@ -101,6 +104,13 @@ impl Player {
     pub fn skip_description(&mut self) {
         if self.has_scenario() && self.sentence().is_none() {
             self.jump_to_next_step(false);
+        }
+    }
+
+    /// Goes to the first step if there is nothing to read before it. Auto-play goes on from there.
+    pub fn skip_missing_description(&mut self) {
+        if self.lacks_description() && self.sentence().is_none() {
+            self.jump_to_next_step(self.is_playing());
         }
     }
 

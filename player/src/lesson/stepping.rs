@@ -3,10 +3,11 @@
 use experiment::{Destination, Experiment, Landmark};
 
 use language::tr;
+use scenario::Statement;
 
-use crate::Player;
 use crate::playback::Jump;
 use crate::reading::Phase;
+use crate::{Place, Player, StartPosition};
 
 /// The reading time that auto-play allows for each word.
 const WORD_US: u64 = 350_000;
@@ -133,7 +134,24 @@ impl Player {
         SENTENCE_US + WORD_US * (words + self.words_of_answer()) as u64
     }
 
+    /// The line of the next step, if an `at` line puts it further away than a search looks. Recorded runs have such pauses.
+    fn distant_step(&self) -> Option<u32> {
+        let next = self.stops().nth(self.last_stop().map_or(0, |index| index + 1))?.number;
+        let horizon = self.world().now() + Experiment::LOOK_AHEAD;
+        let mut before = self.run.scenario().lines.iter().take_while(|line| line.number < next);
+        let is_distant =
+            before.any(|line| matches!(line.statement, Statement::At { time, .. } if horizon < time));
+        (is_distant && !self.has_changed_run()).then(|| self.line_for_hosts(next))
+    }
+
     pub(crate) fn jump_to_next_step(&mut self, keeps_playing: bool) {
+        if let Some(line) = self.distant_step() {
+            return self.start_at(StartPosition {
+                place: Some(Place::Line(line)),
+                pin: None,
+                plays: keeps_playing,
+            });
+        }
         let seconds = Experiment::LOOK_AHEAD.as_millis() / 1_000;
         let not_found = tr!("The scenario has no step within the next {seconds} s");
         let jump = Jump { not_found: Some(not_found), keeps_playing, ..Jump::default() };

@@ -3,7 +3,7 @@
 use homework::{Number, Task};
 use scenario::{QuizLine, Statement};
 
-use super::OpenScenario;
+use super::{OpenScenario, Phase, Reading};
 use crate::Player;
 use crate::coursework::coursework;
 
@@ -13,6 +13,36 @@ pub const ANSWER_SEPARATOR: &str = ";";
 pub(crate) const SHOWN: &str = "shown";
 
 impl Player {
+    /// The student's lesson, also while it waits for *Try it*.
+    fn homework(&self) -> Option<(&Reading, &OpenScenario)> {
+        let reading =
+            if let Phase::Trying(trial) = &self.reading.phase { &trial.0.reading } else { &self.reading };
+        Some((reading, reading.opened.as_ref().filter(|opened| opened.student.is_some())?))
+    }
+
+    /// Whether the lesson is homework that has no completion code yet.
+    pub fn has_open_homework(&self) -> bool {
+        self.homework().is_some_and(|(reading, _)| reading.code.is_none())
+    }
+
+    /// Whether a question of such homework, here or later, still lacks its first answer.
+    pub fn owes_answer(&self) -> bool {
+        self.homework().is_some_and(|(Reading { code, answers, .. }, opened)| {
+            code.is_none() && opened.answer_key.iter().any(|(line, _)| answers.to(*line).is_none())
+        })
+    }
+
+    /// How many of a student's first answers are right, and the number of questions. As for the lecturer, the variant
+    /// decides, even if the student's changes to the cluster have led to another answer.
+    pub fn first_answers(&self) -> (usize, usize) {
+        self.homework().map_or((0, 0), |(reading, opened)| {
+            let key = opened.answer_key.iter();
+            let right =
+                key.filter(|(line, right)| right.is_some() && reading.answers.to(*line) == Some(*right));
+            (right.count(), opened.answer_key.len())
+        })
+    }
+
     /// The student's number and completion code, once the lesson is over.
     pub fn completion_code(&self) -> Option<(&Number, &str)> {
         let (code, _) = self.reading.code.as_ref().filter(|_| !self.has_next_step())?;

@@ -65,7 +65,8 @@ impl Player {
         }
     }
 
-    pub(crate) fn select_stop(&mut self, index: usize) {
+    /// Chooses among the [stops](Player::stops) at this moment.
+    pub fn select_stop(&mut self, index: usize) {
         self.playback.waited_us = 0;
         self.reading.chosen = Some((self.run.moment(), index));
         self.sync_answer();
@@ -107,9 +108,33 @@ impl Player {
             // The step has the rule that the reader has broken.
             _ if self.is_hands_on_task() && self.has_diverged() => Prompt::Step,
             Some(asked) if asked == self.run.moment() || has_just_begun => Prompt::StepBefore,
+            None if self.is_past_last_step() => Prompt::Event,
             None if self.is_at_step() || !self.has_next_step() || has_just_begun => Prompt::Step,
             _ => Prompt::Event,
         }
+    }
+
+    /// Whether the cluster has moved on from the end of the scenario, so that its last sentence may no longer be true.
+    pub fn is_past_last_step(&self) -> bool {
+        let mut rest = self.run.scenario().lines.iter().rev().take_while(|line| !line.statement.is_step());
+        !self.has_next_step()
+            && !self.is_at_step()
+            && !self.is_hands_on_task()
+            && self.sentence().is_some()
+            && (rest.all(|line| matches!(line.statement, Statement::Expect(_))) || self.has_changed_run())
+    }
+
+    /// Whether the open scenario has steps, and nothing to read before them.
+    pub fn lacks_description(&self) -> bool {
+        self.shows.steps && self.stops().next().is_some() && self.reading.about().is_empty()
+    }
+
+    /// Whether the reader is where a scenario without a description opens.
+    pub(crate) fn is_at_opening_step(&self) -> bool {
+        self.current_stop() == Some(0)
+            && self.is_at_step()
+            && self.lacks_description()
+            && !self.has_changed_run()
     }
 
     /// Whether there is another step at this moment.
@@ -128,7 +153,9 @@ impl Player {
 
     /// Whether there is a moment or a step before this one.
     pub fn has_previous_step(&self) -> bool {
-        self.has_past() || self.reading.aside.is_some() || self.current_stop().is_some_and(|index| 0 < index)
+        self.has_past() && !self.is_at_opening_step()
+            || self.reading.aside.is_some()
+            || self.current_stop().is_some_and(|index| 0 < index)
     }
 
     /// Whether auto-play shows a step that has not been read yet.

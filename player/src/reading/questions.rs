@@ -30,13 +30,6 @@ fn reason_finder() -> Option<FindReason> {
 }
 
 impl Player {
-    /// How many first answers of this lesson were right, and the number of its questions.
-    pub fn first_answers(&self) -> (usize, usize) {
-        let questions = || self.run.director().questions();
-        let given = |line| self.reading.answers.to(line).flatten();
-        (questions().filter(|question| given(question.line) == question.answer).count(), questions().count())
-    }
-
     pub(crate) fn has_missed(&self) -> bool {
         self.run.director().questions().any(|question| self.is_missed(&question))
     }
@@ -127,6 +120,11 @@ impl Player {
             Some(given.is_some() && question.answer == given)
         });
         given.fold((0, 0), |(right, all), is_right| (right + usize::from(is_right), all + 1))
+    }
+
+    /// Whether the page must not say what will or can happen. A student could also look that up a step before the question.
+    pub fn hides_forecasts(&self) -> bool {
+        self.waits_for_answer() || self.owes_answer()
     }
 
     /// Whether the page must not show which entries are committed, because a question asks about them.

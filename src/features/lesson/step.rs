@@ -74,7 +74,7 @@ fn intro(player: &Player) -> String {
             lesson_line(player.scenario_title().unwrap_or_default())
         }
         "" if player.is_over() => tr!("The scenario has ended."),
-        "" => tr!("This scenario has no description."),
+        "" => tr!("Choose Next to begin."),
         about => lesson_line(about),
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::features::prelude::*;
 use crate::features::shared::keys::{ActiveKeys, with_keys};
-use crate::features::{Page, lesson, look};
+use crate::features::{Page, figure, lesson, look};
 
 impl Page {
     /// What a key does at the moment, if anything. If several commands share the key, it is the one that is available; if
@@ -10,6 +10,10 @@ impl Page {
     pub fn key(&self, key: &str) -> Option<Command> {
         if !self.active_keys().admits(key) {
             return None;
+        }
+        // The cluster waits behind the editor, where a key must not change it.
+        if self.player.scene == Scene::Figure && !["Escape", "?", "s"].contains(&key) {
+            return (key == "Ctrl+z").then(|| figure::Command::Undo.into());
         }
         let (player, is_digit) = (&self.player, key.parse::<u8>().is_ok());
         if is_digit && player.is_presenting && player.waits_for_answer() {

@@ -83,6 +83,9 @@ pub enum Detail {
 /// The line of a session whose drawer is closed. Other scenes have no drawer, and lines of their own.
 pub(crate) const WITHOUT_TOOLS: &str = "scene simple";
 
+/// Begins each line of [`ToolFacts::figure_draft`].
+pub(crate) const FIGURE_LINE: &str = "figure ";
+
 /// The state that lazy features publish for the rest of the page, which can't call their code.
 #[derive(Default)]
 pub(crate) struct ToolFacts {
@@ -110,6 +113,8 @@ pub(crate) struct ToolFacts {
     pub(crate) has_incident: bool,
     /// Whether the run is a history or a future of logs that the visitor has drawn.
     pub(crate) has_drawn_logs: bool,
+    /// What the visitor has edited in *Make a figure*, as lines of a session.
+    pub(crate) figure_draft: Vec<String>,
     /// The time that the space–time diagram shows, while it is open.
     pub(crate) window: Option<[Time; 2]>,
     /// The chances at earlier moments of this branch, if they were asked for.
@@ -210,6 +215,15 @@ impl Screen {
         player.is_free_play() && self.detail(player) == Detail::Logs && self.panels.shows(Panel::Caption)
     }
 
+    /// Whether the run can become a figure. That would give away the answers of homework, and can't replay other servers than ours.
+    pub(crate) fn offers_figure(&self, player: &Player) -> bool {
+        let is_test = player.student().is_some() || self.tools.keeps_secret;
+        !is_test
+            && !player.has_guests()
+            && player.world().setup().trace.is_none()
+            && self.allowed.allows("make-figure")
+    }
+
     /// Lets a request reach its log during a pause, unless the session could then not be opened again under the page's locks.
     pub(crate) fn hurry_requests(&self, player: &mut Player) {
         if self.allowed.allows("deliver") {
@@ -269,7 +283,7 @@ impl Screen {
         let tool = (self.detail(player) == Detail::Tools).then(|| self.open_panel());
         match (player.scene, player.practice(), player.current_lesson(), tool) {
             (Scene::Lessons, ..) => Route::Library(self.tools.library),
-            (scene, ..) if scene != Scene::Frame => Route::Scene(scene),
+            (scene, ..) if !matches!(scene, Scene::Frame | Scene::Figure) => Route::Scene(scene),
             (_, Some(practice), ..) => Route::Practice(practice),
             (_, _, Some(lesson), _) => Route::Lesson(lesson),
             (.., None | Some(Tab::Logs | Tab::Why)) => Route::Playground,
@@ -372,6 +386,13 @@ impl Screen {
         self.session_with(self.view(player), player)
     }
 
+    /// The session for a reload. Unlike a link, it has the captions that the visitor is still working on.
+    pub(crate) fn own_session(&self, player: &Player) -> Result<String, SessionError> {
+        let mut view = self.view(player);
+        view.extend_from_slice(&self.tools.figure_draft);
+        self.session_with(view, player)
+    }
+
     /// The lines of a session for the drawer, the library, the speed and the regions of a plan.
     pub(crate) fn view(&self, player: &Player) -> Vec<String> {
         let mut view = vec![format!("tab {}", self.tab.name()), format!("speed {}", player.speed())];
@@ -401,6 +422,11 @@ impl Screen {
             let is_for_all = |tab: &Tab| *tab != Tab::Compare && (is_restore || *tab != Tab::Scenario);
             let tab = Tab::ALL.iter().copied().find(|tab| tab.name() == name).filter(is_for_all);
             self.open_tab(tab.unwrap_or(self.panels.first_tab()));
+        }
+        // The browser's *Back* must not bring an older draft.
+        if is_restore && self.tools.figure_draft.is_empty() {
+            self.tools.figure_draft =
+                view.iter().filter(|line| line.starts_with(FIGURE_LINE)).cloned().collect();
         }
         self.tools.sites = view.iter().filter_map(|line| line.strip_prefix("site ")).map(short).collect();
         self.shows_tools = !view.iter().any(|line| line.starts_with("scene "));

@@ -35,9 +35,7 @@ fn open_with(query: &str, text: Option<&str>) -> Page {
 
 fn open(query: &str) -> Page {
     let page = open_with(query, None);
-    for notice in page.player.notices.list() {
-        assert_eq!(notice.text, "You opened a shared moment", "{query}");
-    }
+    assert!(page.player.notices.list().is_empty(), "{query}");
     page
 }
 

@@ -42,7 +42,7 @@ fn words(cx: &ViewContext, phase: Phase) -> Words {
 fn narration(cx: &ViewContext) -> Words {
     let player = cx.player;
     let plays_as_written = player.is_moving() && !player.can_undo() && !player.is_hands_on_task();
-    if plays_as_written || !is_between_steps(player) {
+    if plays_as_written && !player.is_past_last_step() || !is_between_steps(player) {
         Words::Sentence(said(player))
     } else {
         Words::Event(event(cx))
@@ -170,6 +170,14 @@ mod tests {
         }
         all.dedup();
         (all, heard)
+    }
+
+    #[test]
+    fn the_last_sentence_gives_way_when_the_cluster_is_changed() {
+        let mut page = page("scenario=log-replication&start=end");
+        assert!(matches!(shown(&page), Words::Sentence(_)));
+        page.act(sim::Action::Server(raft::ServerId::new(1), sim::ServerAction::Crash));
+        assert!(matches!(shown(&page), Words::Event(_)));
     }
 
     #[test]

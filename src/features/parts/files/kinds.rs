@@ -98,7 +98,10 @@ fn open_scenario(name: &str, text: &str, player: &mut Player, screen: &mut Scree
         return Err(locked_content(right));
     }
     match player.begin_text(text) {
-        Ok(()) => Ok(()),
+        Ok(()) => {
+            player.skip_missing_description();
+            Ok(())
+        }
         Err(_) if !Scenario::is_meant(text) => Err(match trace::read(text.as_bytes()) {
             Err(problem) if text.trim_start().starts_with(['{', '[']) => problem.to_string(),
             _ => format!("the playground doesn't know what it is. {OPENABLE}"),

@@ -29,6 +29,10 @@ pub struct State {
     note: String,
     /// The session that the browser is packing. It gets one at a time, so that the links come back in order.
     packing: Option<String>,
+    /// Whether the session is a figure.
+    is_figure: bool,
+    /// Whether the link is copied as soon as it is ready.
+    copies: bool,
 }
 
 impl Feature for State {

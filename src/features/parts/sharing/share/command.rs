@@ -1,10 +1,9 @@
 //! Sharing and saving the current moment.
 
 use super::{DIALOG, State};
-use crate::effect::{Download, Picture, PictureFormat};
-use crate::features::embed;
+use crate::effect::{Download, PictureFormat};
 use crate::features::prelude::*;
-use crate::platform::picture::save_picture;
+use crate::features::{embed, figure};
 
 const TOO_LONG: &str = "The link is too long. Save a file instead";
 
@@ -12,6 +11,8 @@ commands! {
     "share", "Sharing" {
         /// Open the dialog for the current moment.
         Open = button("share", translatable("Share"), translatable("Share this moment, save it, or open a file")).icon(icon::SHARE).keys(&["s"]);
+        /// Open the dialog for the session of a figure, and perhaps copy its link.
+        OpenFigure(String, bool);
         /// Close the dialog.
         Close = button("close-share", "", "Close").icon(icon::CLOSE).always();
         /// Share the current moment instead of the short address.
@@ -25,9 +26,9 @@ commands! {
             .help("Put the link into the address bar, so that you can bookmark this moment");
         /// Save the session as a file.
         SaveFile = button("save-session", "Save file", "Save this session as a file");
-        /// Save the stage as SVG.
+        /// Save this moment as SVG.
         SaveSvg = button("save-svg", "Save SVG", "Save the picture of the cluster as SVG");
-        /// Save the stage as PNG.
+        /// Save this moment as PNG.
         SavePng = button("save-png", "Save PNG", "Save the picture of the cluster as PNG");
         /// The link for a session is ready.
         Packed(String) = IDLE;
@@ -59,9 +60,14 @@ impl CommandHandler<State> for Command {
     }
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
-        let stage = |form| Picture { selector: ".picture > svg", name: "raft-playground".to_owned(), form };
         let link = state.short_link().map(str::to_owned);
         match self {
+            Command::Open if player.scene == Scene::Figure => screen.then(figure::Command::Link(false)),
+            Command::OpenFigure(session, copies) => {
+                screen.effects.push(SideEffect::Pack(session.clone()));
+                *state = State { session: Some(Ok(session)), is_figure: true, copies, ..State::default() };
+                screen.open_dialog(DIALOG, player);
+            }
             Command::Open => {
                 *state = State { place: super::place(player, screen), ..State::default() };
                 state.pack(player, screen);
@@ -73,13 +79,17 @@ impl CommandHandler<State> for Command {
             }
             Command::Note(note) => {
                 state.note = note.replace(char::is_control, " ");
+                screen.then(embed::Command::Note(state.note.clone()));
                 state.pack(player, screen);
             }
             Command::Close if screen.has_dialog(DIALOG) => screen.close_dialog(player),
             Command::Close => {}
             Command::Packed(link) if state.session.is_some() => {
+                if state.copies && !link.starts_with('#') {
+                    screen.then(Command::CopyLink);
+                }
                 state.link = Some(link);
-                if state.packing.take().map(Ok) != state.session {
+                if !state.is_figure && state.packing.take().map(Ok) != state.session {
                     state.pack(player, screen);
                 }
             }
@@ -92,8 +102,8 @@ impl CommandHandler<State> for Command {
                     screen.effects.push(SideEffect::Save(Download { name, kind: "text/plain", text }));
                 }
             }
-            Command::SaveSvg => screen.effects.push(save_picture(stage(PictureFormat::Svg))),
-            Command::SavePng => screen.effects.push(save_picture(stage(PictureFormat::Png))),
+            Command::SaveSvg => screen.then(figure::Command::SaveMoment(PictureFormat::Svg)),
+            Command::SavePng => screen.then(figure::Command::SaveMoment(PictureFormat::Png)),
         }
     }
 }

@@ -7,7 +7,7 @@ use web_sys::HtmlInputElement;
 use super::{MAX_LINK_LENGTH, State};
 use crate::features::prelude::*;
 use crate::features::shared::local::local_only_warning;
-use crate::features::{embed, opening, share};
+use crate::features::{embed, figure, opening, share};
 use crate::ui::input_value;
 
 const NO_PAGE: &str = "This page has no link, because its author has not set page, the address of a playground. Save a file \
@@ -23,19 +23,22 @@ pub(crate) fn share(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
     let oninput = on.reform(|event: InputEvent| share::Command::Note(input_value(event)).into());
     let is_useless = |link: &String| MAX_LINK_LENGTH < link.len() || link.starts_with('#');
     let has_cluster = !cx.player.scene.is_list();
+    let is_moment = cx.state.place.is_none() && !cx.state.is_figure;
+    let title = if is_moment { "Share this moment" } else { "Share" };
+    let figure = (has_cluster && cx.screen.offers_figure(cx.player)).then_some(figure::Command::Open);
     let has_no_link =
         session.is_err() || cx.state.link.as_ref().is_some_and(is_useless) || cx.view.is_locked(CopyLink);
     html! {
         <dialog class="share" aria-labelledby="share-title" {onclose}>
-            <div class="card-top"><h2 id="share-title">{ if cx.state.place.is_some() { "Share" } else { "Share this moment" } }</h2>{ button(Close, None, on) }</div>
+            <div class="card-top"><h2 id="share-title">{ title }</h2>{ button(Close, None, on) }</div>
             { link(session, cx.state) }
-            if session.is_ok() && cx.state.place.is_none() {
+            if session.is_ok() && is_moment {
                 <label>
                     <span>{ "A line for the reader " }<small>{ "(optional)" }</small></span>
                     <input class="words-for-reader" value={cx.state.note.clone()} maxlength={MAX_NOTE_LENGTH.to_string()} autocomplete="off" {oninput} />
                 </label>
             }
-            <p class="row">{ cx.view.visible_buttons([CopyLink, Moment], on) }{ cx.view.visible_buttons([embed::Command::Open].into_iter().filter(|_| has_cluster), on) }</p>
+            <p class="row">{ cx.view.visible_buttons([CopyLink, Moment], on) }{ cx.view.visible_buttons([embed::Command::Open].into_iter().filter(|_| has_cluster), on) }{ cx.view.visible_buttons(figure.clone(), on) }</p>
             <details open={has_no_link}>
                 <summary>{ "Files and pictures" }</summary>
                 <div>
@@ -43,7 +46,7 @@ pub(crate) fn share(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
                     <p>{ "A file has room for any session. You can also open the logs of a cluster or of your own Raft, which never leave this computer." }</p>
                     if has_cluster {
                         <p class="row">{ cx.view.visible_buttons([SaveSvg, SavePng], on) }</p>
-                        <p>{ "Save a picture of the cluster." }</p>
+                        <p>{ "Save a picture of this moment." }{ figure.map(|_| " For all steps, or for a PDF, choose Make a figure.") }</p>
                     }
                 </div>
             </details>
@@ -72,6 +75,9 @@ fn link(session: &Result<String, SessionError>, state: &State) -> Html {
     let select = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     let summary = match state.place {
         Some(_) => Some("The link opens this page from its beginning.".to_owned()),
+        None if state.is_figure => {
+            Some("The link opens your figure at its first step. Keep it to edit the figure later.".to_owned())
+        }
         None => (!link.is_empty()).then(|| format!("{length}. The link opens this moment with its history.")),
     };
     html! {

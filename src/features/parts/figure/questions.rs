@@ -1,0 +1,123 @@
+//! The questions that a step can ask. They come from what differs in the next one, and a scenario's `decide` line answers them.
+
+use experiment::{Fate, Receipt};
+use scenario::{Condition, Decision, Measure, Quantity, QuizQuestion, ServerFact, Traits, Who};
+use sim::Status;
+
+use crate::features::prelude::*;
+
+/// A question about the next step.
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct Question {
+    /// One word that names it in a draft, in all languages.
+    pub(super) key: String,
+    pub(super) text: String,
+    pub(super) choices: Vec<(Condition, String)>,
+    pub(super) decision: Decision,
+    /// What the run will answer, for the author.
+    pub(super) answer: String,
+}
+
+impl Question {
+    fn new(key: String, text: String, decision: Decision, answer: String) -> Question {
+        Question { key, text, choices: Vec::new(), decision, answer }
+    }
+
+    /// Whether a scenario asks the same, in whatever words.
+    pub(super) fn is(&self, asked: &QuizQuestion) -> bool {
+        self.decision == asked.decision.1
+            && self.choices.iter().map(|choice| &choice.0).eq(asked.choices.iter().map(|choice| &choice.0))
+    }
+}
+
+/// The questions about what happens from one world to the cursor of a run, the most telling first.
+pub(super) fn between(before: &World, run: &Experiment) -> Vec<Question> {
+    const MAX_WRITES: usize = 2;
+    let is_news = |receipt: &&Receipt| Moment::of(before) < receipt.changed;
+    let receipts = run.chronicle().receipts().rev().filter(is_news);
+    let (overwritten, others): (Vec<_>, Vec<_>) =
+        receipts.partition(|receipt| receipt.fate == Fate::Overwritten);
+    let fates = overwritten
+        .into_iter()
+        .chain(others)
+        .filter_map(|receipt| fate(receipt, before, run))
+        .take(MAX_WRITES);
+    // The server that believes in the oldest leadership has the most to learn.
+    let oldest =
+        before.hosts().iter().filter(|host| host.status() == Status::Leader).min_by_key(|host| host.term());
+    let hosts =
+        oldest.into_iter().chain(before.hosts()).filter_map(|old| Some((old, run.world().host(old.id())?)));
+    let mut hosts = hosts.filter(|(_, new)| new.server().is_some());
+    let value = hosts.clone().find_map(|(old, new)| value(old, new, run));
+    fates
+        .chain(leaders(before, run.world()))
+        .chain(value.or_else(|| hosts.find_map(|(old, new)| term(old, new))))
+        .collect()
+}
+
+/// The conditions look at the server that took the write, so there is no question unless that server shows its true fate.
+fn fate(receipt: &Receipt, before: &World, run: &Experiment) -> Option<Question> {
+    let (&[entry], server) = (&receipt.entries[..], receipt.server) else { return None };
+    let (host, index, term) = (run.world().host(server)?, entry.index, entry.term);
+    let has = format!("{server} entry {index} term {term}");
+    let is_open = !entry.is_committed && entry.is_in(host);
+    let all = [
+        (format!("{has} and {server} commit >= {index}"), tr!("It is committed"), entry.is_committed),
+        (format!("not {has}"), tr!("It is overwritten"), receipt.fate == Fate::Overwritten),
+        (format!("{has} and {server} commit < {index}"), tr!("It stays uncommitted"), is_open),
+    ];
+    let (mut choices, mut answer) = (Vec::new(), None);
+    for (condition, words, is_true) in all {
+        let condition = Condition::parse(&condition).ok()?;
+        if run.director().holds(&condition, run.world(), run.judges()) != is_true {
+            return None;
+        }
+        answer = answer.or(is_true.then(|| words.clone()));
+        choices.push((condition, words));
+    }
+    let was_committed = before.hosts().iter().any(|old| entry.is_in(old) && index <= old.last_commit_index());
+    let text = tr!("What becomes of {}?", text::operation(receipt.operation));
+    let question = Question::new(format!("write-{}", receipt.number), text, Decision::Choice, answer?);
+    (!was_committed).then_some(Question { choices, ..question })
+}
+
+fn leaders(before: &World, after: &World) -> Option<Question> {
+    let [old, new] =
+        [before, after].map(|world| world.servers_where(&|host| host.status() == Status::Leader));
+    let leads = Traits::Are(vec![(false, ServerFact::Leads(None))]);
+    let (text, decision, answer) = match new.len() {
+        0 => (tr!("Who will lead?"), Decision::Server(leads), tr!("None")),
+        1 => (tr!("Who will lead?"), Decision::Server(leads), text::servers(new)),
+        count => (
+            tr!("How many servers will think that they lead?"),
+            Decision::Number(Quantity::HowMany(leads)),
+            count.to_string(),
+        ),
+    };
+    // A reader can't choose a server that isn't there yet.
+    (old != new && new.iter().all(|server| before.host(server).is_some()))
+        .then(|| Question::new("leader".to_owned(), text, decision, answer))
+}
+
+fn value(old: &Host, new: &Host, run: &Experiment) -> Option<Question> {
+    let mut keys = run.chronicle().receipts().rev().map(|receipt| receipt.operation.key());
+    let (server, key) = (new.id(), keys.find(|key| old.key_value().get(*key) != new.key_value().get(*key))?);
+    let (decision, answer) =
+        (Decision::Number(Quantity::Value(Who::Server(server), key)), new.key_value().get(key)?);
+    Some(Question::new(
+        format!("value-{server}-{key}"),
+        tr!("What will {key} be on {server}?"),
+        decision,
+        answer.to_string(),
+    ))
+}
+
+fn term(old: &Host, new: &Host) -> Option<Question> {
+    let server = new.id();
+    let (text, decision) = (
+        tr!("Which term will {server} be in?"),
+        Decision::Number(Quantity::Server(Who::Server(server), Measure::Term)),
+    );
+    (old.term() != new.term())
+        .then(|| Question::new(format!("term-{server}"), text, decision, new.term().to_string()))
+}

@@ -1,0 +1,105 @@
+//! A figure as an ordinary scenario, and the figure of any scenario.
+
+use experiment::{Landmark, Session, SessionError};
+use scenario::{Claim, Condition, Fact, QuizLine, Scenario, Statement, Text};
+
+use super::model::{Facts, Figure, Step};
+use super::pictures::letter;
+use super::recording::{Recording, Stop, names};
+use crate::features::prelude::*;
+use crate::features::shared::screen::WITHOUT_TOOLS;
+
+/// The scenario that repeats the run up to the last step. A line break in a caption becomes a space.
+pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording) -> Scenario {
+    let (setup, mut lines) = (recording.source.setup.clone(), names(&recording.source));
+    let (mut now, mut decision) = (recording.changes[0].moment, None);
+    for (index, (step, facts)) in figure.steps.iter().zip(facts).enumerate() {
+        let deeds = recording.deeds_between(now, step.moment).iter();
+        let done: Vec<_> = deeds
+            .map(|deed| (deed.timed.moment.events, deed.timed.moment.at, deed.timed.action.clone()))
+            .collect();
+        let way = scenario::scenario_of(&setup, &done, (step.moment.events, step.moment.at)).lines;
+        let here = Statement::At { time: now.at, event: Some(now.events) };
+        lines.extend(way.into_iter().map(|line| line.statement).skip_while(|statement| *statement == here));
+        now = step.moment;
+
+        lines.extend(decision.take().map(QuizLine::Decide).map(Statement::Quiz));
+        lines.extend(Text::new(step.caption(facts)).or_else(|| Text::new(&blank(index))).map(Statement::Say));
+        if let Some(question) = step.question(facts) {
+            let ask =
+                Text::new(&[&facts.premise, language::gap(), &question.text].concat()).map(QuizLine::Ask);
+            let choices = question.choices.iter().filter_map(|(condition, words)| {
+                Some(QuizLine::Choice(condition.clone(), Text::new(words)?))
+            });
+            lines.extend(ask.into_iter().chain(choices).map(Statement::Quiz));
+            decision = Some(question.decision.clone());
+        }
+    }
+    // Otherwise a figure about a missing rule would end as a scenario that has failed.
+    let violations = recording.at(now).run.judges().violations();
+    for (index, _) in player::broken(violations) {
+        lines.push(Statement::Expect(Condition(vec![Claim {
+            not: false,
+            fact: Fact::Violation(violations[index].property),
+        }])));
+    }
+    Scenario::new(Text::new(figure.title(facts)), setup, lines)
+}
+
+/// The steps of the scenario that was played. It keeps the questions that a figure can ask.
+pub(super) fn read(recording: &mut Recording) -> Figure {
+    let Recording { source, stops, .. } = &*recording;
+    let mut figure =
+        Figure { title: source.title.as_ref().map(|title| lesson_line(title.as_str())), steps: Vec::new() };
+    let mut asked = Vec::new();
+    for (index, Stop { moment, line, .. }) in stops.iter().enumerate() {
+        let question =
+            source.questions().find(|question| [question.line, question.decision.0].contains(&line.number));
+        let has_sentence = stops
+            .iter()
+            .any(|other| other.moment == *moment && matches!(other.line.statement, Statement::Say(_)));
+        let text = match &line.statement {
+            Statement::Say(text) => Some(text.clone()),
+            Statement::Quiz(QuizLine::Ask(_)) => {
+                asked.extend(figure.steps.len().checked_sub(1).zip(question));
+                continue;
+            }
+            _ if has_sentence => continue,
+            _ => question.and_then(|question| question.reason),
+        };
+        let words = |text: Text| {
+            if text.as_str() == blank(figure.steps.len()) {
+                String::new()
+            } else {
+                lesson_line(text.as_str())
+            }
+        };
+        figure.steps.push(Step { caption: text.map(words), stop: Some(index), ..Step::at(*moment) });
+    }
+    // The solution of a task may have no sentence.
+    let end = recording.source_end;
+    if figure.steps.last().is_some_and(|last| recording.change_at(last.moment) < recording.change_at(end)) {
+        figure.steps.push(Step::at(end));
+    }
+    let facts = figure.facts(recording);
+    for (index, asked) in asked {
+        figure.steps[index].question = facts[index]
+            .questions
+            .iter()
+            .find(|question| question.is(&asked))
+            .map(|question| question.key.clone());
+    }
+    figure
+}
+
+/// The session for a link: at the first step, and without the tools.
+pub(super) fn session(scenario: Scenario) -> Result<String, SessionError> {
+    let mut run = Experiment::new(scenario).map_err(|_| SessionError::Damaged)?;
+    while run.last(Landmark::Sentence).is_none() && run.step() {}
+    Ok(Session::of(&run, vec![WITHOUT_TOOLS.to_owned()])?.to_string())
+}
+
+/// What a step without a caption says, because `say` needs a text.
+fn blank(index: usize) -> String {
+    format!("({})", letter(index))
+}

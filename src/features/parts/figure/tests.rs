@@ -1,0 +1,288 @@
+//! A figure shows its author's run, and nothing that they have written is lost.
+
+use player::SessionSource;
+use raft::{Dice, Flaw};
+use scenario::{QuizAnswer, Scenario, Statement};
+use sim::{Action, Operation, ServerAction, Setting};
+
+use super::{Command as Do, *};
+use crate::features::tests::{update, visit};
+use crate::features::{Page, lesson, sessions, stage, time};
+
+fn free_play(seed: u64) -> Page {
+    visit(&format!("at=playground/&seed={seed}"))
+}
+
+fn wait(page: &mut Page, millis: u64) {
+    page.change(|player| {
+        player.run.run_until(player.world().now() + Duration::from_millis(millis), u64::MAX)
+    });
+}
+
+fn split(page: &mut Page) {
+    let side = page.player.smaller_side();
+    update(page, stage::Command::Split(side));
+}
+
+/// A cut-off leader loses a write, after a calm of this length.
+fn lost_write(calm_ms: u64) -> Page {
+    let mut page = free_play(7);
+    wait(&mut page, calm_ms);
+    split(&mut page);
+    for command in [stage::Command::Send, stage::Command::Send, stage::Command::HealAll] {
+        update(&mut page, command);
+        wait(&mut page, 900);
+    }
+    update(&mut page, Do::Open);
+    page
+}
+
+fn editor(page: &mut Page) -> &mut Editor {
+    page.state_mut::<State>().editor.as_mut().expect("it is open").as_mut().expect("the run is short")
+}
+
+fn captions(page: &mut Page) -> Vec<String> {
+    editor(page).steps().map(|(step, facts)| step.caption(facts).to_owned()).collect()
+}
+
+fn arrive(page: &mut Page) {
+    while page.player.is_opening() || page.player.is_under_way() {
+        update(page, time::Command::Pass(0));
+    }
+}
+
+fn open(source: SessionSource, session: String) -> Page {
+    let mut page = visit("");
+    update(&mut page, sessions::Command::OpenText(source, Ok(session)));
+    arrive(&mut page);
+    page
+}
+
+fn reload(page: &Page) -> Page {
+    open(SessionSource::Reload, page.screen.own_session(&page.player).unwrap())
+}
+
+fn follow_link(page: &mut Page) -> Page {
+    open(SessionSource::Link, script::session(editor(page).scenario()).unwrap())
+}
+
+#[test]
+fn a_lost_write_becomes_four_steps_and_a_question() {
+    let mut page = lost_write(100);
+    let all = captions(&mut page);
+    let ends = [
+        "have the same log.",
+        "x←8 has to wait.",
+        "x←8 still waits at",
+        "heals. x←8 was never committed, and is overwritten.",
+    ];
+    assert!(all.len() == 4 && all.iter().zip(ends).all(|(caption, end)| caption.contains(end)), "{all:?}");
+    let facts = &editor(&mut page).facts;
+    let question = &facts[2].questions[0];
+    assert_eq!(
+        [&facts[2].premise, &question.text, &question.answer],
+        ["Coming up: The network heals.", "What becomes of x←8?", "It is overwritten"]
+    );
+    assert_eq!(facts[3].questions, []);
+}
+
+#[test]
+fn link_and_text_open_at_the_first_step_without_tools_or_notice_and_stop_at_the_end() {
+    for calm_ms in [100, 70_000] {
+        let (mut page, mut host) = (lost_write(calm_ms), visit(""));
+        update(&mut host, lesson::Command::OpenText(editor(&mut page).scenario().to_string()));
+        arrive(&mut host);
+        for mut reader in [follow_link(&mut page), host] {
+            assert_eq!(
+                (reader.player.sentence(), reader.screen.detail(&reader.player)),
+                (Some(0), Detail::Logs)
+            );
+            assert!(reader.player.notices.list().is_empty() && !reader.player.has_previous_step());
+            update(&mut reader, lesson::Command::StartAutoPlay);
+            (0..600).for_each(|_| _ = update(&mut reader, time::Command::Pass(250_000)));
+            assert_eq!(reader.player.world().digest(), editor(&mut page).facts[3].digest);
+        }
+    }
+}
+
+#[test]
+fn the_recorded_run_of_a_host_page_has_no_notice_and_stops_at_its_end() {
+    let mut page = lost_write(100);
+    update(&mut page, Do::Close);
+    update(&mut page, time::Command::Beginning);
+    let mut reader = open(SessionSource::HostPage, page.session().unwrap());
+    assert!(reader.player.notices.list().is_empty());
+    update(&mut reader, time::Command::Play);
+    (0..2_000).for_each(|_| _ = update(&mut reader, time::Command::Pass(250_000)));
+    assert_eq!(reader.player.run.moment(), page.player.run.end());
+}
+
+#[test]
+fn edits_outlast_playing_on_a_reload_and_another_run_but_stay_out_of_other_links() {
+    let mut page = lost_write(100);
+    let key = editor(&mut page).facts[1].questions[0].key.clone();
+    for command in [Do::Title("Mine".into()), Do::Reword(1, "Secret".into()), Do::Ask(1, key), Do::Remove(3)]
+    {
+        update(&mut page, command);
+    }
+    let edited = editor(&mut page).figure.clone();
+    assert_eq!(editor(&mut reload(&page)).figure, edited);
+    assert!(!page.session().unwrap().contains("Secret"));
+
+    update(&mut page, Do::Close);
+    page.change(Player::start_again);
+    for command in [Do::Open, Do::Reword(0, "Other".into()), Do::Close] {
+        update(&mut page, command);
+    }
+    update(&mut page, time::Command::Undo);
+    update(&mut page, stage::Command::Send);
+    wait(&mut page, 300);
+    let mut page = reload(&page);
+    update(&mut page, Do::Open);
+    let figure = editor(&mut page).figure.clone();
+    assert_eq!(
+        (&figure.title, &figure.steps[figure.steps.len() - 4..][..3]),
+        (&edited.title, &edited.steps[..])
+    );
+    assert!(captions(&mut page).last().unwrap().ends_with("x←10 is committed."));
+}
+
+#[test]
+fn removing_is_undone_and_no_key_reaches_the_hidden_cluster() {
+    let mut page = lost_write(100);
+    update(&mut page, Do::Reword(1, "Mine".into()));
+    let before = captions(&mut page);
+    [1, 2, 0, 0].into_iter().for_each(|index| _ = update(&mut page, Do::Remove(index)));
+    assert_eq!((captions(&mut page).len(), page.key(" ")), (1, None));
+    let undo = page.key("Ctrl+z").unwrap();
+    (0..4).for_each(|_| _ = update(&mut page, &undo));
+    assert_eq!(captions(&mut page), before);
+}
+
+#[test]
+fn captions_stay_text() {
+    let (mut page, long) = (lost_write(100), "长".repeat(command::MAX_CAPTION));
+    for caption in ["</script> & <!--", "# a #1", "one\ncrash S1\n[view]", "领导者", "", &long] {
+        update(&mut page, Do::Reword(1, caption.to_owned()));
+        assert_eq!(captions(&mut reload(&page))[1], caption);
+        let mut reader = follow_link(&mut page);
+        update(&mut reader, Do::Open);
+        assert_eq!(captions(&mut reader)[1], caption.replace('\n', " "));
+    }
+    update(&mut page, Do::Reword(1, long + "!"));
+    assert!(page.player.notices.list()[0].text.contains("was cut"));
+}
+
+#[test]
+fn homework_and_locked_pages_have_no_figure() {
+    for query in ["scenario=election-one-vote&for=12", "controls=-share"] {
+        let mut page = visit(query);
+        page.change(|player| player.show_scene(Scene::Figure));
+        assert!(matches!(page.state::<State>().editor, Some(Err(_))), "{query}");
+    }
+}
+
+/// The scenario reaches the author's own world at each step, has the answers that they saw, and opens as the same figure.
+fn check_figure(page: &mut Page, mut original: Experiment) -> usize {
+    let text = editor(page).scenario().to_string();
+    let mut run = Experiment::new(Scenario::parse(&text).expect(&text)).unwrap();
+    let sentences = run.scenario().lines.iter().filter(|line| matches!(line.statement, Statement::Say(_)));
+    let lines: Vec<u32> = sentences.map(|line| line.number).collect();
+    assert_eq!(lines.len(), editor(page).facts.len());
+    for (line, (step, facts)) in lines.into_iter().zip(editor(page).steps()) {
+        while run.director().line().unwrap().number < line {
+            assert!(!run.director().has_ended() && run.step(), "{:?} in\n{text}", run.failures());
+        }
+        original.seek(step.moment);
+        assert_eq!(
+            (run.moment(), run.world().digest(), original.world().digest()),
+            (step.moment, facts.digest, facts.digest),
+            "{text}"
+        );
+        assert!(!facts.caption.to_lowercase().contains("you"), "{}", facts.caption);
+    }
+    assert!(run.director().has_ended() && run.failures().is_empty(), "{:?} in\n{text}", run.failures());
+    let answers = run.director().questions().map(|question| match question.answer.unwrap() {
+        QuizAnswer::Choice(index) => question.choices[usize::from(index)].1.to_string(),
+        answer => text::capitalize(&answer.to_string()),
+    });
+    let promised: Vec<_> =
+        editor(page).steps().filter_map(|(step, facts)| Some(step.question(facts)?.answer.clone())).collect();
+    assert_eq!(Vec::from_iter(answers), promised, "{text}");
+    let mut reader = follow_link(page);
+    update(&mut reader, Do::Open);
+    assert_eq!(editor(&mut reader).scenario().to_string(), text);
+    promised.len()
+}
+
+fn check_random_runs(seeds: std::ops::Range<u64>) {
+    let mut questions = 0;
+    for seed in seeds.clone() {
+        let (mut page, mut dice) = (free_play(seed), Dice::new(seed));
+        for _ in 0..dice.below(16) {
+            let any = ServerId::new(1 + dice.below(5) as u8);
+            match dice.below(16) {
+                0..5 => _ = update(&mut page, stage::Command::Send),
+                5 => {
+                    page.change(|player| player.send_operation(Some(any), Operation::parse("get x").unwrap()))
+                }
+                6 => page.change(|player| player.crash_as_seen(player.world().leader().unwrap_or(any))),
+                7 => page.act(Action::Server(any, ServerAction::Restart)),
+                8 => page.act(Action::Server(any, ServerAction::TimeOut)),
+                9 => page.act(Action::Set(Setting::Flaw(Flaw::CommitWithoutQuorum, seed % 3 == 0))),
+                10 => _ = update(&mut page, time::Command::Undo),
+                11..14 => split(&mut page),
+                _ => _ = update(&mut page, stage::Command::HealAll),
+            }
+            wait(&mut page, [0, 15, 120, 500][dice.below(4) as usize]);
+        }
+        update(&mut page, Do::Open);
+        assert!(captions(&mut page).len() <= proposal::MAX_PROPOSED);
+        let mut below = |count: usize| dice.below(count.max(1) as u64) as usize;
+        for command in
+            [Do::Remove(below(9)), Do::Point(below(editor(&mut page).recording.changes.len())), Do::Add]
+        {
+            update(&mut page, command);
+        }
+        for index in 0..captions(&mut page).len() {
+            let offered = editor(&mut page).facts[index].questions.clone();
+            offered
+                .get(below(offered.len()))
+                .map(|question| update(&mut page, Do::Ask(index, question.key.clone())));
+        }
+        let original = page.player.run.clone();
+        questions += check_figure(&mut page, original);
+        assert_eq!(editor(&mut reload(&page)).figure, editor(&mut page).figure, "seed {seed}");
+    }
+    assert!(seeds.count() < questions);
+}
+
+fn check_lessons(every: usize) {
+    for lesson in lessons::LESSONS.iter().step_by(every) {
+        let mut original = Experiment::new(Scenario::parse(lesson.text()).unwrap()).unwrap();
+        while !original.director().has_ended() && original.step() {}
+        let mut page = visit(&format!("scenario={}", lesson.name));
+        update(&mut page, Do::Open);
+        let all = captions(&mut page);
+        for line in &original.scenario().lines {
+            assert!(
+                !matches!(&line.statement, Statement::Say(text) if !all.contains(&text.to_string())),
+                "{line:?}"
+            );
+        }
+        check_figure(&mut page, original);
+    }
+}
+
+#[test]
+fn the_figure_of_a_random_run_or_a_lesson_replays_it_and_opens_as_the_same_figure() {
+    check_random_runs(1..20);
+    check_lessons(15);
+}
+
+#[test]
+#[ignore = "slow"]
+fn sweep_the_figures_of_many_runs_and_all_lessons() {
+    check_lessons(1);
+    check_random_runs(20..300);
+}

@@ -1,0 +1,71 @@
+// Make a figure, as its author and its reader use it. Its laws run natively.
+import assert from "node:assert/strict";
+import { after } from "node:test";
+import { test } from "./test.mjs";
+import { appears, axeFindings, control, look, named, ready, shows, start } from "./visit.mjs";
+
+const site = await start();
+after(site.stop);
+
+const CAPTION = "</script> & #1 <b>领导者</b>";
+const LOST_WRITE = `partition S3 S4
+request C11 S3 set x 8
+wait 900ms
+request C12 leader set x 9
+wait 200ms
+heal
+wait 200ms`;
+
+const captions = (page) => page.locator(".figure-steps textarea").evaluateAll((all) => all.map((one) => one.value));
+const opened = (page) => appears(page, page.locator(".figure-steps"));
+
+async function edit(how) {
+  const { page } = await site.open("playground/?seed=7", { firstVisit: true, ...how });
+  await ready(page);
+  await page.evaluate((text) => void document.querySelector("raft-playground").run(text), LOST_WRITE);
+  await appears(page, page.locator(".narrator", { hasText: "overwritten" }));
+  await control(page, "make-figure").click();
+  await opened(page);
+  return page;
+}
+
+test("a figure survives a reload, and its link asks the question and opens for editing again", async () => {
+  const page = await edit({ viewport: { width: 1366, height: 650 } });
+  await page.getByLabel("Caption of step (a)").fill(CAPTION);
+  await page.locator(".figure-question summary").nth(2).click();
+  await page.getByRole("button", { name: "What becomes of x←8?" }).click();
+  const written = await captions(page);
+  assert.deepEqual(await axeFindings(page), []);
+  await page.reload();
+  await opened(page);
+  assert.deepEqual(await captions(page), written);
+
+  await control(page, "figure-link").click();
+  await shows(page, (root) => root.querySelector("dialog input")?.value);
+  const { page: reader } = await site.open(new URL(await page.locator("dialog input").inputValue()).hash, { firstVisit: true });
+  await appears(reader, reader.locator("#sentence", { hasText: CAPTION }));
+  assert.equal(await reader.locator(".notice, .drawer").count(), 0);
+  await reader.locator(".app").focus();
+  for (let presses = 0; presses < 5; presses += 1) await reader.keyboard.press("PageDown");
+  await named(reader, "It is overwritten").click();
+  await appears(reader, reader.locator("#sentence", { hasText: "Right." }));
+  await named(reader, "Edit figure").click();
+  await opened(reader);
+  assert.deepEqual(await captions(reader), written);
+  assert.equal(await reader.locator(".asks summary").textContent(), "Ask: What becomes of x←8?");
+});
+
+test("on a phone the steps stack, and keys remove one, bring it back and add a moment", async () => {
+  const page = await edit({ viewport: { width: 390, height: 664 } });
+  const proposed = await captions(page);
+  assert.equal(await look(page, (root) => root.querySelector(".figure-editor").scrollWidth), 390);
+  await named(page, "Remove step (b)").press("Enter");
+  assert.equal((await captions(page)).length, 3);
+  await page.keyboard.press("Enter");
+  assert.deepEqual(await captions(page), proposed);
+  await page.getByRole("slider").press("Home");
+  assert.ok(await page.locator(".figure-preview").isVisible());
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  assert.equal((await captions(page))[0], "The servers have just started, without a leader.");
+});
