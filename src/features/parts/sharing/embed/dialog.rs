@@ -261,12 +261,12 @@ fn with_kit(snippet: &Snippet, cx: &ViewContext, on: &Callback<Command>) -> Html
     html! {
         <>
             { download(embed::Command::SaveKit, "For your own site, download the kit once. ",
-                "It has the folder raft-playground, which plays all your figures. Then follow one of these lists.") }
+                "It plays all your figures. Unzip it, and follow one of these two lists.") }
             <div class="recipes">
                 <section>
                     <h3>{ "In an HTML page" }</h3>
                     <ol>
-                        <li>{ "Put the kit's folder beside your page." }</li>
+                        <li>{ "Put its folder raft-playground beside your page." }</li>
                         <li>{ code(Form::Tag, "Paste this into the page:") }</li>
                         <li>{ "Upload both to your web server." }</li>
                     </ol>
@@ -277,7 +277,7 @@ fn with_kit(snippet: &Snippet, cx: &ViewContext, on: &Callback<Command>) -> Html
                 <section>
                     <h3>{ "In MkDocs" }</h3>
                     <ol>
-                        <li>{ "Put the kit's folder into docs/." }</li>
+                        <li>{ "Put its folder raft-playground into docs." }</li>
                         <li>{ code(Form::MkDocsSetting, "Add this to mkdocs.yml:") }</li>
                         <li>{ code(Form::Element, "Paste this into any Markdown page:") }</li>
                     </ol>

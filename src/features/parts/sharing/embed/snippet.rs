@@ -219,10 +219,18 @@ fn attribute(name: &str, value: &str) -> String {
     if value.is_empty() { format!(" {name}") } else { format!(" {name}=\"{}\"", escape_html(value)) }
 }
 
-/// Escapes a text for HTML, between tags or in an attribute. Site generators read braces as their own code.
+/// Escapes a text for HTML, between tags or in an attribute. Site generators would read braces as templates, and in an
+/// indented block also links and code.
 fn escape_html(text: &str) -> String {
-    let entities =
-        [('&', "&amp;"), ('"', "&quot;"), ('<', "&lt;"), ('>', "&gt;"), ('{', "&#123;"), ('`', "&#96;")];
+    let entities = [
+        ('&', "&amp;"),
+        ('"', "&quot;"),
+        ('<', "&lt;"),
+        ('>', "&gt;"),
+        ('{', "&#123;"),
+        ('[', "&#91;"),
+        ('`', "&#96;"),
+    ];
     entities.iter().fold(text.to_owned(), |text, (character, code)| text.replace(*character, code))
 }
 

@@ -27,7 +27,7 @@ fn each_format_looks_like_handwritten_code() {
     let check = |form, expected: &str| assert_eq!(snippet.write(form), expected);
     let query = "scenario=election-first&start=line+12&panels=why+transport&autoplay";
     let escaped = query.replace('&', "&amp;");
-    let title = "A &quot;first&quot; [election] &lt;of&gt; S1 &amp; S2, at 2.4 s";
+    let title = "A &quot;first&quot; &#91;election] &lt;of&gt; S1 &amp; S2, at 2.4 s";
     check(
         Form::Tag,
         &format!(
@@ -131,7 +131,11 @@ fn attributes(mut tag: &str) -> Vec<AttributeValue> {
             Some(rest) => {
                 let (value, rest) = rest.split_once('"').expect("a value ends");
                 tag = rest;
-                let value = value.replace("&#123;", "{").replace("&#96;", "`").replace("&#10;", "\n");
+                let value = value
+                    .replace("&#123;", "{")
+                    .replace("&#91;", "[")
+                    .replace("&#96;", "`")
+                    .replace("&#10;", "\n");
                 value.replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"").replace("&amp;", "&")
             }
             None => String::new(),
@@ -191,14 +195,14 @@ proptest! {
 
     #[test]
     fn any_words_stay_text_and_no_empty_line_ends_the_block(
-        words in "(</script>|<!--|&amp;|&|\"|\\{\\{|`|;|领导者|\n|\n\n|a b){0,12}",
+        words in "(</script>|<!--|&amp;|&|\"|\\{\\{|\\[|`|;|领导者|\n|\n\n|a b){0,12}",
     ) {
         let (text, line) = (format!("servers 3\nsay .{words}."), words.replace('\n', " "));
         let snippet = Snippet { title: line.clone(), note: line, ..snippet(Reproduction::of_text(text.clone())) };
         for html in [snippet.write(Form::Element), snippet.document()] {
             let found = attributes(html.split_once("<raft-playground").expect("it is an element").1);
             prop_assert_eq!(found.last(), Some(&("scenario", format!("\n{text}"))));
-            prop_assert!(!["\n\n", "</script", "<!--", "{{", "`"].iter().any(|code| html.contains(code)), "{}", html);
+            prop_assert!(!["\n\n", "</script", "<!--", "{{", "[", "`"].iter().any(|code| html.contains(code)), "{}", html);
         }
     }
 
