@@ -36,6 +36,7 @@ export function copyOf(element, place = {}, above = { "fill-opacity": 1, "stroke
     const value = style.getPropertyValue(name);
     if (!["", "none", "auto", "1"].includes(value) && !element.matches("pattern")) own[name] = value.replace(/"|px/g, "");
   }
+  if (style.textDecorationLine !== "none") own["text-decoration"] = style.textDecorationLine;
   const children = [...element.childNodes].map((child) =>
     child instanceof Element ? copyOf(child, {}, inherited) : escaped(child.textContent ?? ""),
   );

@@ -12,8 +12,9 @@ use crate::features::prelude::*;
 use crate::ui::style;
 use crate::words;
 
-/// How many entries show their commands.
+/// How many entries show their commands, and how many if nothing is folded.
 const MAX_WIDE: usize = 4;
+const MAX_WIDE_UNFOLDED: usize = 6;
 /// Beyond this many narrow columns, old terms share a fold.
 const ROOM: u64 = 16;
 /// A longer state machine is left out.
@@ -23,6 +24,8 @@ const MAX_STATE_LETTERS: usize = 14;
 pub(crate) struct StillLogs {
     logs: Vec<Log>,
     sides: Vec<ServerSet>,
+    /// Whether the cluster has a line between the sides.
+    is_torn: bool,
     /// The indexes that the step of a lesson names.
     named: Vec<u64>,
     is_lesson: bool,
@@ -83,8 +86,9 @@ impl Log {
 }
 
 impl StillLogs {
-    pub(crate) fn of(player: &Player) -> StillLogs {
+    pub(crate) fn of(player: &Player, is_torn: bool) -> StillLogs {
         StillLogs {
+            is_torn,
             logs: player.world().hosts().iter().map(|host| Log::of(host, player)).collect(),
             sides: sides(player.world()),
             named: player.named().entries.into_iter().map(|(_, index)| index).collect(),
@@ -94,9 +98,9 @@ impl StillLogs {
     }
 
     /// Draws the steps. Without a cluster beside them, they have to show the sides of a partition themselves.
-    pub(crate) fn draw(steps: &[&StillLogs], shows_sides: bool) -> StillTables {
+    pub(crate) fn draw(steps: &[&StillLogs], is_alone: bool) -> StillTables {
         let columns: Rc<[Column]> = shared_columns(steps).into();
-        let tables: Vec<_> = (0..steps.len()).map(|step| rows(steps, step, &columns, shows_sides)).collect();
+        let tables: Vec<_> = (0..steps.len()).map(|step| rows(steps, step, &columns, is_alone)).collect();
         let all = || tables.iter().flatten();
         let commands =
             all().flat_map(|row| row.cells.iter().zip(columns.iter())).filter(|(_, column)| column.is_wide);
@@ -114,7 +118,7 @@ impl StillLogs {
             u8::from(all().any(|row| row.side.is_some())),
         );
         let draw = |(step, rows): (&&StillLogs, &Vec<Rc<Row>>)| {
-            let cuts = if shows_sides { step.cuts().unwrap_or_default() } else { Vec::new() };
+            let cuts = if is_alone { step.cuts() } else { Vec::new() };
             let table = html! {
                 <div class="logs">
                     <table>
@@ -132,20 +136,28 @@ impl StillLogs {
     }
 
     /// The symbols that occur in the `shown` steps, with their meanings.
-    pub(crate) fn key(steps: &[&StillLogs], shown: std::ops::Range<usize>, shows_sides: bool) -> Html {
+    pub(crate) fn key(
+        steps: &[&StillLogs],
+        shown: std::ops::Range<usize>,
+        is_alone: bool,
+        has_logs: bool,
+    ) -> Html {
         let columns = shared_columns(steps);
-        let rows: Vec<_> = shown.clone().flat_map(|step| rows(steps, step, &columns, shows_sides)).collect();
+        let mut rows: Vec<_> = shown.clone().flat_map(|step| rows(steps, step, &columns, is_alone)).collect();
+        // Without the logs, a crash may be a word instead of a sign, and a lone server may have no star.
+        let is_signed = |status: &Status| {
+            rows.iter().any(|row| row.status == *status)
+                && (has_logs || *status == Status::Leader && shown.len() < rows.len())
+        };
+        let signed: Vec<Status> = [Status::Leader, Status::Crashed].into_iter().filter(is_signed).collect();
+        if !has_logs {
+            rows.clear();
+        }
         let has = |is_such: &dyn Fn(&Cell) -> bool| {
             rows.iter().flat_map(|row| row.cells.iter().flatten()).any(is_such)
         };
         let entries =
             [false, true].into_iter().filter(|is_done| has(&|cell| cell.committed == Some(*is_done)));
-        // A lone server has no star for beginners.
-        let has_signs = shows_sides || steps.iter().any(|step| !step.is_plain || 1 < step.logs.len());
-        let signed = [Status::Leader, Status::Crashed]
-            .into_iter()
-            .filter(|status| has_signs && rows.iter().any(|row| row.status == *status));
-        let is_torn = |step: &&StillLogs| !step.sides.is_empty() && (!shows_sides || step.cuts().is_some());
         let letters = rows
             .iter()
             .filter_map(|row| row.side)
@@ -160,16 +172,16 @@ impl StillLogs {
                     <li><i class="swatch unsynced" />{ translated("not on disk") }</li>
                 }
                 if let Some(struck) = rows.iter().find_map(|row| row.struck.as_ref()) {
-                    <li class="of-logs"><del>{ struck }</del>{ translated("deleted from the log") }</li>
+                    <li><del>{ struck }</del>{ translated("deleted from the log") }</li>
                 }
                 if rows.iter().any(|row| row.progress.is_some()) {
-                    <li class="of-logs"><i class="tick next" />{ translated("next to send") }</li>
-                    <li class="of-logs"><i class="tick match" />{ translated("matching") }</li>
+                    <li><i class="tick next" />{ translated("next to send") }</li>
+                    <li><i class="tick match" />{ translated("matching") }</li>
                 }
                 for status in signed {
-                    <li class={(status == Status::Crashed).then_some("of-logs")}><b>{ text::sign(status) }</b>{ translated(status.name()) }</li>
+                    <li><b>{ text::sign(status) }</b>{ translated(status.name()) }</li>
                 }
-                if steps[shown].iter().any(is_torn) {
+                if steps[shown].iter().any(|step| step.has_line(is_alone)) {
                     <li>{ zigzag(3) }{ translated("network split") }</li>
                 }
                 if let Some(letters) = letters {
@@ -179,15 +191,20 @@ impl StillLogs {
         }
     }
 
+    /// Whether a line shows a split. Otherwise the names get the letters of their sides.
+    fn has_line(&self, is_alone: bool) -> bool {
+        if is_alone { !self.cuts().is_empty() } else { self.is_torn }
+    }
+
     fn side(&self, log: &Log) -> Option<usize> {
         self.sides.iter().position(|side| side.contains(log.host.id()))
     }
 
-    /// For each cut between two sides, the number of rows below it; `None` unless the rows of each side are neighbors.
-    fn cuts(&self) -> Option<Vec<usize>> {
+    /// For each cut between two sides, the number of rows below it; there are none unless the rows of each side are neighbors.
+    fn cuts(&self) -> Vec<usize> {
         let is_cut = |row: &usize| self.side(&self.logs[row - 1]) != self.side(&self.logs[*row]);
         let cuts: Vec<usize> = (1..self.logs.len()).filter(is_cut).map(|row| self.logs.len() - row).collect();
-        (cuts.len() == self.sides.len().saturating_sub(1)).then_some(cuts)
+        if cuts.len() + 1 == self.sides.len() { cuts } else { Vec::new() }
     }
 }
 
@@ -211,7 +228,7 @@ fn shared_columns(steps: &[&StillLogs]) -> Vec<Column> {
     };
     let labelled = || (start..=last).rev().filter(has_label);
     let news = labelled().filter(|index| is_news(index) && !is_contested(index));
-    let most = if steps.iter().any(|step| step.is_plain) { MAX_UNFOLDED as usize } else { MAX_WIDE };
+    let most = if is_unfolded { MAX_WIDE_UNFOLDED } else { MAX_WIDE };
     let focus = labelled().filter(is_contested).chain(news).take(most).collect();
     let narrow = if is_unfolded {
         (start..=last).collect()
@@ -223,9 +240,9 @@ fn shared_columns(steps: &[&StillLogs]) -> Vec<Column> {
     columns(&marked, &Wanted { last, focus, single: Vec::new(), narrow, room: ROOM, is_tight: false })
 }
 
-fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], shows_sides: bool) -> Vec<Rc<Row>> {
+fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -> Vec<Rc<Row>> {
     let (now, before) = (steps[step], steps[step.saturating_sub(1)]);
-    let has_letters = shows_sides && now.cuts().is_none();
+    let has_letters = !now.has_line(is_alone);
     let row = |log: &Log| {
         let Log { host, base, .. } = log;
         let cell = |column: &Column| Some(Cell { terms: column.terms(host), ..log.cell(column.to)?.clone() });

@@ -141,7 +141,11 @@ impl Table {
                     .server()
                     .filter(|_| !player.hides_commits() && !is_plain)
                     .map(|_| machine(host, player.names())),
-                struck: if has_tools || !player.is_free_play() { None } else { struck(host, player) },
+                struck: if has_tools || !(player.is_free_play() || player.replays_taps()) {
+                    None
+                } else {
+                    struck(host, player)
+                },
                 harmed: harmed(host, player),
                 is_plain,
                 progress: progress(host),

@@ -211,7 +211,8 @@ impl<'a> StageInputs<'a> {
             labels_faults: !has_guests,
             has_receipts: player.is_free_play()
                 && screen.mode(player) == Mode::Playing
-                && !cx.view.is_locked(super::Command::Compose),
+                && !cx.view.is_locked(super::Command::Compose)
+                || player.replays_taps() && !player.names().are_given(),
             offers_crash: is_welcome,
             // Otherwise *Heal* is one of the four actions, or a lesson does it.
             offers_healing: has_tools || player.is_hands_on_task() && !is_plain,

@@ -1,15 +1,18 @@
 //! The cluster in a figure: the stage without the visitor's tools, selection and routine messages.
 
 use player::Highlight;
+use player::servers::sides;
 use scenario::Symbol;
 
 use super::inputs::{Contents, Routine, StageInputs};
-use super::picture::{background, picture, view};
+use super::network::tears;
+use super::picture::{background, layout, picture, view};
 use crate::features::prelude::*;
 
-/// The cluster at this moment, and its size in pixels. A lesson speaks of clients and messages, which need more room.
-pub(crate) fn still_cluster(player: &Player) -> (Html, (u32, u32)) {
+/// The cluster at this moment, its size in pixels, and whether it has the line of a split.
+pub(crate) fn still_cluster(player: &Player) -> (Html, (u32, u32), bool) {
     let (is_plain, highlight) = (player.is_for_beginners(), Highlight::NOTHING);
+    // A lesson speaks of clients and messages, which need more room.
     let is_told = is_plain || player.lesson().is_some() || player.names().are_given();
     let size = match (is_told, player.world().hosts().len()) {
         (false, ..=5) => (230, 170),
@@ -33,5 +36,5 @@ pub(crate) fn still_cluster(player: &Player) -> (Html, (u32, u32)) {
         ..StageInputs::at(player)
     };
     let view = view(background(inputs), inputs).without_noise(is_told);
-    (picture(&(view, false, Callback::noop())), size)
+    (picture(&(view, false, Callback::noop())), size, tears::separate(&sides(player.world()), layout(inputs)))
 }

@@ -60,12 +60,12 @@ pub enum Output {
 
 impl Still {
     pub(super) fn of(player: &Player) -> Still {
-        let (cluster, size) = still_cluster(player);
+        let (cluster, size, is_torn) = still_cluster(player);
         Still(Rc::new(Captured {
             cluster,
             size,
             roles: player::roles(player.world()),
-            logs: StillLogs::of(player),
+            logs: StillLogs::of(player, is_torn),
             needs_logs: player.has_entry() && (!player.is_for_beginners() || player.shows_logs()),
         }))
     }
@@ -155,7 +155,7 @@ fn sheet(title: &str, steps: &[Step], show: Show, output: Output) -> Html {
     html! {
         <div {class} ~style={style(format!("--across:{across}"))} title={title.to_owned()}>
             { for shown.clone().map(figure) }
-            { StillLogs::key(&logs(&stills), shown, show == Show::Logs) }
+            { StillLogs::key(&logs(&stills), shown, show == Show::Logs, has_logs(&stills, show)) }
         </div>
     }
 }

@@ -28,6 +28,8 @@ pub(crate) struct ReceiptsView {
     /// The numbers of the receipt in focus, and of the one with *Ask again*.
     focus: Option<u64>,
     again: Option<u64>,
+    /// Whether they are the visitor's. The reader of a figure only looks at its author's.
+    are_own: bool,
 }
 
 impl ReceiptsView {
@@ -53,12 +55,13 @@ impl ReceiptsView {
             let gone = shown.remove((0..shown.len() - 1).min_by_key(rank)?);
             more += usize::from(gone.fate == Fate::Waiting);
         }
-        let again = shown.iter().filter(|receipt| player.can_ask_again(receipt));
+        let are_own = player.is_free_play();
+        let again = shown.iter().filter(|receipt| are_own && player.can_ask_again(receipt));
         // The narrator invites the visitor to repeat a write that is committed.
         let again = again
             .max_by_key(|receipt| (Some(receipt.number) == focus, receipt.fate == Fate::Untold))
             .map(|receipt| receipt.number);
-        Some(ReceiptsView { shown: shown.into_iter().cloned().collect(), more, focus, again })
+        Some(ReceiptsView { shown: shown.into_iter().cloned().collect(), more, focus, again, are_own })
     }
 }
 
@@ -142,6 +145,9 @@ pub(crate) fn draw_receipts(view: &ReceiptsView, layout: Layout, on: &Callback<C
     let (onclick, onkeydown) = press_handlers(on, stage::Command::Compose.into(), false);
     let fates: Vec<String> =
         view.shown.iter().map(|receipt| tr!("; {} {}", request(receipt), whole_fate(receipt))).collect();
+    if !view.are_own {
+        return html! { <g role="img" aria-label={tr!("A client") + &fates.concat()}>{ for rows }</g> };
+    }
     html! {
         <>
             <g class="you-button" role="button" tabindex="0" data-control="you" aria-label={tr!("You: type a request") + &fates.concat()} {onclick} {onkeydown}>

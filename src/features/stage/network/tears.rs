@@ -71,6 +71,11 @@ pub(super) fn between(groups: &[ServerSet], layout: Layout) -> Vec<Tear> {
     tears
 }
 
+/// Whether tears show all of a partition in a ring.
+pub(crate) fn separate(groups: &[ServerSet], layout: Layout) -> bool {
+    groups.len() == between(groups, layout).len() + 1
+}
+
 /// The tear around a group, if its servers are neighbors in the ring.
 fn through_ring(group: ServerSet, all: &[ServerId], layout: Layout) -> Option<Tear> {
     const PIECES: u32 = 24;

@@ -64,12 +64,14 @@ fn logs_alone_show_a_split_as_a_cut_between_neighbors_and_otherwise_as_letters()
     assert_eq!(marks("partition S4 S5", Show::Logs), (1, String::new()));
     assert_eq!(marks("partition S1 S5", Show::Logs), (0, "ABBBA".to_owned()));
     assert_eq!(marks("partition S1 S5", Show::ClusterAndLogs), (0, String::new()));
+    assert_eq!(marks("partition S1 S3", Show::ClusterAndLogs).1, "ABABB", "no line parts this ring");
 }
 
 #[test]
 fn all_steps_have_the_same_columns_and_no_cell_says_anything_false_about_an_entry_in_it() {
     for seed in 1..=7 {
-        let setup = format!("servers {}\nseed {seed}\noption load-interval 20ms\nelect S1\nwait 300ms", 2 + seed);
+        let setup =
+            format!("servers {}\nseed {seed}\noption load-interval 20ms\nelect S1\nwait 300ms", 2 + seed);
         let players = played(&[
             &setup,
             "partition S1\nwait 500ms",
