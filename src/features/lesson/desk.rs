@@ -191,19 +191,24 @@ pub(crate) fn desk(player: &Player) -> Option<Html> {
         <div class="board"><div class="desk"><table>
             <caption>{ own_state(you) }</caption>
             <tbody>
-                <tr>for index in indexes() { <th scope="col">{ tr!("entry {index}") }</th> }</tr>
-                <tr>{ for indexes().map(own) }</tr>
+                <tr><td class="side" />for index in indexes() { <th scope="col">{ tr!("entry {index}") }</th> }</tr>
+                <tr>{ row_header(translated("Your log")) }{ for indexes().map(own) }</tr>
             </tbody>
             if !words.is_empty() {
                 <tbody class="letter">
                     if !cells.is_empty() {
-                        <tr>{ for indexes().map(quoted) }</tr>
+                        <tr>{ row_header(translated("The message")) }{ for indexes().map(quoted) }</tr>
                     }
-                    <tr><td colspan={span}>{ words }</td></tr>
+                    <tr>{ row_header(translated("The message")) }<td colspan={span}>{ words }</td></tr>
                 </tbody>
             }
         </table></div></div>
     })
+}
+
+/// Tells a screen reader whose row this is. Others see that from the caption and the envelope.
+fn row_header(words: &'static str) -> Html {
+    html! { <th scope="row" class="side"><span class="unseen">{ words }</span></th> }
 }
 
 fn cell(term: Option<Term>, words: String, class: Classes) -> Html {
