@@ -50,6 +50,8 @@ test("a student answers, copies the completion code, and it is valid", async () 
   await shows(page, (root) => root.querySelector(".graded .right")?.innerText === "✓ 2");
   await readOn(page);
   assert.deepEqual(await axeFindings(page), []);
+  await page.getByText("First answers count").waitFor();
+  await page.getByText("Points: 0 of 1").waitFor();
   assert.match(await check(page, "4711"), /^1,4711,4711,log-three-of-five,valid,1,0,"5: Three servers have entry 5/);
   assert.deepEqual(errors, []);
 });

@@ -89,6 +89,7 @@ test("the first result of a lesson stays when the student repeats it", async () 
   const { page, errors, launch, record, lesson, sco } = await visit();
   await launch("basics-1-crash");
   await until(page, () => window.record("basics-1-crash").core?.lesson_status === "incomplete");
+  await sco.getByRole("status").filter({ hasText: "Only your first answer to each question counts." }).waitFor();
   const code = await play(lesson, "That x is 7");
   await until(page, () => window.record("basics-1-crash").core.lesson_status === "completed");
   const first = await record("basics-1-crash");
@@ -108,7 +109,7 @@ test("another lesson never changes a score: not the next one in the playground, 
   const { errors, launch, record, lesson, sco } = await visit();
   await launch("basics-1-crash", "the only record");
   const first = await play(lesson, "That x is 7");
-  await sco.getByRole("status").filter({ hasText: "Your result is stored." }).waitFor();
+  await sco.getByRole("status").filter({ hasText: "Your result is stored. Points: 1 of 1." }).waitFor();
   await lesson.getByRole("link", { name: "Next lesson" }).click();
   await lesson.locator(".completion").waitFor({ state: "detached" });
   const second = await play(lesson, "1");

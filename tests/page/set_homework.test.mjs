@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { after } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import { test } from "./test.mjs";
-import { axeFindings, control, holds, look, newPage, start, state, until } from "./visit.mjs";
+import { axeFindings, control, holds, look, newPage, pass, start, state, until } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -32,6 +32,7 @@ async function finish(page) {
 test("a lecturer makes one link, and a student hands in one code for all lessons", async () => {
   const { page, context, errors } = await newPage(browser);
   await page.goto(`${site.url}homework.html`);
+  await page.getByText("Check yourself").click();
   await page.getByLabel("What happens to x?").check();
   await page.locator("#own").setInputFiles({ name: "mine.raft", mimeType: "text/plain", buffer: Buffer.from(OWN) });
   await page.locator("#like").fill("0012345");
@@ -76,6 +77,32 @@ test("a lecturer makes one link, and a student hands in one code for all lessons
   assert.deepEqual([...errors, ...other.errors], []);
 });
 
+test("one click sets a path, its link follows later changes, and students read the rules before they begin", async () => {
+  const teaching = await readFile(new URL("../../docs/teaching.md", import.meta.url), "utf8");
+  const { page, errors } = await newPage(browser);
+  await page.goto(`${site.url}homework.html`);
+  const link = (count) => page.getByRole("link", { name: `${count} lessons` }).getAttribute("href");
+  const lessons = [];
+  for (const [, minutes, added] of teaching.matchAll(/^\| (\d+) \|[\d |]+`(.+)` \|$/gm)) {
+    lessons.push(...added.split("`, `"));
+    await page.getByRole("button", { name: `${minutes}-minute path` }).click();
+    const set = new URLSearchParams((await link(lessons.length)).split("#")[1]).getAll("do");
+    assert.deepEqual(set.toSorted(), lessons.toSorted());
+  }
+  assert.match(await page.locator("#chosen").innerText(), /^\d+ lessons, \d+ points, about \d+ minutes$/);
+  assert.equal(await page.locator("#lessons label:visible", { hasText: "optional" }).count(), 0);
+
+  await page.getByRole("button", { name: /Preview.*Sold twice/ }).click();
+  await holds(page, (state) => state.scenario?.name === "story-2-sold-twice");
+  await page.locator("#close").click();
+  await page.getByLabel("Only one server").uncheck();
+  const address = await link(lessons.length - 1);
+  await page.goto("about:blank");
+  await page.goto(address);
+  await page.getByText("Only your first answer to each question counts.").waitFor();
+  assert.deepEqual(errors, []);
+});
+
 test("students with unusual numbers keep their work apart", async () => {
   const { page, errors } = await newPage(browser);
   await page.goto(`${site.url}homework.html#do=basics-1-crash`);
@@ -95,7 +122,7 @@ const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.fro
 test("a lecturer's own scenario is checked when it is set, and opens as three students see it", async () => {
   const { page, errors } = await newPage(browser);
   await page.goto(`${site.url}homework.html`);
-  await page.getByLabel("What happens to x?").waitFor();
+  await page.getByLabel("Only one server").waitFor();
   await page.locator("#own").setInputFiles(file("broken.raft", "title Broken\nservers 3\nelekt S1\n"));
   await page.getByText(/line 3, column 1: “elekt”.*did you mean “elect”/).waitFor();
   await page.getByRole("button", { name: "Make the link" }).click();
@@ -109,6 +136,7 @@ test("a lecturer's own scenario is checked when it is set, and opens as three st
     await page.getByRole("button", { name: `Student ${number}` }).click();
     await holds(page, (state) => state.scenario);
     seeds.add((await state(page)).seed);
+    await page.locator("#close").click();
   }
   assert.equal(seeds.size, 3);
   assert.deepEqual([await axeFindings(page), errors], [[], []]);
@@ -140,14 +168,18 @@ test("two tabs share their work, and first answers stay whichever tab gave them"
     /^raft1\.own-\w+\.maximiliane-872d14e4\.\w+\.no\.shown\.unfinished\./,
   );
 
+  await page.getByText("You got 0 of 2 points in the lessons that you have begun.").waitFor();
+
   await answer(page, "No");
   await finish(page);
+  await page.getByText("lesson 1 of 2 is done. You got 1 of 2 points.").waitFor();
   await second.getByText("lesson 2 of 2").waitFor();
   await second.bringToFront();
   await finish(second);
   // The first tab still waits after lesson 1.
   await page.getByRole("button", { name: "Next lesson" }).click();
   assert.match(await page.getByLabel("Hand in this code").inputValue(), /^raft1\.own-\S+\.no\.no\.\w+\+raft1\.basics-1-crash\./);
+  await page.getByText("You got 1 of 3 points.").waitFor();
   assert.deepEqual(errors, []);
 });
 
@@ -194,7 +226,7 @@ test("the homework pages fit a phone, and have the colours of the playground", a
     await fits();
 
     await page.goto(`${site.url}homework.html`);
-    await page.getByLabel("What happens to x?").waitFor();
+    await page.getByLabel("Only one server").waitFor();
     await page.locator("#own").setInputFiles(file("mine.raft", OWN));
     await page.getByRole("button", { name: "Make the link" }).click();
     const address = await page.getByRole("link", { name: "1 lesson" }).getAttribute("href");
@@ -232,26 +264,22 @@ test("a remote gets through the plan for a lecture, and a reload comes back to t
   const { page, errors } = await newPage(browser);
   await page.goto(site.url + plan);
   const lesson = (name) => holds(page, (state, name) => state.scenario?.name === name, name);
-  const [first, second, ...others] = new URLSearchParams(plan.split("#")[1]).getAll("do");
+  const [first, second] = new URLSearchParams(plan.split("#")[1]).getAll("do");
   await lesson(first);
   for (let press = 0; press < 40 && (await state(page)).scenario.name === first; press += 1) {
     await page.keyboard.press("PageDown");
-    await holds(page, (state) => !state.playing);
+    // During a task, the cluster doesn't stop.
+    await pass(page, 300);
   }
   await lesson(second);
-  await page.keyboard.press("PageDown");
+  // The playground fills the screen by now.
+  await page.getByRole("button", { name: "does it fit?" }).dispatchEvent("click");
+  await lesson("log-you-append");
+  await page.locator(".desk").getByRole("rowheader", { name: "Your log" }).waitFor({ state: "attached" });
   const told = () => look(page, (root) => root.querySelector(".app").innerText);
   const before = await told();
   await page.reload();
-  await lesson(second);
+  await lesson("log-you-append");
   assert.equal(await told(), before);
-  await page.goto("about:blank");
-  await page.goto(`${site.url}homework.html`);
-  await page.getByLabel("What happens to x?").waitFor();
-  const known = await page.locator("[name=do]").evaluateAll((boxes) => boxes.map(({ value }) => value));
-  assert.deepEqual(
-    others.filter((name) => !known.includes(name)),
-    [],
-  );
   assert.deepEqual(errors, []);
 });

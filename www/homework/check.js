@@ -1,8 +1,7 @@
 // The page for lecturers that checks completion codes (docs/homework.md).
-import { PAST_LESSONS } from "../element/program/addresses.js";
-import { load as loadProgram } from "../element/program/load.js";
 import { newerVersion, renewPage } from "../element/program/version.js";
 import { byId } from "./by-id.js";
+import { asPastLesson, loadChecker } from "./checker.js";
 /** @import { CheckedCodes } from "./types.js" */
 
 /** @typedef {{ bytes: Uint8Array, file?: string }} Table The students and their codes. A pasted table has no file name. */
@@ -19,21 +18,6 @@ const SEPARATOR = (0.5).toLocaleString().includes(",") ? ";" : ",";
 /** Without it, Excel doesn't read a table as UTF-8. */
 const BYTE_ORDER_MARK = "\ufeff";
 
-/** @type {Promise<[Awaited<ReturnType<typeof loadProgram>>, string]> | null} */
-let loading = null;
-/** Loads the program and the earlier texts of lessons, only once. If that fails, the next call tries again. */
-function loadOnce() {
-  loading ??= Promise.all([loadProgram(), fetchPastLessons()]);
-  loading.catch(() => (loading = null));
-  return loading;
-}
-
-async function fetchPastLessons() {
-  const response = await fetch(PAST_LESSONS);
-  if (!response.ok) throw new Error(`past-lessons.txt is missing (${response.status})`);
-  return response.text();
-}
-
 /** The lecturer's own scenarios, in the format of past-lessons.txt. */
 let ownScenarios = "";
 /** @type {Table | null} The table of the latest check. A check of an earlier one shows no results. */
@@ -46,7 +30,7 @@ async function check(table) {
   showStatus("Checking …");
   byId("results").hidden = true;
   try {
-    const [{ check_codes }, pastLessons] = await loadOnce();
+    const [{ check_codes }, pastLessons] = await loadChecker();
     // The check blocks the page, so the browser has to paint the status first.
     await new Promise((resolve) => setTimeout(resolve, 20));
     /** @type {(verdicts: number[]) => Promise<CheckedCodes>} */
@@ -127,7 +111,7 @@ fileInput.addEventListener("change", async () => {
   try {
     for (const file of fileInput.files ?? []) {
       const bytes = new Uint8Array(await file.arrayBuffer());
-      if (file.name.endsWith(".raft")) ownScenarios += `=== own\n${new TextDecoder().decode(bytes)}\n`;
+      if (file.name.endsWith(".raft")) ownScenarios += asPastLesson(new TextDecoder().decode(bytes));
       else table = { bytes, file: file.name };
     }
   } catch (error) {

@@ -12,6 +12,9 @@ export const show = (id, isVisible = true) => (byId(id).hidden = !isVisible);
 /** Replaces the content of an element with an error message. @param {string} id @param {string} text */
 export const showError = (id, text) => byId(id).replaceChildren(element("span", { className: "error" }, [text]));
 
+/** Such as “1 lesson” or “2 lessons”. @param {number} count @param {string} noun */
+export const counted = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;
+
 /** The form in a section of the page. @param {string} id */
 export const formIn = (id) => /** @type {HTMLFormElement} */ (byId(id).querySelector("form"));
 

@@ -3,7 +3,8 @@ import { load as loadProgram } from "../element/program/load.js";
 import { element } from "../element/screens.js";
 import { byId } from "./by-id.js";
 import { linkWith, packScenario, WRITE_PREFIX } from "./homework-link.js";
-import { copy, formIn, playgroundFor, show, showError } from "./homework-view.js";
+import { copy, counted, formIn, playgroundFor, show, showError } from "./homework-view.js";
+import { listLessons } from "./lesson-list.js";
 import { isStudentNumber, NUMBER_RULE, numberIn } from "./student-number.js";
 
 /**
@@ -21,8 +22,15 @@ const SAMPLE_NUMBERS = ["4711", "4712", "4713"];
 
 export async function showLecturerForm() {
   show("choose");
-  const [{ lessons, review }, { NAMES, titleOf }] = await Promise.all([loadProgram(), import("../write/tasks/tasks.js")]);
-  listLessons([...lessons(), ...NAMES.flatMap((name) => ["Write Raft", WRITE_PREFIX + name, titleOf(name)])]);
+  const [{ course, review }, { NAMES, titleOf }] = await Promise.all([loadProgram(), import("../write/tasks/tasks.js")]);
+  // Programming has no estimate of its minutes.
+  const tasks = NAMES.map((name) => ["Write Raft", WRITE_PREFIX + name, titleOf(name), 1, 0, null]);
+  listLessons([...JSON.parse(await course()), ...tasks], {
+    onPath: makeLinks,
+    onPreview: (name) => preview(SAMPLE_NUMBERS[0], { name }),
+  });
+  byId("close").addEventListener("click", () => byId("preview").close());
+  byId("preview").addEventListener("close", () => byId("preview").open || byId("previewed").replaceChildren());
 
   /** @type {(file: File) => Promise<OwnScenario>} */
   const reviewFile = async (file) => {
@@ -34,7 +42,6 @@ export async function showLecturerForm() {
   let ownScenarios = Promise.resolve([]);
   byId("own").addEventListener("change", () => {
     byId("made").replaceChildren();
-    byId("preview").replaceChildren();
     ownScenarios = Promise.all([...(byId("own").files ?? [])].map(reviewFile));
     ownScenarios.then((all) => byId("reviews").replaceChildren(...all.flatMap(renderReview)));
   });
@@ -42,27 +49,33 @@ export async function showLecturerForm() {
   byId("own").dispatchEvent(new Event("change"));
 
   const form = formIn("choose");
-  form.addEventListener("submit", async (event) => {
+  async function updateLinks() {
+    await showLinks(/** @type {string[]} */ (new FormData(form).getAll("do")), await ownScenarios, numberIn(byId("like")));
+  }
+  async function makeLinks() {
+    await updateLinks();
+    // The list of lessons lies between a path's button and its link.
+    byId("made").querySelector("button")?.focus();
+    byId("made").scrollIntoView({ block: "nearest" });
+  }
+  form.addEventListener("submit", (event) => {
     event.preventDefault();
-    showLinks(/** @type {string[]} */ (new FormData(form).getAll("do")), await ownScenarios, numberIn(byId("like")));
+    makeLinks();
   });
-  // After a change the link is out of date, so copying it isn't the main action.
-  byId("choose").addEventListener("input", () => byId("made").querySelector("button")?.classList.remove("dark"));
+  // A link that is shown must fit what is chosen.
+  for (const id of ["lessons", "like"]) byId(id).addEventListener("input", () => byId("made").hasChildNodes() && updateLinks());
 }
 
-/** Adds a checkbox for each lesson, grouped by topic. @param {string[]} lessons the topic, the name and the title of each, in turn */
-function listLessons(lessons) {
-  for (let index = 0; index < lessons.length; index += 3) {
-    const [topic, name, title] = lessons.slice(index, index + 3);
-    let group = /** @type {HTMLElement | null} */ (byId("lessons").lastElementChild);
-    if (group?.dataset.topic !== topic) {
-      // Groups are closed, or the Tab key would have to pass all lessons. The open one is the first with questions to grade.
-      group = element("details", { open: name.startsWith("basics-") }, [element("summary", {}, [topic])]);
-      group.dataset.topic = topic;
-      byId("lessons").append(group);
-    }
-    group.append(element("label", {}, [element("input", { type: "checkbox", name: "do", value: name }), title]));
-  }
+/**
+ * Shows a lesson as one student gets it.
+ *
+ * @param {string} number the student's
+ * @param {{ name?: string, text?: string }} lesson
+ */
+function preview(number, lesson) {
+  byId("preview-title").textContent = `The variant of student ${number}`;
+  byId("previewed").replaceChildren(playgroundFor(number, lesson));
+  byId("preview").showModal();
 }
 
 /**
@@ -83,10 +96,7 @@ async function showLinks(names, ownScenarios, sampleNumber) {
   }
   /** @param {string} text @param {string[][]} settings */
   const anchor = (text, settings) => element("a", { href: linkWith(settings), target: "_blank" }, [text]);
-  const forStudents = anchor(
-    settings.length === 1 ? "1 lesson" : `${settings.length} lessons`,
-    sampleNumber ? [...settings, ["like", sampleNumber]] : settings,
-  );
+  const forStudents = anchor(counted(settings.length, "lesson"), sampleNumber ? [...settings, ["like", sampleNumber]] : settings);
   /** @type {HTMLButtonElement} */
   const button = element("button", { type: "button", className: "dark", onclick: () => copy(forStudents.href, button) }, ["Copy link"]);
   const forProjector = anchor("present them", [...settings, ["present", "1"]]);
@@ -95,7 +105,6 @@ async function showLinks(names, ownScenarios, sampleNumber) {
     button,
     element("span", {}, ["For the projector: ", forProjector]),
   );
-  byId("made").scrollIntoView({ block: "nearest" });
 }
 
 /** Lists the problems of a scenario. If students can do it, buttons show it as they will see it. @param {OwnScenario} scenario */
@@ -108,14 +117,8 @@ function renderReview({ file, text, mistakes, doubts }) {
       lines.map((line) => element("li", {}, [line])),
     );
   if (mistakes.length) return [element("p", { className: "error" }, [element("b", {}, [`Students couldn't do ${file}:`])]), list(mistakes)];
-  /** @param {string} number */
-  const preview = (number) => {
-    const heading = element("p", {}, [element("b", {}, [`${file} for student ${number}`])]);
-    byId("preview").replaceChildren(heading, playgroundFor(number, { text }));
-    byId("preview").scrollIntoView();
-  };
   const buttons = SAMPLE_NUMBERS.map((number) =>
-    element("button", { type: "button", onclick: () => preview(number) }, [`Student ${number}`]),
+    element("button", { type: "button", onclick: () => preview(number, { text }) }, [`Student ${number}`]),
   );
   const warning = doubts.length ? [element("p", {}, [element("b", {}, [`${file} may not be true for every student:`])]), list(doubts)] : [];
   return [

@@ -6,6 +6,7 @@ import { byId } from "./by-id.js";
 import { MAX_TEXT_LENGTH, OWN_PREFIX, unpackScenario, WRITE_PREFIX } from "./homework-link.js";
 import { copy, formIn, playgroundFor, show, showError } from "./homework-view.js";
 import { isStudentNumber, NUMBER_RULE, numberIn, patternOf } from "./student-number.js";
+import { pointsOf } from "./student-points.js";
 /** @import { Homework } from "./student-work.js" */
 
 /**
@@ -107,12 +108,11 @@ async function showWork(homework, notice = "") {
   show("who", false);
   show("work");
   show("next", false);
-  show("done", isFinished);
+  show("done", false);
   show("early", !isFinished);
-  byId("code").value = codes.join("+");
   byId("state").textContent = isFinished ? `Number ${number}: all lessons are done.` : status + notice;
   byId("place").replaceChildren();
-  if (!thisLesson) return;
+  if (!thisLesson) return showCodes(homework, codes);
   const lesson = await readLesson(lessons[codes.length]);
   if (currentLesson !== thisLesson) return;
   if (lesson.problem) return showError("state", `This link is damaged: ${lesson.problem}. Ask for it again.`);
@@ -129,7 +129,9 @@ async function showWork(homework, notice = "") {
     if (currentLesson !== thisLesson) return;
     currentLesson = null;
     homework.add({ codes: [...codes, detail.code], answers: "" });
-    byId("state").textContent = `${status} is done.`;
+    const done = new Text(`${status} is done.`);
+    byId("state").replaceChildren(done);
+    describePoints(homework, [detail.code]).then((points) => done.appendData(` ${points}`));
     byId("next").textContent = codes.length + 1 < lessons.length ? "Next lesson" : "Show my code";
     show("next");
     show("done", false);
@@ -158,9 +160,28 @@ async function handInEarly(homework) {
   const [{ unfinished_code }, { name, text = "", problem }] = await Promise.all([loadProgram(), readLesson(unfinished)]);
   if (problem) return showError("state", `This link is damaged: ${problem}. Ask for it again.`);
   // A task of Write Raft has no code until it is solved.
-  const partialCodes = name?.startsWith(WRITE_PREFIX) ? [] : [await unfinished_code(name ?? text, homework.number ?? "", answers)];
+  const partialCodes = name?.startsWith(WRITE_PREFIX) ? [] : [(await unfinished_code(name ?? text, homework.number ?? "", answers)) ?? ""];
   if (codes.length + partialCodes.length === 0) return showError("state", "There is nothing to hand in yet: solve this exercise first.");
-  byId("code").value = [...codes, ...partialCodes].join("+");
-  show("done");
+  showCodes(homework, [...codes, ...partialCodes], " in the lessons that you have begun");
   byId("code").focus();
+}
+
+/** Shows what to hand in, and its points. @param {Homework} homework @param {string[]} codes */
+async function showCodes(homework, codes, scope = "") {
+  // If other codes are shown in the meantime, this text is no longer on the page.
+  const score = new Text("Counting your points …");
+  byId("score").replaceChildren(score);
+  byId("code").value = codes.join("+");
+  show("done");
+  score.data = await describePoints(homework, codes, scope);
+}
+
+/** @param {Homework} homework @param {string[]} codes */
+async function describePoints({ lessons }, codes, scope = "") {
+  try {
+    const ownScenarios = (await Promise.all(lessons.map(readLesson))).flatMap(({ text }) => text ?? []);
+    return `You got ${await pointsOf(codes, ownScenarios)}${scope}.`;
+  } catch {
+    return "Can't count your points now. Your code has them all the same.";
+  }
 }

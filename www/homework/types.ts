@@ -6,6 +6,7 @@ interface SpecialElements {
   code: HTMLTextAreaElement;
   codes: HTMLTextAreaElement;
   file: HTMLInputElement;
+  preview: HTMLDialogElement;
   download: HTMLAnchorElement;
 }
 
@@ -34,3 +35,6 @@ export type CheckedCodes = [
   solutionsToRun: [task: string, code: string][],
   csvLines: string[],
 ];
+
+/** What `course` in src/element.rs returns, as JSON. `path` has the minutes of the shortest path with the lesson. */
+export type Course = [topic: string, name: string, title: string, points: number, minutes: number, path: number | null][];

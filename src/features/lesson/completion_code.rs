@@ -12,10 +12,18 @@ pub(crate) fn code(cx: &ViewContext, on: &Callback<Command>) -> Html {
         // Without its button, the host page collects the codes.
         if let Some((number, code)) = cx.player.completion_code().filter(|_| cx.availability(CopyCode) == Availability::Enabled) {
             <div class="completion">
-                <span>{ tr!("Completion code for {number}") }{ shown }</span>
+                <span>{ tr!("Completion code for {number}") }{ shown }{ points(cx.player) }</span>
                 <code>{ code }</code>
                 { button(CopyCode, None, on) }
             </div>
         }
     }
+}
+
+/// The points that the lecturer will find in the code, if the lesson has any.
+fn points(player: &Player) -> Option<String> {
+    let ((right, questions), task) = (player.first_answers(), player.completed_task());
+    let points = right + usize::from(task == Some(Task::Solved));
+    let most = questions + usize::from(task.is_some());
+    (most != 0).then(|| " · ".to_owned() + &tr!("Points: {points} of {most}"))
 }

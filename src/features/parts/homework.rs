@@ -1,6 +1,7 @@
-//! What `homework.js`, `check.js` and *Write Raft* ask about completion codes.
+//! What `homework.js`, `check.js` and *Write Raft* ask about lessons and completion codes.
 
 use homework::{Class, Code, Number, Past, Review, RunVerdict};
+use lessons::{LESSONS, Lesson, Path, Stop};
 use player::ANSWER_SEPARATOR;
 
 use crate::features::shared::part::entry;
@@ -8,6 +9,7 @@ use crate::features::shared::part::entry;
 /// The functions behind the exports of the same names in `element`, which describes them.
 pub(crate) struct HomeworkCode {
     pub(crate) check_codes: CheckCodes,
+    pub(crate) course: fn() -> String,
     pub(crate) review: fn(&str) -> String,
     pub(crate) unfinished_code: fn(&str, &str, &str) -> Option<String>,
     pub(crate) written_code: fn(&str, &str, &str) -> Option<String>,
@@ -17,7 +19,7 @@ type CheckCodes = fn(Vec<u8>, &str, &[u8], char) -> Result<String, String>;
 
 entry! {
     pub(crate) fn functions() -> &'static HomeworkCode, in homework {
-        &HomeworkCode { check_codes, review, unfinished_code, written_code }
+        &HomeworkCode { check_codes, course, review, unfinished_code, written_code }
     }
 }
 
@@ -33,6 +35,16 @@ fn check_codes(file: Vec<u8>, past: &str, passes: &[u8], separator: char) -> Res
     let results: Vec<Vec<String>> = class.results().map(Vec::from).collect();
     let lines: Vec<String> = class.grade_lines_with(separator).collect();
     Ok(serde_json::to_string(&(class.summary(), class.grades(), results, to_run, lines)).unwrap_or_default())
+}
+
+fn course() -> String {
+    let row = |lesson: &'static Lesson| {
+        let stop = Stop::Lesson(lesson);
+        let path = Path::Story.at(stop).map(Path::minutes);
+        let points = lesson.questions() + usize::from(lesson.is_task());
+        (lesson.topic, lesson.name, lesson.title(), points, stop.effort().minutes(), path)
+    };
+    serde_json::to_string(&LESSONS.iter().map(row).collect::<Vec<_>>()).unwrap_or_default()
 }
 
 fn review(text: &str) -> String {

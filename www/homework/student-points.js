@@ -1,0 +1,23 @@
+// The points of a student's own codes.
+import { asPastLesson, loadChecker } from "./checker.js";
+import { counted } from "./homework-view.js";
+/** @import { CheckedCodes } from "./types.js" */
+
+/** The verdict of the sandbox on a solution for Write Raft. A student only gets a code for one that has passed. */
+const PASSES = 1;
+
+/**
+ * The total that check.html has for these codes, such as “4 of 6 points”.
+ *
+ * @param {string[]} codes
+ * @param {string[]} ownScenarios the texts of the lecturer's own scenarios
+ */
+export async function pointsOf(codes, ownScenarios) {
+  const [{ check_codes }, pastLessons] = await loadChecker();
+  const table = new TextEncoder().encode(codes.join("+"));
+  const verdicts = new Uint8Array(codes.length).fill(PASSES);
+  /** @type {CheckedCodes} */
+  const [, [titles, cells]] = JSON.parse(await check_codes(table, pastLessons + ownScenarios.map(asPastLesson).join(""), verdicts, ","));
+  // The last columns are “total (of 6)” and “note”.
+  return `${cells.at(-2)} of ${counted(Number(titles.at(-2)?.replace(/\D/g, "")), "point")}`;
+}
