@@ -6,7 +6,7 @@ use crate::features::prelude::*;
 use crate::features::shared::art;
 use crate::features::shared::draw::labeled_button;
 use crate::features::shared::route::page_href;
-use crate::features::{Command as AnyCommand, incidents, opening};
+use crate::features::{Command as AnyCommand, embed, incidents, opening};
 
 /// The pages for audiences. They have no state: the scene decides which one is shown.
 #[derive(Default)]
@@ -31,23 +31,28 @@ enum Target {
     Runs(AnyCommand),
     /// To another page of the same site.
     Link(&'static str),
+    /// To a file of the same site, which the browser saves.
+    File(&'static str),
     /// To *Write Raft*.
     WriteRaft,
     /// To a command for a terminal.
     Terminal(&'static str),
 }
 
-use Target::{Link, Place, Runs, Terminal, WriteRaft};
+use Target::{File, Link, Place, Runs, Terminal, WriteRaft};
 
 /// `docs/teaching.md` has the minutes for each part.
-const LECTURE: &str = "homework.html#present=1&do=basics-1-crash&do=basics-2-majority&do=election-first&do=election-one-vote\
-    &do=election-split-vote&do=log-replication&do=log-figure-6&do=log-heartbeat-check&do=log-partition&do=safety-own-term\
-    &do=log-figure-8&do=client-retry";
-const SHORT_LECTURE: &str = "homework.html#present=1&do=basics-1-crash&do=basics-2-majority&do=basics-3-leader\
-    &do=basics-5-unsaved&do=basics-6-split";
+const LECTURE: &str = "homework.html#present=1&do=story-1-one-server&do=story-2-sold-twice\
+    &do=story-3-majority&do=story-4-leader&do=story-5-log&do=story-6-raft\
+    &do=election-you-terms&do=log-you-sell&do=log-turned-away&do=log-you-append\
+    &do=safety-lost-ticket&do=safety-you-vote&do=safety-four-copies&do=safety-you-commit\
+    &do=client-charged-twice";
+const SHORT_LECTURE: &str = "homework.html#present=1&do=story-1-one-server&do=story-2-sold-twice\
+    &do=story-3-majority&do=story-4-leader&do=story-5-log&do=story-6-raft\
+    &do=election-you-terms";
 
 fn lesson(name: &'static str) -> Target {
-    Place(lessons::Lesson::named(name).map_or(Route::Playground, Route::Lesson))
+    Place(lessons::Lesson::named(name).map_or(Route::Library(LibraryPage::Search), Route::Lesson))
 }
 
 fn panel(tab: Tab) -> Target {
@@ -56,9 +61,9 @@ fn panel(tab: Tab) -> Target {
 
 /// The headline of a page, and its sections.
 #[rustfmt::skip]
-fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<AudienceEntry>); 2]) {
+fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<AudienceEntry>)>) {
     match audience {
-        Audience::Implementers => ("Find out whether your Raft is right.", [
+        Audience::Implementers => ("Find out whether your Raft is right.", vec![
             ("Test your code", vec![
                 ("Open logs", "See the first decision that Raft doesn't allow, and the rule that it breaks. The file never leaves this computer.",
                     Runs(opening::Command::PickFile.into())),
@@ -72,7 +77,7 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<AudienceEnt
                 ("Watch Figure 2", "Each rule of the paper lights up when a server follows it.", panel(Tab::FigureTwo)),
             ]),
         ]),
-        Audience::Operators => ("See what has happened to your cluster, and what can.", [
+        Audience::Operators => ("See what has happened to your cluster, and what can.", vec![
             ("With your own cluster", vec![
                 ("Open logs", "Why did it lose its leader? See it in the ordinary logs of etcd, Consul, Nomad, Vault or TiKV. They never leave this computer.",
                     Place(Route::Scene(Scene::Incident))),
@@ -92,19 +97,28 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<AudienceEnt
                 ("Before maintenance", "How a leader hands over to another server.", lesson("election-transfer")),
             ]),
         ]),
-        Audience::Lecturers => ("Let your class predict, and the cluster decide.", [
+        Audience::Lecturers => ("Let your class predict, and the cluster decide.", vec![
             ("In a lecture", vec![
-                ("A plan for 90 minutes", "Twelve questions, from majorities to Figure 8. A presentation remote is all you need.", Link(LECTURE)),
-                ("A plan for 30 minutes", "Five questions for a class that has never heard of consensus.", Link(SHORT_LECTURE)),
+                ("A plan for 90 minutes", "Lessons of the 90-minute path, from one server to Figure 8. A presentation remote is all you need.", Link(LECTURE)),
+                ("A plan for 30 minutes", "The 10-minute path and one election, for a class that has never heard of consensus.", Link(SHORT_LECTURE)),
                 ("Any lesson", "Open it and choose Present. At a question, you can type in the votes of the class.", Place(Route::Library(LibraryPage::Map))),
             ]),
-            ("In a course", vec![
+            ("For slides and notes", vec![
+                ("Make a figure", "Play a run, and choose Make a figure beside the timeline. You get its steps with captions, as pictures, as a tag for your page, or as one HTML file.", Place(Route::Playground)),
+                ("A worksheet to print", "Eight exercises for free play, with answers for you.", Link("course/worksheet.html")),
+                ("Draw your own logs", "For an exam: see whether your logs can occur and who can win, and save them as a picture.", Place(Route::Scene(Scene::Exam))),
+            ]),
+            ("As homework", vec![
+                ("Set homework", "One click sets the path of 10, 30 or 90 minutes. Each student gets a variant of their own, and needs no account.", Link("homework.html")),
+                ("Check homework", "Paste the students' codes, see their answers, and download their points.", Link("check.html")),
                 ("Write Raft", "Twenty exercises in the page, with nothing to install. You can set them as homework.", WriteRaft),
-                ("Set homework", "Choose lessons and get one link. Each student gets a variant of their own, and needs no account.", Link("homework.html")),
-                ("Check homework", "Paste the students' codes, and download their points.", Link("check.html")),
+            ]),
+            ("On your own site", vec![
+                ("Download the kit", "A small folder for your site, with an example page. It plays free play, all lessons and your figures.", Runs(embed::Command::SaveKit.into())),
+                ("Download the single file", "The playground and all lessons in one HTML file. It works from a disk, without a network.", File("raft-playground.html")),
+                ("Embed it in your own pages", "Recipes for MkDocs, Moodle, Canvas, slides, notebooks and more.", Link("course/recipes.html")),
                 ("A course page on elections", "Text with playgrounds in it, to link to or to copy.", Link("course/elections.html")),
                 ("A course page on replication", "The same for the log.", Link("course/replication.html")),
-                ("Embed it in your own pages", "Recipes for Moodle, Canvas, slides, notebooks and more.", Link("course/recipes.html")),
             ]),
         ]),
     }
@@ -143,11 +157,12 @@ fn entry((name, about, target): AudienceEntry, cx: &ViewContext, on: &Callback<A
         Place(route) => (cx.link(route, name, on), None),
         Runs(command) => (labeled_button(command, name, on), None),
         // The playground in a single file has no other pages.
-        Link(_) if folder.starts_with("file:") => (
+        Link(_) | File(_) if folder.starts_with("file:") => (
             html! { <b>{ name }</b> },
             Some(html! { <p>{ "This needs the playground on a web server." }</p> }),
         ),
         Link(page) => (html! { <a href={format!("{folder}{page}")}>{ name }</a> }, None),
+        File(file) => (html! { <a href={format!("{folder}{file}")} download={file}>{ name }</a> }, None),
         WriteRaft => (html! { <a href={format!("{address}?write")}>{ name }</a> }, None),
         Terminal(command) => (html! { <b>{ name }</b> }, Some(html! { <code>{ command }</code> })),
     };
@@ -156,27 +171,39 @@ fn entry((name, about, target): AudienceEntry, cx: &ViewContext, on: &Callback<A
 
 #[cfg(test)]
 mod tests {
+    use lessons::{LESSONS, Path, Stop};
+
     use super::*;
 
     #[test]
     fn every_entry_leads_to_a_lesson_or_a_page_that_exists() {
         let sections = Audience::ALL.into_iter().flat_map(|audience| content(audience).1);
         for (name, _, target) in sections.flat_map(|(_, entries)| entries) {
-            let lessons = match target {
-                Place(Route::Playground) => panic!("{name} leads to no lesson"),
+            match target {
+                Place(Route::Library(LibraryPage::Search)) => panic!("{name} leads to no lesson"),
                 Link(page) => {
                     let address = format!("\"{}\":", page.split('#').next().unwrap_or_default());
                     assert!(include_str!("../../../../xtask/site/places.mjs").contains(&address), "{name}");
-                    page.split("&do=").skip(1).collect()
                 }
-                _ => Vec::new(),
-            };
-            assert!(lessons.into_iter().all(|lesson| lessons::Lesson::named(lesson).is_some()), "{name}");
+                _ => {}
+            }
         }
     }
 
     #[test]
-    fn the_plan_for_a_lecture_is_the_one_in_the_docs() {
-        assert!(include_str!("../../../../docs/teaching.md").lines().any(|line| line == LECTURE));
+    fn a_plan_for_a_lecture_follows_its_path_fits_its_minutes_and_is_the_one_in_the_docs() {
+        const MINUTES_TO_DISCUSS: usize = 3;
+        for (plan, whole, path) in
+            [(SHORT_LECTURE, Path::Story, Path::Short), (LECTURE, Path::Short, Path::Core)]
+        {
+            let names: Vec<&str> = plan.split("&do=").skip(1).collect();
+            let on_path = || path.among(LESSONS).filter(|lesson| names.contains(&lesson.name));
+            assert_eq!(names, on_path().map(|lesson| lesson.name).collect::<Vec<_>>());
+            assert!(whole.among(LESSONS).all(|lesson| names.contains(&lesson.name)), "{whole:?}");
+            let minutes: usize =
+                on_path().map(|lesson| Stop::Lesson(lesson).effort().minutes() + MINUTES_TO_DISCUSS).sum();
+            assert!(minutes.abs_diff(path.minutes()) * 10 <= path.minutes(), "{path:?}: {minutes}");
+            assert!(include_str!("../../../../docs/teaching.md").lines().any(|line| line == plan));
+        }
     }
 }
