@@ -1,5 +1,6 @@
 //! The methods of [`Page`]: the single entry point for commands, and the hooks that run after each of them.
 
+mod homework;
 mod keys;
 mod waiting;
 
@@ -58,7 +59,7 @@ impl Page {
         };
         if let Some(why) = self.lock(&command) {
             self.player.notify(why);
-        } else if let Availability::Disabled(why) = command.availability(self) {
+        } else if let Availability::Disabled(why) = self.availability_in_lesson(&command) {
             self.player.refuse(why);
             out.extend(
                 (why == Unavailable::Message(ANSWER_FIRST)).then_some(SideEffect::Focus(Focus::Answers)),
@@ -237,7 +238,7 @@ impl Page {
         if is_hidden || self.screen.allowed.missing(control).is_some() {
             Availability::Hidden
         } else {
-            command.availability(self)
+            self.availability_in_lesson(command)
         }
     }
 

@@ -81,7 +81,7 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     )
     .help(translatable("Measure something in many runs, or search for a violation"))
     .keys(&["T"]),
-    pane: Pane::lazy(Follows::Events, LazyFeature::Experiments),
+    pane: Pane::lazy(Follows::Events, LazyFeature::Experiments).unless(Player::owes_answer),
 };
 
 impl Feature for State {

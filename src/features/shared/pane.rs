@@ -4,7 +4,7 @@
 //! which declares what it depends on. `page::drawings` redraws it a few times a second if that has changed. So there are
 //! no dirty flags or counters to forget.
 
-use language::{tr, translated};
+use language::{tr, translatable, translated};
 use player::{ANSWER_FIRST, Player};
 use yew::{Callback, Html, html};
 
@@ -13,6 +13,10 @@ use super::need::Need;
 use crate::control::Control;
 use crate::features::{Command, LazyFeature};
 use crate::ui::Drawn;
+
+/// Why a student can't have something yet.
+pub(crate) const HOMEWORK_FIRST: &str =
+    translatable("This could give an answer away. Finish this lesson of your homework first");
 
 /// A region of the page that is too expensive to draw in every frame.
 #[derive(Clone, Copy)]
@@ -71,8 +75,10 @@ impl Pane {
     }
 
     pub(crate) fn draw(self, cx: &ViewContext, on: &Callback<Command>) -> Drawing {
+        if (self.gives_away)(cx.player) {
+            return if cx.player.waits_for_answer() { answer_first() } else { homework_first() }.into();
+        }
         match self.source {
-            _ if (self.gives_away)(cx.player) => answer_first().into(),
             PaneSource::Function(draw) => draw(cx, on),
             PaneSource::Lazy(feature) => match cx.page.features.loaded(feature) {
                 Some(state) => state.drawing(cx, on),
@@ -100,7 +106,16 @@ impl From<Html> for Drawing {
 
 /// The placeholder for a view that would give away the answer to a question.
 pub(crate) fn answer_first() -> Html {
-    html! { <p class="answer-first">{ tr!("{}.", translated(ANSWER_FIRST)) }</p> }
+    withheld(ANSWER_FIRST)
+}
+
+/// The placeholder for a view that would give away a later answer in homework.
+pub(crate) fn homework_first() -> Html {
+    withheld(HOMEWORK_FIRST)
+}
+
+fn withheld(why: &'static str) -> Html {
+    html! { <p class="answer-first">{ tr!("{}.", translated(why)) }</p> }
 }
 
 /// The description of a panel beside the stage: the type of a feature's `PANEL` constant.

@@ -43,7 +43,7 @@ fn message_card(cx: &ViewContext, id: MessageId, flight: &Flight, on: &Callback<
             .chain([message::Command::DELAY]),
         on,
     );
-    let prediction = scenario::foresee(cx.player.world(), id).filter(|_| !cx.player.waits_for_answer());
+    let prediction = scenario::foresee(cx.player.world(), id).filter(|_| !cx.player.hides_forecasts());
     let details = html! { <>{ prediction.as_ref().map(draw_prediction) }{ section("", &facts) }</> };
     card(
         translated(text::kind(packet)),

@@ -24,5 +24,5 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     control: crate::control::button("open-why-not", translatable("Why not?"), translatable("Why not?"))
         .help(translatable("Explain why something has not happened"))
         .keys(&["w"]),
-    pane: Pane::lazy(Follows::Events, LazyFeature::WhyNot).unless(Player::waits_for_answer),
+    pane: Pane::lazy(Follows::Events, LazyFeature::WhyNot).unless(Player::hides_forecasts),
 };

@@ -4,6 +4,7 @@ use super::{State, text};
 use crate::features::prelude::*;
 use crate::features::scenarios;
 use crate::features::shared::context::Slot;
+use crate::features::shared::pane::homework_first;
 
 /// The Scenario panel.
 pub(crate) fn scenario(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
@@ -17,6 +18,7 @@ pub(crate) fn scenario(cx: &FeatureContext<State>, on: &Callback<Command>) -> Ht
                 </p>
             }
             { match chosen {
+                ScenarioTab::Text if cx.player.has_open_homework() => homework_first(),
                 ScenarioTab::Text => html! { <div key="text">{ text::text(cx, on) }</div> },
                 ScenarioTab::Catch => html! { <div key="catch">{ cx.view.slot(Slot::Catch, on) }</div> },
             } }

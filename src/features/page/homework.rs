@@ -1,0 +1,128 @@
+//! What a student can't do before a lesson's points are settled, because it would show an answer.
+
+use crate::features::prelude::*;
+use crate::features::shared::pane::HOMEWORK_FIRST;
+use crate::features::{Page, cluster, console, embed, figure, scenarios, share, time};
+
+impl Page {
+    /// What a command's feature says about it, unless homework forbids it.
+    pub(super) fn availability_in_lesson(&self, command: &Command) -> Availability {
+        let gives_away = self.player.has_open_homework() && copies_lesson(command)
+            || self.player.owes_answer() && looks_ahead(command, &self.player);
+        match command.availability(self) {
+            Availability::Enabled => Availability::disabled_if(gives_away, HOMEWORK_FIRST),
+            other => other,
+        }
+    }
+}
+
+/// Whether a command hands out the lesson's text, which has its replies and its solution, or runs it without points.
+fn copies_lesson(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Share(share::Command::Open)
+            | Command::Embed(embed::Command::Open)
+            | Command::Figure(figure::Command::Open)
+            | Command::Scenarios(scenarios::Command::Copy | scenarios::Command::Run)
+            | Command::Console(console::Command::WhatIDid | console::Command::SaveWhatIDid)
+            | Command::Cluster(cluster::Command::NewSeed)
+    )
+}
+
+/// Whether a command can make the cluster go past a question without stopping there.
+fn looks_ahead(command: &Command, player: &Player) -> bool {
+    match command {
+        // The question can be at the same moment as the step before it.
+        Command::Time(time::Command::NextEvent) => player.run.is_at_end() && player.is_at_step(),
+        Command::Time(time::Command::Scrub(time)) => player.run.end().at < *time,
+        Command::Time(time::Command::To(time::Step::Next(_)))
+        | Command::Console(console::Command::Enter)
+        | Command::Message(_) => true,
+        _ => false,
+    }
+}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests {
+    use lessons::LESSONS;
+    use scenario::QuizAnswer;
+
+    use super::*;
+    use crate::features::lesson;
+    use crate::features::tests::{page, texts, update};
+
+    fn act(page: &mut Page, command: impl Into<Command>) {
+        update(page, command);
+        for _ in 0..5 {
+            update(page, time::Command::Pass(100_000));
+        }
+    }
+
+    #[test]
+    fn a_student_gets_the_text_of_a_lesson_only_with_its_completion_code() {
+        let mut page = page("scenario=log-you-append&for=4711&speed=1");
+        let ways: [Command; 5] = [
+            embed::Command::Open.into(),
+            share::Command::Open.into(),
+            scenarios::Command::Copy.into(),
+            console::Command::SaveWhatIDid.into(),
+            cluster::Command::NewSeed.into(),
+        ];
+        // A wrong answer plays on in a run of its own.
+        let mut wrong = Some(lesson::Command::Answer(QuizAnswer::Choice(0)));
+        for _ in 0..100 {
+            let is_open = page.player.completion_code().is_none();
+            let panel = page.view_context().feature_view(LazyFeature::Scenarios, &Callback::noop());
+            assert_eq!(texts(panel).concat().contains(HOMEWORK_FIRST), is_open);
+            for way in &ways {
+                assert_eq!(page.availability(way) != Availability::Enabled, is_open, "{way:?}");
+            }
+            if !is_open {
+                return;
+            }
+            assert!(update(&mut page, scenarios::Command::Copy).is_empty());
+            let next =
+                wrong.take_if(|_| page.player.waits_for_answer()).unwrap_or(page.next_without_answer());
+            act(&mut page, next);
+        }
+        panic!("the lesson has no end");
+    }
+
+    #[test]
+    fn no_key_for_time_takes_a_student_past_an_unanswered_question() {
+        for lesson in LESSONS.iter().filter(|lesson| lesson.questions() != 0).step_by(8) {
+            let mut page = page(&format!("scenario={}&for=4711&speed=1", lesson.name));
+            for key in ["ArrowRight", "Shift+ArrowRight", "e", "k", "l", "v", "End", " "] {
+                while !page.player.waits_for_answer() {
+                    assert!(page.player.has_next_step(), "{}: {key}", lesson.name);
+                    act(&mut page, lesson::Command::Next);
+                }
+                let asked = page.player.run.moment();
+                act(&mut page, lesson::Command::Back);
+                for _ in 0..3 {
+                    let command = page.key(key).expect(key);
+                    act(&mut page, command);
+                    assert!(page.player.run.moment().events <= asked.events, "{}: {key}", lesson.name);
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn a_student_who_changes_the_outcome_sees_the_points_that_the_lecturer_sees() {
+        let text = "servers 1\nelect S1\nask Will S1 lead?\nwait 10ms\ndecide S1 leads\nsay That was it.\n";
+        let mut page = page("for=4711&speed=1");
+        page.change(|player| player.open_host_text(text));
+        act(&mut page, lesson::Command::Next);
+        page.act(sim::Action::Server(ServerId::new(1), sim::ServerAction::Crash));
+        act(&mut page, lesson::Command::Answer(QuizAnswer::No));
+        for _ in 0..5 {
+            act(&mut page, lesson::Command::Next);
+        }
+        let (_, code) = page.player.completion_code().expect("the lesson is over");
+        let checked = ::homework::check_own(&code.parse().expect(code), text).expect(code);
+        assert_eq!((checked.points(), page.player.prediction_score().0), (0, 1));
+        let shown = texts(lesson::code(&page.view_context(), &Callback::noop())).concat();
+        assert!(shown.contains("Points: 0 of 1"), "{shown}");
+    }
+}
