@@ -125,6 +125,7 @@ const CLAIMS = [
   [/^(S\d) (?:has won the election, and leads|becomes leader of|leads) term (\d+)\./, "$1 leads term $2"],
   [/^(S\d) asks for votes/, "$1 is candidate"],
   [/^(All four became candidates|S1, S2, S3 and S4 ask for votes)/, "all is candidate"],
+  [/^The vote has split, so term (\d+) has no winner/, "no leader and all term >= $1"],
   [/^There is no leader/, "no leader"],
   [/Only 2 of 5 servers are running/, "not majority is running"],
   [/^(S\d) has crashed/, "$1 is crashed"],
@@ -142,7 +143,8 @@ const CLAIMS = [
   [/^The client has its answer/, "C1 answered and S2 S3 value x none"],
   [/^The next heartbeat told/, "all value x 7"],
   [/^S1 leads\. S4 and S5 are down/, "S1 leads and S4 S5 is crashed"],
-  [/^Your (\w)←(\d) is committed/, "leader value $1 $2"],
+  [/^Your x←1 is committed/, "S1 value x 1"],
+  [/^Your x←4 is committed/, "majority entry 3 term 4 and C1 answered"],
   [/S1 and S3 have different logs|^S3 rejects a message/, "S1 entry 3 term 3 and S3 entry 3 term 2"],
   [/^S1 retries S3 from entry 3/, "S1 next S3 3"],
   [/^S3 stores entry 3 from S1/, "S3 entry 3 term 3"],
@@ -393,7 +395,7 @@ test("a lesson works with the keyboard alone", async () => {
 test("without scripts a lesson is readable, and every playground has a link", async () => {
   const { page } = await open("course/replication.html", { javaScriptEnabled: false });
   const text = await page.locator("main").innerText();
-  assert.match(text, /Only the leader\. The followers have the entry/);
+  assert.match(text, /Only the leader\. The followers had the entry/);
   const links = page.locator("raft-playground a");
   assert.equal(await links.count(), 6);
   for (const link of await links.all()) {
