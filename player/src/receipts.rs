@@ -1,6 +1,7 @@
 //! The visitor's own requests.
 
 use experiment::{Fate, Feat, Feats, Receipt};
+use scenario::{Instruction, Statement};
 use sim::{Client, Moment};
 
 use crate::{Player, Scene};
@@ -14,10 +15,16 @@ impl Player {
             && !self.has_guests()
     }
 
+    /// Whether the scenario repeats the requests of free play, as a figure does. Its reader sees their receipts, too.
+    pub fn replays_taps(&self) -> bool {
+        self.has_statement(|statement| matches!(statement, Statement::Do(Instruction::Request { client, .. }) if Client::is_one_shot(*client)))
+    }
+
     /// The requests of the figure *You*, in the order in which they were sent.
     pub fn receipts(&self) -> Vec<&Receipt> {
+        let replays_taps = self.replays_taps();
         let is_own = |receipt: &&Receipt| {
-            !receipt.is_scripted
+            (replays_taps || !receipt.is_scripted)
                 && (Client::is_one_shot(receipt.client) || receipt.client == self.request.client)
         };
         self.run.chronicle().receipts().filter(is_own).collect()
@@ -73,7 +80,9 @@ impl Player {
         if self.scene == Scene::Welcome {
             return None;
         }
-        let action = self.last_action();
+        let replayed =
+            self.receipts().into_iter().rfind(|receipt| receipt.is_scripted).map(|receipt| receipt.asked);
+        let action = self.last_action().max(replayed);
         let rank = |receipt: &&Receipt| {
             let surprise = match receipt.fate {
                 Fate::Lost | Fate::Stale => 3,

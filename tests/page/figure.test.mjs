@@ -47,7 +47,7 @@ test("a figure survives a reload, and its link asks the question and opens for e
   assert.equal(await reader.locator(".notice, .drawer").count(), 0);
   await reader.locator(".app").focus();
   for (let presses = 0; presses < 5; presses += 1) await reader.keyboard.press("PageDown");
-  await named(reader, "It is overwritten").click();
+  await named(reader, "Overwritten").click();
   await appears(reader, reader.locator("#sentence", { hasText: "Right." }));
   await named(reader, "Edit figure").click();
   await opened(reader);

@@ -62,9 +62,9 @@ fn fate(receipt: &Receipt, before: &World, run: &Experiment) -> Option<Question>
     let has = format!("{server} entry {index} term {term}");
     let is_open = !entry.is_committed && entry.is_in(host);
     let all = [
-        (format!("{has} and {server} commit >= {index}"), tr!("It is committed"), entry.is_committed),
-        (format!("not {has}"), tr!("It is overwritten"), receipt.fate == Fate::Overwritten),
-        (format!("{has} and {server} commit < {index}"), tr!("It stays uncommitted"), is_open),
+        (format!("{has} and {server} commit >= {index}"), tr!("Committed"), entry.is_committed),
+        (format!("not {has}"), tr!("Overwritten"), receipt.fate == Fate::Overwritten),
+        (format!("{has} and {server} commit < {index}"), tr!("Neither yet"), is_open),
     ];
     let (mut choices, mut answer) = (Vec::new(), None);
     for (condition, words, is_true) in all {

@@ -69,10 +69,9 @@ pub(super) fn read(recording: &mut Recording) -> Figure {
         };
         let words = |text: Text| {
             if text.as_str() == blank(figure.steps.len()) {
-                String::new()
-            } else {
-                lesson_line(text.as_str())
+                return String::new();
             }
+            question_before(index, &text, recording).unwrap_or_default() + &lesson_line(text.as_str())
         };
         figure.steps.push(Step { caption: text.map(words), stop: Some(index), ..Step::at(*moment) });
     }
@@ -90,6 +89,17 @@ pub(super) fn read(recording: &mut Recording) -> Figure {
             .map(|question| question.key.clone());
     }
     figure
+}
+
+/// The question of a lesson that the text of a stop answers with a word or two, such as “None.” Alone, that would be a riddle.
+fn question_before(stop: usize, text: &Text, recording: &Recording) -> Option<String> {
+    let Stop { line, still: Some(_), .. } = &recording.stops[stop.checked_sub(1)?] else { return None };
+    let question = recording
+        .source
+        .questions()
+        .find(|question| [question.line, question.decision.0].contains(&line.number))?;
+    let is_curt = text.as_str().split(['.', ':']).next()?.split(' ').count() <= 2;
+    is_curt.then(|| lesson_line(question.text.as_str()) + language::gap())
 }
 
 /// The session for a link: at the first step, and without the tools.

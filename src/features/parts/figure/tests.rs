@@ -81,7 +81,7 @@ fn a_lost_write_becomes_four_steps_and_a_question() {
     let question = &facts[2].questions[0];
     assert_eq!(
         [&facts[2].premise, &question.text, &question.answer],
-        ["Coming up: The network heals.", "What becomes of x←8?", "It is overwritten"]
+        ["Coming up: The network heals.", "What becomes of x←8?", "Overwritten"]
     );
     assert_eq!(facts[3].questions, []);
 }
@@ -266,7 +266,7 @@ fn check_lessons(every: usize) {
         let all = captions(&mut page);
         for line in &original.scenario().lines {
             assert!(
-                !matches!(&line.statement, Statement::Say(text) if !all.contains(&text.to_string())),
+                !matches!(&line.statement, Statement::Say(text) if !all.iter().any(|caption| caption.ends_with(text.as_str()))),
                 "{line:?}"
             );
         }

@@ -89,7 +89,7 @@ fn questions(index: usize, step: &Step, facts: &Facts, on: &Callback<Command>) -
             for question in &facts.questions {
                 <button type="button" data-control="figure-ask" aria-pressed={(asked == Some(question)).to_string()}
                     onclick={click(Do::Ask(index, question.key.clone()), on)}>
-                    <span>{ &question.text }</span>{ " " }<small>{ &question.answer }</small>
+                    <span>{ &question.text }</span>{ " " }<small>{ tr!("Answer: {}", question.answer) }</small>
                 </button>
             }
         </>
@@ -135,7 +135,7 @@ fn timeline(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
 }
 
 fn outputs(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
-    let button = |command, id, label| action(cx, command, id, "", label, on);
+    let output = |command, id, label| action(cx, command, id, "", label, on);
     let save =
         |format| Do::Save(cx.state.chosen.map_or(Output::Sheet(format), |index| Output::Step(index, format)));
     let mut steps = vec![(tr!("All steps on one sheet"), Do::Choose(None).into())];
@@ -153,19 +153,19 @@ fn outputs(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
             </label>
             <section>
                 <h3>{ translated("To step through") }</h3>
-                { button(Do::Link(true), "figure-link", translated("Copy link")) }
-                { button(Do::Embed, "figure-embed", translated("Embed in your page")) }
-                { button(Do::SaveFile, "figure-file", translated("Save as one HTML file")) }
+                { output(Do::Link(true), "figure-link", translated("Copy link")) }
+                { output(Do::Embed, "figure-embed", translated("Embed in your page")) }
+                { output(Do::SaveFile, "figure-file", translated("Save as one HTML file")) }
             </section>
             <section>
                 <h3>{ translated("Pictures") }</h3>
                 <p class="figure-show">
-                    { button(Do::Show(Show::ClusterAndLogs), "figure-both", translated("cluster and logs")) }
-                    { button(Do::Show(Show::Logs), "figure-logs", translated("logs only")) }
+                    { output(Do::Show(Show::ClusterAndLogs), "figure-both", translated("cluster and logs")) }
+                    { output(Do::Show(Show::Logs), "figure-logs", translated("logs only")) }
                 </p>
                 { draw::menu("figure-which", translatable("Steps to save"), steps, Do::Choose(cx.state.chosen), on) }
-                <p>{ button(save(Svg), "figure-svg", "SVG") }{ button(save(Png), "figure-png", "PNG") }{ button(save(Pdf), "figure-pdf", "PDF") }</p>
-                { button(Do::Save(Output::Animation), "figure-animation", translated("Animated SVG")) }
+                <p>{ output(save(Svg), "figure-svg", "SVG") }{ output(save(Png), "figure-png", "PNG") }{ output(save(Pdf), "figure-pdf", "PDF") }</p>
+                { output(Do::Save(Output::Animation), "figure-animation", translated("Animated SVG")) }
             </section>
         </div>
     }
