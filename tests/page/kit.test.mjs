@@ -49,6 +49,15 @@ test("Embed downloads the kit, and its tag survives CommonMark and shows the fir
   }
 });
 
+test("Teach downloads the kit and the single file", async () => {
+  const { page } = await visit(`${site.url}teach/`);
+  await ready(page);
+  for (const id of ["save-kit", "save-single-file"]) {
+    const file = await downloaded(page, id);
+    assert.ok(readFileSync(await file.path()).equals(readFileSync(DIST + file.suggestedFilename())), id);
+  }
+});
+
 test("the example page plays a figure, a lesson in both languages and free play, each under its own name", async () => {
   const { page, errors } = await visit(`${KIT}example.html`);
   for (const [index, name] of [/^A new leader$/, /Figure 8/, /图\s8/, /^Free play$/].entries()) {
@@ -65,7 +74,7 @@ test("what the kit lacks says so", async () => {
   const { page, errors } = await visit(`${KIT}?at=teach/`);
   await ready(page);
   await control(page, "save-kit").click();
-  await page.getByText("has no kit").waitFor();
+  await page.getByText("doesn't have that download").waitFor();
   for (const link of await page.locator("a[href]").evaluateAll((links) => links.map(({ href }) => href))) {
     assert.ok(link.startsWith(KIT) && (await fetch(link)).ok, link);
   }

@@ -1,4 +1,4 @@
-// Saves the kit, and a page with the whole program in it (src/features/parts/sharing/embed/download.rs).
+// Saves the kit, the single file, or a page with the whole program in it (src/features/parts/sharing/embed/download.rs).
 import { ADDRESSES, HAS_SITE } from "./program/addresses.js";
 import { fetchFile, fileNames, panels, style } from "./program/load.js";
 import { save } from "./screens.js";
@@ -19,7 +19,7 @@ export async function download(name, page) {
 async function fileOfSite(name) {
   if (!HAS_SITE) return undefined;
   const response = await fetch(new URL(`../${name}`, ADDRESSES["playground.js"]), { cache: "no-cache" });
-  return response.status === 404 ? undefined : checked(response).blob();
+  return response.status === 404 ? undefined : checked(response, name.endsWith(".html")).blob();
 }
 
 /** The page is made here, and not by the build, so that every copy can make it. program/load-inline.js reads it. @param {string} page */
@@ -50,7 +50,7 @@ async function packed(name) {
 }
 
 /** Some servers answer with a page for a missing file, or for signing in. @param {Response} response */
-function checked(response) {
-  if (response.ok && !response.headers.get("content-type")?.startsWith("text/html")) return response;
+function checked(response, isPage = false) {
+  if (response.ok && (isPage || !response.headers.get("content-type")?.startsWith("text/html"))) return response;
   throw new Error(`${response.url} could not be downloaded.`);
 }

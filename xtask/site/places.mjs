@@ -77,7 +77,7 @@ export function addPlaces(dist, site, language, drawn) {
   const writeRaft = `${language.translationOf("Write Raft") ?? "Write Raft"} · Raft Playground`;
   write(join(top, "write/index.html"), render(site, { ...start, path: "write/", title: writeRaft, picture: "", isWriteRaft: true }));
   const figures = rulesFor(drawn?.places.map(({ text }) => text).join("") ?? "");
-  write(join(top, "site/figure.css"), styleOf("playground") + panels + styleOf("figure") + figures);
+  write(join(top, "site/figure.css"), styleOf("playground") + panels + styleOf("text-figure") + figures);
 }
 
 /**

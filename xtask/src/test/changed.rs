@@ -37,7 +37,7 @@ const INPUTS: [(&str, &[&str]); 12] = [
         &[
             PAGE,
             "docs/ README.md CONTRIBUTING.md ARCHITECTURE.md src/ po/ www/ tests/page/pages. tests/page/policy. tests/page/walk \
-        tests/page/axe. tests/page/course. tests/page/incident. tests/page/deployment. tests/page/offline. tests/page/host. \
+        tests/page/axe. tests/page/course. tests/page/worksheet. tests/page/incident. tests/page/deployment. tests/page/offline. tests/page/host. \
         tests/page/phone. tests/page/plan. tests/page/bad_network. tests/page/stored. tests/node/worker",
         ],
     ),

@@ -250,6 +250,7 @@ pub fn site(runner: &mut Runner) -> Result<Tally> {
         "tests/node/worker.",
         "tests/page/bad_network.",
         "tests/page/course.",
+        "tests/page/worksheet.",
         "tests/page/deployment.",
         "tests/page/incident.",
         "tests/page/offline.",

@@ -20,6 +20,8 @@ commands! {
         SavePage = button("save-page", "Save HTML file", "Save this playground as one HTML file");
         /// Download the kit.
         SaveKit = button("save-kit", "Download kit", "Download the files for your own site");
+        /// Download the whole playground as one file.
+        SaveSingleFile = button("save-single-file", "Download", "Download the single file");
         /// The visitor has typed a line for the reader in *Share*.
         Note(String);
         /// Close the dialog.
@@ -67,7 +69,12 @@ impl CommandHandler<State> for Command {
                     download::save_page(&snippet, player, screen);
                 }
             }
-            Command::SaveKit => download::save_kit(screen),
+            Command::SaveKit => {
+                download::save_from_site("raft-playground-kit.zip", "application/zip", player, screen)
+            }
+            Command::SaveSingleFile => {
+                download::save_from_site("raft-playground.html", "text/html", player, screen)
+            }
             Command::Note(note) => note.trim().clone_into(&mut state.note),
             Command::Close if screen.has_dialog(DIALOG) => screen.close_dialog(player),
             Command::Close => {}

@@ -9,21 +9,18 @@ use super::snippet::Snippet;
 use crate::effect::Download;
 use crate::features::prelude::*;
 
-const STARTS: &str = translatable("Your browser saves the file in a moment");
+const STARTS: &str = translatable("Making the file can take a moment");
 const FAILED: &str =
     translatable("Can't make the file. Check your connection and try again, or reload the page");
-const NO_KIT: &str = "This copy of Raft Playground has no kit. In a clone of the project, “cargo xtask dist” writes it to \
-    dist/raft-playground-kit.zip. One HTML file works without it";
+const MISSING: &str = "This copy of Raft Playground doesn't have that download. Run “cargo xtask dist” in a clone of the project, \
+    which writes it into dist/. “Save HTML file” in Embed works without it";
 
 /// File systems allow 255 bytes, and a character has up to four.
 const MAX_NAME_LENGTH: usize = 60;
 
-/// Downloads the kit.
-pub(super) fn save_kit(screen: &mut Screen) {
-    let name = "raft-playground-kit.zip".to_owned();
-    screen
-        .effects
-        .push(SideEffect::SaveWith(save, Download { name, kind: "application/zip", text: String::new() }));
+/// Downloads a file from the top folder of the site.
+pub(super) fn save_from_site(name: &str, kind: &'static str, player: &mut Player, screen: &mut Screen) {
+    start(Download { name: name.to_owned(), kind, text: String::new() }, player, screen);
 }
 
 /// Saves a page that has this playground and the program.
@@ -32,10 +29,13 @@ pub(super) fn save_page(snippet: &Snippet, player: &mut Player, screen: &mut Scr
     let words = title.split(|character: char| !character.is_alphanumeric());
     let words = words.filter(|word| !word.is_empty()).skip_while(|word| *word == "raft");
     let name = words.fold("raft".to_owned(), |name, word| name + "-" + word) + ".html";
+    start(Download { name, kind: "text/html", text: snippet.document() }, player, screen);
+}
+
+fn start(file: Download, player: &mut Player, screen: &mut Screen) {
+    // The browser shows nothing until it has the whole file.
     player.inform(translated(STARTS));
-    screen
-        .effects
-        .push(SideEffect::SaveWith(save, Download { name, kind: "text/html", text: snippet.document() }));
+    screen.effects.push(SideEffect::SaveWith(save, file));
 }
 
 fn save(root: &HtmlElement, file: &Download, on_error: Callback<&'static str>) {
@@ -48,7 +48,7 @@ fn save(root: &HtmlElement, file: &Download, on_error: Callback<&'static str>) {
     yew::platform::spawn_local(async move {
         match JsFuture::from(Promise::resolve(&detail.get(2))).await.map(|exists| exists.as_bool()) {
             Ok(Some(true)) => {}
-            Ok(Some(false)) => on_error.emit(NO_KIT),
+            Ok(Some(false)) => on_error.emit(MISSING),
             Ok(None) | Err(_) => on_error.emit(FAILED),
         }
     });
