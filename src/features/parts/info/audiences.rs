@@ -157,11 +157,15 @@ fn entry((name, about, target): AudienceEntry, cx: &ViewContext, on: &Callback<A
         Place(route) => (cx.link(route, name, on), None),
         Runs(command) => (labeled_button(command, name, on), None),
         // The playground in a single file has no other pages.
-        Link(_) | File(_) if folder.starts_with("file:") => (
+        Link(_) if folder.starts_with("file:") => (
             html! { <b>{ name }</b> },
             Some(html! { <p>{ "This needs the playground on a web server." }</p> }),
         ),
         Link(page) => (html! { <a href={format!("{folder}{page}")}>{ name }</a> }, None),
+        File(_) if cx.screen.root().is_none() => (
+            html! { <b>{ name }</b> },
+            Some(html! { <p>{ "Only the whole site has it. In this copy, Embed saves one HTML file." }</p> }),
+        ),
         File(file) => (html! { <a href={format!("{folder}{file}")} download={file}>{ name }</a> }, None),
         WriteRaft => (html! { <a href={format!("{address}?write")}>{ name }</a> }, None),
         Terminal(command) => (html! { <b>{ name }</b> }, Some(html! { <code>{ command }</code> })),
