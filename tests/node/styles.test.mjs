@@ -19,7 +19,9 @@ test("a sheet in a folder of www/styles is named after a feature or a layout, an
   const folders = { playground: first, panels: first.flatMap((folder) => [folder, `${folder}/lesson`]), tools: ["src/features/parts"] };
   for (const entry of readdirSync("www/styles", { withFileTypes: true }).filter((entry) => entry.isDirectory())) {
     assert.ok(entry.name in folders, `the build doesn't read www/styles/${entry.name}`);
-    const hasModule = (file) => folders[entry.name].some((folder) => existsSync(`${folder}/${file.replace(/css$/, "rs")}`));
+    // figure-pictures.css is for figure/pictures.rs.
+    const hasModule = (file) =>
+      folders[entry.name].some((folder) => existsSync(`${folder}/${file.replace("-", "/").replace(/css$/, "rs")}`));
     for (const file of featureSheets(entry.name)) assert.ok(hasModule(file), file);
   }
 });

@@ -41,27 +41,30 @@ const difference = (svg, png) =>
       await Promise.all(images.map((image) => image.decode()));
       const [{ width, height }] = images;
       const across = Math.ceil(width / SQUARE);
-      const sums = new Int32Array(4 * across * Math.ceil(height / SQUARE));
+      const sums = new Int32Array(3 * across * Math.ceil(height / SQUARE));
       for (const [index, image] of images.entries()) {
         const pen = new OffscreenCanvas(width, height).getContext("2d", { willReadFrequently: true });
         pen.imageSmoothingQuality = "high";
         pen.drawImage(image, 0, 0, width, height);
-        pen.getImageData(0, 0, width, height).data.forEach((value, at) => {
-          const square = Math.floor((at >> 2) / width / SQUARE) * across + Math.floor(((at >> 2) % width) / SQUARE);
-          sums[4 * square + (at % 4)] += index ? value : -value;
-        });
+        const [{ data }, sign] = [pen.getImageData(0, 0, width, height), index ? 1 : -1];
+        for (let at = 0; at < data.length; at += 4) {
+          if ((data[at] & data[at + 1] & data[at + 2]) === 255) continue;
+          const square = Math.floor(at / 4 / width / SQUARE) * across + Math.floor(((at / 4) % width) / SQUARE);
+          for (let color = 0; color < 3; color += 1) sums[3 * square + color] += sign * (255 - data[at + color]);
+        }
       }
       return sums.reduce((most, sum) => Math.max(most, Math.abs(sum)), 0) / SQUARE ** 2;
     },
     [`data:image/svg+xml;base64,${svg.toString("base64")}`, `data:image/png;base64,${png.toString("base64")}`],
   );
-const MAX_DIFFERENCE = 50;
+const MAX_DIFFERENCE = 35;
 const byRsvg = (svg) => execFileSync("rsvg-convert", { input: svg, maxBuffer: 1e8 });
 
 /** Checks what holds for each still picture, and returns its lines of text. */
 async function checked({ name, bytes }) {
   assert.doesNotMatch(String(bytes), /<(foreignObject|script|style|image)| (class|style|tabindex|textLength)=|var\(|NaN/, name);
   assert.match(String(bytes), /^<svg[^>]*role="img"[^>]*><title>[^<]+<\/title><desc>[^<]+<\/desc><rect[^>]*fill="#ffffff"/, name);
+  assert.doesNotMatch(String(bytes), / opacity="0/, `nothing in ${name} is caught while it fades in`);
   const lines = await view(bytes);
   assert.deepEqual(await viewer.evaluate(misplacedTexts), [], name);
   const found = await difference(bytes, byRsvg(bytes));
@@ -170,7 +173,7 @@ crash S9
 wait 1s
 say A snapshot and faults.`;
 
-for (const scenario of [CROWDED, ...sampleOf(LESSONS, 60)]) {
+for (const scenario of [CROWDED, ...sampleOf(LESSONS, 100)]) {
   test(`${scenario.split("\n")[0]}: its sheets can be read, and look the same in rsvg-convert`, async () => {
     const { page, errors } = await figure(scenario);
     await checked(await savedBy(page, "figure-svg"));

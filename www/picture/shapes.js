@@ -27,7 +27,12 @@ const SHAPES = "rect, circle, ellipse, line, path, polygon, polyline";
 export function copyOf(element, place = {}, above = { "fill-opacity": 1, "stroke-opacity": 1 }) {
   const style = getComputedStyle(element);
   const inherited = inheritedBy(style);
-  if (isHidden(style) || (element.matches(SHAPES) && inherited.fill === "none" && inherited.stroke === "none")) return "";
+  if (
+    isHidden(style) ||
+    element.getAttribute("d") === "" ||
+    (element.matches(SHAPES) && inherited.fill === "none" && inherited.stroke === "none")
+  )
+    return "";
   /** @type {Attributes} */
   const own = {};
   for (const { name, value } of element.attributes) if (!PAGE_ONLY.test(name)) own[name] = value;

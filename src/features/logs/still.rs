@@ -46,7 +46,7 @@ struct Log {
 pub(crate) struct StillTables {
     /// The table of each step, and the same in words.
     pub(crate) steps: Vec<(Html, String)>,
-    /// What `still.css` needs for the width of the tables.
+    /// What `figure-pictures.css` needs for the width of the tables.
     pub(crate) sizes: String,
 }
 

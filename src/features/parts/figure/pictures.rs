@@ -1,4 +1,4 @@
-//! The pictures of a figure: on its cards, and as files. The stage and the logs draw them, and `www/styles/tools/still.css` lays
+//! The pictures of a figure: on its cards, and as files. The stage and the logs draw them, and `www/styles/tools/figure-pictures.css` lays
 //! them out.
 
 use std::ops::Range;
