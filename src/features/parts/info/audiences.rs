@@ -31,15 +31,13 @@ enum Target {
     Runs(AnyCommand),
     /// To another page of the same site.
     Link(&'static str),
-    /// To a file of the same site, which the browser saves.
-    File(&'static str),
     /// To *Write Raft*.
     WriteRaft,
     /// To a command for a terminal.
     Terminal(&'static str),
 }
 
-use Target::{File, Link, Place, Runs, Terminal, WriteRaft};
+use Target::{Link, Place, Runs, Terminal, WriteRaft};
 
 /// `docs/teaching.md` has the minutes for each part.
 const LECTURE: &str = "homework.html#present=1&do=story-1-one-server&do=story-2-sold-twice\
@@ -115,7 +113,7 @@ fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<Audience
             ]),
             ("On your own site", vec![
                 ("Download the kit", "A small folder for your site, with an example page. It plays free play, all lessons and your figures.", Runs(embed::Command::SaveKit.into())),
-                ("Download the single file", "The playground and all lessons in one HTML file. It works from a disk, without a network.", File("raft-playground.html")),
+                ("Download the single file", "The playground and all lessons in one HTML file. It works from a disk, without a network.", Runs(embed::Command::SaveSingleFile.into())),
                 ("Embed it in your own pages", "Recipes for MkDocs, Moodle, Canvas, slides, notebooks and more.", Link("course/recipes.html")),
                 ("A course page on elections", "Text with playgrounds in it, to link to or to copy.", Link("course/elections.html")),
                 ("A course page on replication", "The same for the log.", Link("course/replication.html")),
@@ -162,11 +160,6 @@ fn entry((name, about, target): AudienceEntry, cx: &ViewContext, on: &Callback<A
             Some(html! { <p>{ "This needs the playground on a web server." }</p> }),
         ),
         Link(page) => (html! { <a href={format!("{folder}{page}")}>{ name }</a> }, None),
-        File(_) if cx.screen.root().is_none() => (
-            html! { <b>{ name }</b> },
-            Some(html! { <p>{ "Only the whole site has it. In this copy, Embed saves one HTML file." }</p> }),
-        ),
-        File(file) => (html! { <a href={format!("{folder}{file}")} download={file}>{ name }</a> }, None),
         WriteRaft => (html! { <a href={format!("{address}?write")}>{ name }</a> }, None),
         Terminal(command) => (html! { <b>{ name }</b> }, Some(html! { <code>{ command }</code> })),
     };
