@@ -30,11 +30,6 @@ impl Player {
         self.run.chronicle().receipts().filter(is_own).collect()
     }
 
-    /// Whether the visitor has acted, also before the run was reopened.
-    pub fn has_changed_run(&self) -> bool {
-        self.can_undo() || self.has_scenario() && self.run.chronicle().last_action().is_some()
-    }
-
     /// The things to try that have succeeded in this run.
     pub fn feats(&self) -> Feats {
         let mut feats = self.run.chronicle().feats();

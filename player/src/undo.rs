@@ -47,6 +47,11 @@ impl Player {
         !self.undo.done.is_empty()
     }
 
+    /// Whether the visitor has acted, also before the run was reopened.
+    pub fn has_changed_run(&self) -> bool {
+        self.can_undo() || self.has_scenario() && self.run.chronicle().last_action().is_some()
+    }
+
     /// Whether there is anything to redo.
     pub fn can_redo(&self) -> bool {
         !self.undo.undone.is_empty()

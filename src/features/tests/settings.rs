@@ -162,6 +162,11 @@ fn check(name: &str, value: &str) {
             assert!(has_entry("100ms", "1s") && !has_entry("60s", "59s") && has_entry("60s", "61s"));
         }
         ("load", "0 for no requests") => assert!(!open("load=0&start=61s").player.has_entry()),
+        ("panels", "default") => {
+            assert_eq!(shown(&open("seed=1&panels=default")), shown(&open("seed=1")));
+            let Page { screen, .. } = open("panels=default+-tape");
+            assert!(!screen.shows_tools && !screen.panels.has("tape") && screen.panels.has("logs"));
+        }
         ("panels", "all") => assert_eq!(panels_in("all"), Panels::ALL.map(|(name, ..)| name)),
         ("panels", "none") => assert_eq!([panels_in("none"), panels_in("stage")], [[""; 0]; 2]),
         ("panels", "names of panels") => {

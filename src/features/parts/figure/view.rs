@@ -11,6 +11,9 @@ use crate::features::shared::draw::{self, icon};
 use crate::ui::{input_value, menu, style};
 use crate::words::term_class;
 
+/// About six lines on a phone.
+const LONG_CAPTION: usize = 240;
+
 type Cx<'a> = FeatureContext<'a, State>;
 
 pub(super) fn view(cx: &Cx, on: &Callback<Command>) -> Html {
@@ -60,6 +63,7 @@ fn cards(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
     let stills: Vec<Still> = editor.facts.iter().map(|facts| facts.still.clone()).collect();
     let card = |(index, ((step, facts), picture)): (usize, ((&Step, &Facts), Html))| {
         let (letter, caption) = (letter(index), step.caption(facts).to_owned());
+        let is_long = LONG_CAPTION < language::width(&caption);
         let current = (editor.recording.change_at(step.moment) == editor.cursor).then_some("figure-current");
         let oninput = on.reform(move |event: InputEvent| {
             Do::Reword(index, event.target_unchecked_into::<web_sys::HtmlTextAreaElement>().value()).into()
@@ -70,6 +74,9 @@ fn cards(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
                 { action(cx, Do::Remove(index), "figure-remove", icon::CLOSE, &tr!("Remove step ({letter})"), on) }
                 { picture }
                 <textarea rows="3" aria-label={tr!("Caption of step ({letter})")} placeholder={translated("No caption")} value={caption} {oninput} />
+                if is_long {
+                    <small>{ translated("On a phone, a caption this long crowds out the cluster.") }</small>
+                }
                 { questions(index, step, facts, on) }
             </li>
         }
