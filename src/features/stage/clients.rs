@@ -210,12 +210,15 @@ pub(super) fn wires(layout: Layout, inputs: StageInputs<'_>) -> (Vec<Trajectory>
 
 /// What the picture says about a client. It also counts queued requests, and announces the one that a step speaks of.
 fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (Outcome, String) {
-    let latest = inputs
-        .run
-        .chronicle()
-        .receipts()
-        .filter(|receipt| figure_of(receipt.client) == client)
-        .max_by_key(|receipt| receipt.asked);
+    let latest =
+        inputs.run.chronicle().receipts().filter(|receipt| figure_of(receipt.client) == client).max_by_key(
+            |receipt| {
+                (
+                    inputs.player.replays_taps().then_some((receipt.fate == Fate::Waiting, receipt.changed)),
+                    receipt.asked,
+                )
+            },
+        );
     if let Some(receipt) = latest.filter(|receipt| receipt.client != client) {
         let outcome = match receipt.fate {
             Fate::Waiting => Outcome::Waiting,
