@@ -105,6 +105,7 @@ for (const [how, viewport, adjust] of sampleOf(READERS, 4)) {
     await control(page, "let-me-play").click();
     await check(page, "play");
     await inHeader(page, "lessons");
+    await page.locator(".river").waitFor();
     await check(page, "lessons");
     await page.locator(".river").getByRole("link", { name: "Check yourself" }).click();
     await check(page, "a chapter");
