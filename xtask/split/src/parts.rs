@@ -13,6 +13,8 @@ use crate::imports::Names;
 
 /// A smaller chunk is not worth a request. Each part that needs it gets a copy, in a custom section (`www/element/program/parts.js`).
 const MIN_FILE_BYTES: usize = 30_000;
+/// The element requests one file for each of these (`www/element/views.js`), so their chunks are copied whatever their size.
+const VIEWS: [&str; 3] = ["lesson", "playing", "details"];
 
 /// Writes `main.wasm`, a file for each part, a chunk for each set of parts that share code, and `parts.json`, which lists the
 /// files that each part needs.
@@ -35,11 +37,13 @@ fn pack(folder: &Path, mut parts: BTreeMap<String, Vec<String>>) -> Result<BTree
             modules.insert(name.clone(), (u16::try_from(modules.len())?, module));
         }
     }
+    let of_views: Vec<String> = VIEWS.iter().filter_map(|view| parts.get(*view)).flatten().cloned().collect();
+    let is_copied = |name: &String| modules[name].1.len() < MIN_FILE_BYTES || of_views.contains(name);
     for (part, names) in &mut parts {
         let own = format!("split_{part}");
         let mut file =
             modules.get(&own).ok_or(format!("the part `{part}` has no code of its own"))?.1.clone();
-        for name in names.extract_if(.., |name| *name != own && modules[name].1.len() < MIN_FILE_BYTES) {
+        for name in names.extract_if(.., |name| *name != own && is_copied(name)) {
             let (number, chunk) = &modules[&name];
             let data = [&number.to_be_bytes(), chunk.as_slice()].concat();
             file.section(&CustomSection { name: "chunk".into(), data: data.into() });
