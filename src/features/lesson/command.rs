@@ -144,10 +144,7 @@ impl CommandHandler<State> for Command {
                 player.scene = Scene::Frame;
             }
             Command::Open(name) => player.open_named(name),
-            Command::OpenText(text) => {
-                player.open_host_text(&text);
-                player.skip_missing_description();
-            }
+            Command::OpenText(text) => player.open_host_text(&text),
             Command::Next if player.is_presenting => state.next_for_class(player, screen),
             Command::Next => player.next_step(),
             Command::Back => player.previous_step(),

@@ -314,7 +314,8 @@ impl Options {
         if self.start.is_none() && self.pin.is_none() && self.link.is_none() {
             if player.current_lesson().is_some() && !player.is_playing() && !self.names_panels {
                 player.skip_description();
-            } else {
+            } else if self.autoplay.is_some() {
+                // Each tag from *Embed* has this setting. The script of another page may count on all steps and events.
                 player.skip_missing_description();
             }
         }

@@ -159,7 +159,7 @@ fn a_pin_reports_differences() {
     assert!(notice.starts_with(
         "This moment has changed since the page was written, because Raft Playground was updated: "
     ));
-    let begin = Pin::of(open("seed=3&start=start", Some(TEXT)).player.world());
+    let begin = Pin::of(open("seed=3", Some(TEXT)).player.world());
     assert_eq!(notices(&open(&format!("seed=3&pin={begin}"), Some(TEXT))), [""; 0], "at the beginning, too");
 }
 

@@ -91,6 +91,8 @@ fn link_and_text_open_at_the_first_step_without_tools_or_notice_and_stop_at_the_
     for calm_ms in [100, 70_000] {
         let (mut page, mut host) = (lost_write(calm_ms), visit(""));
         update(&mut host, lesson::Command::OpenText(editor(&mut page).scenario().to_string()));
+        assert_eq!(host.player.sentence(), None, "a script that opens a text counts its steps");
+        update(&mut host, crate::features::cluster::Command::StartAgain);
         arrive(&mut host);
         for mut reader in [follow_link(&mut page), host] {
             assert_eq!(
