@@ -21,11 +21,12 @@ test("links from a released version open at their time, from the address and as 
   for (const { name, link, session } of links) {
     assert.equal(inflateRawSync(Buffer.from(link.split(".")[1], "base64url")).toString("utf8"), session, name);
   }
-  const isThere = (state, now_us) => state.now_us === now_us && state.notices.length > 0;
   for (const { name, link, now_us, leader } of [links[0], links[4], links[6]]) {
     for (const address of [`index.html${link}`, `index.html?link=${link.slice(1)}`]) {
       const { page, errors, close } = await open(address);
-      await holds(page, isThere, now_us);
+      await holds(page, (state, now_us) => state.now_us === now_us, now_us);
+      // The moment of a host page opens without a notice.
+      if (!address.includes("?link=")) await holds(page, (state) => state.notices.length > 0);
       const now = await state(page);
       const isUpdated = now.notices.some((words) => words.startsWith("Raft was updated since this link was made"));
       assert.ok(isUpdated || now.leader === leader, name);

@@ -92,7 +92,7 @@ test("a beginner shares a moment with a line of their own, and the reader sees b
   await control(page, "share").click();
   const link = page.locator("dialog input[readonly]");
   await shows(page, (root) => root.querySelector("dialog input").value);
-  assert.deepEqual(await page.locator("dialog button:visible").allTextContents(), ["", "Copy link", "Embed"]);
+  assert.deepEqual(await page.locator("dialog button:visible").allTextContents(), ["", "Copy link", "Embed", "Make a figure"]);
   const without = await link.inputValue();
   await page.getByLabel("A line for the reader").fill("Who is <b>next</b>?");
   await shows(page, (root, without) => root.querySelector("dialog input").value !== without, without);
