@@ -31,10 +31,13 @@ async function edit(how) {
 
 test("a figure survives a reload, and its link asks the question and opens for editing again", async () => {
   const page = await edit({ viewport: { width: 1366, height: 650 } });
-  await page.getByLabel("Caption of step (a)").fill(CAPTION);
+  await page.getByLabel("Caption of step (a)").click();
+  await page.keyboard.insertText(CAPTION);
   await page.locator(".figure-question summary").nth(2).click();
   await page.getByRole("button", { name: "What becomes of x←8?" }).click();
   const written = await captions(page);
+  assert.equal(written[0], CAPTION, "typing replaces the narrator's words");
+  await page.getByText("Pictures have no questions").waitFor();
   assert.deepEqual(await axeFindings(page), []);
   await page.reload();
   await opened(page);
@@ -47,6 +50,9 @@ test("a figure survives a reload, and its link asks the question and opens for e
   assert.equal(await reader.locator(".notice, .drawer").count(), 0);
   await reader.locator(".app").focus();
   for (let presses = 0; presses < 5; presses += 1) await reader.keyboard.press("PageDown");
+  await named(reader, "Overwritten").waitFor();
+  assert.doesNotMatch(await reader.locator(".top").textContent(), /overwritten/i, "the title has no answer");
+  assert.equal(await reader.locator("td.veiled").count(), 0, "committed entries still look committed");
   await named(reader, "Overwritten").click();
   await appears(reader, reader.locator("#sentence", { hasText: "Right." }));
   await named(reader, "Edit figure").click();

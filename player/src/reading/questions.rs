@@ -127,9 +127,12 @@ impl Player {
         self.waits_for_answer() || self.owes_answer()
     }
 
-    /// Whether the page must not show which entries are committed, because a question asks about them.
+    /// Whether the page must not show which entries are committed, because a question asks about them. A figure only asks
+    /// about its next step.
     pub fn hides_commits(&self) -> bool {
-        self.waits_for_answer() && self.quiz().is_some_and(|quiz| quiz.question.reads_commits())
+        self.waits_for_answer()
+            && self.quiz().is_some_and(|quiz| quiz.question.reads_commits())
+            && !self.replays_taps()
     }
 
     /// Why the answer can't be entered yet, if so.

@@ -64,13 +64,14 @@ pub(super) fn of_situation(world: &World) -> String {
     }
 }
 
-/// A title for a run that has come this far.
+/// A title for a run that has come this far. It stands above each question, so it must not give an answer away.
 pub(super) fn title(player: &Player) -> String {
     match player.narration().0.0 {
-        Headline::Overwritten(_) | Headline::LostMajority(_) => tr!("A write is overwritten"),
-        Headline::Lost(_) => tr!("A confirmed write is lost"),
+        Headline::Overwritten(_)
+        | Headline::LostMajority(_)
+        | Headline::Lost(_)
+        | Headline::Committed(..) => tr!("The fate of a write"),
         Headline::Won(..) => tr!("A leader is elected"),
-        Headline::Committed(..) => tr!("A write is committed"),
         _ => tr!("A run of Raft"),
     }
 }

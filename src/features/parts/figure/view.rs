@@ -1,5 +1,7 @@
 //! The editor: a card for each step, the timeline, and the ways to take the figure elsewhere.
 
+use web_sys::HtmlTextAreaElement;
+
 use super::editor::Editor;
 use super::model::{Facts, Step};
 use super::pictures::{self, Output, Show, Still, letter};
@@ -66,14 +68,18 @@ fn cards(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
         let is_long = LONG_CAPTION < language::width(&caption);
         let current = (editor.recording.change_at(step.moment) == editor.cursor).then_some("figure-current");
         let oninput = on.reform(move |event: InputEvent| {
-            Do::Reword(index, event.target_unchecked_into::<web_sys::HtmlTextAreaElement>().value()).into()
+            Do::Reword(index, event.target_unchecked_into::<HtmlTextAreaElement>().value()).into()
+        });
+        // Typing replaces the narrator's words, but never the author's.
+        let onfocus = step.caption.is_none().then(|| {
+            Callback::from(|event: FocusEvent| event.target_unchecked_into::<HtmlTextAreaElement>().select())
         });
         html! {
             <li tabindex="-1" data-control={current}>
                 <h3>{ format!("({letter})") }</h3>
                 { action(cx, Do::Remove(index), "figure-remove", icon::CLOSE, &tr!("Remove step ({letter})"), on) }
                 { picture }
-                <textarea rows="3" aria-label={tr!("Caption of step ({letter})")} placeholder={translated("No caption")} value={caption} {oninput} />
+                <textarea rows="3" aria-label={tr!("Caption of step ({letter})")} placeholder={translated("No caption")} value={caption} {oninput} {onfocus} />
                 if is_long {
                     <small>{ translated("On a phone, a caption this long crowds out the cluster.") }</small>
                 }
@@ -173,6 +179,9 @@ fn outputs(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
                 { draw::menu("figure-which", translatable("Steps to save"), steps, Do::Choose(cx.state.chosen), on) }
                 <p>{ output(save(Svg), "figure-svg", "SVG") }{ output(save(Png), "figure-png", "PNG") }{ output(save(Pdf), "figure-pdf", "PDF") }</p>
                 { output(Do::Save(Output::Animation), "figure-animation", translated("Animated SVG")) }
+                if editor.steps().any(|(step, facts)| step.question(facts).is_some()) {
+                    <small>{ translated("Pictures have no questions. To show one, type it into its caption.") }</small>
+                }
             </section>
         </div>
     }
