@@ -1,7 +1,6 @@
 //! The visitor's own requests.
 
 use experiment::{Fate, Feat, Feats, Receipt};
-use scenario::{Instruction, Statement};
 use sim::{Client, Moment};
 
 use crate::{Player, Scene};
@@ -13,11 +12,6 @@ impl Player {
             && !self.has_scenario()
             && self.world().setup().trace.is_none()
             && !self.has_guests()
-    }
-
-    /// Whether the scenario repeats the requests of free play, as a figure does. Its reader sees their receipts, too.
-    pub fn replays_taps(&self) -> bool {
-        self.has_statement(|statement| matches!(statement, Statement::Do(Instruction::Request { client, .. }) if Client::is_one_shot(*client)))
     }
 
     /// The requests of the figure *You*, in the order in which they were sent.

@@ -70,6 +70,11 @@ impl Player {
         self.whole_scenario().is_some_and(|whole| whole.statements().any(is_such))
     }
 
+    /// Whether the scenario repeats the requests of free play, as a figure does. Its reader sees their receipts, too.
+    pub fn replays_taps(&self) -> bool {
+        self.has_statement(|statement| matches!(statement, Statement::Do(scenario::Instruction::Request { client, .. }) if sim::Client::is_one_shot(*client)))
+    }
+
     /// Whether the scenario has anything to read. One that has ended without a step or a result, as on some host pages, leaves the
     /// caption to the narrator.
     pub fn has_words(&self) -> bool {
