@@ -16,6 +16,22 @@ pub fn short(text: &str) -> String {
     }
 }
 
+/// The name of a saved file, without spaces and dots, over which LaTeX and Markdown stumble.
+pub fn file_stem(title: &str) -> String {
+    const MAX_LENGTH: usize = 48;
+    let title = title.to_ascii_lowercase().replace(['\'', '’'], "");
+    let mut name = "raft".to_owned();
+    for word in
+        title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !["", "raft"].contains(word))
+    {
+        if name.chars().count() < MAX_LENGTH {
+            name.push('-');
+            name.extend(word.chars().take(MAX_LENGTH / 2));
+        }
+    }
+    name
+}
+
 /// A time in seconds: *12.480*.
 pub fn seconds(at: Time) -> String {
     let millis = at.as_micros() / 1_000;

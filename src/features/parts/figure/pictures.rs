@@ -10,8 +10,6 @@ use crate::platform::picture::save_offprint;
 use crate::ui::style;
 
 const STEPS_IN_A_ROW: usize = 4;
-/// A file name of this length gets no more words of the title.
-const MAX_NAME: usize = 48;
 /// How long the animation shows a step: for its picture, and for each word.
 const PICTURE_MS: usize = 2_000;
 const WORD_MS: usize = 250;
@@ -160,18 +158,8 @@ fn sheet(title: &str, steps: &[Step], show: Show, output: Output) -> Html {
     }
 }
 
-/// Without spaces and dots, over which LaTeX and Markdown stumble.
 fn file_name(title: &str, show: Show, output: Output) -> String {
-    let title = title.to_ascii_lowercase().replace(['\'', '’'], "");
-    let mut name = "raft".to_owned();
-    for word in
-        title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !["", "raft"].contains(word))
-    {
-        if name.chars().count() < MAX_NAME {
-            name.push('-');
-            name.extend(word.chars().take(MAX_NAME / 2));
-        }
-    }
+    let mut name = text::file_stem(title);
     if show == Show::Logs {
         name += "-logs";
     }

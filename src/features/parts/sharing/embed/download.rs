@@ -15,9 +15,6 @@ const FAILED: &str =
 const MISSING: &str = "This copy of Raft Playground doesn't have that download. Run “cargo xtask dist” in a clone of the project, \
     which writes it into dist/. “Save HTML file” in Embed works without it";
 
-/// File systems allow 255 bytes, and a character has up to four.
-const MAX_NAME_LENGTH: usize = 60;
-
 /// Downloads a file from the top folder of the site.
 pub(super) fn save_from_site(name: &str, kind: &'static str, player: &mut Player, screen: &mut Screen) {
     start(Download { name: name.to_owned(), kind, text: String::new() }, player, screen);
@@ -25,10 +22,7 @@ pub(super) fn save_from_site(name: &str, kind: &'static str, player: &mut Player
 
 /// Saves a page that has this playground and the program.
 pub(super) fn save_page(snippet: &Snippet, player: &mut Player, screen: &mut Screen) {
-    let title: String = snippet.title.to_lowercase().chars().take(MAX_NAME_LENGTH).collect();
-    let words = title.split(|character: char| !character.is_alphanumeric());
-    let words = words.filter(|word| !word.is_empty()).skip_while(|word| *word == "raft");
-    let name = words.fold("raft".to_owned(), |name, word| name + "-" + word) + ".html";
+    let name = text::file_stem(&snippet.title) + ".html";
     start(Download { name, kind: "text/html", text: snippet.document() }, player, screen);
 }
 
