@@ -21,8 +21,8 @@ pub(super) fn playback(cx: &ViewContext, timeline: Html, on: &Callback<Command>)
                         { transport::now(cx.player) }
                     } else {
                         { cx.button(cluster::Command::StartAgain, on) }
-                        // The readers of a host page aren't authors.
-                        if cx.screen.location.site.is_some() && cx.screen.offers_figure(cx.player) {
+                        // A class and the readers of a host page aren't authors.
+                        if cx.screen.location.site.is_some() && !cx.player.is_presenting && cx.screen.offers_figure(cx.player) {
                             { button(figure::Command::Open, None, on) }
                         }
                     }
