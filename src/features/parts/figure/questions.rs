@@ -16,11 +16,13 @@ pub(super) struct Question {
     pub(super) decision: Decision,
     /// What the run will answer, for the author.
     pub(super) answer: String,
+    /// Why, for the reader. It holds only while all rules of Raft do.
+    pub(super) reason: String,
 }
 
 impl Question {
-    fn new(key: String, text: String, decision: Decision, answer: String) -> Question {
-        Question { key, text, choices: Vec::new(), decision, answer }
+    fn new(key: String, text: String, decision: Decision, answer: String, reason: String) -> Question {
+        Question { key, text, choices: Vec::new(), decision, answer, reason }
     }
 
     /// Whether a scenario asks the same, in whatever words.
@@ -77,7 +79,15 @@ fn fate(receipt: &Receipt, before: &World, run: &Experiment) -> Option<Question>
     }
     let was_committed = before.hosts().iter().any(|old| entry.is_in(old) && index <= old.last_commit_index());
     let text = tr!("What becomes of {}?", text::operation(receipt.operation));
-    let question = Question::new(format!("write-{}", receipt.number), text, Decision::Choice, answer?);
+    let reason = if entry.is_committed {
+        tr!("It has reached a majority, and a leader has committed it.")
+    } else if is_open {
+        tr!("It is in the log of {server}, but no leader has committed it yet.")
+    } else {
+        tr!("It was never committed, so the log of a newer leader replaces it.")
+    };
+    let question =
+        Question::new(format!("write-{}", receipt.number), text, Decision::Choice, answer?, reason);
     (!was_committed).then_some(Question { choices, ..question })
 }
 
@@ -94,9 +104,14 @@ fn leaders(before: &World, after: &World) -> Option<Question> {
             count.to_string(),
         ),
     };
+    let reason = if 1 < new.len() {
+        tr!("An old leader hasn't heard of the newer term yet.")
+    } else {
+        tr!("A server needs the votes of a majority to lead, and steps down when it hears of a newer term.")
+    };
     // A reader can't choose a server that isn't there yet.
     (old != new && new.iter().all(|server| before.host(server).is_some()))
-        .then(|| Question::new("leader".to_owned(), text, decision, answer))
+        .then(|| Question::new("leader".to_owned(), text, decision, answer, reason))
 }
 
 fn value(old: &Host, new: &Host, run: &Experiment) -> Option<Question> {
@@ -109,6 +124,7 @@ fn value(old: &Host, new: &Host, run: &Experiment) -> Option<Question> {
         tr!("What will {key} be on {server}?"),
         decision,
         answer.to_string(),
+        tr!("A server applies a write only when it knows that the write is committed."),
     ))
 }
 
@@ -118,6 +134,7 @@ fn term(old: &Host, new: &Host) -> Option<Question> {
         tr!("Which term will {server} be in?"),
         Decision::Number(Quantity::Server(Who::Server(server), Measure::Term)),
     );
+    let reason = tr!("Each election has a new term, and a server adopts a higher term when it hears of one.");
     (old.term() != new.term())
-        .then(|| Question::new(format!("term-{server}"), text, decision, new.term().to_string()))
+        .then(|| Question::new(format!("term-{server}"), text, decision, new.term().to_string(), reason))
 }

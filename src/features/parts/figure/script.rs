@@ -2,10 +2,11 @@
 
 use experiment::{Landmark, Session, SessionError};
 use scenario::{Claim, Condition, Fact, QuizLine, Scenario, Statement, Text};
+use sim::{Action, Setting};
 
 use super::model::{Facts, Figure, Step};
 use super::pictures::letter;
-use super::recording::{Recording, Stop, names};
+use super::recording::{Deed, Recording, Stop, names};
 use crate::features::prelude::*;
 use crate::features::shared::screen::WITHOUT_TOOLS;
 
@@ -13,6 +14,10 @@ use crate::features::shared::screen::WITHOUT_TOOLS;
 pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording) -> Scenario {
     let (setup, mut lines) = (recording.source.setup.clone(), names(&recording.source));
     let (mut now, mut decision) = (recording.changes[0].moment, None);
+    let end = figure.steps.last().map_or(now, |step| step.moment);
+    let is_flaw = |deed: &Deed| matches!(deed.timed.action, Action::Set(Setting::Flaw(_, true)));
+    let has_all_rules =
+        setup.flaws().iter().next().is_none() && !recording.deeds_between(now, end).iter().any(is_flaw);
     for (index, (step, facts)) in figure.steps.iter().zip(facts).enumerate() {
         let deeds = recording.deeds_between(now, step.moment).iter();
         let done: Vec<_> = deeds
@@ -31,7 +36,8 @@ pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording)
             let choices = question.choices.iter().filter_map(|(condition, words)| {
                 Some(QuizLine::Choice(condition.clone(), Text::new(words)?))
             });
-            lines.extend(ask.into_iter().chain(choices).map(Statement::Quiz));
+            let reason = Text::new(&question.reason).filter(|_| has_all_rules).map(QuizLine::Reason);
+            lines.extend(ask.into_iter().chain(choices).chain(reason).map(Statement::Quiz));
             decision = Some(question.decision.clone());
         }
     }

@@ -84,6 +84,9 @@ fn a_lost_write_becomes_four_steps_and_a_question() {
         ["Coming up: The network heals.", "What becomes of x←8?", "Overwritten"]
     );
     assert_eq!(facts[3].questions, []);
+    let ask = Do::Ask(2, question.key.clone());
+    update(&mut page, ask);
+    assert!(editor(&mut page).scenario().to_string().contains("right: It was never committed"));
 }
 
 #[test]
