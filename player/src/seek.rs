@@ -86,6 +86,10 @@ impl Player {
     fn find(&self, place: Place) -> Result<SeekTarget, String> {
         Ok(match place {
             Place::Start => SeekTarget::Beginning,
+            Place::FirstStep => self.stops().next().map_or(SeekTarget::Beginning, |line| SeekTarget::Line {
+                own: line.number,
+                shown: self.line_for_hosts(line.number),
+            }),
             Place::End => SeekTarget::End,
             Place::At(time) => SeekTarget::Time(time),
             Place::Line(_) if !self.has_scenario() => {

@@ -57,8 +57,8 @@ export interface RaftPlaygroundElement extends HTMLElement, RaftPlaygroundSettin
   removeEventListener(type: string, listener: EventListenerOrEventListenerObject, options?: boolean | EventListenerOptions): void;
 }
 
-/** A moment: `2.4s`, `2400ms`, `start`, `end`, or a line of the scenario text, `line 12`. */
-export type RaftPlaygroundMoment = "start" | "end" | `${number}s` | `${number}ms` | `line ${number}`;
+/** A moment: `2.4s`, `2400ms`, `start`, `first-step`, `end`, or a line of the scenario text, `line 12`. */
+export type RaftPlaygroundMoment = "start" | "first-step" | "end" | `${number}s` | `${number}ms` | `line ${number}`;
 
 /** The settings, which are attributes and properties. Null means not set. */
 export interface RaftPlaygroundSettings {

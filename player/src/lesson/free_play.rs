@@ -28,7 +28,7 @@ impl Player {
         self.end_demonstration();
         if !self.is_free_play() {
             self.start(self.seed());
-            return self.skip_missing_description();
+            return self.skip_to_figure();
         }
         let (mut setup, was_playing) = (self.world().setup().clone(), self.is_playing());
         Flaw::ALL.into_iter().for_each(|flaw| setup.set(Setting::Flaw(flaw, false)));

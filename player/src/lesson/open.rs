@@ -107,10 +107,10 @@ impl Player {
         }
     }
 
-    /// Goes to the first step if there is nothing to read before it. Auto-play goes on from there.
-    pub fn skip_missing_description(&mut self) {
-        if self.lacks_description() && self.sentence().is_none() {
-            self.jump_to_next_step(self.is_playing());
+    /// A figure has nothing to read before its first step, so it begins there.
+    pub fn skip_to_figure(&mut self) {
+        if self.is_figure() {
+            self.skip_description();
         }
     }
 

@@ -129,6 +129,16 @@ impl Player {
         self.shows.steps && self.stops().next().is_some() && self.reading.about().is_empty()
     }
 
+    /// Whether the open scenario is a recorded run with captions.
+    pub fn is_figure(&self) -> bool {
+        self.lacks_description()
+            && self
+                .run
+                .scenario()
+                .statements()
+                .any(|statement| matches!(statement, scenario::Statement::At { event: Some(_), .. }))
+    }
+
     /// Whether the reader is where a scenario without a description opens.
     pub(crate) fn is_at_opening_step(&self) -> bool {
         self.current_stop() == Some(0)

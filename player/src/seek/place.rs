@@ -1,4 +1,4 @@
-//! A place in the history, as people write it: `2.4s`, `line 12`, `start`, `end`.
+//! A place in the history, as people write it: `2.4s`, `line 12`, `start`, `first-step`, `end`.
 
 use raft::Time;
 use scenario::Statement;
@@ -10,6 +10,8 @@ use crate::text::short;
 pub enum Place {
     /// The beginning.
     Start,
+    /// The first sentence or question of the scenario, or the beginning if there is none.
+    FirstStep,
     /// The end of the scenario, or of the branch if that is later.
     End,
     /// A time since the start of the run.
@@ -29,6 +31,7 @@ impl Place {
         let line = text.strip_prefix("line").map(|number| number.trim().parse());
         match (text, line) {
             ("start", _) => Ok(Place::Start),
+            ("first-step", _) => Ok(Place::FirstStep),
             ("end", _) => Ok(Place::End),
             (_, Some(Ok(number))) if number != 0 => Ok(Place::Line(number)),
             // In the format of the scenario language.
@@ -57,6 +60,7 @@ mod tests {
         check("line 12", Place::Line(12));
         check("line12", Place::Line(12));
         check("start", Place::Start);
+        check("first-step", Place::FirstStep);
         check("end", Place::End);
     }
 

@@ -181,7 +181,7 @@ pub const ATTRIBUTES: [Attribute; 21] = [
         .describe("The shared moment to open, instead of a lesson.")
         .read(|options, value| set(&mut options.link, read_link(value).map(Some))),
     attribute("start", "moment", "start")
-        .allowed("a moment such as 2.4s or 2400ms, a line of the scenario such as “line 12”, start or end")
+        .allowed("a moment such as 2.4s or 2400ms, a line of the scenario such as “line 12”, start, first-step or end")
         .describe("The starting moment. The playground starts paused there. `end` is the last step of the scenario, with a task \
              still unsolved, or the latest moment of the run if that is later. Free play has no end, so without `link` it stays at \
              its start.")
@@ -311,13 +311,9 @@ impl Options {
         } else {
             player.start_at(start)
         }
-        if self.start.is_none() && self.pin.is_none() && self.link.is_none() {
-            if player.current_lesson().is_some() && !player.is_playing() && !self.names_panels {
-                player.skip_description();
-            } else if self.autoplay.is_some() {
-                // Each tag from *Embed* has this setting. The script of another page may count on all steps and events.
-                player.skip_missing_description();
-            }
+        let has_moment = self.start.is_some() || self.pin.is_some() || self.link.is_some();
+        if !has_moment && player.current_lesson().is_some() && !player.is_playing() && !self.names_panels {
+            player.skip_description();
         }
         (player, is_open)
     }

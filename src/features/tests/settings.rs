@@ -124,6 +124,10 @@ fn check(name: &str, value: &str) {
             assert_eq!((now_us(&page), page.player.is_playing()), (11_000_000, false));
         }
         ("start", "start") => assert!(!open(&format!("{QUIZ}&{query}")).player.has_past()),
+        ("start", "first-step") => {
+            let page = open_with(query, Some("# About it.\nwait 1s\nsay One.\nsay Two.\n"));
+            assert_eq!((now_us(&page), page.player.sentence()), (1_000_000, Some(0)));
+        }
         ("start", "end") => assert!(!open(&format!("{QUIZ}&{query}")).player.has_next_step()),
         ("pin", "a value from the Share dialog") => {
             let pin = Pin::of(open("start=1s").player.world());

@@ -99,7 +99,7 @@ fn open_scenario(name: &str, text: &str, player: &mut Player, screen: &mut Scree
     }
     match player.begin_text(text) {
         Ok(()) => {
-            player.skip_missing_description();
+            player.skip_to_figure();
             Ok(())
         }
         Err(_) if !Scenario::is_meant(text) => Err(match trace::read(text.as_bytes()) {

@@ -27,7 +27,7 @@ pub(super) enum StartSearch {
 #[derive(Clone)]
 pub(super) struct StartingMoment {
     reproduction: Reproduction,
-    /// `None` at the first step, because a scenario opens there only without a moment.
+    /// `None` at the first step, because its author may edit the scenario.
     pin: Option<String>,
     title: String,
 }
@@ -43,11 +43,11 @@ impl State {
         self.start_search = Some(match &self.settings.start {
             StartChoice::Here => start_here(run, player, screen),
             StartChoice::Beginning if has_steps && !self.settings.has_tools => {
-                seek_start(without_description(run), None, player, screen)
+                seek_start(at_first_step(run), Place::FirstStep, player, screen)
             }
-            StartChoice::Beginning => seek_start(run, Some(Place::Start), player, screen),
+            StartChoice::Beginning => seek_start(run, Place::Start, player, screen),
             StartChoice::At(text) => match Place::parse(text) {
-                Ok(place) => seek_start(starting_at(run, text.trim()), Some(place), player, screen),
+                Ok(place) => seek_start(starting_at(run, text.trim()), place, player, screen),
                 Err(why) => StartSearch::Failed(why),
             },
         });
@@ -118,19 +118,17 @@ pub(super) fn figure_snippet(text: String, screen: &Screen) -> Snippet {
         title: title_of(&probe),
         note: String::new(),
         settings: EmbedSettings::default().attributes(Tab::default()),
-        reproduction: without_description(Reproduction::of_text(text)),
+        reproduction: at_first_step(Reproduction::of_text(text)),
         size: Size { width: None, height: None },
     }
 }
 
-/// An author's own scenario would open with its description, which is its first comment.
-fn without_description(mut reproduction: Reproduction) -> Reproduction {
-    if let Reproduction::Text { text, .. } = &mut reproduction
-        && !lessons::about(text).is_empty()
-    {
-        *text = text.split_inclusive('\n').filter(|line| !line.trim_start().starts_with('#')).collect();
+/// A lesson opens there by itself.
+fn at_first_step(reproduction: Reproduction) -> Reproduction {
+    match reproduction {
+        Reproduction::Text { .. } => starting_at(reproduction, "first-step"),
+        Reproduction::Settings(_) | Reproduction::Link(_) => reproduction,
     }
-    reproduction
 }
 
 fn start_here(run: Reproduction, player: &Player, screen: &mut Screen) -> StartSearch {
@@ -147,19 +145,14 @@ fn start_here(run: Reproduction, player: &Player, screen: &mut Screen) -> StartS
     describe_start(reproduction, false, player, screen)
 }
 
-/// Starts a second player, as the embedded one will start, and sends it to the chosen place or the first step.
-fn seek_start(
-    reproduction: Reproduction,
-    place: Option<Place>,
-    player: &Player,
-    screen: &Screen,
-) -> StartSearch {
+/// Starts a second player, as the embedded one will start, and sends it to the chosen place.
+fn seek_start(reproduction: Reproduction, place: Place, player: &Player, screen: &Screen) -> StartSearch {
     let mut options = match &reproduction {
         Reproduction::Settings(settings) => parse_settings(settings),
         Reproduction::Text { text, .. } => Options { text: Some(text.clone()), ..Options::default() },
         Reproduction::Link(link) => Options { link: Some(link.clone()), ..Options::default() },
     };
-    (options.start, options.autoplay) = (place, Some(false));
+    (options.start, options.autoplay) = (Some(place), Some(false));
     let (mut probe, _) = options.player(player.seed(), Vec::new());
     if let Reproduction::Link(_) = reproduction {
         match screen.session(player).and_then(|session| Session::parse(&session)) {
@@ -167,7 +160,7 @@ fn seek_start(
             Err(why) => return StartSearch::Failed(why.to_string()),
         }
     }
-    StartSearch::Seeking(Box::new(probe), reproduction, place.is_none())
+    StartSearch::Seeking(Box::new(probe), reproduction, place == Place::FirstStep)
 }
 
 fn title_of(player: &Player) -> String {

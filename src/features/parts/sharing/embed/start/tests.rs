@@ -147,6 +147,15 @@ fn a_scenario_or_a_figure_opens_at_its_first_step_without_the_tools_of_its_autho
 }
 
 #[test]
+fn a_tag_without_a_start_opens_before_the_first_step_so_that_a_script_can_count_them() {
+    for autoplay in [None, Some(false), Some(true)] {
+        let text = Some("servers 3\nuntil a leader\nsay Elected.\n".to_owned());
+        let (player, _) = Options { text, autoplay, ..Options::default() }.player(1, Vec::new());
+        assert_eq!((player.sentence(), player.has_past()), (None, false));
+    }
+}
+
+#[test]
 fn unticking_a_panel_shows_nothing_new_and_keeps_the_moment() {
     for (query, name) in
         ["seed=7", "scenario=election-first"].into_iter().flat_map(|query| PANELS.map(|name| (query, name)))
