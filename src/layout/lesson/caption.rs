@@ -42,7 +42,10 @@ fn words(cx: &ViewContext, phase: Phase) -> Words {
 fn narration(cx: &ViewContext) -> Words {
     let player = cx.player;
     let plays_as_written = player.is_moving() && !player.can_undo() && !player.is_hands_on_task();
-    if plays_as_written && !player.is_past_last_step() || !is_between_steps(player) {
+    if plays_as_written && is_between_steps(player) && player.is_figure() {
+        // Its captions say how things stand, which the next action can make false.
+        Words::Event(player::roles(player.world()))
+    } else if plays_as_written && !player.is_past_last_step() || !is_between_steps(player) {
         Words::Sentence(said(player))
     } else {
         Words::Event(event(cx))
@@ -190,6 +193,18 @@ mod tests {
             shown.retain(|words| matches!(words, Words::Sentence(_) | Words::Event(_)));
             assert_eq!(shown, said.collect::<Vec<_>>());
         }
+    }
+
+    #[test]
+    fn the_caption_of_a_figure_gives_way_while_it_plays_to_the_next_one() {
+        let mut page = page("seed=7");
+        page.player
+            .begin_text("servers 3\nat 1ms event 0\nsay All run.\ncrash S1\nwait 1s\nsay Two run.")
+            .unwrap();
+        page.player.skip_to_figure();
+        page.player.next_step();
+        (0..5).for_each(|_| _ = update(&mut page, time::Command::Pass(16_667)));
+        assert!(matches!(shown(&page), Words::Event(words) if words.contains("S1")), "{:?}", shown(&page));
     }
 
     #[test]
