@@ -112,5 +112,5 @@ fn a_file_is_named_after_its_title_and_what_it_shows() {
         file_name("../网络分区。", Show::default(), Output::Step(26, PictureFormat::Png)),
         "raft-网络分区-aa"
     );
-    assert!(file_name(&"long ".repeat(99), Show::default(), Output::Animation).len() < 2 * MAX_NAME);
+    assert!(file_name(&"long ".repeat(99), Show::default(), Output::Animation).len() < 100);
 }
