@@ -568,7 +568,7 @@ mod tests {
         check(
             "start=soon",
             &["start=soon: choose a moment such as 2.4s or 2400ms, a line of the scenario such as \
-                “line 12”, start or end; using start"],
+                “line 12”, start, first-step or end; using start"],
         );
         check("pin=1-x", &["pin=1-x: it is damaged. Copy it again"]);
         check(

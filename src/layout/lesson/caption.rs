@@ -203,7 +203,7 @@ mod tests {
             .unwrap();
         page.player.skip_to_figure();
         page.player.next_step();
-        (0..5).for_each(|_| _ = update(&mut page, time::Command::Pass(16_667)));
+        (0..4).for_each(|_| _ = update(&mut page, time::Command::Pass(250_000)));
         assert!(matches!(shown(&page), Words::Event(words) if words.contains("S1")), "{:?}", shown(&page));
     }
 
