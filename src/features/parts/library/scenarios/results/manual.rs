@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 use std::time::Duration;
 
 use js_sys::Promise;
-use lessons::{Manual, Section};
+use lessons::{Lesson, Manual, Section};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::JsFuture;
@@ -36,8 +36,8 @@ extern "C" {
 static MANUAL: OnceLock<Manual> = OnceLock::new();
 
 thread_local! {
-    /// While the manual is on its way: what redraws the latest results.
-    static WAITING: Cell<Option<Callback<()>>> = const { Cell::new(None) };
+    /// While the manual is on its way: what redraws the results.
+    static WAITING: Cell<Vec<Callback<()>>> = const { Cell::new(Vec::new()) };
 }
 
 #[derive(PartialEq, Properties)]
@@ -45,21 +45,27 @@ pub(super) struct Props {
     pub words: AttrValue,
     /// The top folder of the site.
     pub root: AttrValue,
+    pub lessons: Vec<&'static Lesson>,
+    /// Only a better answer stands above the lessons.
+    pub is_above: bool,
 }
 
 /// A heading and a list of the best sections, or nothing.
 #[component]
-pub(super) fn ManualResults(Props { words, root }: &Props) -> Html {
+pub(super) fn ManualResults(Props { words, root, lessons, is_above }: &Props) -> Html {
     let redraw = use_force_update();
     // Each new query tries again if the download has failed.
     use_effect_with((words.clone(), root.clone()), move |(_, root)| {
         provide(root, Callback::from(move |()| redraw.force_update()));
     });
-    let found = MANUAL.get().map(|manual| manual.search(words)).unwrap_or_default();
+    let (best, others) = MANUAL.get().map(|manual| manual.search_beside(words, lessons)).unwrap_or_default();
+    let found = if *is_above { Vec::from_iter(best) } else { others };
     html! {
         <raft-manual>
             if !found.is_empty() {
-                <h3>{ translated("To read") }</h3>
+                if !is_above {
+                    <h3>{ translated("To read") }</h3>
+                }
                 <ul class="lessons" lang={english(true)}>
                     for Section { address, page, heading, text } in found {
                         <li>
@@ -76,14 +82,19 @@ pub(super) fn ManualResults(Props { words, root }: &Props) -> Html {
 
 /// Loads the manual, unless it is there or on its way, and then redraws.
 fn provide(root: &str, redraw: Callback<()>) {
-    if MANUAL.get().is_none() && WAITING.replace(Some(redraw)).is_none() {
+    if MANUAL.get().is_some() {
+        return;
+    }
+    let others = WAITING.take();
+    WAITING.set([&others[..], &[redraw]].concat());
+    if others.is_empty() {
         let address = format!("{root}site/sections.txt");
         spawn_local(async move {
             // The lessons are found without it, so a failure needs no message.
             if let Some(manual) = load(&address).await {
                 MANUAL.get_or_init(|| manual);
             }
-            WAITING.take().inspect(|redraw| redraw.emit(()));
+            WAITING.take().iter().for_each(|redraw| redraw.emit(()));
         });
     }
 }
