@@ -29,6 +29,8 @@ const TERMS = [
   [/\blineariz/i, /线性一致/],
   [/\bcrash/i, /崩溃/],
   [/\bclients?\b/i, /客户端/],
+  // Alone, 票 is a vote.
+  [/\btickets?\b/i, /门票|售票处/],
   [/\bclusters?\b/i, /集群/],
 ];
 /** Words of other books, which the search accepts, but which the page doesn't use. */

@@ -98,7 +98,7 @@ impl Player {
         lines.any(|line| matches!(line.statement, Expect(_) | ExpectRefused(_) | Goal(_) | Never(_)))
     }
 
-    /// After a reload, the run is still this lesson, unless another version has changed it.
+    /// After a reload, the run is still this lesson, unless another version has changed more than its words.
     pub(crate) fn recognize_lesson(&mut self, name: &str) {
         let Some(lesson) = Lesson::named(name) else { return };
         let Some(text) = lesson.loaded_text() else { return };
@@ -107,12 +107,12 @@ impl Player {
             (whole.lines.iter().peekable(), Vec::new(), false);
         for Line { statement, .. } in &self.run.scenario().lines {
             while rest
-                .next_if(|line| line.statement.is_annotation() && line.statement != *statement)
+                .next_if(|line| line.statement.is_annotation() && !says_the_same(&line.statement, statement))
                 .is_some()
             {
                 lacks_annotations = true;
             }
-            match rest.next_if(|line| line.statement == *statement) {
+            match rest.next_if(|line| says_the_same(&line.statement, statement)) {
                 Some(line) => numbers.push(line.number),
                 None if statement.is_annotation() => numbers.push(numbers.last().copied().unwrap_or(1)),
                 None => return,
@@ -131,5 +131,20 @@ impl Player {
     /// The kind of the open question, if it is for practice.
     pub fn practice(&self) -> Option<Practice> {
         self.reading.opened.as_ref()?.practice
+    }
+}
+
+/// Whether two statements differ at most in their words.
+fn says_the_same(one: &Statement, other: &Statement) -> bool {
+    use Statement::{Button, Hint, Label, Quiz, Say};
+    use scenario::QuizLine::{Choice, Reason};
+    match (one, other) {
+        (Say(_), Say(_)) | (Hint(_), Hint(_)) | (Label(_), Label(_)) | (Quiz(Reason(_)), Quiz(Reason(_))) => {
+            true
+        }
+        (Button(_, one), Button(_, other)) => one == other,
+        (Quiz(Choice(one, _)), Quiz(Choice(other, _))) => one == other,
+        (Statement::Again(one, _), Statement::Again(other, _)) => one == other,
+        _ => one == other,
     }
 }

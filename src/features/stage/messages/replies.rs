@@ -55,7 +55,7 @@ pub(crate) fn arrived(focus: &StepFocus, inputs: StageInputs<'_>) -> Vec<(Server
             Reason::RefusedVote { candidate, term, .. }
                 if focus.named.contains(*server) && term == host.term() =>
             {
-                add(*server, candidate, tr!("voted No"))
+                add(*server, candidate, tr!("said No"))
             }
             Reason::RefusedMismatch { leader, .. }
                 if focus.named.contains(*server) && lacks_entries(host, leader) =>

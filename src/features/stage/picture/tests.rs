@@ -333,7 +333,7 @@ fn a_step_draws_the_lost_answer_the_requests_for_votes_and_the_refusals_that_it_
     let losses = at_step("client-retry", "A client asked S1").losses;
     assert_eq!(crate::features::tests::texts(losses::draw_losses(&losses, false)), ["✕ answer lost"]);
     for (name, beginning, words) in
-        [("election-first", "One timer", "Vote for me?"), ("election-missing-entry", "S3 asks", "voted No")]
+        [("election-first", "One timer", "Vote for me?"), ("election-missing-entry", "S3 asks", "said No")]
     {
         let texts = crate::features::tests::texts(at_step(name, beginning).replies);
         assert!(texts.contains(&words.to_owned()), "{name}: {texts:?}");

@@ -29,8 +29,16 @@ pub(super) fn end(cx: &ViewContext, on: &Callback<Command>) -> Html {
         Path::Story => tr!("You know the idea. The longer paths add the rules that make it work."),
         Path::Short => tr!("You know the key rules. This path has skipped Figure 8, disks and clients."),
         Path::Core => {
-            tr!("You have worked through the core of Figure 2, from the first vote to the last commit.")
+            tr!(
+                "You have worked through the core of Figure 2, from the first vote to the last commit. The paper also covers changing members and snapshots."
+            )
         }
+    };
+    let is_beyond_path = |chapter: &Chapter| {
+        chapter.lessons[0].topic.contains('§') && Path::Core.among(chapter.lessons).next().is_none()
+    };
+    let chapter_link = |chapter: Chapter| {
+        cx.link(Route::Library(LibraryPage::Chapter(chapter)), translated(chapter.title()), on)
     };
     let has_replay = player.current_lesson().is_some_and(Lesson::is_task) && player.has_reached_goals();
     let share = has_replay.then(|| action(scenarios::Command::ShareReplay, tr!("Share your replay"), on));
@@ -62,6 +70,8 @@ pub(super) fn end(cx: &ViewContext, on: &Callback<Command>) -> Html {
                     <p>{ translated("Solve the last challenge, and you get a replay to share.") }</p>
                     <p class="also">{ way::lesson_link(challenge, cx, on) }</p>
                 }
+                <h3>{ translated("Read on") }</h3>
+                <p class="also">{ for chapters().filter(is_beyond_path).map(chapter_link) }</p>
                 <h3>{ translated("Build it") }</h3>
                 <p>{ translated("In Write Raft you program these rules one by one, and your code runs in this cluster.") }</p>
                 <p class="also">
