@@ -136,7 +136,7 @@ test("a lesson prints whole, with its title and its pictures, however it was rea
   const sizes = [];
   for (const from of ["learn/log-figure-8/", "chapter/safety/"]) {
     const { page, close } = await open(from, FIRST);
-    if (from.startsWith("chapter")) await page.getByText("Go deeper").click();
+    if (from.startsWith("chapter")) await page.getByText("More practice").click();
     if (from.startsWith("chapter")) await page.locator('raft-playground a[href$="learn/log-figure-8/"]').first().click();
     await page.locator("#text.lesson").waitFor();
     await page.waitForFunction(() => document.querySelector("#site .down"), null, { polling: 20 });
@@ -176,6 +176,8 @@ test("the search finds Raft and Paxos, the glossary and the manual, but no answe
     await page.locator(`raft-manual li:first-child a[href="${site.url}${path}"]`).waitFor();
     assert.equal(await page.getByText("No lesson has these words").isVisible(), false);
   }
+  await page.locator(".searching input").fill("can the term number overflow");
+  await page.locator(".lessons a").first().getByText("when a term overflows").waitFor();
   assert.deepEqual(await axeFindings(page), []);
   assert.doesNotMatch(read("site/sections.txt"), /S1 never needs all five/);
   assert.deepEqual(errors, []);

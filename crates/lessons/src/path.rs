@@ -59,6 +59,45 @@ const CORE: [&str; 16] = [
     "last-challenge",
 ];
 
+/// The other lessons that teach what one of those does.
+const REPEATS: [&str; 27] = [
+    "election-vote-again",
+    "election-equal-timeouts",
+    "log-replication",
+    "log-heartbeat-check",
+    "log-skipped-check",
+    "log-next-index",
+    "log-late-message",
+    "bug-old-message-truncates",
+    "bug-commit-by-heartbeat",
+    "election-missing-entry",
+    "election-equal-logs",
+    "safety-majorities-overlap",
+    "election-later-term",
+    "bug-longer-log-wins",
+    "log-figure-8",
+    "task-figure-8",
+    "log-three-of-five",
+    "log-figure-8-rule-off",
+    "safety-own-term",
+    "bug-your-turn",
+    "disk-early-acknowledgement",
+    "client-retry",
+    "client-retry-session",
+    "client-retry-flaw",
+    "read-index",
+    "read-stale",
+    "task-stale-read",
+];
+
+impl Lesson {
+    /// Whether it teaches only what a lesson of [`Path::Core`] does.
+    #[must_use]
+    pub fn repeats_path(&self) -> bool {
+        REPEATS.contains(&self.name)
+    }
+}
+
 impl Path {
     /// All paths, the shortest first.
     pub const ALL: [Path; 3] = [Path::Story, Path::Short, Path::Core];
@@ -159,6 +198,13 @@ mod tests {
     use std::iter::successors;
 
     use super::*;
+
+    #[test]
+    fn the_lessons_that_repeat_the_path_exist_and_are_off_it() {
+        for name in REPEATS {
+            assert!(!Path::Core.has(Stop::Lesson(Lesson::named(name).expect(name))), "{name}");
+        }
+    }
 
     fn lesson(name: &str) -> &'static Lesson {
         Lesson::named(name).expect(name)

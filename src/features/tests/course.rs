@@ -40,7 +40,7 @@ fn progress_counts_within_the_chosen_path_and_the_rest_is_folded() {
     let saved = update(&mut page, scenarios::Command::ChoosePath(Path::Short));
     assert!(saved == [SideEffect::SaveProgress] && page.player.progress.text().contains("\npath 30\n"));
     assert!(shown(&page).contains("30-minute path: 1 of 6 lessons done"));
-    assert!(shown(&page).contains("|Go deeper (16)|The silent leader|"));
+    assert!(shown(&page).contains("|Go deeper (14)|The silent leader|"));
     update(&mut page, Route::parse("learn/log-you-sell/").unwrap().command());
     assert!(shown(&page).contains("30-minute path, 2 of 6"));
 }

@@ -35,8 +35,8 @@ pub(super) fn opening(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>
                 if chapter.next().is_some() {
                     <p class="also">{ cx.link(recap, recap.name(), on) }</p>
                 }
-                if !deeper.is_empty() {
-                    <details><summary>{ way::go_deeper(deeper.len()) }</summary>{ list(&deeper) }</details>
+                for (heading, lessons) in way::off_path(&deeper) {
+                    <details><summary>{ heading }</summary>{ list(&lessons) }</details>
                 }
                 if cx.screen.root().is_some() {
                     <p class="also">{ translated("Print this page to get the chapter as a handout, with its pictures, and the answers at the end.") }</p>

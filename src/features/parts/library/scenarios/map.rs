@@ -73,7 +73,10 @@ fn station(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let is_here = progress.next().map_or(ends(progress.path), |next| chapter.lessons.contains(next));
     let list = |lessons: &[&'static Lesson]| {
         let item = |lesson: &&'static Lesson| {
-            html! { <li class={progress.has_done(lesson).then_some("done")}>{ way::lesson_link(lesson, cx, on) }</li> }
+            // What a lesson for beginners teaches would answer its question.
+            let adds = deeper.contains(lesson) && !lesson.repeats_path() && !lesson.is_basic();
+            let about = adds.then(|| html! { <small>{ lesson_line(lesson.about()) }</small> });
+            html! { <li class={progress.has_done(lesson).then_some("done")}><div>{ way::lesson_link(lesson, cx, on) }{ about }</div></li> }
         };
         html! { <ul>{ for lessons.iter().map(item) }</ul> }
     };
@@ -99,8 +102,10 @@ fn station(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
             }
             if chapter.next().is_none() {
                 <p class="mouth">{ page_link(LibraryPage::End, cx, on) }</p>
-            } else if !deeper.is_empty() {
-                <details><summary>{ way::go_deeper(deeper.len()) }</summary>{ list(&deeper) }</details>
+            } else {
+                for (heading, lessons) in way::off_path(&deeper) {
+                    <details><summary>{ heading }</summary>{ list(&lessons) }</details>
+                }
             }
         </li>
     }

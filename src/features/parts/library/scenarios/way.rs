@@ -58,9 +58,12 @@ pub(super) fn lesson_link(lesson: &'static Lesson, cx: &ViewContext, on: &Callba
     )
 }
 
-/// What stands above the lessons that are off the path.
-pub(super) fn go_deeper(lessons: usize) -> String {
-    tr!("Go deeper ({lessons})")
+/// The lessons that are off the path, in groups with their headings: those that add something, and those that repeat it.
+pub(super) fn off_path(lessons: &[&'static Lesson]) -> impl Iterator<Item = (String, Vec<&'static Lesson>)> {
+    let (repeats, deeper): (Vec<&Lesson>, Vec<_>) = lessons.iter().partition(|lesson| lesson.repeats_path());
+    let groups =
+        [(tr!("Go deeper ({})", deeper.len()), deeper), (tr!("More practice ({})", repeats.len()), repeats)];
+    groups.into_iter().filter(|(_, lessons)| !lessons.is_empty())
 }
 
 /// A link into *Write Raft*, which only the site has.
