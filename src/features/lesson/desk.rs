@@ -65,28 +65,40 @@ fn from_server(message: &Message, world: &World, you: &Host, names: Names<'_>) -
     let quote = |index: LogIndex, term, words| {
         (index != LogIndex::ZERO).then_some(Quote { index: index.0, term, words })
     };
+    let says = |words: String| tr!("{from}: “{words}”");
     match &message.body {
+        // No log is behind an empty one.
+        Body::RequestVote(_) if you.log().last_index() == LogIndex::ZERO => {
+            Letter { words: says(tr!("Vote for me in term {term}.")), ..Letter::default() }
+        }
         Body::RequestVote(request) => Letter {
-            words: tr!("{from}: “Vote for me in term {term}.”"),
-            cells: Vec::from_iter(quote(
-                request.last_log_index,
-                Some(request.last_log_term),
-                tr!("its last"),
-            )),
+            words: says(match request.last_log_index.0 {
+                0 => tr!("Vote for me in term {term}. My log is empty."),
+                last => tr!(
+                    "Vote for me in term {term}. My log ends with entry {last} from term {}.",
+                    request.last_log_term
+                ),
+            }),
+            cells: Vec::from_iter(quote(request.last_log_index, Some(request.last_log_term), tr!("my last"))),
             compared: Some(you.log().last_index().0),
         },
         Body::AppendEntries(request) => {
             let is_news =
                 you.server().is_some_and(|server| server.state().commit_index() < request.leader_commit);
-            let before = quote(request.prev_log_index, Some(request.prev_log_term), tr!("previous"));
+            let before = quote(request.prev_log_index, Some(request.prev_log_term), tr!("have it?"));
             let new = |entry: &Entry| quote(entry.index, Some(entry.term), label(entry, None, names));
+            let mut words = vec![if is_news {
+                tr!("I lead term {term}, and have committed entry {}.", request.leader_commit)
+            } else {
+                tr!("I lead term {term}.")
+            }];
+            words.extend(
+                before.as_ref().map(|entry| {
+                    tr!("Do you have entry {} from term {}?", entry.index, request.prev_log_term)
+                }),
+            );
             Letter {
-                words: match is_news {
-                    true => {
-                        tr!("{from}: “I lead term {term}. I have committed entry {}.”", request.leader_commit)
-                    }
-                    false => tr!("{from}: “I lead term {term}.”"),
-                },
+                words: says(words.join(language::gap())),
                 cells: before.into_iter().chain(request.entries.iter().filter_map(new)).collect(),
                 compared: Some(request.prev_log_index.0),
             }
