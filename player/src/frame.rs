@@ -53,11 +53,15 @@ impl Player {
         let until = self.next_write().map_or(until, |due| due.min(until));
         let end = self.playback.recording_end.filter(|end| self.world().now() < *end && !self.can_undo());
         let until = end.map_or(until, |end| end.min(until));
-        let is_free_play = self.is_free_play();
+        let (is_free_play, turning_moment) = (self.is_free_play(), self.turning_moment());
+        let awaits_success = self.awaits_success();
         // What doesn't fit into this frame follows in the next one.
         let ran = self.run.run(until, MAX_EVENTS_PER_FRAME, |run| {
             on_step(run);
-            run.last(Landmark::Sentence) != last_sentence || is_free_play && has_just_done_harm(run)
+            run.last(Landmark::Sentence) != last_sentence
+                || Some(run.moment()) == turning_moment
+                || awaits_success && run.director().goals().iter().all(|goal| goal.reached)
+                || is_free_play && has_just_done_harm(run)
         });
         if ran == Ran::Stopped && is_free_play || end == Some(self.world().now()) {
             self.set_playing(false);

@@ -35,6 +35,7 @@
 //! | `act`, `branches`, `selection`, `spotlight` | acting on the world; other branches; what is selected, and explained |
 //! | `reading` | where the reader is in the open scenario, and what was answered |
 //! | `playback` | playing, jumping, and statements that take time |
+//! | `replay` | the moves of a replay, and the first decision that its rule changes |
 //! | `traffic` | which messages are routine, and which will arrive |
 //! | `names` | clients and values by the names that a scenario gives them |
 //! | `host_requests`, `undo`, `caption`, `notices`, `progress`, `request`, `run` | state that the other modules change |
@@ -67,6 +68,7 @@ mod progress;
 mod reading;
 mod receipts;
 mod refusal;
+mod replay;
 mod request;
 mod run;
 mod scene;
@@ -101,6 +103,7 @@ pub use reading::{
     link_reasons,
 };
 pub use refusal::{LOCKED, Unavailable};
+pub use replay::TurningPoint;
 pub use request::NextRequest;
 pub use run::fresh;
 pub use scene::{Audience, Scene};

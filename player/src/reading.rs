@@ -20,6 +20,7 @@ use sim::{BranchId, Moment};
 use crate::branches::BranchComparison;
 use crate::caption::Caption;
 use crate::progress::ReviewItem;
+use crate::replay::Replay;
 use crate::undo::Undo;
 
 pub use completion::ANSWER_SEPARATOR;
@@ -218,7 +219,7 @@ pub(crate) enum AsideKind {
     /// A wrong answer plays on. This is the reply to it.
     Detour(Option<String>),
     /// The reader's moves play again.
-    Replay,
+    Replay(Box<Replay>),
 }
 
 /// A lesson that waits while another run is shown.

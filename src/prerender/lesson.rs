@@ -115,6 +115,9 @@ impl Transcript {
             reader.sentence = Some(0);
             loop {
                 play(&mut page, &[lesson::Command::Next]);
+                if let Some(sentence) = page.player.turning_point().map(|point| &point.sentence) {
+                    reader.add(html! { <p>{ tr!("{}.", sentence.headline) }{ language::gap() }{ &sentence.detail }</p> });
+                }
                 reader.read(&page);
                 if !page.player.has_next_step() {
                     break reader.draw(&page);

@@ -3,10 +3,11 @@
 
 use experiment::Experiment;
 use language::lesson_line;
-use scenario::{QuizAnswer, QuizQuestion, Scenario};
+use scenario::{QuizAnswer, QuizQuestion, Scenario, Statement};
 
 use crate::Player;
 use crate::reading::{Aside, AsideKind};
+use crate::replay::Replay;
 
 impl Player {
     /// Plays what follows from a wrong answer, if the question has an `if` for it. True if so.
@@ -14,17 +15,28 @@ impl Player {
         let detour = self.run.scenario().detour(question.line, answer);
         self.reading.answers.reopened = detour.as_ref().map(|_| question.line);
         let reply = question.reply_to(answer).map(|reply| lesson_line(reply.as_str()));
-        detour.is_some_and(|detour| self.begin_aside(detour, AsideKind::Detour(reply)))
+        detour
+            .and_then(Experiment::at_first_step)
+            .map(|run| self.begin_aside(run, AsideKind::Detour(reply)))
+            .is_some()
     }
 
     /// Plays the reader's moves again, if that is on offer. True if so.
     pub(crate) fn begin_replay(&mut self) -> bool {
-        let replay = self.solved_task().and_then(|whole| self.run.replay_of(whole));
-        replay.is_some_and(|replay| self.begin_aside(replay, AsideKind::Replay))
+        let replay = |task: &Scenario| Experiment::at_first_step(self.run.replay_of(task)?);
+        let compared = self.solved_task().and_then(|task| {
+            let mut unchanged = Scenario::clone(task);
+            let Statement::Again(settings, _) = &mut unchanged.lines.last_mut()?.statement else {
+                return None;
+            };
+            settings.clear();
+            let run = replay(task)?;
+            Some((Replay::of(task, run.clone(), replay(&unchanged)?), run))
+        });
+        compared.map(|(replay, run)| self.begin_aside(run, AsideKind::Replay(Box::new(replay)))).is_some()
     }
 
-    fn begin_aside(&mut self, scenario: Scenario, kind: AsideKind) -> bool {
-        let Some(run) = Experiment::at_first_step(scenario) else { return false };
+    fn begin_aside(&mut self, run: Experiment, kind: AsideKind) {
         let lesson = self.suspend_for(run);
         // A host page keeps a student's answers and code as they come.
         self.reading.answers.given.clone_from(&lesson.reading.answers.given);
@@ -33,7 +45,6 @@ impl Player {
         if !self.is_over() {
             self.next_step();
         }
-        true
     }
 
     /// Returns to the lesson, if it waits for a detour or a replay. True if so.

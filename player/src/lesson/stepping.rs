@@ -40,6 +40,12 @@ impl Player {
 
     /// Goes to the previous step, or back to the current one if anything has happened since.
     pub fn previous_step(&mut self) {
+        if let Some(moment) = self
+            .turning_moment()
+            .filter(|moment| *moment < self.run.moment() && self.current_stop() <= Some(1))
+        {
+            return self.go(Destination::Moment(moment));
+        }
         // The first step of an aside stands for the moment at which the lesson waits.
         if self.end_trial() || self.current_stop() <= Some(1) && self.end_aside() {
             return;
@@ -145,6 +151,10 @@ impl Player {
     }
 
     pub(crate) fn jump_to_next_step(&mut self, keeps_playing: bool) {
+        if let Some(moment) = self.turning_moment().filter(|moment| self.run.moment() < *moment) {
+            self.run.run(moment.at, u64::MAX, |run| run.moment() == moment);
+            return self.go(Destination::Moment(moment));
+        }
         if let Some(line) = self.distant_step() {
             return self.start_at(StartPosition {
                 place: Some(Place::Line(line)),

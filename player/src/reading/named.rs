@@ -71,6 +71,12 @@ impl Player {
         if self.has_guests() && !self.is_moving() {
             return Named { entries: self.reading.guests_entries.clone(), ..Named::default() };
         }
+        if self.replayed_moves().is_some() {
+            return Named::of(
+                self.turning_point().map_or("", |point| &point.sentence.headline),
+                self.world(),
+            );
+        }
         let asked = self.quiz().map(|quiz| {
             let is_explained = quiz.stage == QuizStage::Decided && self.is_question_the_step();
             quiz.question.reason.filter(|_| is_explained).unwrap_or(quiz.question.text)

@@ -233,7 +233,7 @@ impl CommandHandler<State> for Command {
         }
         // Such a task's main button isn't Play, and nothing follows from an action while time stands still.
         if !has_tools && !player.task_buttons().is_empty() {
-            player.set_playing(true);
+            player.set_playing(player.replay_offer().is_none());
         }
     }
 }

@@ -34,8 +34,23 @@ fn words(cx: &ViewContext, phase: Phase) -> Words {
             Some(quiz) if player.is_at_question() => Words::Question(quiz),
             Some(_) | None => narration(cx),
         },
-        Phase::Reading | Phase::Detour | Phase::Refuted | Phase::Replaying => narration(cx),
+        Phase::Replaying => replay(player).unwrap_or_else(|| narration(cx)),
+        Phase::Reading | Phase::Detour | Phase::Refuted => narration(cx),
     }
+}
+
+/// The moves so far, or what the rule has just changed.
+fn replay(player: &Player) -> Option<Words> {
+    const MAX_MOVES: usize = 5;
+    if let Some(point) = player.turning_point() {
+        return Some(Words::Sentence(tr!("Here the rule makes a difference. {}.", point.sentence.headline)));
+    }
+    let mut moves = player.replayed_moves()?;
+    if MAX_MOVES < moves.len() {
+        moves.drain(..moves.len() - MAX_MOVES);
+        moves[0] = "…";
+    }
+    Some(Words::Event(tr!("The same moves, now with the rule: {}", moves.join(" → "))))
 }
 
 /// A sentence stays while the cluster plays to the next one. Only a reader who has changed the cluster reads what follows from that.
@@ -77,7 +92,10 @@ pub(super) fn event(cx: &ViewContext) -> String {
 pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
     let player = cx.player;
     // At the end, the last sentence returns, which was read before.
-    let is_unread = player.is_at_step() || player.sentence().is_none() || phase == Phase::Solved;
+    let is_unread = player.is_at_step()
+        || player.sentence().is_none()
+        || phase == Phase::Solved
+        || player.turning_point().is_some();
     let (text, is_new, context) = match words(cx, phase) {
         Words::Sentence(text) => (sentence(cx, text), is_unread, None),
         Words::Event(text) => (sentence(cx, text), false, None),

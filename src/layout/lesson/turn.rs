@@ -1,6 +1,8 @@
 //! The reader's turn, below the logs: the answers to choose from, what has become of one, a task, or what to remember.
 
 use player::{Quiz, QuizStage};
+use scenario::{Instruction, Statement};
+use sim::ServerAction;
 
 use super::{caption, end, way};
 use crate::features::lesson::step::{self, OFF_COURSE, live};
@@ -17,7 +19,8 @@ pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Ht
     let setback = |words: String| html! { <><p class="known">{ words }</p>{ step::results(cx, on) }</> };
     let flaws = || if names_flaws(cx) { step::flaws(cx) } else { nothing() };
     let (told, rest) = match phase {
-        Phase::Reading | Phase::Detour | Phase::Replaying => (nothing(), flaws()),
+        Phase::Reading | Phase::Detour => (nothing(), flaws()),
+        Phase::Replaying => (why_it_differs(player), flaws()),
         Phase::Asked => {
             (picture_in_words(cx), html! { <>{ flaws() }{ class::answers(&cx.for_feature(), on) }</> })
         }
@@ -89,6 +92,11 @@ fn reason(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> Html {
     }
 }
 
+fn why_it_differs(player: &Player) -> Html {
+    let why = player.turning_point().map(|point| &point.sentence.detail).filter(|why| !why.is_empty());
+    why.map(|why| html! { <p class="known">{ why }</p> }).unwrap_or_default()
+}
+
 fn refutation(player: &Player) -> Html {
     html! { <p class="known verdict-of-detour"><b>{ translated("Not quite. ") }</b>{ player.reply_of_detour() }</p> }
 }
@@ -120,15 +128,25 @@ pub(super) fn has_toolbar(cx: &ViewContext) -> bool {
 /// How to begin, and then what goes on. A hint takes its place.
 fn state(cx: &ViewContext) -> String {
     let (player, world) = (cx.player, cx.player.world());
-    if player.hint().is_some() || player.has_own_buttons() {
+    let timers_wait = || world.hosts().iter().any(|host| timers::is_long(world, host));
+    if player.hint().is_some() {
         String::new()
+    } else if player.has_own_buttons() {
+        let mut actions = player.task_buttons().into_iter().flat_map(|(actions, _)| actions);
+        let can_time_out = actions
+            .any(|action| matches!(action, Statement::Do(Instruction::Servers(ServerAction::TimeOut, _))));
+        match (timers_wait() && !player.is_for_beginners(), can_time_out) {
+            (true, true) => tr!("Here, timers wait for you. “Time out” makes a server ask for votes."),
+            (true, false) => tr!("Here, servers wait a very long time before they ask for votes."),
+            (false, _) => String::new(),
+        }
     } else if player.caption.shown().is_some() && !player.is_at_step() {
         caption::event(cx)
     } else if way::has_moves(cx) {
         String::new()
     } else if cx.is_task_with(stage::Command::Cut) {
         tr!("Click or tap a link to cut it, or a server for its actions.")
-    } else if world.hosts().iter().any(|host| timers::is_long(world, host)) {
+    } else if timers_wait() {
         longest_advice()
     } else {
         translated(CLICK).to_owned()
