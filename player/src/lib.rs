@@ -55,6 +55,7 @@ mod changed;
 mod claims;
 mod commits;
 mod coursework;
+mod editions;
 mod event;
 mod frame;
 mod host_requests;

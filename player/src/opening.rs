@@ -12,11 +12,12 @@ use experiment::{Opening, Session};
 use raft::Time;
 use scenario::Instruction;
 
-use crate::Player;
 use crate::event::SessionSource;
 use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
 use crate::seek::StartPosition;
+use crate::session::lesson_of;
 use crate::text::seconds;
+use crate::{Player, editions};
 
 pub use log::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
 
@@ -105,8 +106,11 @@ impl Player {
     }
 
     /// Opens a session, or reports why that is not possible. A short one opens at once.
-    pub fn open_session(&mut self, source: SessionSource, session: Session) {
+    pub fn open_session(&mut self, source: SessionSource, mut session: Session) {
         let view = session.view.clone();
+        if let Some(lesson) = lesson_of(&view, source) {
+            editions::update(&mut session.scenario, lesson);
+        }
         self.stop();
         self.opening.sync(self.runs);
         match Opening::new(session) {

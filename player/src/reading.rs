@@ -76,8 +76,6 @@ pub(crate) struct OpenScenario {
     pub(crate) whole: Option<Rc<Scenario>>,
     /// The line number of each statement, if the scenario was read from another text.
     pub(crate) numbers: Option<Vec<u32>>,
-    /// Whether it is a lesson from a session that is older than its `show` lines. Every symbol was drawn then.
-    pub(crate) lacks_annotations: bool,
     /// Whether it is a practice question.
     pub(crate) practice: Option<Practice>,
     /// For a practice question, the session's line `practice KIND LEVEL SEED`, from which it can be written in any language.

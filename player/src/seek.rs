@@ -84,25 +84,23 @@ impl Player {
     }
 
     fn find(&self, place: Place) -> Result<SeekTarget, String> {
+        let target = |own| SeekTarget::Line { own, shown: self.line_for_hosts(own) };
         Ok(match place {
             Place::Start => SeekTarget::Beginning,
-            Place::FirstStep => self.stops().next().map_or(SeekTarget::Beginning, |line| SeekTarget::Line {
-                own: line.number,
-                shown: self.line_for_hosts(line.number),
-            }),
+            Place::FirstStep => self.stops().next().map_or(SeekTarget::Beginning, |line| target(line.number)),
+            Place::OwnLine(number) => target(number),
             Place::End => SeekTarget::End,
             Place::At(time) => SeekTarget::Time(time),
             Place::Line(_) if !self.has_scenario() => {
                 return Err("no scenario is open, so there are no lines".to_owned());
             }
             Place::Line(number) => {
-                let lines = self.run.scenario().lines.iter();
-                let mut lines = lines.map(|line| (line.number, self.line_for_hosts(line.number)));
+                let mut lines = self.run.scenario().lines.iter().map(|line| line.number);
                 // An empty line stands for the next statement.
-                let line = lines.find(|(_, shown)| number <= *shown);
-                let (own, shown) =
-                    line.ok_or_else(|| format!("the scenario has no statement at or after line {number}"))?;
-                SeekTarget::Line { own, shown }
+                let line = lines.find(|line| number <= self.line_for_hosts(*line));
+                target(
+                    line.ok_or_else(|| format!("the scenario has no statement at or after line {number}"))?,
+                )
             }
         })
     }

@@ -3,7 +3,7 @@
 use experiment::{Session, SessionError};
 use lessons::Lesson;
 use raft::{ClientId, LogIndex, ServerId};
-use scenario::Question;
+use scenario::{Question, Scenario};
 use sim::MessageId;
 
 use crate::Player;
@@ -55,9 +55,8 @@ impl Player {
 
     /// Restores the view from the lines of a session. Unknown lines are ignored, because the view does not change the run.
     pub fn restore_view(&mut self, lines: Vec<String>, source: SessionSource) {
-        // A shared moment opens paused, so that the reader can see it. A host page names its panels itself.
-        let has_scene =
-            source != SessionSource::HostPage && lines.iter().any(|line| line.starts_with("scene "));
+        let has_scene = restores_scene(&lines, source);
+        // A shared moment opens paused, so that the reader can see it.
         (self.selection, self.playback.motion) = (None, Motion::Paused);
         self.scene = Scene::Frame;
         self.is_presenting &= !source.is_restore();
@@ -87,7 +86,7 @@ impl Player {
                         opened.recipe = Some(line.clone());
                     }
                 }
-                _ if !source.is_restore() && !has_scene => {}
+                _ if !has_scene => {}
                 ("lesson", name) => self.recognize_lesson(name),
                 ("step", step) => self.select_stop(step.parse().unwrap_or_default()),
                 ("scene", name) => self.scene = Scene::named(name).unwrap_or_default(),
@@ -99,6 +98,18 @@ impl Player {
         }
         self.events.push(PlayerEvent::Reopened(source, lines));
     }
+}
+
+/// Whether the lesson and the scene of a session come back with its run. A host page names its panels itself.
+fn restores_scene(view: &[String], source: SessionSource) -> bool {
+    source.is_restore()
+        || source != SessionSource::HostPage && view.iter().any(|line| line.starts_with("scene "))
+}
+
+/// Today's text of the lesson that comes back with a session.
+pub(crate) fn lesson_of(view: &[String], source: SessionSource) -> Option<Scenario> {
+    let lesson = view.iter().find_map(|line| Player::lesson_in_session(line));
+    Scenario::parse(lesson.filter(|_| restores_scene(view, source))?.loaded_text()?).ok()
 }
 
 fn line_of(question: Question) -> String {

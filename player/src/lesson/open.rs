@@ -173,7 +173,7 @@ impl Player {
             let answers = std::mem::take(&mut self.reading.answers);
             self.begin_full_scenario(scenario, opened);
             self.reading.answers = answers;
-            self.seek(Place::Line(self.line_for_hosts(line)));
+            self.seek(Place::OwnLine(line));
             // Several steps can be at this moment, and the reader has read those before the solution.
             self.select_stop(self.stops().take_while(|stop| stop.number < line).count().saturating_sub(1));
             if !self.is_under_way() {
@@ -199,11 +199,10 @@ impl Player {
             return;
         }
         let index = self.current_stop();
-        let line =
-            index.and_then(|index| self.stops().nth(index)).map(|line| self.line_for_hosts(line.number));
+        let line = index.and_then(|index| self.stops().nth(index)).map(|line| line.number);
         self.begin_without_changes();
         if let Some((index, line)) = index.zip(line) {
-            self.seek(Place::Line(line));
+            self.seek(Place::OwnLine(line));
             // Several steps can be at this moment.
             self.select_stop(index);
         }
@@ -214,7 +213,7 @@ impl Player {
         self.end_aside();
         self.scene = crate::Scene::Frame;
         if let Some(last) = self.stops().last() {
-            self.seek(Place::Line(self.line_for_hosts(last.number)));
+            self.seek(Place::OwnLine(last.number));
         }
     }
 

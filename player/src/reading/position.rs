@@ -279,7 +279,6 @@ impl Player {
     /// Whether a `show` line for a symbol stands before the current step. One before the first step counts from the start.
     pub fn shows(&self, symbol: Symbol) -> bool {
         self.is_told_to_show(symbol)
-            || self.reading.opened.as_ref().is_some_and(|opened| opened.lacks_annotations)
     }
 
     /// The server that the reader is, by the latest `you` line before the current step.

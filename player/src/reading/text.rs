@@ -3,10 +3,11 @@
 use std::rc::Rc;
 
 use lessons::{Lesson, Practice};
-use scenario::{Line, Scenario, Statement};
+use scenario::{Scenario, Statement};
 
 use super::OpenScenario;
 use crate::Player;
+use crate::editions::released_number;
 
 impl Player {
     /// The title of the open scenario, if there is one.
@@ -24,13 +25,12 @@ impl Player {
         self.reading.opened.as_ref().and_then(in_text).unwrap_or(number)
     }
 
-    /// The number by which a host page names a line of the open scenario. A lesson's annotations aren't counted, so that
-    /// `start="line 12"` stays the same moment when the lesson gains one.
+    /// The number by which a host page names a line of the open scenario. `start="line 12"` stays the same moment when a lesson
+    /// gains lines.
     pub fn line_for_hosts(&self, number: u32) -> u32 {
         let shown = self.line_in_text(number);
-        let text = self.reading.text().filter(|_| self.lesson().is_some()).map_or("", |text| text);
-        let before = text.lines().take((shown as usize).saturating_sub(1));
-        shown - before.filter(|line| scenario::is_annotation(line)).count() as u32
+        let text = self.reading.text().filter(|_| self.lesson().is_some());
+        text.map_or(shown, |text| released_number(text, shown))
     }
 
     /// The line number of the current statement, or of the last one; `None` without a scenario.
@@ -103,27 +103,15 @@ impl Player {
         let Some(lesson) = Lesson::named(name) else { return };
         let Some(text) = lesson.loaded_text() else { return };
         let Ok(whole) = Scenario::parse(text) else { return };
-        let (mut rest, mut numbers, mut lacks_annotations) =
-            (whole.lines.iter().peekable(), Vec::new(), false);
-        for Line { statement, .. } in &self.run.scenario().lines {
-            while rest
-                .next_if(|line| line.statement.is_annotation() && !says_the_same(&line.statement, statement))
-                .is_some()
-            {
-                lacks_annotations = true;
-            }
-            match rest.next_if(|line| says_the_same(&line.statement, statement)) {
-                Some(line) => numbers.push(line.number),
-                None if statement.is_annotation() => numbers.push(numbers.last().copied().unwrap_or(1)),
-                None => return,
-            }
+        let stored = self.run.scenario().lines.iter().map(|line| &line.statement);
+        if whole.lines.iter().take(stored.len()).map(|line| &line.statement).ne(stored) {
+            return;
         }
         self.reading.opened = Some(OpenScenario {
             name: Some(lesson.name),
             text: text.into(),
+            numbers: Some(whole.lines.iter().map(|line| line.number).collect()),
             whole: Some(Rc::new(whole)),
-            numbers: Some(numbers),
-            lacks_annotations,
             ..OpenScenario::default()
         });
     }
@@ -131,20 +119,5 @@ impl Player {
     /// The kind of the open question, if it is for practice.
     pub fn practice(&self) -> Option<Practice> {
         self.reading.opened.as_ref()?.practice
-    }
-}
-
-/// Whether two statements differ at most in their words.
-fn says_the_same(one: &Statement, other: &Statement) -> bool {
-    use Statement::{Button, Hint, Label, Quiz, Say};
-    use scenario::QuizLine::{Choice, Reason};
-    match (one, other) {
-        (Say(_), Say(_)) | (Hint(_), Hint(_)) | (Label(_), Label(_)) | (Quiz(Reason(_)), Quiz(Reason(_))) => {
-            true
-        }
-        (Button(_, one), Button(_, other)) => one == other,
-        (Quiz(Choice(one, _)), Quiz(Choice(other, _))) => one == other,
-        (Statement::Again(one, _), Statement::Again(other, _)) => one == other,
-        _ => one == other,
     }
 }

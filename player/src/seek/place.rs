@@ -16,8 +16,10 @@ pub enum Place {
     End,
     /// A time since the start of the run.
     At(Time),
-    /// The beginning of a line of the scenario.
+    /// The beginning of a line of the scenario, by the number that host pages know.
     Line(u32),
+    /// The same by its number in the running scenario, which no other line shares.
+    OwnLine(u32),
 }
 
 impl Place {

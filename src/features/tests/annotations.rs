@@ -108,18 +108,18 @@ fn rules_come_after_the_goals_and_only_the_broken_one_is_marked() {
 }
 
 #[test]
-fn a_line_that_a_host_page_names_is_the_same_moment_as_before_the_lesson_had_annotations() {
-    for lesson in LESSONS.iter().step_by(12) {
-        let earlier = without_annotations(lesson.text());
-        let mut players = [lesson.text(), &earlier].map(opened);
-        for line in (1..).take(earlier.lines().take_while(|line| *line != "solution").count()) {
-            let [now, then] = players.each_mut().map(|player| {
-                player.seek(Place::Line(line));
-                run(player);
-                player.run.moment()
-            });
-            assert_eq!(now, then, "{}, line {line}", lesson.name);
-        }
+fn a_line_that_a_host_page_names_is_the_same_moment_as_before_the_lesson_had_more_lines() {
+    let mut past = include_str!("../../../crates/homework/past-lessons.txt").split("\n=== ");
+    let released = past.find_map(|text| text.strip_prefix("election-you-terms\n"));
+    let earlier = without_annotations(released.expect("it has changed"));
+    let mut players = [text_of("election-you-terms"), &earlier].map(opened);
+    for line in 1..60 {
+        let [now, then] = players.each_mut().map(|player| {
+            player.seek(Place::Line(line));
+            run(player);
+            player.run.moment()
+        });
+        assert_eq!(now, then, "line {line}");
     }
 }
 
@@ -139,27 +139,20 @@ fn a_wrong_answer_gets_its_reply_once_the_run_has_decided() {
 }
 
 #[test]
-fn a_session_from_before_the_annotations_is_still_its_lesson_and_has_every_symbol() {
-    let lesson = Lesson::named("log-figure-8").expect("it exists");
-    for (text, has_timers) in [(without_annotations(lesson.text()), true), (lesson.text().to_owned(), false)]
-    {
-        let mut player = opened(&text);
-        next(&mut player);
-        let session = experiment::Session::of(
-            &player.run,
-            vec![format!("lesson {}", lesson.name), "scene frame".to_owned()],
-        );
-        let mut page = super::page("");
-        let session = session.expect("it can be saved").to_string();
-        super::update(&mut page, sessions::Command::OpenText(SessionSource::Link, Ok(session)));
-        while page.player.is_opening() {
-            super::update(&mut page, time::Command::Pass(16_667));
-        }
-        assert_eq!(
-            (page.player.lesson(), page.player.shows(Symbol::Timers)),
-            (Some(lesson.name), has_timers)
-        );
+fn a_session_with_earlier_words_and_no_annotations_opens_as_the_lesson_of_today() {
+    let text = text_of("log-figure-8");
+    let mut players = [&without_annotations(text).replace("\nsay ", "\nsay Once: "), text].map(opened);
+    players.iter_mut().for_each(next);
+    let [then, now] = players;
+    let view = ["lesson log-figure-8", "scene frame"].map(str::to_owned);
+    let session = experiment::Session::of(&then.run, view.into()).expect("it can be saved").to_string();
+    let mut page = super::page("");
+    super::update(&mut page, sessions::Command::OpenText(SessionSource::Link, Ok(session)));
+    while page.player.is_opening() {
+        super::update(&mut page, time::Command::Pass(16_667));
     }
+    assert_eq!((page.player.lesson(), page.player.run.moment()), (now.lesson(), then.run.moment()));
+    assert_eq!(page.player.run.scenario().lines, now.run.scenario().lines);
 }
 
 #[test]

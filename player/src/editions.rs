@@ -1,0 +1,106 @@
+//! What an earlier text of a lesson has left behind: line numbers in host pages, and stored runs.
+
+use scenario::{Line, Scenario, Statement};
+
+/// Begins a comment that gives the next line the number under which it was released.
+const NUMBER: &str = "# line ";
+
+/// The number by which host pages name a line of a lesson's text. Annotations aren't counted, and lines that were added before a
+/// comment `# line N` share the number before N.
+pub(crate) fn released_number(text: &str, wanted: u32) -> u32 {
+    let mut number = 1;
+    for (at, line) in (1..).zip(text.lines()) {
+        match line.strip_prefix(NUMBER).and_then(|given| given.parse::<u32>().ok()) {
+            Some(given) if at < wanted => number = given,
+            Some(given) => return number.min(given - 1),
+            None => number += u32::from(at < wanted && !scenario::is_annotation(line)),
+        }
+    }
+    number
+}
+
+/// Gives the scenario of a stored run today's steps, if the lesson still does the same. Only those have translations.
+pub(crate) fn update(stored: &mut Scenario, mut lesson: Scenario) {
+    if !stored.has_solution() {
+        lesson.lines.truncate(lesson.solution());
+    }
+    // The variant of a student has another seed, and its sentences name other servers.
+    if stored.setup.seed == lesson.setup.seed && actions(&stored.lines).eq(actions(&lesson.lines)) {
+        (stored.title, stored.lines) = (lesson.title, lesson.lines);
+    }
+}
+
+/// The statements that decide how the cluster runs.
+fn actions(lines: &[Line]) -> impl Iterator<Item = &Statement> {
+    use Statement::{At, Do, Elect, End, Repeat, Try, Until, Wait};
+    lines.iter().map(|line| &line.statement).filter(|statement| {
+        matches!(
+            statement,
+            Do(_) | Try(_) | Elect { .. } | Wait(_) | Until { .. } | At { .. } | Repeat(_) | End
+        )
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use experiment::News;
+    use lessons::Lesson;
+
+    use super::*;
+
+    #[test]
+    fn added_lines_share_a_number_and_removed_ones_leave_a_gap() {
+        let text = "say A\nsay B\nwait 1ms\n# line 2\nshow logs\nsay C\nsay D\n# line 6\nsay E";
+        assert_eq!([1, 2, 3, 5, 6, 7, 9].map(|line| released_number(text, line)), [1, 1, 1, 2, 2, 3, 6]);
+    }
+
+    /// The microsecond that a host page gets for each line number, up to the solution.
+    fn moments(text: &str) -> Vec<u64> {
+        let mut scenario = Scenario::parse(text).expect("a lesson");
+        scenario.lines.truncate(scenario.solution());
+        let mut moments = Vec::new();
+        let outcome = experiment::run(&scenario, &mut |_, item| {
+            if let News::Line(moment, line) = &item.news {
+                let number = released_number(text, line.number) as usize;
+                moments.resize(number.max(moments.len()), moment.at.as_micros());
+            }
+        });
+        outcome.expect("it runs");
+        moments
+    }
+
+    #[test]
+    fn each_released_line_of_a_lesson_keeps_its_moment() {
+        // The list is in the order of time, and the promise begins with this text.
+        let past = include_str!("../../crates/homework/past-lessons.txt");
+        let texts = past.split("\n=== ").filter_map(|text| text.split_once('\n'));
+        let moved = texts.skip_while(|(name, _)| *name != "read-you-answer").filter_map(|(name, text)| {
+            let (then, now) = (moments(text), moments(Lesson::named(name).expect(name).text()));
+            let line = (0..then.len()).find(|line| then.get(*line) != now.get(*line))?;
+            Some(format!("{name}, line {}", line + 1))
+        });
+        assert_eq!(moved.collect::<Vec<_>>(), [""; 0], "a comment `{NUMBER}N` gives a line its number back");
+    }
+
+    #[test]
+    fn a_step_that_is_split_without_the_comment_moves_a_line() {
+        let then = moments("say A\nwait 1ms\nsay C");
+        assert_eq!(then, [0, 0, 1_000]);
+        assert_eq!(moments("say A\nsay B\n# line 2\nwait 1ms\nsay C"), then);
+        assert_ne!(moments("say A\nsay B\nwait 1ms\nsay C")[..3], then);
+    }
+
+    #[test]
+    fn a_stored_run_gets_new_words_but_never_other_actions_or_the_solution() {
+        let parse = |text: &str| Scenario::parse(text).expect(text);
+        let task = "say New\nsay Added\nelect S1\ngoal no leader";
+        let lesson = format!("{task}\nsolution\ncrash S1");
+        for (text, is_updated) in
+            [("say Old\nelect S1", true), ("say Old\nelect S2", false), ("seed 77\nsay Old\nelect S1", false)]
+        {
+            let mut stored = parse(text);
+            update(&mut stored, parse(&lesson));
+            assert_eq!(stored.lines, parse(if is_updated { task } else { text }).lines);
+        }
+    }
+}
