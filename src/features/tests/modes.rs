@@ -44,7 +44,7 @@ fn a_wrong_decision_plays_on_and_its_question_returns() {
 #[test]
 fn a_solved_task_is_replayed_before_its_lesson_is_finished() {
     use Phase::{Finished, Reading, Replaying, Solved, Task};
-    assert_eq!(phases("safety-lost-ticket"), [Task, Reading, Solved, Replaying, Finished]);
+    assert_eq!(phases("safety-lost-ticket"), [Reading, Task, Reading, Solved, Replaying, Finished]);
 }
 
 #[test]
