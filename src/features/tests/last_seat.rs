@@ -69,7 +69,7 @@ fn the_first_task_has_one_button_and_the_sale_stays_on_the_disk_until_it_is_wipe
     press(&mut page, &["Crash"]);
     assert!(shown(&page).contains("S1, crashed, seat: Ana"));
     press(&mut page, &["Restart", "Crash", "Wipe disk"]);
-    assert!(shown(&page).contains("S1, crashed, seat: ?"));
+    assert!(shown(&page).contains("S1, crashed, no data"));
     press(&mut page, &["Restart"]);
     assert!(page.player.has_reached_goals() && people(&page) == "Ana ticket");
 }
@@ -109,12 +109,13 @@ fn a_seat_that_is_sold_twice_shows_two_tickets_and_no_technical_words() {
 }
 
 #[test]
-fn a_dead_end_says_what_to_do_differently_and_offers_to_start_over() {
+fn a_dead_end_says_what_to_do_differently_and_ticks_what_was_reached() {
     let mut page = at_task("story-2-sold-twice");
-    assert!(!shown(&page).contains("while it sells"));
+    assert!(!shown(&page).contains("Cut off S1 first"));
     press(&mut page, &["Ana buys"]);
+    assert_eq!(page.player.task_lines()[0].state, player::TaskState::Reached, "Ana has her ticket");
     let shown = shown(&page);
-    assert!(shown.contains("S1 is cut off while it sells") && !shown.contains("\nBen buys\n"), "{shown}");
+    assert!(shown.contains("Cut off S1 first") && !shown.contains("\nBen buys\n"), "{shown}");
     update(&mut page, lesson::Command::StartOver);
     wait(&mut page, 1);
     press(&mut page, &["Cut off S1", "Ana buys", "Ben buys"]);
