@@ -9,7 +9,7 @@ pub(crate) struct GlossaryWord {
     /// How it appears in sentences besides its name. A translation of either counts, too.
     forms: &'static [&'static str],
     pub(crate) meaning: &'static str,
-    /// The lesson that explains it: readers meet it there first.
+    /// The lesson that explains it: readers of a path meet it there first, or in a recap's list of names.
     pub(crate) lesson: Option<&'static str>,
 }
 
@@ -59,7 +59,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "term",
         &["terms"],
-        Some("basics-3-leader"),
+        Some("election-you-terms"),
         "A numbered period of time. Each term starts with an election, and has at most one leader.",
     ),
     word(
@@ -81,9 +81,21 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         "A trial vote. Before it starts an election, a server asks the others whether it could win.",
     ),
     word(
+        "split vote",
+        &["split votes"],
+        Some("election-tie"),
+        "An election in which no candidate gets a majority, because each gets only some of the votes.",
+    ),
+    word(
+        "timer",
+        &["timers", "election timer", "election timers"],
+        Some("story-4-leader"),
+        "It shows how much longer a server will wait for a leader.",
+    ),
+    word(
         "election timeout",
-        &["election timeouts", "election timer", "election timers", translatable("timer"), "timers"],
-        Some("basics-3-leader"),
+        &["election timeouts"],
+        Some("election-silence"),
         "How long a server waits to hear from a leader before it starts an election.",
     ),
     word(
@@ -96,10 +108,16 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "entry",
         &["entries"],
-        Some("story-5-log"),
+        Some("log-you-sell"),
         "One change in a log, with the term in which a leader added it.",
     ),
     word("index", &["indexes"], Some("snapshot-empty-log"), "An entry's position in the log, starting at 1."),
+    word(
+        "consistency check",
+        &[],
+        Some("log-turned-away"),
+        "A follower takes new entries only if its entry before them has the same index and term as the leader's.",
+    ),
     word(
         "committed",
         &[translatable("commit"), "commits"],
@@ -127,13 +145,13 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "no-op",
         &["no-ops", translatable("empty entry")],
-        Some("read-after-election"),
+        Some("read-new-leader"),
         "An entry that changes no data. A new leader adds one, because committing it also commits all earlier entries.",
     ),
     word(
         "snapshot",
         &["snapshots"],
-        Some("snapshot-lagging-server"),
+        Some("snapshot-you-delete"),
         "A saved copy of a server's data. It replaces the entries that produced that data.",
     ),
     word(
@@ -151,7 +169,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "joint consensus",
         &[],
-        Some("membership-joint"),
+        Some("membership-shop-grows"),
         "A step between two configurations. Each decision needs a majority of the old one and of the new one.",
     ),
     word(
@@ -200,13 +218,13 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "lastApplied",
         &[],
-        Some("log-three-indexes"),
+        Some("log-you-sell"),
         "The last entry that a server has applied. It never passes commitIndex.",
     ),
     word(
         "nextIndex",
         &[],
-        Some("log-you-walk-back"),
+        Some("log-you-append"),
         "The next entry that the leader will send to a follower. It starts as a guess.",
     ),
     word(
@@ -293,10 +311,10 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
 ];
 
 /// A part of a sentence, with its technical word if it is one.
-pub(super) type Piece<'a> = (&'a str, Option<&'static GlossaryWord>);
+pub(crate) type Piece<'a> = (&'a str, Option<&'static GlossaryWord>);
 
 /// Splits a sentence at the technical words. Each word is found only where it first occurs.
-pub(super) fn pieces(sentence: &str) -> Vec<Piece<'_>> {
+pub(crate) fn pieces(sentence: &str) -> Vec<Piece<'_>> {
     let mut pieces: Vec<Piece<'_>> = Vec::new();
     let (forms, mut done, mut before) = (forms(), 0, ' ');
     for (at, character) in sentence.char_indices() {
@@ -460,7 +478,9 @@ mod tests {
         let mut wrong = Vec::new();
         for word in WORDS {
             let uses = |text: &str| pieces(text).iter().any(|(_, found)| *found == Some(word));
-            for lesson in LESSONS.iter().take_while(|lesson| Some(lesson.name) != word.lesson) {
+            // The optional lessons for beginners come before the elections, and explain terms themselves.
+            let first = if word.name == "term" { Some("basics-3-leader") } else { word.lesson };
+            for lesson in LESSONS.iter().take_while(|lesson| Some(lesson.name) != first) {
                 let early = texts(lesson).filter(|(text, is_linked)| !is_linked && uses(text));
                 wrong
                     .extend(early.map(|(text, _)| {
