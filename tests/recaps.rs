@@ -17,8 +17,7 @@ struct Attack {
     breaks: Option<(&'static str, &'static str)>,
 }
 
-const COMPLETENESS: &str =
-    "If an entry is committed in one term, every leader of a later term has it (Leader Completeness).";
+const COMPLETENESS: &str = "If an entry is committed in one term, every leader of a later term has it.";
 const SLOW_MESSAGES: &str = "Slow messages can delay a cluster, but they never make it wrong.";
 const WAYS_BACK: &str =
     "Once more than half of the servers are lost for good, every way back can lose confirmed writes.";
@@ -97,9 +96,7 @@ const ATTACKS: &[Attack] = &[
     },
     // The clock of a deposed leader runs at a tenth of the speed.
     Attack {
-        sentences: &[
-            "Safety depends on that, and never on timing, unless a leader trusts its clock for reads (a lease).",
-        ],
+        sentences: &["Safety never depends on timing, unless a leader trusts its clock for reads (a lease)."],
         run: "servers 3; option no-op on; option leader-stickiness on; option client-patience 10s; \
             timeout S1; until S1 leads; request S1 set x 1; until C1 answered; clock S1 10%; \
             partition S1 | S2 S3; until leader term > 1; request leader set x 2; until C1 answered; \
@@ -197,8 +194,6 @@ const ATTACKS: &[Attack] = &[
 const NO_CLAIMS: &[&str] = &[
     // The subtitle of a chapter.
     "How a write reaches every server.",
-    // An exercise for the reader.
-    "Follow a write from the client into every log.",
     // The premises of two questions.
     "Some servers never come back.",
     "The servers agree, but Ana never got her answer.",

@@ -64,15 +64,10 @@ pub(super) fn page(lesson: &'static Lesson, site: &Site) -> (String, Html) {
     (
         tr!(
             "{} Raft explained step by step, in a cluster that you control.",
-            about(lesson).unwrap_or(first_step)
+            lesson.preview().unwrap_or(first_step)
         ),
         text,
     )
-}
-
-/// What a lesson is about. For beginners, that would answer its question.
-pub(super) fn about(lesson: &Lesson) -> Option<String> {
-    (!lesson.is_basic()).then(|| lesson_line(lesson.about()))
 }
 
 impl Transcript {

@@ -5,7 +5,7 @@ use lessons::{ASKED, Chapter, Lesson, chapters};
 use yew::prelude::*;
 
 use super::Site;
-use super::lesson::{Pictures, Transcript, about};
+use super::lesson::{Pictures, Transcript};
 use crate::features::shared::draw::translation;
 use crate::features::shared::library_page::LibraryPage;
 use crate::features::shared::notes;
@@ -98,7 +98,7 @@ fn lessons(chapter: Chapter, site: &Site) -> Html {
     html! {
         <ol class="lessons">
             for lesson in chapter.lessons {
-                <li>{ site.link(&Route::Lesson(lesson).path(), lesson_line(lesson.title())) }{ " " }<small>{ about(lesson) }</small></li>
+                <li>{ site.link(&Route::Lesson(lesson).path(), lesson_line(lesson.title())) }{ " " }<small>{ lesson.preview() }</small></li>
             }
         </ol>
     }

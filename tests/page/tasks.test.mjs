@@ -23,7 +23,7 @@ async function readOn(page, end) {
   }
 }
 
-test("a reader breaks the rule of a task, starts over, takes the hints and solves it", async () => {
+test("a reader breaks the rule of a task, undoes that, takes the hints and solves it", async () => {
   const { page, errors } = await open("", PHONE);
   await page.evaluate(installRuler, { letters: 12, target: 44 });
   await find(page, "make S3 the leader");
@@ -37,7 +37,7 @@ test("a reader breaks the rule of a task, starts over, takes the hints and solve
   assert.equal(await control(page, "crash").count(), 0);
   await page.keyboard.press("c");
   await appears(page, page.getByText("That breaks the rule “No server crashes”"));
-  await control(page, "start-over").click();
+  await control(page, "undo-move").click();
   for (const hint of ["Only a candidate can become the leader", "Select S3 and press Time out"]) {
     await appears(page, control(page, "task-hint"));
     await control(page, "task-hint").click();
@@ -97,7 +97,7 @@ test("wrong answers of another day are first on the start page, until the visito
 
 test("a chapter ends with a recap, the questions that the reader missed, and what comes next", async () => {
   const { page, errors } = await open("", PHONE);
-  const done = ["client-retry missed", "client-finds-leader", "client-charged-twice"].map((lesson) => `done ${lesson}\n`).join("");
+  const done = ["client-retry missed", "client-charged-twice", "read-you-answer"].map((lesson) => `done ${lesson}\n`).join("");
   await page.evaluate((done) => localStorage.setItem("raft-playground progress", `raft-progress 1\n${done}`), done);
   await page.reload();
   await ready(page);
@@ -109,10 +109,16 @@ test("a chapter ends with a recap, the questions that the reader missed, and wha
   await page.locator(".course .problem").first().waitFor();
   assert.deepEqual([await page.evaluate(() => window.ruler.faults()), await axeFindings(page)], [[], []]);
   await page.locator(".onward a").click();
+  await readOn(page, control(page, "task-hint"));
+  for (const move of ["S3 asks for votes", "Ben looks"]) {
+    await named(page, move).click();
+    await holds(page, (state) => state.leader === 3);
+  }
+  await appears(page, named(page, "Replay with the rule"));
   await readOn(page, named(page, "Finish the chapter"));
   await named(page, "Finish the chapter").click();
   await page.locator(".missed").getByText("An answer gets lost").waitFor();
-  assert.equal(await page.locator(".onward").innerText(), "Next: Ana or Ben?");
+  assert.equal(await page.locator(".onward").innerText(), "Next: You are S1: the disk fills up");
   assert.equal(await page.locator(".course h2:focus").innerText(), "Recap: Clients");
   assert.deepEqual([await page.evaluate(() => window.ruler.faults()), await axeFindings(page)], [[], []]);
   assert.deepEqual(errors, []);

@@ -42,16 +42,19 @@ pub const PAPER: Paper = translatable(Paper {
         "One page is worth keeping open. **Figure 2** holds the core of Raft in four boxes:",
     ],
     boxes: [
-        [
-            "**State**",
-            "What does a server remember, and what must be on disk? In your shop: the term, the vote and the log.",
-        ],
+        ["**State**", "What does a server remember? Your servers kept their term, their vote and their log."],
         [
             "**RequestVote**",
-            "How does a server ask for a vote, and when does it get one? In your shop: refusing a candidate that is behind.",
+            "When does a candidate get a vote? Your servers refused one whose log was behind.",
         ],
-        ["**AppendEntries**", "How does the leader copy its log? In your shop: replacing Ben's old request."],
-        ["**Rules for Servers**", "When does each server act? In your shop: waiting before you say “sold”."],
+        [
+            "**AppendEntries**",
+            "How do followers copy the leader's log? You replaced Ben's old request with Ana's.",
+        ],
+        [
+            "**Rules for Servers**",
+            "When does each server act? You waited for a majority before you said “sold”.",
+        ],
     ],
     after: [
         "It looks dense, but each rule is there because the shop fails without it. If one puzzles you, ask what would happen to Ana's ticket.",
@@ -100,17 +103,17 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
         claim: "**Raft makes servers agree on one order of requests.** You have used its main parts. These are their usual names. From now on, a note such as “§5.2” points to the Raft paper, which you don't have to read.",
         rules: &[
             ["All servers together", "A **cluster**."],
-            ["Ana and Ben", "**Clients**. Each request has a **command**."],
+            ["Ana and Ben", "**Clients**. What they ask the shop to do is a **command**."],
             ["The server with the star", "The **leader**. The others are **followers**."],
             ["Choosing a new star", "An **election**. A server that asks for votes is a **candidate**."],
             ["The numbered list", "The **log**. Each request in it is an **entry**."],
             [
-                "A leader saves a new sale on more than half",
+                "More than half have saved the leader's new entry",
                 "The entry is **committed**. It will never be undone, as long as the disks keep it.",
             ],
             [
-                "Who has the seat",
-                "The **state machine**. Each server **applies** the committed entries to its own, in order.",
+                "A server's record of who has the seat",
+                "Its **state machine**. The server **applies** the committed entries to it: it carries them out, in order.",
             ],
         ],
         trap: "A request without an answer may or may not take effect.",
@@ -136,24 +139,20 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
         about: "How one server gets to lead.",
         problem: "You crashed the leader, and another server took over. But no server saw the crash. The others only noticed silence, and a broken link is just as silent. How can they choose a leader, when the last one may still be running?",
         idea: "Raft numbers its elections. Each number is a **term**. It starts with an election, and lasts until the next one. A server has one vote in each term, and a winner needs a majority, so a term can't have two winners.",
-        claim: "**A term has at most one leader** (Election Safety), because any two majorities share a server, and that server votes only once.",
+        claim: "**A term has at most one leader**, because any two majorities share a server, and that server votes only once.",
         rules: &[
             [
-                "A follower's or candidate's timer runs out",
-                "It adds 1 to `currentTerm`, votes for itself, restarts the timer, and sends `RequestVote`. Timeouts are random, so ties rarely repeat.",
-            ],
-            [
-                "A message has a later term",
-                "The server adopts that term, clears `votedFor`, and becomes a follower.",
-            ],
-            ["A request has an earlier term", "The server refuses, and replies with `currentTerm`."],
-            [
-                "A candidate asks for a vote in this term",
-                "It gets it if `votedFor` is empty or names it, and its log isn't behind (see Safety). Only a yes restarts the voter's timer.",
+                "A server's timer runs out",
+                "It starts the next term, votes for itself, and asks for votes. Timeouts are random, so ties rarely repeat.",
             ],
             [
                 "A majority has voted for a candidate",
-                "It leads, and keeps sending heartbeats. A server that gets one, even a candidate, follows it and restarts its timer, unless it is in a later term.",
+                "It becomes the leader. Its heartbeats keep the others from starting an election.",
+            ],
+            ["A message has a later term", "The server moves on to that term, and becomes a follower."],
+            [
+                "A leader sends a message",
+                "A server follows that leader, unless it is in a later term itself.",
             ],
         ],
         trap: "Two servers can lead at the same time, in different terms.",
@@ -163,45 +162,34 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
         about: "How a write reaches every server.",
         problem: "You have a leader, but messages get lost. How do all servers end up with its log?",
         idea: "The leader appends each command to its log, as an entry with a position (its **index**) and the current term. It sends the entry until each follower has it. A follower only accepts entries that continue its own log, so the logs can't drift apart unnoticed.",
-        claim: "**If two logs have an entry with the same index and term, they are equal up to there** (Log Matching).",
+        claim: "**If two logs have an entry with the same number and term, they are equal up to that entry.**",
         rules: &[
             [
-                "The leader gets a command",
-                "It appends an entry, and sends each follower `AppendEntries` with the entries from its `nextIndex` on.",
+                "The leader gets a request",
+                "It adds an entry and sends it out, with the number and term of the entry before it.",
             ],
             [
-                "A follower lacks the previous entry (`prevLogIndex`, `prevLogTerm`)",
-                "It refuses. The leader lowers `nextIndex`, and tries again.",
+                "A follower doesn't have that earlier entry",
+                "It refuses. The leader goes back one entry, and tries again.",
             ],
+            ["The follower does have it", "It saves the new entry, and replaces any that conflict with it."],
             [
-                "It has that entry",
-                "It appends what it lacks. It only deletes an entry that conflicts with a new one, and all after it. The leader then raises `matchIndex`.",
-            ],
-            [
-                "The leader knows that a majority has an entry of its term",
-                "It raises `commitIndex`, and sends that as `leaderCommit`. A follower adopts it as far as the message shows that their logs match.",
-            ],
-            [
-                "`commitIndex` is above `lastApplied`",
-                "The server applies the next entry. The leader then answers the client.",
+                "A majority has saved the new entry",
+                "The leader commits it, applies it, and answers the client.",
             ],
         ],
-        trap: "An entry can be committed before any server knows it. `commitIndex` is what a server knows.",
-        skill: "Follow a write from the client into every log.",
+        trap: "Followers only learn that an entry is committed from the leader's next message.",
+        skill: "Explain how a request gets into the logs, and when it is committed.",
     },
     Notes {
         about: "Why committed entries survive.",
         problem: "A leader overwrites entries that conflict with its own. What stops a new one from erasing Ana's ticket?",
         idea: "Any two majorities share a server. So every winner needs a vote from a server that has Ana's entry. A voter compares the last entries of the two logs, and refuses a candidate whose log is behind its own. A second rule covers entries that earlier leaders didn't get committed.",
-        claim: "**If an entry is committed in one term, every leader of a later term has it** (Leader Completeness). So no two servers apply different entries at one index (State Machine Safety).",
+        claim: "**If an entry is committed in one term, every leader of a later term has it.**",
         rules: &[
             [
-                "A candidate asks for a vote",
-                "It sends `lastLogIndex` and `lastLogTerm`. The voter refuses if its own log is more up-to-date.",
-            ],
-            [
-                "Two logs are compared",
-                "The later last term wins. Only if those are equal, the longer log wins.",
+                "A candidate's log is behind the voter's",
+                "The voter refuses. A log is behind if it ends in an earlier term, or ends in the same term and is shorter.",
             ],
             [
                 "An entry is committed",
@@ -209,98 +197,73 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
             ],
             [
                 "A majority has an entry of an earlier term",
-                "The leader doesn't count its copies (Figure 8). It commits an entry of its own term, and that commits all before it.",
+                "That isn't enough. The leader must commit an entry from its own term, which also commits all entries before it.",
             ],
         ],
-        trap: "An entry can be on a majority and still be replaced, if it only got there in a later term.",
+        trap: "Until then, the old entry can still be replaced, even though a majority has it (Figure 8).",
         skill: "Explain why a new leader can't erase a committed entry, and what Figure 8 is about.",
     },
     Notes {
         about: "Disks, clocks and Pre-Vote.",
         problem: "Those guarantees assume that servers remember. What must survive a restart, and what if messages are slow?",
-        idea: "A crash erases a server's memory, but not its disk. Writing to disk is slow, so Raft keeps only three things there, and works out the rest again. Slow messages can delay a cluster, but they never make it wrong.",
-        claim: "**A server saves its term, its vote and its log before it answers.** Safety depends on that, and never on timing, unless a leader trusts its clock for reads (a lease).",
+        idea: "A crash erases a server's memory, but not its disk. So Raft keeps three things on the disk, and works out the rest again. Slow messages can delay a cluster, but they never make it wrong. Safety never depends on timing, unless a leader trusts its clock for reads (a lease).",
+        claim: "**A server saves its term, its vote and its log on its disk before it answers.**",
         rules: &[
-            [
-                "Persistent, on disk",
-                "`currentTerm`, `votedFor` and the log. A server that forgets its vote can elect two leaders in one term.",
-            ],
-            [
-                "Volatile, in memory",
-                "`commitIndex`, `lastApplied`, and a leader's `nextIndex` and `matchIndex`.",
-            ],
-            [
-                "A server restarts",
-                "It is a follower. It learns from the leader what is committed, and applies those entries again.",
-            ],
-            [
-                "You choose an election timeout",
-                "It must be much longer than a message and its answer take, or leaders keep changing.",
-            ],
+            ["If it forgot its vote", "It could vote twice, and give one term two leaders."],
+            ["If it forgot an entry", "A committed sale could be lost."],
+            ["If it forgot its term", "It could obey a leader that has been replaced."],
         ],
-        trap: "A server with a wiped disk has broken its promises. Don't let it rejoin as if it had only restarted.",
+        trap: "These rules protect against a crash, but not against a wiped disk.",
         skill: "Say what a server must keep on disk, and what breaks without each of those things.",
-    },
-    Notes {
-        about: "Adding and removing servers.",
-        problem: "Some servers never come back. How do you replace one, when that changes what a majority is?",
-        idea: "The list of members, the **configuration**, is an entry in the log. Servers get it at different times, so each step must be small enough that the old and the new majorities overlap.",
-        claim: "**The old and the new members must never be able to decide separately.**",
-        rules: &[
-            ["A server stores a configuration", "It uses it at once, before it is committed."],
-            [
-                "One server joins or leaves",
-                "Old and new majorities overlap. The next change waits until this one, and an entry of the leader's term, is committed.",
-            ],
-            [
-                "Several change at once",
-                "In between comes joint consensus: each decision needs a majority of the old and of the new members.",
-            ],
-            ["A new server has an empty log", "It first catches up as a learner, without a vote."],
-        ],
-        trap: "A change needs a leader, and a majority of the new members. A joint one needs one of the old, too. So remove dead servers early.",
-        skill: "Add and remove servers without risking two leaders.",
-    },
-    Notes {
-        about: "Log compaction: keeping the log short.",
-        problem: "The log grows with every write. How can servers shorten it, and still help one that is far behind?",
-        idea: "After a thousand writes to x, only its last value matters. So a server saves its state machine as a **snapshot**, and deletes the entries that led there.",
-        claim: "**A snapshot replaces entries that the server has applied.** Each server takes its own.",
-        rules: &[
-            [
-                "A server takes a snapshot",
-                "It keeps `lastIncludedIndex` and `lastIncludedTerm`, so that the check before the next entry still works.",
-            ],
-            [
-                "A follower needs an entry that the leader has deleted",
-                "The leader sends `InstallSnapshot` instead.",
-            ],
-            [
-                "A follower gets a newer snapshot",
-                "It keeps the entries after it if it has the snapshot's last entry. Otherwise it discards its whole log.",
-            ],
-        ],
-        trap: "A late snapshot must never take a state machine back in time.",
-        skill: "Explain how a log stays short, and when a leader must send a snapshot.",
     },
     Notes {
         about: "Retries, reads and leases.",
         problem: "The servers agree, but Ana never got her answer. If she asks again, does she pay twice?",
         idea: "She can't tell whether her request or its answer got lost, so she has to ask again. If she numbers her requests, the servers can recognize a repeat. Even a read needs care, because an old leader may not know that it has been replaced.",
-        claim: "**Each request should take effect exactly once, between when it is sent and when it is answered** (linearizability).",
+        claim: "**A request must not take effect twice, and an answer must not be out of date.**",
         rules: &[
-            ["A client gets no answer", "It sends the request again, with the same serial number."],
             [
-                "A server applies a command",
-                "The client's session, a part of the state machine, keeps its number and result. A repeat gets that result, and isn't run again.",
+                "A client gets no answer",
+                "It asks again with the same serial number, so the servers can recognize the repeat.",
             ],
+            ["The leader gets a read", "It first checks that a majority still follows it."],
             [
-                "The leader gets a read",
-                "It needs a committed entry of its own term. It notes `commitIndex`, has a majority confirm that it still leads, and answers once it has applied that far.",
+                "A leader has just been elected",
+                "It commits an empty entry before it answers reads. Then it knows that its earlier entries are committed, too.",
             ],
         ],
-        trap: "A repeated command can be in the log twice. The session keeps it from running twice.",
-        skill: "Retry a request without running it twice.",
+        trap: "A repeated request can be in the log twice, but it is only carried out once.",
+        skill: "Explain how Raft avoids charging twice, and giving answers that are out of date.",
+    },
+    Notes {
+        about: "Log compaction: keeping the log short.",
+        problem: "The log grows with every write. How can servers shorten it, and still help one that is far behind?",
+        idea: "After a thousand writes to x, only its last value matters. So a server saves its state machine as a **snapshot**, and deletes the entries that led there. A leader sends it to a follower with `InstallSnapshot`. A late snapshot must never take a state machine back in time.",
+        claim: "**A snapshot replaces entries that the server has applied.** Each server takes its own.",
+        rules: &[
+            ["A log gets too long", "The server saves the result of its entries, and deletes them."],
+            [
+                "A follower needs an entry that the leader has deleted",
+                "The leader sends its snapshot, and then the entries after it.",
+            ],
+        ],
+        trap: "A snapshot must keep the number and term of its last entry, for the consistency check.",
+        skill: "Explain how a log stays short, and when a leader must send a snapshot.",
+    },
+    Notes {
+        about: "Adding and removing servers.",
+        problem: "Some servers never come back. How do you replace one, when that changes what a majority is?",
+        idea: "The list of members, the **configuration**, is an entry in the log. Servers get it at different times, so the old and the new majorities must overlap at each step. Any change needs a leader and a majority of the new members, so remove dead servers early.",
+        claim: "**The old and the new members must never be able to decide separately.**",
+        rules: &[
+            ["A server gets a new list of members", "It uses it at once, before it is committed."],
+            [
+                "The change is under way",
+                "Elections and commits need a majority of the old members, and also a majority of the new ones.",
+            ],
+        ],
+        trap: "The servers don't all hear of a change at the same moment.",
+        skill: "Explain why changing the members takes two majorities.",
     },
     Notes {
         about: "Backups, witnesses and lost majorities.",

@@ -30,46 +30,36 @@ pub enum Stop {
 }
 
 /// What [`Path::Short`] adds to the story.
-const KEY: [&str; 6] = [
-    "election-you-terms",
-    "log-you-sell",
-    "log-turned-away",
-    "log-you-append",
-    "safety-lost-ticket",
-    "safety-you-vote",
-];
+const KEY: [&str; 5] =
+    ["election-you-terms", "log-you-sell", "log-turned-away", "log-you-append", "safety-lost-ticket"];
 
 /// What [`Path::Core`] adds to those.
 const CORE: [&str; 16] = [
     "election-silence",
     "election-tie",
-    "log-you-walk-back",
-    "log-you-late",
+    "safety-you-vote",
     "safety-overlap",
     "safety-you-vote-longer",
-    "safety-two-halves",
     "safety-four-copies",
     "safety-you-commit",
     "disk-two-leaders",
     "disk-you-save",
     "disk-old-leader",
-    "client-finds-leader",
     "client-charged-twice",
     "read-you-answer",
+    "read-new-leader",
+    "snapshot-you-delete",
+    "membership-shop-grows",
     "last-challenge",
 ];
 
 /// The other lessons that teach what one of those does.
-const REPEATS: [&str; 27] = [
+const REPEATS: [&str; 29] = [
     "election-vote-again",
     "election-equal-timeouts",
     "log-replication",
     "log-heartbeat-check",
     "log-skipped-check",
-    "log-next-index",
-    "log-late-message",
-    "bug-old-message-truncates",
-    "bug-commit-by-heartbeat",
     "election-missing-entry",
     "election-equal-logs",
     "safety-majorities-overlap",
@@ -88,6 +78,12 @@ const REPEATS: [&str; 27] = [
     "read-index",
     "read-stale",
     "task-stale-read",
+    "read-after-election",
+    "bug-read-too-early",
+    "snapshot-lagging-server",
+    "task-snapshot",
+    "membership-single-step",
+    "membership-two-majorities",
 ];
 
 impl Lesson {
@@ -199,15 +195,15 @@ mod tests {
 
     use super::*;
 
+    fn lesson(name: &str) -> &'static Lesson {
+        Lesson::named(name).expect(name)
+    }
+
     #[test]
     fn the_lessons_that_repeat_the_path_exist_and_are_off_it() {
         for name in REPEATS {
-            assert!(!Path::Core.has(Stop::Lesson(Lesson::named(name).expect(name))), "{name}");
+            assert!(!Path::Core.has(Stop::Lesson(lesson(name))), "{name}");
         }
-    }
-
-    fn lesson(name: &str) -> &'static Lesson {
-        Lesson::named(name).expect(name)
     }
 
     #[test]
@@ -266,21 +262,24 @@ mod tests {
     }
 
     #[test]
-    fn each_name_of_figure_2_is_in_a_core_lesson_before_a_recap_uses_it() {
-        let names = "currentTerm votedFor commitIndex lastApplied nextIndex matchIndex RequestVote lastLogIndex lastLogTerm \
-                     AppendEntries prevLogIndex prevLogTerm leaderCommit";
-        for name in names.split(' ') {
-            let mut stops = Path::Core.stops().filter(|stop| *stop != Stop::Paper);
-            let first = stops.find(|stop| stop.texts().concat().contains(name));
-            assert!(matches!(first, Some(Stop::Lesson(_))), "{name}: {first:?}");
+    fn each_name_from_the_paper_is_in_a_core_lesson_before_a_recap_uses_it() {
+        let mut taught = String::new();
+        for stop in Path::Core.stops() {
+            let text = stop.texts().concat();
+            if let Stop::Lesson(_) = stop {
+                taught += &text;
+            }
+            for name in text.split('`').skip(1).step_by(2) {
+                assert!(taught.contains(name), "{name}");
+            }
         }
     }
 
     #[test]
     fn a_lesson_counts_within_the_story_the_path_or_the_optional_lessons_of_its_chapter() {
         assert_eq!(Path::Core.position(lesson("story-2-sold-twice")), (None, 2, 6));
-        assert_eq!(Path::Core.position(lesson("log-you-sell")), (Some(Path::Core), 4, 22));
-        assert_eq!(Path::Short.position(lesson("log-you-sell")), (Some(Path::Short), 2, 6));
+        assert_eq!(Path::Core.position(lesson("log-you-sell")), (Some(Path::Core), 4, 21));
+        assert_eq!(Path::Short.position(lesson("log-you-sell")), (Some(Path::Short), 2, 5));
         assert_eq!(Path::Core.position(lesson("basics-2-majority")), (None, 2, 8));
         assert_eq!(Path::Core.position(lesson("election-first")).1, 1);
     }

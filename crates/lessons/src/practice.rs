@@ -58,10 +58,10 @@ impl Practice {
         Practice::Win,
         Practice::Safe,
         Practice::Disk,
-        Practice::Membership,
-        Practice::Snapshot,
         Practice::Retry,
         Practice::Read,
+        Practice::Snapshot,
+        Practice::Membership,
     ];
     /// The highest level.
     pub const HARDEST: u64 = 4;

@@ -36,13 +36,34 @@ fn the_start_page_offers_the_story_and_then_says_continue() {
 #[test]
 fn progress_counts_within_the_chosen_path_and_the_rest_is_folded() {
     let mut page = reader("done election-you-terms\ndone basics-1-crash", "learn/");
-    assert!(shown(&page).contains("90-minute path: 1 of 22 lessons done"));
+    assert!(shown(&page).contains("90-minute path: 1 of 21 lessons done"));
     let saved = update(&mut page, scenarios::Command::ChoosePath(Path::Short));
     assert!(saved == [SideEffect::SaveProgress] && page.player.progress.text().contains("\npath 30\n"));
-    assert!(shown(&page).contains("30-minute path: 1 of 6 lessons done"));
+    assert!(shown(&page).contains("30-minute path: 1 of 5 lessons done"));
     assert!(shown(&page).contains("|Go deeper (14)|The silent leader|"));
     update(&mut page, Route::parse("learn/log-you-sell/").unwrap().command());
-    assert!(shown(&page).contains("30-minute path, 2 of 6"));
+    assert!(shown(&page).contains("30-minute path, 2 of 5"));
+}
+
+#[test]
+fn a_reader_anywhere_on_the_released_path_keeps_all_progress_and_continues_with_what_is_new_to_them() {
+    let released = "election-silence election-you-terms election-tie log-you-sell log-turned-away log-you-append \
+        log-you-walk-back log-you-late safety-lost-ticket safety-you-vote safety-overlap safety-you-vote-longer \
+        safety-two-halves safety-four-copies safety-you-commit disk-two-leaders disk-you-save disk-old-leader \
+        client-finds-leader client-charged-twice read-you-answer last-challenge";
+    let mut stored = finished(Path::Story).replace("path 10", "raft-progress 1");
+    for name in released.split(' ') {
+        stored = format!("{stored}\ndone {name} missed");
+        let page = reader(&stored, "learn/");
+        let progress = &page.player.progress;
+        assert!(progress.text().starts_with(&stored), "{name}");
+        let (done, ahead): (Vec<_>, Vec<_>) = Path::Core
+            .among(LESSONS)
+            .filter(|lesson| !lesson.is_story())
+            .partition(|lesson| progress.has_done(lesson));
+        assert_eq!(progress.next(), Some(ahead[0]), "{name}");
+        assert!(shown(&page).contains(&format!(": {} of 21 lessons done", done.len())), "{name}");
+    }
 }
 
 #[test]
@@ -80,6 +101,11 @@ fn the_end_of_a_short_path_leads_into_a_longer_one() {
 fn the_end_only_congratulates_a_reader_who_got_there() {
     assert!(shown(&reader("", "finish/")).contains("You aren't quite there yet."));
     assert!(shown(&reader(&finished(Path::Core), "finish/")).contains("|Write Raft|Show someone|"));
+}
+
+#[test]
+fn the_end_links_to_the_chapters_beyond_the_path() {
+    assert!(shown(&reader("", "finish/")).contains("|Read on|Running a cluster|What goes wrong|"));
 }
 
 #[test]

@@ -27,15 +27,17 @@ pub(super) fn end(cx: &ViewContext, on: &Callback<Command>) -> Html {
             tr!("This is where the {}-minute path ends. You aren't quite there yet.", progress.path.minutes())
         }
         Path::Story => tr!("You know the idea. The longer paths add the rules that make it work."),
-        Path::Short => tr!("You know the key rules. This path has skipped Figure 8, disks and clients."),
+        Path::Short => {
+            tr!("You know the key rules. The longer path shows what else can go wrong in your shop.")
+        }
         Path::Core => {
             tr!(
-                "You have worked through the core of Figure 2, from the first vote to the last commit. The paper also covers changing members and snapshots."
+                "Your shop now runs on all the main ideas of the Raft paper, from the first vote to snapshots and new members."
             )
         }
     };
     let is_beyond_path = |chapter: &Chapter| {
-        chapter.lessons[0].topic.contains('§') && Path::Core.among(chapter.lessons).next().is_none()
+        !chapter.lessons[0].is_basic() && Path::Core.among(chapter.lessons).next().is_none()
     };
     let chapter_link = |chapter: Chapter| {
         cx.link(Route::Library(LibraryPage::Chapter(chapter)), translated(chapter.title()), on)

@@ -73,9 +73,9 @@ fn station(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let is_here = progress.next().map_or(ends(progress.path), |next| chapter.lessons.contains(next));
     let list = |lessons: &[&'static Lesson]| {
         let item = |lesson: &&'static Lesson| {
-            // What a lesson for beginners teaches would answer its question.
-            let adds = deeper.contains(lesson) && !lesson.repeats_path() && !lesson.is_basic();
-            let about = adds.then(|| html! { <small>{ lesson_line(lesson.about()) }</small> });
+            let adds = deeper.contains(lesson) && !lesson.repeats_path();
+            let about = if adds { lesson.preview() } else { None };
+            let about = about.map(|about| html! { <small>{ about }</small> });
             html! { <li class={progress.has_done(lesson).then_some("done")}><div>{ way::lesson_link(lesson, cx, on) }{ about }</div></li> }
         };
         html! { <ul>{ for lessons.iter().map(item) }</ul> }

@@ -14,22 +14,23 @@ pub(super) fn results(
     cx: &ViewContext,
     on: &Callback<Command>,
 ) -> Html {
-    let manual = |is_above: bool| {
-        let root = cx.screen.root()?.to_owned();
-        Some(html! { <ManualResults words={words.to_owned()} lessons={found.to_vec()} {root} {is_above} /> })
+    let list = html! {
+        if found.is_empty() {
+            <p class="no-lesson">{ translated("No lesson has these words. Try other words, or fewer.") }</p>
+        } else {
+            <ul class="lessons">{ for found.iter().map(|lesson| entry(lesson, true, cx, on)) }</ul>
+        }
     };
     html! {
         <>
             if lessons::asks_for_own_logs(words) {
                 <ul class="lessons"><li>{ exam(cx, on) }</li></ul>
             }
-            { manual(true) }
-            if found.is_empty() {
-                <p class="no-lesson">{ translated("No lesson has these words. Try other words, or fewer.") }</p>
+            if let Some(root) = cx.screen.root() {
+                <ManualResults words={words.to_owned()} lessons={found.to_vec()} root={root.to_owned()}>{ list }</ManualResults>
             } else {
-                <ul class="lessons">{ for found.iter().map(|lesson| entry(lesson, true, cx, on)) }</ul>
+                { list }
             }
-            { manual(false) }
         </>
     }
 }

@@ -86,12 +86,7 @@ pub(super) fn entry(
     let player = cx.player;
     let current = (player.lesson() == Some(lesson.name)).then_some("true");
     let (is_done, is_task) = (player.progress.has_done(lesson), lesson.is_task());
-    let about = if is_done {
-        Some(lessons::translated_known(lesson.text()))
-    } else {
-        // What a lesson for beginners teaches would answer its question.
-        (!lesson.is_basic()).then(|| lesson_line(lesson.about()))
-    };
+    let about = if is_done { Some(lessons::translated_known(lesson.text())) } else { lesson.preview() };
     html! {
         <li key={lesson.name} class={classes!(is_done.then_some("done"), is_task.then_some("hands-on"))} aria-current={current}>
             { lesson_link(lesson, cx, on) }

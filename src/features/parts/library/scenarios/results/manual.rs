@@ -46,25 +46,28 @@ pub(super) struct Props {
     /// The top folder of the site.
     pub root: AttrValue,
     pub lessons: Vec<&'static Lesson>,
-    /// Only a better answer stands above the lessons.
-    pub is_above: bool,
+    /// The list of those lessons.
+    pub children: Html,
 }
 
-/// A heading and a list of the best sections, or nothing.
+/// The best sections around the lessons. Only a better answer stands above them.
 #[component]
-pub(super) fn ManualResults(Props { words, root, lessons, is_above }: &Props) -> Html {
+pub(super) fn ManualResults(Props { words, root, lessons, children }: &Props) -> Html {
     let redraw = use_force_update();
     // Each new query tries again if the download has failed.
     use_effect_with((words.clone(), root.clone()), move |(_, root)| {
         provide(root, Callback::from(move |()| redraw.force_update()));
     });
     let (best, others) = MANUAL.get().map(|manual| manual.search_beside(words, lessons)).unwrap_or_default();
-    let found = if *is_above { Vec::from_iter(best) } else { others };
+    html! { <>{ sections(Vec::from_iter(best), None, root) }{ children.clone() }{ sections(others, Some(translated("To read")), root) }</> }
+}
+
+fn sections(found: Vec<Section>, title: Option<&'static str>, root: &str) -> Html {
     html! {
         <raft-manual>
             if !found.is_empty() {
-                if !is_above {
-                    <h3>{ translated("To read") }</h3>
+                if let Some(title) = title {
+                    <h3>{ title }</h3>
                 }
                 <ul class="lessons" lang={english(true)}>
                     for Section { address, page, heading, text } in found {
