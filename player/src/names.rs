@@ -52,20 +52,35 @@ impl Names<'_> {
         self.value(key, value)
     }
 
-    /// A request: *seat → Ana*.
+    /// A request: *seat → Ana*. A read asks for the value 0: *Is the seat free?*
     pub fn request(self, operation: Operation) -> Option<String> {
+        if let Operation::Get { key } = operation {
+            return Some(tr!("Is the {} {}?", key_name(key), self.value(key, 0)?));
+        }
         Some(format!("{} → {}", key_name(operation.key()), self.written(operation)?))
     }
 
-    /// The request in an entry.
+    /// The request in an entry, or everyday words for one of Raft's own.
     pub fn entry(self, command: &Command) -> Option<String> {
-        self.request(operation_in(command)?)
+        match command {
+            _ if !self.are_given() => None,
+            Command::Noop => Some(tr!("empty")),
+            Command::OpenSession(_) => Some(tr!("sign-in")),
+            Command::Configure(members) if members.is_joint() => Some(tr!("old + new")),
+            Command::Configure(_) => Some(tr!("new list")),
+            _ => self.request(operation_in(command)?),
+        }
     }
 
-    /// A key with its value: *seat: Ana*, or *seat: ?* without one.
-    pub fn state(self, key: Key, value: Option<i64>) -> String {
-        let name = |value| self.value(key, value).unwrap_or_else(|| value.to_string());
-        tr!("{}: {}", key_name(key), value.map_or("?".to_owned(), name))
+    /// A server's snapshot, by what it holds: *snapshot (seat: Ana)*.
+    pub fn snapshot(self, host: &Host) -> Option<String> {
+        let key = self.key()?;
+        Some(tr!("snapshot ({})", self.state(key, KeyValue::from_bytes(&host.snapshot()?.data)?.get(key)?)))
+    }
+
+    /// A key with its value: *seat: Ana*.
+    pub fn state(self, key: Key, value: i64) -> String {
+        tr!("{}: {}", key_name(key), self.value(key, value).unwrap_or_else(|| value.to_string()))
     }
 }
 
@@ -109,12 +124,14 @@ pub fn label(entry: &Entry, host: Option<&Host>, names: Names<'_>) -> String {
                 if host.is_some_and(|host| was_refused(host, entry.index)) { "✕ " } else { "→" }
             )
         }
-        Command::Configure(membership) if membership.is_joint() => tr!("⚙ joint"),
-        // Lessons call it C-new, as the paper does.
+        _ if let Some(words) = names.entry(command) => words,
+        // Lessons call them as the paper does.
+        Command::Configure(members) if !names.0.lines.is_empty() => {
+            if members.is_joint() { "C-old,new" } else { "C-new" }.to_owned()
+        }
+        Command::Configure(members) if members.is_joint() => tr!("⚙ joint"),
         Command::Configure(new)
-            if names.0.lines.is_empty()
-                && let Some(change) =
-                    host.and_then(|host| change(entry, *new, host, names.0.setup.servers)) =>
+            if let Some(change) = host.and_then(|host| change(entry, *new, host, names.0.setup.servers)) =>
         {
             change
         }

@@ -27,10 +27,21 @@ pub fn membership(world: &World) -> Membership {
     leader.or_else(latest).map(Host::membership).unwrap_or_default()
 }
 
-/// The leader's configuration, or else this server's.
+/// The configuration of the leader that a server follows, or of the latest leader, or else its own.
 pub fn membership_for(host: &Host, world: &World) -> Membership {
-    let leader = world.leader().filter(|leader| !world.are_in_two_clusters(host.id(), *leader));
+    let followed =
+        world.hosts().iter().find(|other| other.leading().is_some() && other.term() == host.term());
+    let leader = followed
+        .map(Host::id)
+        .or(world.leader())
+        .filter(|leader| !world.are_in_two_clusters(host.id(), *leader));
     leader.and_then(|leader| world.host(leader)).unwrap_or(host).membership()
+}
+
+/// How many of the old and of the new voters are among these servers, and how many there are, if the configuration is joint (§6).
+pub fn halves(servers: ServerSet, members: Membership) -> Option<[(u32, u32); 2]> {
+    let share = |half: ServerSet| (servers.intersection(half).len(), half.len());
+    members.is_joint().then(|| [share(members.outgoing), share(members.voters)])
 }
 
 /// The sets of servers that can reach each other; none if all can.

@@ -54,7 +54,8 @@ pub fn sentence(item: &Item) -> Option<Sentence> {
 /// The text with a capital first letter.
 pub fn capitalize(text: &str) -> String {
     // A Chinese sentence only begins with a letter if that is a name, such as the key x.
-    if text.contains(language::is_wide) {
+    // In English, a word of one letter is a key, too, unless it is the article.
+    if text.contains(language::is_wide) || matches!(text.as_bytes(), [b'b'..=b'z', b' ', ..]) {
         return text.to_owned();
     }
     let mut chars = text.chars();
@@ -192,6 +193,11 @@ pub fn entry_label(command: &Command) -> String {
     }
 }
 
+/// The two counts of a joint configuration: *1 of 3 old*, and *3 of 5 new*.
+pub fn halves([old, new]: [(u32, u32); 2]) -> [String; 2] {
+    [tr!("{} of {} old", old.0, old.1), tr!("{} of {} new", new.0, new.1)]
+}
+
 /// An entry as host pages get it: *x←3*.
 pub fn assignment(command: &Command) -> String {
     match command {
@@ -291,5 +297,6 @@ mod tests {
     #[test]
     fn a_key_at_the_beginning_of_a_chinese_sentence_stays_small() {
         assert_eq!(["no answer", "x 是 7"].map(super::capitalize), ["No answer", "x 是 7"]);
+        assert_eq!(["a leader", "x is 7"].map(super::capitalize), ["A leader", "x is 7"]);
     }
 }

@@ -4,6 +4,7 @@ mod cells;
 mod columns;
 mod command;
 mod copies;
+mod matches;
 pub(crate) mod panel;
 mod reasons;
 mod still;
@@ -46,8 +47,11 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     name: "logs",
     shows: "log and state machine of each server",
     control: crate::control::button("open-logs", "Logs", "Logs").help("Show the logs of all servers"),
-    pane: Pane::new(Follows::Events, |cx, on| {
-        let table = Rc::new(Table::new(&cx.for_feature()));
-        html! { <Logs {table} {on} /> }.into()
-    }),
+    pane: Pane::new(Follows::Events, |cx, on| draw(cx, on).into()),
 };
+
+/// The current logs.
+pub(crate) fn draw(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+    let table = Rc::new(Table::new(&cx.for_feature()));
+    html! { <Logs {table} {on} /> }
+}

@@ -29,6 +29,7 @@ pub use command::Command;
 pub(crate) use legend::symbols;
 pub(crate) use network::bar::toolbar;
 pub(crate) use picture::PANE;
+pub(crate) use servers::arc::{Left, arc, timeout};
 pub(crate) use servers::menu::beside_server;
 pub(crate) use servers::{plain, timers};
 pub(crate) use still::still_cluster;

@@ -26,8 +26,10 @@ pub(super) fn narrated(cx: &ViewContext) -> String {
 
 /// The cluster in words, unless they would answer a question or are too technical.
 pub(crate) fn summary(cx: &ViewContext) -> Option<String> {
-    let is_plain = cx.screen.detail(cx.player) == Detail::Values;
-    (!cx.player.hides_commits() && !is_plain && !cx.player.has_guests()).then(|| overview(&cx.player.run))
+    let player = cx.player;
+    let is_understood = cx.screen.detail(player) == Detail::Tools || player.has_taught_entries();
+    let is_secret = player.hides_commits() || player.deciding_alone().is_some();
+    (is_understood && !is_secret && !player.has_guests()).then(|| overview(&player.run))
 }
 
 /// A summary for visitors who arrive without seeing the stage: *Five servers. S2 leads term 1. One entry is

@@ -42,18 +42,19 @@ fn held<'a>(world: &'a World, you: &Host) -> impl Iterator<Item = &'a Packet> + 
         .map(|flight| &flight.packet)
 }
 
-fn letter(world: &World, you: &Host, names: Names<'_>) -> Letter {
+fn letter(player: &Player, you: &Host) -> Letter {
+    let (world, names) = (player.world(), player.names());
     let words = match held(world, you).next() {
+        Some(Packet::Raft(Message { from, term, body: Body::AppendEntries(request), .. }))
+            if !player.has_taught_entries()
+                && let Some(what) = request.entries.last().and_then(|entry| names.entry(&entry.command)) =>
+        {
+            tr!("{from}: “I lead term {term}. Save this: {what}.”")
+        }
         Some(Packet::Raft(message)) => return from_server(message, world, you, names),
         Some(&Packet::Request { client, ask: Ask::Operation(operation), .. }) => {
             let who = names.client(client).unwrap_or_else(|| tr!("Client {}", client.0));
-            match operation {
-                sim::Operation::Get { key } => tr!("{who} asks: “{}”", names.state(key, None)),
-                _ => tr!(
-                    "{who} asks: “{}”",
-                    names.request(operation).unwrap_or_else(|| text::operation(operation))
-                ),
-            }
+            tr!("{who} asks: “{}”", names.request(operation).unwrap_or_else(|| text::operation(operation)))
         }
         _ => String::new(),
     };
@@ -104,6 +105,13 @@ fn from_server(message: &Message, world: &World, you: &Host, names: Names<'_>) -
             }
         }
         Body::AppendEntriesReply(reply) => match reply.outcome {
+            // There is no entry to go back to.
+            AppendOutcome::Mismatch { prev_log_index, .. } if prev_log_index <= you.log().base_index() => {
+                Letter {
+                    words: tr!("{from}: “No, I don't have your entry {prev_log_index}.”"),
+                    ..Letter::default()
+                }
+            }
             AppendOutcome::Mismatch { prev_log_index, .. } => Letter {
                 words: tr!("{from}: “No, I don't have your entry {prev_log_index}.”"),
                 cells: [
@@ -162,7 +170,7 @@ fn own_state(you: &Host) -> String {
 /// The reader's state and the message, for screen readers and for a lesson as text.
 pub(crate) fn in_words(player: &Player) -> Option<String> {
     let you = deciding(player)?;
-    let Letter { words, cells, .. } = letter(player.world(), you, player.names());
+    let Letter { words, cells, .. } = letter(player, you);
     let quoted = |Quote { index, term, words }: &Quote| match term {
         Some(term) => tr!("entry {index}, term {term}, {}", words),
         None => tr!("{}: {}", tr!("entry {index}"), words),
@@ -175,8 +183,11 @@ pub(crate) fn in_words(player: &Player) -> Option<String> {
 
 /// The reader's log above the message, if they decide as a server.
 pub(crate) fn desk(player: &Player) -> Option<Html> {
+    if !player.has_taught_entries() {
+        return without_log(player);
+    }
     let (you, names) = (deciding(player)?, player.names());
-    let Letter { words, cells, compared } = letter(player.world(), you, names);
+    let Letter { words, cells, compared } = letter(player, you);
     let last = cells.iter().map(|quote| quote.index).fold(you.log().last_index().0.max(2), u64::max);
     let indexes = || last.saturating_sub(MAX_COLUMNS) + 1..=last;
     let commit = you.server().map_or(LogIndex::ZERO, |server| server.state().commit_index());
@@ -198,13 +209,18 @@ pub(crate) fn desk(player: &Player) -> Option<Html> {
         }
         None => html! { <td /> },
     };
+    let covered = indexes().filter(|index| *index <= you.log().base_index().0).count();
+    let snapshot = (0 < covered).then(|| {
+        let words = names.snapshot(you).unwrap_or_else(|| tr!("snapshot"));
+        html! { <td class="cell snapshot" colspan={covered.to_string()}><span>{ words }</span></td> }
+    });
     let span = indexes().count().to_string();
     Some(html! {
         <div class="board"><div class="desk"><table>
             <caption>{ own_state(you) }</caption>
             <tbody>
                 <tr><td class="side" />for index in indexes() { <th scope="col">{ tr!("entry {index}") }</th> }</tr>
-                <tr>{ row_header(translated("Your log")) }{ for indexes().map(own) }</tr>
+                <tr>{ row_header(translated("Your log")) }{ snapshot }{ for indexes().skip(covered).map(own) }</tr>
             </tbody>
             if !words.is_empty() {
                 <tbody class="letter">
@@ -215,6 +231,20 @@ pub(crate) fn desk(player: &Player) -> Option<Html> {
                 </tbody>
             }
         </table></div></div>
+    })
+}
+
+/// Only the term, the vote and the message. It stays between the decisions, because no logs take its place.
+fn without_log(player: &Player) -> Option<Html> {
+    let you = player.world().host(player.you()?)?;
+    let words = deciding(player).map(|you| letter(player, you).words);
+    Some(html! {
+        <div class={classes!("board", words.is_none().then_some("idle"))}><div class="desk brief">
+            <p>{ own_state(you) }</p>
+            if let Some(words) = words {
+                <p class="letter">{ words }</p>
+            }
+        </div></div>
     })
 }
 

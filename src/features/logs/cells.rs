@@ -92,6 +92,9 @@ pub(super) fn log_row((row, columns): &(Rc<Row>, Rc<[Column]>)) -> Html {
 /// The snapshot of a server: its last index and term, in fewer words if it is narrow.
 fn snapshot_label(row: &Row, width: u64) -> Html {
     let title = tr!("snapshot up to entry {}, term {}", row.base, row.base_term);
+    if let Some(words) = &row.snapshot {
+        return html! { <span {title}>{ if 6 <= width { words.as_str() } else { translated("snapshot") } }</span> };
+    }
     if 12 <= width {
         return html! { <span>{ title }</span> };
     }

@@ -1,7 +1,7 @@
 //! The entry in focus, with the number of its copies.
 
 use player::Commits;
-use player::servers::{all_servers, membership};
+use player::servers::{all_servers, halves, membership};
 use raft::{LogIndex, Term};
 use scenario::Symbol;
 
@@ -17,6 +17,8 @@ pub(crate) struct Copies {
     name: String,
     /// The servers that have it, and all servers.
     pub(crate) share: (u32, u32),
+    /// The same for the old and for the new voters, if it needs a majority of both.
+    halves: Option<[(u32, u32); 2]>,
     /// `None` before the lesson has explained commits.
     pub(crate) verdict: Option<Verdict>,
 }
@@ -38,7 +40,7 @@ pub(crate) enum Verdict {
 }
 
 /// The last entry that the step names. When the visitor plays, it is that of their request, or else the leader's last one, or
-/// the latest one.
+/// the latest one. During a joint configuration, its leader's last entry is counted in any case.
 pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
     let world = player.world();
     let latest = || {
@@ -52,8 +54,10 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
     let focus = if player.has_scenario() { None } else { player.receipt_in_focus() };
     let entry = focus.and_then(|receipt| receipt.entries.last());
     let requested = entry.map(|entry| (world.servers_where(&|host| entry.is_in(host)), entry.index.0));
+    let changing = world.hosts().iter().find(|host| host.leading().is_some() && host.membership().is_joint());
+    let changing = changing.map(|host| (ServerSet::from_iter([host.id()]), host.log().last_index().0));
     let (named, index) =
-        player.named().entries.pop().or(requested).or_else(|| plays.then(latest).flatten())?;
+        player.named().entries.pop().or(requested).or(changing).or_else(|| plays.then(latest).flatten())?;
     let index = LogIndex(index);
     let term_in = |host: &Host| host.log().entry(index).map(|entry| entry.term);
     let holders = world.hosts().iter().filter(|host| term_in(host).is_some());
@@ -119,13 +123,23 @@ fn count(index: LogIndex, term: Term, player: &Player, screen: &Screen) -> Copie
         }
         _ => tr!("Entry {index} of term {term}"),
     };
-    // In free play, a removed server stays in the picture.
-    let counted = if player.is_free_play() { members.all() } else { all_servers(world) };
+    // Two leaders can disagree about the members.
+    let owner = world.hosts().iter().filter(|host| holders.contains(host.id())).find_map(Host::leading);
+    let own_members = owner.map_or(members, |(state, _)| state.log().membership_at(index));
+    // A server that isn't a member stays in the picture.
+    let counted = if player.is_free_play() {
+        members.all()
+    } else if player.names().are_given() {
+        own_members.all()
+    } else {
+        all_servers(world)
+    };
     Copies {
         index,
         term,
         name,
         share: (holders.intersection(counted).len(), counted.len()),
+        halves: halves(holders, own_members),
         verdict: screen.draws(Symbol::Commits, player).then_some(verdict),
     }
 }
@@ -134,6 +148,7 @@ impl Copies {
     pub(crate) fn draw(&self) -> Html {
         let Copies { term, share: (some, all), .. } = *self;
         let count = match self.verdict {
+            _ if let Some(halves) = self.halves => text::halves(halves).join(translated(", ")),
             None => tr!("{} of {}", some, all),
             Some(Verdict::Committed) => tr!("{some} of {all}, committed"),
             Some(Verdict::Needs(majority)) => tr!("{some} of {all}, needs {majority}"),
@@ -143,9 +158,11 @@ impl Copies {
             Some(Verdict::Unknown) => tr!("{some} of {all}, not marked committed"),
         };
         let pip = |pip| html! { <i class={classes!((pip < some).then_some("yes"), (pip == all / 2 + 1).then_some("beyond"))} /> };
+        // One row of dots would suggest one majority.
+        let pips = if self.halves.is_some() { 0 } else { all };
         html! {
             <p class={classes!("copies", term_class(term))}>
-                <span aria-hidden="true">{ for (0..all).map(pip) }</span>
+                <span aria-hidden="true">{ for (0..pips).map(pip) }</span>
                 <span>{ &self.name }{ translated(": ") }</span><b>{ count }</b>
             </p>
         }
@@ -204,6 +221,27 @@ mod tests {
         };
         assert_eq!(counted(&given("S1")), Some(((1, 3), Verdict::Unknown)), "more copies wouldn't commit it");
         assert_eq!(counted(&given("S1 S2")), Some(((2, 3), Verdict::OldTerm)));
+    }
+
+    #[test]
+    fn an_entry_needs_a_number_of_copies_only_if_that_many_would_commit_it() {
+        for faults in ["wait 1ms", "crash S1", "crash S1\nrestart S1", "elect S3", "crash S1\nheal\nelect S2"]
+        {
+            let text = format!(
+                "servers 5\noption election-timeout 100s..120s\noption client-attempts 1\nelect S1\nwait 100ms\n\
+                 partition S1 S2 | S3 S4 S5\nrequest C1 S1 set x 1\nuntil S2 log 1\n{faults}\n"
+            );
+            let (_, verdict) = counted(&format!("{text}say Entry 1.")).unwrap();
+            let (_, later) = counted(&format!("{text}heal\nwait 300ms\nsay Entry 1.")).unwrap();
+            assert_eq!(verdict == Verdict::Needs(3), later == Verdict::Committed, "{faults}");
+            assert_eq!(later == Verdict::Committed, faults == "wait 1ms");
+        }
+    }
+
+    #[test]
+    fn a_joint_configuration_has_a_count_for_the_old_voters_and_one_for_the_new() {
+        let text = "servers 3\nelect S1\nrequest C1 S1 set x 1\nuntil all commit 1\nreplace S1 S4 S5\ncrash S2 S3\nuntil S4 S5 log 2\nsay Look.";
+        assert_eq!(at_step(text).unwrap().halves, Some([(1, 3), (3, 3)]));
     }
 
     #[test]

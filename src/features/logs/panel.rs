@@ -9,6 +9,7 @@ use super::LogView;
 use super::cells::{CHOSEN_ID, indexes, log_row};
 use super::columns::width_of;
 use super::copies::Copies;
+use super::matches::Matches;
 use super::reasons::Reason;
 use super::table::{HALF_A_PHONE, Table};
 use crate::features::prelude::*;
@@ -79,7 +80,9 @@ pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
             <div class={classes!("scroller", ringed)} ref={node} {onscroll} {onfocusin} {onkeyup} {onfocusout}>
                 { grid(table, on) }
             </div>
-            <div class="logs-foot">{ foot }{ table.rival.as_ref().map(Copies::draw) }</div>
+            if table.matches.is_none() {
+                <div class="logs-foot">{ foot }{ table.rival.as_ref().map(Copies::draw) }</div>
+            }
         </div>
     }
 }
@@ -129,6 +132,7 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
     let has_struck = table.rows.iter().any(|row| row.struck.is_some());
     let class = classes!(
         has_struck.then_some("with-struck"),
+        table.matches.is_some().then_some("with-matches"),
         (12 < width).then_some("many"),
         (letters == 0).then_some("stateless")
     );
@@ -144,6 +148,7 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
                     { keyed(u64::from(row.server.number()), log_row, (row.clone(), table.columns.clone())) }
                 }
             </tbody>
+            { table.matches.as_ref().map(Matches::draw) }
         </table>
     }
 }

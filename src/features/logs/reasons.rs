@@ -47,7 +47,6 @@ pub(crate) fn foot_lines(cx: &ViewContext) -> usize {
 pub(crate) fn reason(player: &Player) -> Option<Reason> {
     let rows = match () {
         () if player.is_told_to_show(Symbol::Disks) => disks(player.world()),
-        () if player.is_told_to_show(Symbol::Matches) => matches(player)?,
         () if player.is_told_to_show(Symbol::Majorities) => majorities(player)?,
         () if player.is_told_to_show(Symbol::Serials) => serials(player)?,
         () => return None,
@@ -80,22 +79,6 @@ fn disks(world: &World) -> Vec<Vec<Fact>> {
         row(tr!("memory"), hosts().flat_map(in_memory)),
         row(tr!("disk"), hosts().flat_map(on_disk).map(|saved| fact(saved, false))),
     ]
-}
-
-/// Where a follower's log equals the leader's (§5.3): the reader's, or else the first one that has other entries.
-fn matches(player: &Player) -> Option<Vec<Vec<Fact>>> {
-    let world = player.world();
-    let leader = world.host(world.leader()?)?;
-    let differs = |host: &Host, entry: &Entry| host.log().term_at(entry.index).map(|term| term != entry.term);
-    let agrees = |host: &Host| leader.log().iter().all(|entry| differs(host, entry) != Some(true));
-    let followers = world.hosts().iter().filter(|host| host.id() != leader.id());
-    let follower = followers.min_by_key(|host| (player.you() != Some(host.id()), agrees(host)))?;
-    let sign = |entry: &Entry| {
-        let (index, differs) = (entry.index, differs(follower, entry));
-        let sign = differs.map_or("–", |is| if is { "✕" } else { "✓" });
-        fact(format!("{} {sign}", tr!("entry {index}")), differs == Some(true))
-    };
-    Some(vec![row(tr!("{} like {}?", follower.id(), leader.id()), leader.log().iter().map(sign))])
 }
 
 /// The servers with the newest entry, and the voters of the latest candidate. Those in both groups are marked (§5.4.3).

@@ -9,6 +9,7 @@ use sim::Status;
 
 use super::columns::{Column, MarkedLog, WIDE, Wanted, columns};
 use super::copies::{Copies, copies, rival};
+use super::matches::{Matches, matches};
 use super::reasons::{Reason, reason};
 use super::{LogView, State};
 use crate::features::prelude::*;
@@ -25,6 +26,7 @@ pub(crate) struct Table {
     pub(crate) rival: Option<Copies>,
     /// What a lesson shows in its place.
     pub(crate) reason: Option<Reason>,
+    pub(crate) matches: Option<Matches>,
     /// Whether the reader knows what a commit is, so that a legend helps.
     pub(crate) explains_commits: bool,
     pub(crate) is_paused: bool,
@@ -43,6 +45,8 @@ pub(crate) struct Row {
     pub(crate) base: u64,
     /// The term of that index.
     pub(crate) base_term: u64,
+    /// The snapshot in the words of a story.
+    pub(crate) snapshot: Option<String>,
     /// What it has in each column, apart from its snapshot.
     pub(crate) cells: Vec<Option<Cell>>,
     /// The state machine; `None` while the server is crashed.
@@ -146,6 +150,7 @@ impl Table {
                 } else {
                     struck(host, player)
                 },
+                snapshot: player.names().snapshot(host),
                 harmed: harmed(host, player),
                 is_plain,
                 progress: progress(host),
@@ -157,14 +162,16 @@ impl Table {
                 ..Row::empty(host, base)
             })
         };
+        let reason = reason(player);
         Table {
             rows: logs.iter().map(row).collect(),
+            matches: if reason.is_none() { matches(player, &columns) } else { None },
             columns,
             view: *cx.state,
             chosen: player.cell,
             rival: copies.as_ref().and_then(|own| rival(own, player, cx.screen)),
             copies,
-            reason: reason(player),
+            reason,
             explains_commits: !player.hides_commits()
                 && !is_plain
                 && cx.screen.draws(Symbol::Commits, player),
@@ -216,6 +223,7 @@ impl Row {
             side: None,
             base,
             base_term: host.log().term_at(LogIndex(base)).map_or(0, |term| term.0),
+            snapshot: None,
             cells: Vec::new(),
             machine: None,
             struck: None,

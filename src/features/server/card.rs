@@ -20,7 +20,6 @@ pub(crate) fn server_card(
     on: &Callback<Command>,
 ) -> Html {
     let (world, id) = (cx.player.world(), host.id());
-    let detail = cx.screen.detail(cx.player);
     let conditions = [
         (host.is_paused(), translatable(" · paused")),
         (is_cut_off(world, id), translatable(" · cut off")),
@@ -37,7 +36,7 @@ pub(crate) fn server_card(
         (host.is_preferred(), translatable(" · preferred")),
     ];
     let mut what = translated(host.status().name()).to_owned();
-    what.extend((detail != Detail::Values).then(|| tr!(" · term {}", host.term())));
+    what.extend((!cx.screen.is_plain(cx.player)).then(|| tr!(" · term {}", host.term())));
     what.extend(conditions.into_iter().filter_map(|(holds, words)| holds.then_some(translated(words))));
     let close = button(look::Command::Close, None, on);
     card(

@@ -95,8 +95,6 @@ pub(crate) struct ToolFacts {
     pub(crate) keeps_secret: bool,
     /// Whether the stage shows a test on broken and on correct servers.
     pub(crate) shows_both_runs: bool,
-    /// The time at which the latest replay with the rules on ends.
-    pub(crate) replayed_until: Option<Time>,
     /// The things to try that have succeeded in this playground. The site has them in its progress instead.
     tried: Feats,
     /// Those of the run when it was last looked at.
@@ -244,6 +242,11 @@ impl Screen {
         }
     }
 
+    /// Whether the cluster is shown without terms.
+    pub(crate) fn is_plain(&self, player: &Player) -> bool {
+        self.detail(player) != Detail::Tools && !player.has_taught_terms()
+    }
+
     /// Whether the picture draws a symbol. A lesson says when it has explained one.
     pub(crate) fn draws(&self, symbol: Symbol, player: &Player) -> bool {
         let has_tools = self.detail(player) == Detail::Tools;
@@ -273,6 +276,7 @@ impl Screen {
             Detail::Tools => return self.panels,
             _ if player.scene != Scene::Frame => &all[..1],
             Detail::Values if !player.shows_logs() => &all[..3],
+            Detail::Logs if !player.has_taught_entries() => &all[..3],
             Detail::Logs if is_free_play => &all,
             Detail::Values | Detail::Logs => &all[..4],
         })

@@ -7,15 +7,17 @@ use experiment::{Asked, End, Fate};
 use player::names::{Names, is_refused};
 use raft::ClientId;
 use scenario::{Instruction, Statement, Subject};
-use sim::{Answer, Operation};
+use sim::{Answer, Endpoint, Interception, Operation};
 
 use super::geometry::{
-    ClientSet, ClientStyle, Layout, Needs, Plate, Trajectory, figure_of, fitted_line, translate,
+    ClientSet, ClientStyle, Layout, Needs, Plate, Space, Trajectory, figure_of, fitted_line, translate,
+    usual_width,
 };
 use super::inputs::StageInputs;
+use super::messages::trails::arrow;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
-use crate::ui::point::{px, vector};
+use crate::ui::point::{Rect, px, vector};
 
 pub(crate) use card::requests_card;
 pub(super) use receipts::{ReceiptsView, draw_receipts};
@@ -134,7 +136,10 @@ fn status(asked: Option<&Asked>, names: Names<'_>, has_room: bool) -> (Outcome, 
         }
         (End::Answered(answer), _) if let Some(what) = names.answer(answer) => (Outcome::Ticket, what),
         (End::Answered(Answer::Done { value: Some(value) }), Operation::Get { key }) => {
-            (Outcome::Served, names.state(key, Some(value)))
+            (Outcome::Served, names.state(key, value))
+        }
+        (_, Operation::Set { key, value }) if names.key() == Some(key) => {
+            (Outcome::Served, names.state(key, value))
         }
         (_, operation) if names.are_given() => (
             Outcome::Served,
@@ -186,10 +191,7 @@ pub(super) fn wires(layout: Layout, inputs: StageInputs<'_>) -> (Vec<Trajectory>
             .receipts()
             .rfind(|receipt| receipt.client == client)
             .is_none_or(|receipt| receipt.fate == Fate::Waiting);
-        if !waits
-            || !layout.has(sim::Endpoint::Client(client))
-            || ends.contains(&(figure_of(client), host.id()))
-        {
+        if !waits || !layout.has(Endpoint::Client(client)) || ends.contains(&(figure_of(client), host.id())) {
             return None;
         }
         ends.push((figure_of(client), host.id()));
@@ -206,6 +208,31 @@ pub(super) fn wires(layout: Layout, inputs: StageInputs<'_>) -> (Vec<Trajectory>
         .chain(one_shot.filter(|client| sim::Client::is_one_shot(*client)))
         .filter_map(wire)
         .unzip()
+}
+
+/// For each rule that drops the requests or the answers of a client: an arrow along its wire, and a label.
+pub(super) fn lossy_wires(space: &mut Space, inputs: StageInputs<'_>) -> (Vec<Html>, Vec<Html>) {
+    let (world, layout) = (inputs.run.world(), space.layout);
+    let draw = |(pattern, how): &(sim::MessagePattern, Interception)| {
+        let leader = world.leader().map(Endpoint::Server);
+        let (from, to) = (pattern.from.or(leader)?, pattern.to.or(leader)?);
+        let (client, what) = match (how, from, to) {
+            (Interception::Drop, Endpoint::Client(client), _) => (client, tr!("✕ requests")),
+            (Interception::Drop, _, Endpoint::Client(client)) => (client, tr!("✕ answers")),
+            _ => return None,
+        };
+        if !layout.has(from) || !layout.has(to) {
+            return None;
+        }
+        let (plate, own) = (Plate::new(vec![what, tr!("get lost")], layout), layout.client_area(client));
+        let (way, step) = (layout.way(from, to), vector(0.0, (own.size.y + plate.size.y) / 2.0 + 2.0));
+        // The messages need the room on the wire.
+        let places = [own.center - step, own.center + step]
+            .map(|at| Rect::new(at, plate.size).moved_into(layout.view.inflated(-1.0)));
+        let at = space.place(&places).or_else(|| space.on(way, plate.size));
+        Some((arrow("one-way", way), at.map(|at| plate.label("fault", at)).unwrap_or_default()))
+    };
+    world.rules().iter().filter_map(draw).unzip()
 }
 
 /// What the picture says about a client. It also counts queued requests, and announces the one that a step speaks of.
@@ -244,6 +271,9 @@ fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (O
         return (Outcome::Idle, tr!("asks: {}", text::operation(operation)));
     }
     let (outcome, words) = status(asked, inputs.player.names(), has_room);
+    if inputs.alone.is_some() && outcome != Outcome::Waiting {
+        return (Outcome::Idle, String::new());
+    }
     let is_void = outcome == Outcome::Ticket && has_lost_seat(client, inputs.player);
     (if is_void { Outcome::VoidTicket } else { outcome }, words)
 }
@@ -253,6 +283,8 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
     /// The middles of the two lines below the portrait, in em.
     const NAME: f64 = 0.75;
     const STATUS: f64 = 2.15;
+    /// The radius of a portrait that only has room beside the name, in em.
+    const SMALL_FACE: f64 = 0.72;
     const MARGIN: f64 = 6.0;
     let (names, style, name) = (inputs.player.names(), layout.client_style, name(client, layout, inputs));
     let (outcome, words) = shown_status(client, layout.is_large(), inputs);
@@ -271,12 +303,25 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
         (_, Outcome::Ticket | Outcome::VoidTicket) => (name, ticket(words, below(STATUS), room, layout)),
         _ => (name, line("outcome", words, STATUS)),
     };
-    let portrait = style.has_portrait().then(|| portrait(named(names).position(|other| other == client)));
+    let (index, small) = (named(names).position(|other| other == client), SMALL_FACE * layout.font_size);
+    let width = usual_width(&name, layout.font_size) + MARGIN;
+    let name = line("name", name, NAME);
+    let person = if style.has_portrait() {
+        html! { <>{ portrait(index, style.face()) }{ name }</> }
+    } else if index.is_some() && width + 2.0 * small <= room {
+        html! {
+            <>
+                <g transform={translate(vector(small, 0.0))}>{ name }</g>
+                <g transform={translate(vector(-width / 2.0, small))}>{ portrait(index, small) }</g>
+            </>
+        }
+    } else {
+        name
+    };
     html! {
         <g class={classes!("client", outcome.class())} transform={translate(layout.client(client))}
             data-client={client.0.to_string()} {role} aria-hidden={hidden} aria-label={label}>
-            { portrait }
-            { line("name", name, NAME) }
+            { person }
             { result }
         </g>
     }
@@ -294,7 +339,7 @@ fn has_lost_seat(client: ClientId, player: &Player) -> bool {
 }
 
 /// A head and shoulders. The first two clients with names can be told apart by their heads.
-fn portrait(index: Option<usize>) -> Html {
+fn portrait(index: Option<usize>, radius: f64) -> Html {
     const SHOULDERS: &str = "M-14.5 17a14.5 12 0 0 1 29 0z";
     let (behind, front) = match index {
         Some(0) => (
@@ -306,10 +351,12 @@ fn portrait(index: Option<usize>) -> Html {
     };
     html! {
         <>
-            <circle class="face" r={px(ClientStyle::Figure.face())} />
-            <path d={format!("{SHOULDERS}{behind}")} />
-            <circle class="head" cy="-6" r="7" />
-            <path d={front} />
+            <circle class="face" r={px(radius)} />
+            <g transform={format!("scale({})", px(radius / ClientStyle::Figure.face()))}>
+                <path d={format!("{SHOULDERS}{behind}")} />
+                <circle class="head" cy="-6" r="7" />
+                <path d={front} />
+            </g>
         </>
     }
 }

@@ -40,6 +40,8 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) changed: Option<&'a Changed>,
     /// Whether the words are those of beginners, who know no terms and entries.
     pub(crate) is_plain: bool,
+    /// The only server whose state and messages are shown, if the others would give its decision away.
+    pub(crate) alone: Option<ServerId>,
     pub(crate) contents: Contents,
     pub(crate) routine: Routine,
     /// Whether votes, copies and the servers of a side are counted. That could answer an open question.
@@ -138,6 +140,7 @@ impl<'a> StageInputs<'a> {
             traffic: None,
             changed: None,
             is_plain: false,
+            alone: player.deciding_alone(),
             contents: Contents::Term,
             routine: if player.has_scenario() { Routine::Dots } else { Routine::WithoutReplies },
             has_counts: !player.waits_for_answer(),
@@ -167,10 +170,10 @@ impl<'a> StageInputs<'a> {
         let is_fast =
             player.is_playing() && (!player.current_speed().is_readable() || player.is_fast_forwarding());
         let (base, detail) = (StageInputs::at(player), screen.detail(player));
-        let (is_plain, has_tools) = (detail == Detail::Values, detail == Detail::Tools);
+        let (is_plain, has_tools) = (screen.is_plain(player), detail == Detail::Tools);
         let (is_welcome, has_guests) = (player.scene == Scene::Welcome, player.has_guests());
         let plays_freely = player.is_free() && !has_guests && !player.shows_trace();
-        let is_story = is_plain && player.names().are_given();
+        let is_story = !has_tools && !player.has_taught_entries() && player.names().are_given();
         let contents = if is_welcome {
             Contents::SafeValue
         } else if is_plain {
@@ -215,7 +218,7 @@ impl<'a> StageInputs<'a> {
                 || player.replays_taps() && !player.names().are_given(),
             offers_crash: is_welcome,
             // Otherwise *Heal* is one of the four actions, or a lesson does it.
-            offers_healing: has_tools || player.is_hands_on_task() && !is_plain,
+            offers_healing: has_tools || player.is_hands_on_task() && !is_plain && !player.has_own_buttons(),
             offers_restart: plays_freely
                 && screen.visible(player).shows(Panel::Caption)
                 && screen.allowed.allows("restart"),
@@ -265,7 +268,9 @@ pub(super) fn visible(inputs: StageInputs<'_>) -> Vec<(MessageId, &Flight)> {
     let world = inputs.run.world();
     for (id, flight) in world.flights() {
         let flight = world.logged_flight(id).unwrap_or(flight);
-        let is_shown = if flight.waits {
+        let is_shown = if let Some(you) = inputs.alone {
+            flight.packet.to() == sim::Endpoint::Server(you)
+        } else if flight.waits {
             visible.iter().filter(|(_, other)| row(other) == row(flight)).count() < MAX_ROW_LENGTH
                 || inputs.highlight.number(id).is_some()
         } else {

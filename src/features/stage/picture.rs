@@ -100,13 +100,15 @@ pub(super) fn layout(inputs: StageInputs<'_>) -> Layout {
 
 /// The current background.
 pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
-    let (layout, sides, focus) = (layout(inputs), sides::groups(inputs.run.world()), StepFocus::of(inputs));
+    let (layout, focus) = (layout(inputs), StepFocus::of(inputs));
+    let sides = if inputs.alone.is_some() { Vec::new() } else { sides::groups(inputs.run.world()) };
     let (links, mut space) = (links::view(&sides, inputs), Space::new(layout));
     // What is placed last is the first to be left out.
     let mut servers = server::views(&mut space, &focus, inputs);
     let mut offers = offers::place(&mut space, inputs);
     let (cuts, faults) = links::labels(&links, &mut space, inputs);
     let (ways, wires) = clients::wires(layout, inputs);
+    let (lossy, lost) = clients::lossy_wires(&mut space, inputs);
     let partition = islands::view(&sides, &ways, &mut space, inputs);
     offers.extend(partition.buttons);
     let tallies = tally::draw(&mut servers, &mut space, inputs);
@@ -114,7 +116,7 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
         inputs.explains_timers.then(|| timers::explanation(&mut space, inputs)).flatten().unzip();
     let [explanation, pointer] = explanation.unwrap_or_default();
     let figures = layout.clients.iter().map(|client| clients::figure(client, layout, inputs)).collect();
-    let labels = [partition.labels, faults, figures, tallies, explanation];
+    let labels = [partition.labels, html! { <>{ faults }{ for lost }</> }, figures, tallies, explanation];
     Rc::new(Background {
         layout,
         islands: partition.ground,
@@ -123,7 +125,7 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
         focus,
         labels: labels.into_iter().map(|group| html! { <g>{ group }</g> }).collect(),
         taught,
-        wires: html! { <>{ cuts }{ pointer }{ for wires }</> },
+        wires: html! { <>{ cuts }{ pointer }{ for wires }{ for lossy }</> },
         offers,
         receipts: clients::ReceiptsView::of(layout, inputs),
         space,
@@ -141,7 +143,7 @@ pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> Pictu
         leases: leases.map(left).collect(),
         messages: flights::place(&mut space, &background.focus, inputs),
         replies: replies::draw(&replies::arrived(&background.focus, inputs), &mut space),
-        losses: if inputs.traffic.is_none() {
+        losses: if inputs.traffic.is_none() && inputs.alone.is_none() {
             losses::losses(&background.focus, inputs, &mut space)
         } else {
             Vec::new()

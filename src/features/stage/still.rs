@@ -11,7 +11,7 @@ use crate::features::prelude::*;
 
 /// The cluster at this moment, its size in pixels, and whether it has the line of a split.
 pub(crate) fn still_cluster(player: &Player) -> (Html, (u32, u32), bool) {
-    let (is_plain, highlight) = (player.is_for_beginners(), Highlight::NOTHING);
+    let (is_plain, highlight) = (!player.has_taught_terms(), Highlight::NOTHING);
     // A lesson speaks of clients and messages, which need more room.
     let is_told = is_plain || player.lesson().is_some() || player.names().are_given();
     let size = match (is_told, player.world().hosts().len()) {

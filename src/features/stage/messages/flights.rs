@@ -110,7 +110,8 @@ fn by_rank<'a>(
     }
     let mut ranked: Vec<(_, (MessageId, &Flight, Wording))> = Vec::new();
     for (id, flight) in flights {
-        let wording = wording::of(&flight.packet, inputs.run, inputs.is_plain);
+        let wording =
+            wording::of(&flight.packet, inputs.run, inputs.is_plain || !inputs.player.has_taught_entries());
         // Four times the same words would leave none for a reply.
         let is_repeated =
             is_arranged && 2 <= ranked.iter().filter(|(_, (.., other))| other.words == wording.words).count();
@@ -142,7 +143,9 @@ fn texts(flight: &Flight, wording: &Wording, focus: &StepFocus, inputs: StageInp
     } else if flight.waits {
         Some(tr!("waiting"))
     } else if let Some((_, term)) = &wording.entry {
-        (!inputs.is_plain).then(|| tr!("term {term}"))
+        let has_older = matches!(&flight.packet, Packet::Raft(Message { body: Body::AppendEntries(request), .. })
+            if request.entries.iter().any(|entry| entry.term != *term));
+        (!inputs.is_plain && !has_older).then(|| tr!("term {term}"))
     } else {
         wording::check(&flight.packet, &focus.entries)
     };

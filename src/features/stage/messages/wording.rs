@@ -45,9 +45,12 @@ pub(crate) fn of(packet: &Packet, run: &Experiment, is_plain: bool) -> Wording {
     let message = match packet {
         Packet::Raft(message) => message,
         Packet::Request { ask: Ask::Operation(operation), .. } => {
-            let short = names.written(*operation).unwrap_or_else(|| text::operation(*operation));
+            let short = match *operation {
+                Operation::Get { key } => names.value(key, 0).map(|value| value + "?"),
+                _ => names.written(*operation),
+            };
             return Wording {
-                short: Some(short),
+                short: Some(short.unwrap_or_else(|| text::operation(*operation))),
                 ..asks(names.request(*operation).unwrap_or_else(|| asked(*operation)))
             };
         }
@@ -114,23 +117,17 @@ fn asked(operation: Operation) -> String {
     }
 }
 
-/// The last entry of a request as its cell shows it, with the number of the others.
+/// The entry of a request as its cell shows it, or the number of its entries. Beginners see only the last one.
 fn cell(request: &AppendEntries, names: Names<'_>, is_plain: bool) -> Option<(String, Term)> {
     let Entry { index, term, command } = request.entries.last()?;
     let label = match command {
-        Command::Client(_) if !World::is_filler(command) => {
-            names.entry(command).unwrap_or_else(|| text::entry_label(command))
-        }
-        _ => {
-            if is_plain {
-                tr!("Store this")
-            } else {
-                tr!("entry {index}")
-            }
-        }
+        _ if 1 < request.entries.len() && !is_plain => text::entries(request.entries.len() as u64),
+        _ if let Some(words) = names.entry(command) => words,
+        Command::Client(_) if !World::is_filler(command) => text::entry_label(command),
+        _ if is_plain => tr!("Store this"),
+        _ => tr!("entry {index}"),
     };
-    let others = request.entries.len() - 1;
-    Some((if others == 0 { label } else { format!("{label} +{others}") }, *term))
+    Some((label, *term))
 }
 
 fn entries(request: &AppendEntries, names: Names<'_>, is_plain: bool) -> String {

@@ -47,14 +47,14 @@ pub(crate) fn view(
     let groups: Vec<ServerSet> = sides.iter().map(|side| side.servers).collect();
     let tears = tears::between(&groups, layout);
     let buttons = if inputs.offers_healing { tears::buttons(&tears, space) } else { Vec::new() };
-    let is_off_lines = |area| {
-        tears.iter().all(|tear| tear.avoids(area))
-            && wires.iter().all(|wire| wire.avoids(area, Space::BESIDE_WIRE))
-    };
     let (mut ground, mut labels) = (Vec::new(), Vec::new());
     for side in sides {
         let island = island(layout, side.servers, &groups);
         ground.push(draw(&island, side.label(inputs), layout));
+        let is_off_lines = |area| {
+            tears.iter().all(|tear| tear.avoids(area) && !tear.parts(island.discs[0], area))
+                && wires.iter().all(|wire| wire.avoids(area, Space::BESIDE_WIRE))
+        };
         if let Some((plate, at)) = place_label(&island, &side.lines(inputs), &is_off_lines, space) {
             labels.push(plate.label("island-name", at));
         }

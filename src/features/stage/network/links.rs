@@ -105,7 +105,13 @@ fn way(inputs: StageInputs<'_>, from: &Host, to: &Host) -> DirectionView {
     let usual =
         if tells_delay { world.setup().latency } else { link.latency.unwrap_or(world.setup().latency) };
     let faults = dial::faults(link, usual);
-    DirectionView { from: from.id(), to: to.id(), cut: link.cut, faults, snapshot: snapshot(from, to) }
+    DirectionView {
+        from: from.id(),
+        to: to.id(),
+        cut: link.cut && inputs.alone.is_none(),
+        faults,
+        snapshot: snapshot(from, to),
+    }
 }
 
 /// The progress of a snapshot from a leader to a follower.

@@ -1,6 +1,6 @@
 //! The sides of a partition, and what each can do.
 
-use player::servers::{available, has_quorum, membership, sides};
+use player::servers::{available, halves, has_quorum, membership, sides};
 use raft::Flaw;
 use sim::Status;
 
@@ -13,6 +13,8 @@ pub(crate) struct NetworkSide {
     pub(crate) servers: ServerSet,
     /// The number of running voters in the group, and of all voters.
     votes: (u32, u32),
+    /// The same for the old and for the new voters of a joint configuration.
+    halves: Option<[(u32, u32); 2]>,
     quorum: QuorumStatus,
 }
 
@@ -40,8 +42,9 @@ fn group(world: &World, servers: ServerSet) -> NetworkSide {
     let leads = hosts().find(|host| host.status() == Status::Leader);
     // A server that was just added knows no members yet.
     let members = hosts().filter(|host| !host.membership().voters.is_empty());
-    let membership =
-        members.max_by_key(|host| host.term()).map_or_else(|| membership(world), Host::membership);
+    let membership = members
+        .max_by_key(|host| (host.term(), host.log().end()))
+        .map_or_else(|| membership(world), Host::membership);
     let voters = membership.voters.union(membership.outgoing);
     let quorum = match (has_quorum(world, servers), leads) {
         (true, _) => QuorumStatus::Majority,
@@ -49,13 +52,17 @@ fn group(world: &World, servers: ServerSet) -> NetworkSide {
         (false, Some(leader)) => QuorumStatus::LeaderWithoutMajority(leader.id()),
         (false, None) => QuorumStatus::NoLeader,
     };
-    NetworkSide { servers, votes: (available.intersection(voters).len(), voters.len()), quorum }
+    let halves = halves(available, membership);
+    NetworkSide { servers, votes: (available.intersection(voters).len(), voters.len()), halves, quorum }
 }
 
 impl NetworkSide {
     /// The number of voters in the group: *2 of 5*.
     fn share(&self) -> String {
-        tr!("{} of {}", self.votes.0, self.votes.1)
+        match self.halves {
+            Some(halves) => text::halves(halves).join(translated(", ")),
+            None => tr!("{} of {}", self.votes.0, self.votes.1),
+        }
     }
 
     fn quorum(&self) -> String {
@@ -71,6 +78,9 @@ impl NetworkSide {
     pub(super) fn lines(&self, inputs: StageInputs<'_>) -> Vec<String> {
         if !inputs.has_counts || !inputs.labels_sides {
             return Vec::new();
+        }
+        if let Some(halves) = self.halves {
+            return text::halves(halves).into();
         }
         vec![self.share(), if inputs.is_plain { tr!("servers") } else { self.quorum() }]
     }

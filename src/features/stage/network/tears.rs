@@ -16,6 +16,8 @@ const MARGIN: f64 = 2.0;
 pub(super) struct Tear {
     group: ServerSet,
     pub(super) corners: Vec<Vector>,
+    /// Where it enters and leaves a ring.
+    gaps: Option<[Vector; 2]>,
 }
 
 impl Tear {
@@ -41,11 +43,19 @@ impl Tear {
                 at = at + heading * TOOTH;
             }
         }
-        Tear { group, corners }
+        Tear { group, corners, gaps: None }
     }
 
     pub(super) fn avoids(&self, area: Rect) -> bool {
         self.corners.iter().all(|corner| 0.0 < area.distance(*corner))
+    }
+
+    /// Whether it seems to run between a point and much of an area. The eye continues it beyond its ends.
+    pub(super) fn parts(&self, point: Vector, area: Rect) -> bool {
+        let Some([near, far]) = self.gaps else { return false };
+        let across = (far - near).turned();
+        let margin = (across.x.abs() * area.size.x + across.y.abs() * area.size.y) / 4.0;
+        (area.center - near).dot(across) * (point - near).dot(across).signum() < margin
     }
 
     pub(super) fn draw(&self) -> Html {
@@ -115,13 +125,13 @@ fn through_ring(group: ServerSet, all: &[ServerId], layout: Layout) -> Option<Te
         line.push(near.towards(control, part).towards(control.towards(far, part), part));
     }
     line.push(end);
-    Some(Tear::along(&line, group, layout))
+    Some(Tear { gaps: Some([near, far]), ..Tear::along(&line, group, layout) })
 }
 
 /// A button for each group: on its tear and near the middle, or else beyond an end.
 pub(super) fn buttons(tears: &[Tear], space: &mut Space) -> Vec<Offer> {
     let (mut buttons, mut served) = (Vec::new(), ServerSet::EMPTY);
-    for Tear { group, corners } in tears {
+    for Tear { group, corners, .. } in tears {
         let (Some(first), Some(last)) = (corners.first(), corners.last()) else { continue };
         let plate = offers::plate(translated("Heal"), space.layout);
         let (middle, beyond) = (corners.len() / 2, (*last - *first).unit() * (plate.size.y / 2.0));

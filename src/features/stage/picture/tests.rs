@@ -7,6 +7,8 @@ use crate::features::stage::plain;
 use crate::features::{Command, Page, lesson, look, server, stage, time};
 
 #[cfg(not(target_arch = "wasm32"))]
+mod course;
+#[cfg(not(target_arch = "wasm32"))]
 mod laws;
 
 fn view(page: &Page) -> PictureView {

@@ -17,6 +17,7 @@ pub(super) enum Standing {
     TornWrite,
     Paused,
     PreCandidate,
+    Leaving,
     NoMember,
     Learner,
     Witness,
@@ -33,6 +34,7 @@ impl Standing {
             Status::Crashed if is_blank => Standing::DiskEmpty,
             Status::Crashed if host.disk().torn().is_some() => Standing::TornWrite,
             Status::Candidate if is_pre_candidate(host) => Standing::PreCandidate,
+            Status::Follower if is_leaving(host.id(), world) => Standing::Leaving,
             Status::Follower if !membership.all().contains(host.id()) => Standing::NoMember,
             Status::Follower if !membership.is_voter(host.id()) => Standing::Learner,
             Status::Follower if host.is_witness() => Standing::Witness,
@@ -47,6 +49,7 @@ impl Standing {
             Standing::TornWrite => "torn write",
             Standing::Paused => "paused",
             Standing::PreCandidate => "pre-candidate",
+            Standing::Leaving => "leaving",
             Standing::NoMember => "not a member",
             Standing::Learner => "learner",
             Standing::Witness => "witness",
@@ -57,6 +60,15 @@ impl Standing {
     fn is_about_disk(self) -> bool {
         matches!(self, Standing::DiskEmpty | Standing::TornWrite)
     }
+}
+
+/// Whether the leader has removed a server, but is yet to commit that.
+fn is_leaving(id: ServerId, world: &World) -> bool {
+    world.leader().and_then(|leader| world.host(leader)?.leading()).is_some_and(|(leader, _)| {
+        leader.log().term_at(leader.log().membership_index()) == Some(leader.current_term())
+            && leader.log().membership_at(leader.commit_index()).all().contains(id)
+            && !leader.membership().all().contains(id)
+    })
 }
 
 /// What its tag doesn't say: the state of a crashed disk, unusual settings, its lease and its region.

@@ -79,7 +79,7 @@ pub(super) fn stored(host: &Host, inputs: StageInputs<'_>) -> Vec<StoredValue> {
             _ => {}
         }
     }
-    let text = names.state(key, latest.map(|(_, value)| value));
+    let text = latest.map_or_else(|| tr!("no data"), |(_, value)| names.state(key, value));
     let short = latest
         .map_or("?".to_owned(), |(_, value)| names.value(key, value).unwrap_or_else(|| value.to_string()));
     vec![match latest {

@@ -47,6 +47,9 @@ pub(crate) fn view(
 ) -> ServerView {
     let (world, layout) = (inputs.run.world(), space.layout);
     let (id, status, term, position) = (host.id(), host.status(), host.term(), layout.position(host.id()));
+    if inputs.alone.is_some_and(|you| you != id) {
+        return unknown(id, layout);
+    }
     let membership = membership_for(host, world);
     let is_selected = inputs.selection == Some(Selected::Server(id));
     let is_you = inputs.player.you() == Some(id);
@@ -89,6 +92,23 @@ pub(crate) fn view(
     };
     let label = description::label(host, standing, inputs).into();
     ServerView { id, status, term, is_selected, label, class, position, drawing, tallies: Vec::new() }
+}
+
+/// A server of which the reader knows only the name.
+fn unknown(id: ServerId, layout: Layout) -> ServerView {
+    let (status, radii) = (Status::Follower, layout.shape.radii(Status::Follower));
+    let words = Words { name: id.to_string(), role: None, fact: Some("?".to_owned()), applied: None };
+    ServerView {
+        id,
+        status,
+        term: Term::ZERO,
+        is_selected: false,
+        label: tr!("{id}, state unknown to you").into(),
+        class: classes!("server", status.name(), term_class(Term::ZERO)),
+        position: layout.position(id),
+        drawing: html! { <><circle class="halo" r={px(radii.halo)} /><circle class="body" r={px(radii.body)} />{ words.draw(status, layout) }</> },
+        tallies: Vec::new(),
+    }
 }
 
 /// What its tag says about its role. Most servers are followers, which need none, and a sign can stand for a leader or a crash.

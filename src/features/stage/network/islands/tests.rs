@@ -86,8 +86,10 @@ fn check_labels(sizes: std::ops::RangeInclusive<u8>) {
         for groups in partitions(servers, groups_of(servers)) {
             let (mut space, tears) = (Space::new(layout), tears::between(&groups, layout));
             for &own in &groups {
-                let is_off_tears = |area| tears.iter().all(|tear| tear.avoids(area));
-                let placed = place_label(&island(layout, own, &groups), &lines, &is_off_tears, &mut space);
+                let island = island(layout, own, &groups);
+                let is_off_tears =
+                    |area| tears.iter().all(|tear| tear.avoids(area) && !tear.parts(island.discs[0], area));
+                let placed = place_label(&island, &lines, &is_off_tears, &mut space);
                 let (_, at) = placed.unwrap_or_else(|| panic!("{own:?} of {groups:?}"));
                 assert!(
                     layout.distance(at, own) < layout.distance(at, layout.servers.difference(own)),

@@ -1,0 +1,55 @@
+//! A row under the logs, which says in each column whether a follower has the leader's entry (§5.3).
+
+use raft::LogIndex;
+use scenario::Symbol;
+
+use super::columns::{Column, WIDE, width_of};
+use crate::features::prelude::*;
+
+/// The row that `show matches` asks for.
+#[derive(PartialEq, Eq, Debug)]
+pub(crate) struct Matches {
+    follower: ServerId,
+    /// The words in each column, and whether the entries there differ.
+    cells: Vec<(String, bool)>,
+}
+
+/// It is about the reader, or else about the first follower that has other entries.
+pub(super) fn matches(player: &Player, columns: &[Column]) -> Option<Matches> {
+    if !player.is_told_to_show(Symbol::Matches) {
+        return None;
+    }
+    let world = player.world();
+    let leader = world.host(world.leader()?)?;
+    let cell = |host: &Host, column: &Column| {
+        let term = |host: &Host| host.log().entry(LogIndex(column.to)).map(|entry| entry.term);
+        let (words, sign, differs) = match (term(leader), term(host)) {
+            (Some(_), None) if host.log().last_index().0 < column.to => (tr!("missing"), "–", false),
+            (None, _) | (_, None) => (String::new(), "", false),
+            (theirs, own) if theirs != own => (tr!("differs"), "✕", true),
+            _ if width_of(columns) <= 3 * WIDE => (tr!("matches {}", leader.id()), "✓", false),
+            _ => (tr!("matches"), "✓", false),
+        };
+        (if column.is_wide { words } else { sign.to_owned() }, differs)
+    };
+    let agrees = |host: &Host| columns.iter().all(|column| !cell(host, column).1);
+    let followers = world.hosts().iter().filter(|host| host.id() != leader.id());
+    let follower = followers.min_by_key(|host| (player.you() != Some(host.id()), agrees(host)))?;
+    Some(Matches {
+        follower: follower.id(),
+        cells: columns.iter().map(|column| cell(follower, column)).collect(),
+    })
+}
+
+impl Matches {
+    pub(super) fn draw(&self) -> Html {
+        html! {
+            <tfoot><tr>
+                <th scope="row">{ self.follower.to_string() }</th>
+                for (words, differs) in &self.cells {
+                    <td class={differs.then_some("marked")}>{ words }</td>
+                }
+            </tr></tfoot>
+        }
+    }
+}

@@ -1,0 +1,71 @@
+//! The pictures of the course agree with its sentences, and show only what it has explained.
+
+use super::*;
+use crate::features::lesson::desk::desk;
+use crate::features::logs;
+use crate::features::tests::texts;
+
+/// The words on the stage, on the desk and in the logs.
+fn words(page: &Page) -> String {
+    let logs = page
+        .screen
+        .visible(&page.player)
+        .shows(Panel::Tab(Tab::Logs))
+        .then(|| logs::draw(&page.view_context(), &Callback::noop()));
+    let stage = picture(&(view(page), false, Callback::noop()));
+    texts([Some(stage), desk(&page.player), logs].into_iter().flatten().collect()).join(" ")
+}
+
+/// The words at each step of a lesson.
+fn steps(name: &str) -> Vec<String> {
+    let mut steps = Vec::new();
+    each_step(name, |page, _| steps.push(words(page)));
+    steps
+}
+
+#[test]
+fn on_the_path_no_picture_has_a_word_before_the_lesson_that_says_it() {
+    let mut untaught = vec!["term", "commit"];
+    for lesson in lessons::Path::Core.among(lessons::LESSONS) {
+        let told = || {
+            lesson
+                .text()
+                .lines()
+                .filter(|line| ["say", "ask", "reply"].iter().any(|verb| line.starts_with(verb)))
+        };
+        untaught.retain(|word| !told().any(|line| line.contains(word)));
+        if untaught.is_empty() {
+            return;
+        }
+        for shown in steps(lesson.name) {
+            assert!(untaught.iter().all(|word| !shown.contains(word)), "{}: {shown}", lesson.name);
+        }
+    }
+}
+
+#[test]
+fn a_reader_who_is_cut_off_sees_the_new_leader_only_after_deciding() {
+    let steps = steps("read-you-answer");
+    assert!(
+        steps
+            .iter()
+            .find(|shown| shown.contains("Ben asks: “Is the seat free?”"))
+            .is_some_and(|shown| !shown.contains("term 2")),
+        "{steps:?}"
+    );
+    assert!(steps.last().unwrap().contains("term 2"));
+}
+
+#[test]
+fn each_column_says_whether_its_entry_matches() {
+    let steps = steps("log-you-append");
+    assert!(steps.iter().any(|shown| shown.contains("S1 matches S3 differs")), "{steps:?}");
+}
+
+#[test]
+fn a_rule_that_loses_answers_is_seen_before_any_is_lost() {
+    let text = "servers 3\nname C1 Ana\nelect S1\nintercept drop to C1 Answer\nsay Look.";
+    let mut page = Page::new(&Options { text: Some(text.to_owned()), ..Options::default() }, 1, Vec::new());
+    until(&mut page, |page| !page.player.world().rules().is_empty());
+    assert!(words(&page).contains("answers get lost"), "{}", words(&page));
+}
