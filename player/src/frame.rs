@@ -12,7 +12,7 @@ use crate::changed::Changed;
 use crate::event::PlayerEvent;
 use crate::lesson::free_play::has_just_done_harm;
 use crate::playback::{Motion, Recipient};
-use crate::run::MAX_EVENTS_PER_FRAME;
+use crate::run::{MAX_EVENTS_PER_FRAME, are_goals_reached};
 
 /// After an hour in the background, a tab continues where it was. Between two frames the program may be idle.
 const MAX_FRAME_US: u64 = 250_000;
@@ -28,7 +28,7 @@ impl Player {
                 Motion::Jumping(jump) => self.continue_jump(*jump),
                 Motion::Seeking => self.continue_seek(),
                 Motion::Running(running) => self.continue_statement(running),
-                Motion::Repeating(redo, reports) => self.continue_replay(redo, reports),
+                Motion::Repeating(repetition, go_on) => go_on(self, repetition),
                 rest => {
                     self.playback.motion = rest;
                     if self.is_moving() {
@@ -60,7 +60,7 @@ impl Player {
             on_step(run);
             run.last(Landmark::Sentence) != last_sentence
                 || Some(run.moment()) == turning_moment
-                || awaits_success && run.director().goals().iter().all(|goal| goal.reached)
+                || awaits_success && are_goals_reached(run)
                 || is_free_play && has_just_done_harm(run)
         });
         if ran == Ran::Stopped && is_free_play || end == Some(self.world().now()) {

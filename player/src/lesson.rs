@@ -11,6 +11,7 @@ mod practice;
 mod review;
 mod scenes;
 mod stepping;
+mod take_back;
 mod trial;
 
 use homework::Number;

@@ -63,6 +63,11 @@ pub(crate) fn start_of(run: &Experiment) -> Moment {
     }
 }
 
+/// Whether all goals that the scenario has set are reached.
+pub(crate) fn are_goals_reached(run: &Experiment) -> bool {
+    run.director().goals().iter().all(|goal| goal.reached)
+}
+
 impl Player {
     /// The current state of the cluster.
     pub fn world(&self) -> &World {

@@ -1,6 +1,6 @@
 //! Where the visitor was before each action, and before each undo.
 
-use sim::BranchId;
+use sim::{BranchId, Moment};
 
 use crate::Player;
 use crate::run::BranchMoment;
@@ -32,6 +32,17 @@ impl Undo {
     /// Where a redo leads.
     pub(crate) fn forward(&mut self, here: BranchMoment) -> Option<BranchMoment> {
         self.undone.pop().inspect(|_| self.done.push(here))
+    }
+
+    /// Where the visitor has acted before a moment, the latest action last.
+    pub(crate) fn actions_before(&self, end: Moment) -> impl Iterator<Item = Moment> {
+        self.done.iter().map(|entry| entry.moment).filter(move |moment| moment.events < end.events)
+    }
+
+    /// Keeps the entries for a copy of the run that has one branch, and ends here.
+    pub(crate) fn end_at(&mut self, end: BranchMoment) {
+        self.done = self.actions_before(end.moment).map(|moment| BranchMoment { moment, ..end }).collect();
+        self.undone.clear();
     }
 
     /// Removes the entries of a deleted branch.

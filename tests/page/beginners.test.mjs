@@ -49,7 +49,10 @@ test("who listens hears each question before the answer, then the explanation, a
     const { scenario } = await state(page);
     assert.equal(heard.length, 1, `${scenario.name} begins with ${heard}`);
     for (let asked = await question(page); !heard.some((words) => words.includes("You now know")); asked = await question(page)) {
-      const passed = await tabTo(page, asked ? /^(That x is 7|Not in this election|0|1|2|S1|S1's client|Number)$/ : /^(Next|Show me how)$/);
+      const passed = await tabTo(
+        page,
+        asked ? /^(That x is 7|Not in this election|0|1|2|S1|S1's client|Number)$/ : /^(Next|Hint|Show me how)$/,
+      );
       assert.ok(!passed.some((name) => /^S\d,/.test(name)), `the picture isn't in the way: ${passed}`);
       if ((await focused(page)).role === "textbox") await page.keyboard.type("2");
       await page.keyboard.press("Enter");

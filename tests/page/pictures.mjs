@@ -31,9 +31,9 @@ const PICTURES = [
   }],
   ["welcome", "", LAPTOP, (page) => holds(page, ({ servers }) => servers[0].log.length === 2).then(() => pass(page, 150))],
   ["story", "learn/story-2-sold-twice/", LAPTOP, async (page) => {
-    await page.keyboard.press("PageDown");
+    while (!(await page.locator(".moves").count())) await page.keyboard.press("PageDown");
     for (const label of ["Cut off S1", "Ana buys", "Ben buys"]) {
-      const button = page.locator(".forward .offer:not([aria-disabled])", { hasText: label });
+      const button = page.locator(".moves .offer:not([aria-disabled])", { hasText: label });
       await appears(page, button);
       await button.click();
     }

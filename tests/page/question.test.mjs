@@ -62,6 +62,8 @@ test("a reader answers, sees what happens, and tries it, with the keyboard alone
 
   await press(page, "S1");
   await isDecided(page);
+  assert.equal(await page.locator(".turn .rule").isVisible(), false, "the reply is the one explanation");
+  await page.getByText("More about the right answer").press("Enter");
   const answer = await said(page);
   assert.match(
     answer,

@@ -11,17 +11,28 @@ after(stop);
 /** Each lesson: how often the reader presses Next, then the buttons of its task, and what Ana and Ben have at the end. */
 const STORY = [
   [1, ["Crash", "Wipe disk", "Restart"], ["Ana ticket"]],
-  [1, ["Cut off S1", "Ana buys", "Ben buys"], ["Ana ticket", "Ben ticket"]],
+  [2, ["Cut off S1", "Ana buys", "Ben buys"], ["Ana ticket", "Ben ticket"]],
   [1, ["Ana buys", "Ben buys"], ["Ana waiting for S1", "Ben ticket"]],
-  [2, ["Crash the leader", "Crash the leader", "Crash the leader"], ["Ana ticket"]],
+  [3, ["Crash the leader", "Crash the leader", "Crash the leader"], ["Ana ticket"]],
   [2, ["Ana cancels", "Ben buys", "Restart S3"], ["Ana seat → free ✓", "Ben ticket"]],
   [2, ["Crash S1", "Ben buys"], ["Ana no answer", "Ben ✕ refused"]],
 ];
 
-test("with the keyboard, the focus goes from Next to the first button of the task", async () => {
-  const { page } = await open("learn/story-2-sold-twice/", { firstVisit: true });
+test("with the keyboard, the focus goes from Next to the moves of the task", async () => {
+  const { page } = await open("learn/story-3-majority/", { firstVisit: true });
   await control(page, "next-sentence").press("Enter");
-  await appears(page, page.locator(".offer:focus", { hasText: "Cut off S1" }));
+  await appears(page, page.locator(".turn:focus"));
+  await page.keyboard.press("Tab");
+  await appears(page, page.locator(".offer:focus", { hasText: "Ana buys" }));
+});
+
+test("by keyboard, a reader undoes a wrong move, and is back at the moves", async () => {
+  const { page, errors } = await open("learn/story-2-sold-twice/?speed=1/5&start=end", { firstVisit: true });
+  await page.locator(".offer", { hasText: "Ana buys" }).press("Enter");
+  await appears(page, page.locator("[data-mode=failed] .turn:focus"));
+  await control(page, "undo-move").press("Enter");
+  await appears(page, page.locator("[data-mode=task] .turn:focus"));
+  assert.deepEqual([await page.locator(".forward button").allInnerTexts(), errors], [["Hint"], []]);
 });
 
 test("a reader plays the whole story with the buttons at the bottom of a phone", async () => {
@@ -39,7 +50,7 @@ test("a reader plays the whole story with the buttons at the bottom of a phone",
       await press(control(page, "next-sentence"));
     }
     for (const label of buttons) {
-      await press(page.locator(".forward .offer:not([aria-disabled])", { hasText: label }));
+      await press(page.locator(".moves .offer:not([aria-disabled])", { hasText: label }));
       await pass(page, 400);
     }
     await appears(page, page.getByText("You did it."));

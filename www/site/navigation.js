@@ -7,7 +7,7 @@ import { importFrom } from "../element/program/import.js";
 
 const SHARE = '[data-control="share"]';
 /** The first of these is what most visitors press next. */
-const MAIN_BUTTON = ".choice a, .quiz :is(button, input), .actions > button, .forward > *";
+const MAIN_BUTTON = ".choice a, .quiz :is(button, input), .actions > button, .moves > button, .forward > *";
 /** Opening and closing the tools changes the address, but is no step to go back from. */
 const PLAYGROUND = /^(playground|tools)\//;
 /** The places with a text below the playground. */

@@ -237,7 +237,7 @@ impl Player {
 
     /// Whether all goals of the lesson are reached.
     pub fn has_reached_goals(&self) -> bool {
-        self.run.director().goals().iter().all(|goal| goal.reached)
+        crate::run::are_goals_reached(&self.run)
     }
 
     /// Whether the open scenario has a solution to show.

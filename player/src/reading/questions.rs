@@ -21,7 +21,7 @@ type FindReason = fn(&Player, u32) -> Option<Sentence>;
 static LINKED: OnceLock<FindReason> = OnceLock::new();
 
 /// Lets players find the reason for an answer. Only a program with the feature `split` has to call this.
-pub fn link_reasons() {
+pub(crate) fn link_reasons() {
     LINKED.get_or_init(|| Player::find_reason);
 }
 
@@ -155,7 +155,7 @@ impl Player {
         quiz.question.reply_to(quiz.given?).map(|reply| lesson_line(reply.as_str()))
     }
 
-    /// The decision of Raft behind the answer that is shown, if there is one. See [`link_reasons`].
+    /// The decision of Raft behind the answer that is shown, if there is one. See [`link_reasons`](crate::link_reasons).
     pub fn reason_of_answer(&self) -> Option<&Sentence> {
         self.reading.answers.shown.as_ref()?.1.as_ref()
     }
@@ -183,10 +183,10 @@ impl Player {
         if self.quiz().is_none_or(|quiz| quiz.stage != QuizStage::Decided) {
             return 0;
         }
-        let reply = self.reply().unwrap_or_default() + " " + &self.reason_of_lesson().unwrap_or_default();
-        let reason = self.reason_of_answer().map(|sentence| [&*sentence.headline, &*sentence.detail]);
-        let texts = reason.into_iter().flatten().chain([&*reply]);
-        texts.map(words).sum()
+        match self.reply().or_else(|| self.reason_of_lesson()) {
+            Some(why) => words(&why),
+            None => self.reason_of_answer().map_or(0, |rule| words(&rule.headline) + words(&rule.detail)),
+        }
     }
 
     /// Whether a line asks a question that is to be answered. On a page without the caption, nothing is asked.
@@ -237,8 +237,8 @@ impl Player {
         };
         let why = |wrong| experiment.director().why_wrong(&question, wrong, world, experiment.judges());
         let why = wrong.and_then(why).and_then(|(about, sentences)| match about {
-            // What comes first is about the client, and then why the servers don't answer.
-            Question::Answers(_) => sentences.into_iter().nth(1),
+            // What comes first is about the client, and then why the servers don't answer. The last is its next try.
+            Question::Answers(_) => sentences.split_last()?.1.iter().take(2).next_back().cloned(),
             _ => sentences.into_iter().next(),
         });
         if why.is_some() {

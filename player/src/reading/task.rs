@@ -59,6 +59,23 @@ impl Player {
         self.dead_end_in(self.run.director().failure()?.line)
     }
 
+    /// The last sentence of the solution, translated, if its `expect` lines show that it is true of the reader's own run.
+    pub fn outcome_of_task(&self) -> Option<String> {
+        let mut is_proven = false;
+        for line in self.solution().iter().rev() {
+            match &line.statement {
+                Statement::Expect(claim)
+                    if self.run.director().holds(claim, self.world(), self.run.judges()) =>
+                {
+                    is_proven = true;
+                }
+                Statement::Say(text) if is_proven => return Some(lesson_line(text.as_str())),
+                _ => break,
+            }
+        }
+        None
+    }
+
     fn dead_end_in(&self, number: u32) -> Option<String> {
         let line = self.run.scenario().lines.iter().find(|line| line.number == number)?;
         if let Statement::DeadEnd(_, text) = &line.statement {

@@ -51,6 +51,8 @@ commands! {
         RemindMe(bool) = button("remind-me", "", "Turn questions from last time on or off").always();
         /// Show the next hint for the task.
         Hint = button("task-hint", "Hint", "Show the next hint").always();
+        /// Take back the last move of the task.
+        UndoMove = button("undo-move", "Undo", "Undo your last move").always();
         /// Begin the task again.
         StartOver = button("start-over", "Start over", "Start the task over").help("Undo what you have done in this task").always();
     }
@@ -92,10 +94,8 @@ impl CommandHandler<State> for Command {
             Command::StopAutoPlay => {
                 Availability::visible_if(cx.player.has_scenario() && cx.player.reading().is_auto_playing())
             }
-            Command::Hint if cx.player.hint().is_some() => {
-                Availability::disabled_if(!cx.player.has_hint_left(), translatable("There are no more hints"))
-            }
             Command::Hint => Availability::visible_if(cx.player.has_hint_left()),
+            Command::UndoMove => Availability::visible_if(0 < cx.player.undoable_moves()),
             Command::StartOver => Availability::visible_if(cx.player.is_at_task()),
             Command::EnterAnswer => Availability::of(cx.player.answer_error().map_or(Ok(()), Err)),
             _ => Availability::Enabled,
@@ -118,6 +118,7 @@ impl CommandHandler<State> for Command {
                 needs.push(lesson);
                 needs
             }
+            Command::Next if cx.player.tells_replay() && cx.player.has_reached_goals() => vec![Need::REASONS],
             Command::Leave => vec![playing],
             Command::TryIt if cx.player.is_for_beginners() => vec![playing],
             _ => Vec::new(),
@@ -177,6 +178,7 @@ impl CommandHandler<State> for Command {
                 }
             }
             Command::Hint => player.show_hint(),
+            Command::UndoMove => player.undo_move(),
             Command::StartOver => player.return_to_lesson(),
         }
         if is_trial || answered < player.prediction_score().1 || was_open && !player.waits_for_answer() {

@@ -155,7 +155,7 @@ pub(crate) fn has_long_choices(question: &QuizQuestion) -> bool {
     question.choices.iter().any(|(_, text)| MAX_SHORT < language::width(&lesson_line(text.as_str())))
 }
 
-/// Whether the answers leave a phone no room for a note.
+/// Whether the answers leave a phone no room for the whole note on a flaw.
 pub(crate) fn has_many_choices(question: &QuizQuestion) -> bool {
     const MAX_FEW: usize = 4;
     MAX_FEW < question.choices.len()
@@ -208,15 +208,6 @@ pub(crate) fn verdict(player: &Player, quiz: &Quiz) -> Html {
         None => (Html::default(), why.or_else(|| Some(lesson_line(quiz.question.text.as_str())))),
     };
     html! { <p class="said-reply" aria-atomic="true">{ verdict }{ graded_in_words(quiz) }{ why }</p> }
-}
-
-/// The reason for the right answer, if the [`verdict`] has a reply instead.
-pub(crate) fn reason_after_reply(player: &Player) -> Html {
-    html! {
-        if let Some(reason) = player.reply().and(player.reason_of_lesson()) {
-            <p class="said-reply">{ reason }</p>
-        }
-    }
 }
 
 /// The answers to choose from, each with its votes.

@@ -23,14 +23,23 @@ pub(crate) fn live(player: &Player) -> &'static str {
     if player.caption.verbosity == Verbosity::Nothing { "off" } else { "polite" }
 }
 
-/// What is wrong in a lesson that breaks Raft on purpose, so that nobody takes it for Raft.
+/// What is wrong in a lesson that breaks Raft on purpose, so that no reader takes it for Raft.
 pub(crate) fn flaws(cx: &ViewContext) -> Html {
+    flaws_in_words(cx).map(|words| html! { <p class="flawed">{ words }</p> }).unwrap_or_default()
+}
+
+fn flaws_in_words(cx: &ViewContext) -> Option<String> {
     let flaws: Vec<Flaw> = cx.player.world().setup().flaws().iter().collect();
-    html! {
-        if !flaws.is_empty() && !cx.screen.tools.keeps_secret {
-            <p class="flawed">{ wrong_on_purpose(&flaws) }</p>
-        }
-    }
+    (!flaws.is_empty()).then(|| wrong_on_purpose(&flaws))
+}
+
+/// Whether the guide says what is wrong with Raft. Beginners don't know Raft yet, so their lesson says in its own words what the
+/// servers do. So does one in which the reader breaks a rule.
+pub(crate) fn names_flaws(cx: &ViewContext) -> bool {
+    cx.screen.detail(cx.player) != Detail::Values
+        && !cx.screen.tools.keeps_secret
+        && !cx.player.has_own_buttons()
+        && !cx.player.has_decisions()
 }
 
 /// The words of [`flaws`].
@@ -61,9 +70,10 @@ pub(crate) fn said_before(scenario: &Scenario, question: u32) -> Option<String> 
 pub(crate) fn shield(cx: &FeatureContext<super::State>) -> Option<Html> {
     let player = cx.player;
     let is_decided = player.quiz().is_some_and(|quiz| quiz.stage == player::QuizStage::Decided);
-    let key = format!("{} {} {is_decided}", player.runs(), player.sentence()?);
+    let is_last_hint = player.hint().is_some() && !player.has_hint_left();
+    let key = format!("{} {} {is_decided} {is_last_hint}", player.runs(), player.sentence()?);
     let is_first = player.sentence() == Some(0) && cx.state.first_run.is_none_or(|run| run == player.runs());
-    (!is_first).then(|| html! { <i {key} class="shield" /> })
+    (!is_first || is_last_hint).then(|| html! { <i {key} class="shield" /> })
 }
 
 /// The text before the first step.
@@ -138,6 +148,8 @@ pub(crate) fn position(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -
     let is_on = cx.player.reading().is_auto_playing();
     let auto_play = if is_on { lesson::Command::StopAutoPlay } else { lesson::Command::StartAutoPlay };
     let is_at_end = phase == Phase::Finished;
+    let is_crowded = matches!(phase, Phase::Asked | Phase::Task);
+    let note = if is_crowded && names_flaws(cx) { flaws_in_words(cx) } else { None };
     let label = match phase {
         Phase::Detour | Phase::Refuted => tr!("Your answer plays on"),
         Phase::Replaying => tr!("Your moves again"),
@@ -158,6 +170,9 @@ pub(crate) fn position(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -
     };
     html! {
         <div class="lesson-top">
+            if let Some(title) = note {
+                <p class="short-note" {title}>{ translated("Raft is wrong on purpose here") }</p>
+            }
             if 1 < count {
                 <small>{ label }</small>
                 <span class="dots" aria-hidden="true">

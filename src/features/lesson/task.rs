@@ -14,10 +14,10 @@ pub(crate) fn broken_rule(player: &Player) -> String {
     }
     match player.task_lines().into_iter().find(|line| line.state == TaskState::Broken) {
         Some(line) if player.is_for_beginners() => {
-            tr!("Start over, and this time make sure of one thing: {}.", line.words)
+            tr!("Try again, and this time make sure of one thing: {}.", line.words)
         }
-        Some(line) => tr!("That breaks the rule “{}”. Start over, and try another way.", line.words),
-        None => tr!("That breaks a rule of the task. Start over, and try another way."),
+        Some(line) => tr!("That breaks the rule “{}”. Try another way.", line.words),
+        None => tr!("That breaks a rule of the task. Try another way."),
     }
 }
 

@@ -2,6 +2,7 @@ use crate::features::shared::route::Route;
 use scenario::QuizAnswer;
 use sim::{Action, ServerAction};
 
+use super::last_seat::{self, enabled, shown, wait};
 use super::update;
 use crate::features::shared::options::Options;
 use crate::features::{Page, lesson, look, practice, time};
@@ -133,6 +134,93 @@ fn a_goal_is_not_reached_by_breaking_a_rule_and_the_rule_ends_with_the_task() {
     assert!(page.player.has_reached_goals());
     on(&mut page, 1, ServerAction::Crash);
     assert!(!page.player.has_diverged());
+}
+
+#[test]
+fn after_a_failure_only_the_last_move_is_taken_back_and_the_task_goes_on() {
+    let mut page = at_task();
+    on(&mut page, 2, ServerAction::TimeOut);
+    on(&mut page, 1, ServerAction::Crash);
+    assert!(shown(&page).contains("Undo last move\nStart over"));
+    update(&mut page, lesson::Command::UndoMove);
+    play(&mut page);
+    assert!(!page.player.has_diverged() && page.player.world().leader() == Some(raft::ServerId::new(2)));
+    on(&mut page, 3, ServerAction::TimeOut);
+    assert!(page.player.has_reached_goals() && !page.session().unwrap().contains("crash S1"));
+}
+
+/// Replays and completion codes are made from the actions of the history.
+#[test]
+fn a_move_that_is_taken_back_leaves_no_trace_in_any_task() {
+    let state = |Page { player, .. }: &Page| {
+        let actions = player.run.history().actions(player.run.branch().id());
+        (player.world().digest(), player.run.end(), actions, player.task_lines(), player.sentence())
+    };
+    let mut undone = 0;
+    for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.is_task()) {
+        for first in 0..enabled(&last_seat::at_task(lesson.name)).len() {
+            let (mut page, mut before) = (last_seat::at_task(lesson.name), Vec::new());
+            for index in [first, 0] {
+                let Some(command) = enabled(&page).into_iter().nth(index) else { break };
+                before.push(state(&page));
+                update(&mut page, command);
+                wait(&mut page, 3);
+            }
+            while page.player.is_at_task()
+                && let Some(expected) = before.pop()
+            {
+                update(&mut page, lesson::Command::UndoMove);
+                assert_eq!(state(&page), expected, "{}, button {first}", lesson.name);
+                assert_eq!(page.player.undoable_moves(), before.len());
+                undone += 1;
+            }
+        }
+    }
+    assert!(50 < undone, "{undone}");
+}
+
+#[test]
+fn each_help_appears_when_it_is_of_use() {
+    let helps = |page: &Page| -> Vec<&str> {
+        let (text, all) = (shown(page), ["Hint", "Show me how", "Play", "Pause", "Undo", "Start over"]);
+        all.into_iter().filter(|help| text.lines().any(|line| line == *help)).collect()
+    };
+    assert_eq!(helps(&last_seat::at_task("election-silence")), ["Hint"]);
+    let mut page = last_seat::at_task("story-1-one-server");
+    for expected in [&["Hint", "Pause", "Undo"][..], &["Hint", "Pause", "Undo", "Start over"]] {
+        let next = enabled(&page).remove(0);
+        update(&mut page, next);
+        assert_eq!(helps(&page), expected);
+    }
+    while page.player.has_hint_left() {
+        update(&mut page, lesson::Command::Hint);
+    }
+    assert_eq!(helps(&page)[0], "Show me how");
+}
+
+#[test]
+fn every_task_whose_timers_wait_says_so_until_the_reader_acts() {
+    for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.is_task() && !lesson.is_basic()) {
+        let mut page = last_seat::at_task(lesson.name);
+        wait(&mut page, 5);
+        let (world, text) = (page.player.world(), shown(&page));
+        let waits = world.hosts().iter().any(|host| crate::features::stage::timers::is_long(world, host));
+        let notes = ["Here, timers wait for you:", "Here, no server asks", "timers are very long here"];
+        assert_eq!(notes.iter().any(|note| text.contains(note)), waits, "{}", lesson.name);
+    }
+}
+
+#[test]
+fn a_solved_task_ends_with_the_sentence_of_its_solution_only_if_that_is_true() {
+    let text = "servers 3\nname C1 Ana\nelect S1\nsay Replace S1.\ngoal S1 is follower\n\
+                solution\nelect S3\nsay The third has won.\nexpect S3 leads";
+    for server in [2, 3] {
+        let mut page = start_page(0, "");
+        update(&mut page, lesson::Command::OpenText(text.to_owned()));
+        read(&mut page, |_| None);
+        on(&mut page, server, ServerAction::TimeOut);
+        assert_eq!(shown(&page).contains("You did it. The third has won."), server == 3);
+    }
 }
 
 #[test]

@@ -25,9 +25,13 @@ fn words(cx: &ViewContext, phase: Phase) -> Words {
     match phase {
         Phase::Task | Phase::Failed => Words::Sentence(said(player)),
         Phase::Solved => Words::Sentence(player.replay_offer().unwrap_or_default()),
-        // The clients show how a story has ended.
+        // The words of the events are too technical for a story.
         Phase::Finished if player.is_hands_on_task() && player.names().are_given() => {
-            Words::Sentence(if player.shows_solution() { said(player) } else { credit(player).to_owned() })
+            Words::Sentence(if player.shows_solution() {
+                said(player)
+            } else {
+                credit(player).to_owned() + &player.outcome_of_task().unwrap_or_default()
+            })
         }
         Phase::Asked | Phase::Answered | Phase::OffCourse | Phase::Finished => match player.quiz() {
             Some(quiz) if player.is_at_question() && quiz.stage == QuizStage::Decided => Words::Verdict(quiz),
@@ -41,16 +45,10 @@ fn words(cx: &ViewContext, phase: Phase) -> Words {
 
 /// The moves so far, or what the rule has just changed.
 fn replay(player: &Player) -> Option<Words> {
-    const MAX_MOVES: usize = 5;
     if let Some(point) = player.turning_point() {
         return Some(Words::Sentence(tr!("Here the rule makes a difference. {}.", point.sentence.headline)));
     }
-    let mut moves = player.replayed_moves()?;
-    if MAX_MOVES < moves.len() {
-        moves.drain(..moves.len() - MAX_MOVES);
-        moves[0] = "…";
-    }
-    Some(Words::Event(tr!("The same moves, now with the rule: {}", moves.join(" → "))))
+    Some(Words::Event(tr!("The same moves, now with the rule: {}", player.latest_moves()?)))
 }
 
 /// A sentence stays while the cluster plays to the next one. Only a reader who has changed the cluster reads what follows from that.

@@ -6,13 +6,16 @@ use crate::features::lesson::task;
 use crate::features::practice;
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
+use crate::ui::memo;
+use crate::words::{Explained, marked};
 
+pub(super) const SOLVED: &str = translatable("✓ You did it. ");
 pub(super) const SHOWN: &str =
     translatable("That is one way. The task stays open until you solve it yourself. ");
 
 /// Who has solved the task.
 pub(super) fn credit(player: &Player) -> &'static str {
-    if player.shows_solution() { translated(SHOWN) } else { translated("✓ You did it. ") }
+    if player.shows_solution() { translated(SHOWN) } else { translated(SOLVED) }
 }
 
 /// What to remember, and where to go on with it.
@@ -29,7 +32,7 @@ pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 if has_credit {
                     <p class="credit">{ credit(player) }</p>
                 }
-                <p class="known"><small>{ translated("You now know") }{ translated(": ") }</small>{ known }</p>
+                { memo(moral, (known, cx.screen.detail(player) != Detail::Values)) }
             }
             <p class="related">{ related }{ up_next }</p>
             // The site says it on its start page, on the map, and below each lesson.
@@ -37,6 +40,16 @@ pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 { cx.translation() }
             }
         </>
+    }
+}
+
+/// Beginners get no glossary, because its explanations have words that they don't know.
+fn moral((text, has_glossary): &(String, bool)) -> Html {
+    let words = if *has_glossary { marked(text) } else { text.as_str().into() };
+    html! {
+        <Explained>
+            <p class="known"><small>{ translated("You now know") }{ translated(": ") }</small>{ words }</p>
+        </Explained>
     }
 }
 

@@ -7,7 +7,7 @@
 use player::servers::all_servers;
 use scenario::{AnswerKind, QuizAnswer, QuizQuestion, Scenario, Statement, Text};
 
-use super::{end, turn, way};
+use super::{end, turn};
 use crate::features::lesson::{question, step, task};
 use crate::features::prelude::*;
 use crate::features::shared::part::SharedValue;
@@ -30,7 +30,6 @@ struct Outline {
     related: Option<&'static str>,
     is_for_beginners: bool,
     names_flaws: bool,
-    has_moves_in_way: bool,
     has_toolbar: bool,
     has_result: bool,
 }
@@ -47,8 +46,7 @@ pub(super) fn reserve(cx: &ViewContext) -> Option<Html> {
         }),
         related: task::related(cx).map(task::Related::label),
         is_for_beginners: cx.player.is_for_beginners(),
-        names_flaws: turn::names_flaws(cx) && !cx.screen.tools.keeps_secret,
-        has_moves_in_way: way::has_moves(cx),
+        names_flaws: step::names_flaws(cx),
         has_toolbar: turn::has_toolbar(cx) && cx.solution_uses_network(),
         has_result: cx.screen.detail(cx.player) == Detail::Tools,
     };
@@ -98,6 +96,13 @@ fn captions(scenario: &Scenario) -> Vec<Html> {
         if let Statement::Say(text) = statement {
             all.push(words("sentence", line(text)));
         }
+    }
+    let is_named = scenario.statements().any(|statement| matches!(statement, Statement::Name(..)));
+    let mut solution = scenario.lines[scenario.solution()..].iter().map(|line| &line.statement);
+    if is_named
+        && let Some(Statement::Say(outcome)) = solution.rfind(|line| !matches!(line, Statement::Expect(_)))
+    {
+        all.push(words("sentence", translated(end::SOLVED).to_owned() + &line(outcome)));
     }
     for question in scenario.questions() {
         let before = step::said_before(scenario, question.line).map(|before| words("context", before));
@@ -172,12 +177,12 @@ impl Outline {
             return vec![vec![graded(question, 1)]];
         }
         if question.reason.is_some() || self.is_for_beginners {
-            let reason = question.reason.as_ref().map(|reason| words("text", line(reason)));
+            let reason = question.reason.as_ref().map(|reason| words("further", line(reason)));
             return vec![vec![graded(question, 2), reason.unwrap_or_default()]];
         }
         vec![
             vec![graded(question, 1), unknown("rule", MAX_RULE)],
-            vec![graded(question, 2), unknown("rule", MAX_SHORT_RULE)],
+            vec![graded(question, 2), unknown("rule further", MAX_SHORT_RULE)],
             vec![graded(question, 2), unknown("rule optional", MAX_RULE)],
         ]
     }
@@ -206,7 +211,7 @@ impl Outline {
         }
         let (goals, row) = (group("goals", goals), group("moves", vec![words("offer", String::new())]));
         let moves = scenario.all_buttons().map(|(label, _)| words("offer", line(label)));
-        let moves = if self.has_moves_in_way { row.clone() } else { group("moves", moves.collect()) };
+        let moves = group("moves", moves.collect());
         let toolbar = if self.has_toolbar { row } else { Html::default() };
         let open = |text| {
             vec![
@@ -217,7 +222,7 @@ impl Outline {
                 moves.clone(),
             ]
         };
-        all.push(open(turn::longest_advice()));
+        all.push(open(turn::with_timers(if self.has_toolbar { turn::CUT } else { turn::CLICK })));
         for statement in scenario.statements() {
             match statement {
                 Statement::Hint(hint) => all.push(open(translated("Hint: ").to_owned() + &line(hint))),

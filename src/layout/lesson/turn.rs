@@ -4,20 +4,21 @@ use player::{Quiz, QuizStage};
 use scenario::{Instruction, Statement};
 use sim::ServerAction;
 
-use super::{caption, end, way};
+use super::{caption, end};
 use crate::features::lesson::step::{self, OFF_COURSE, live};
 use crate::features::lesson::{class, code, desk, question, task};
 use crate::features::prelude::*;
 use crate::features::stage::{plain, timers};
 use crate::features::{server, stage};
 
-const CLICK: &str = translatable("Click or tap a server for its actions.");
+pub(super) const CLICK: &str = translatable("Click or tap a server for its actions.");
+pub(super) const CUT: &str = translatable("Click or tap a link to cut it, or a server for its actions.");
 
 /// The turn in one phase.
 pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
     let (player, nothing) = (cx.player, Html::default);
     let setback = |words: String| html! { <><p class="known">{ words }</p>{ step::results(cx, on) }</> };
-    let flaws = || if names_flaws(cx) { step::flaws(cx) } else { nothing() };
+    let flaws = || if step::names_flaws(cx) { step::flaws(cx) } else { nothing() };
     let (told, rest) = match phase {
         Phase::Reading | Phase::Detour => (nothing(), flaws()),
         Phase::Replaying => (why_it_differs(player), flaws()),
@@ -38,7 +39,7 @@ pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Ht
         Phase::Failed => (setback(task::broken_rule(player)), task::progress(player)),
         Phase::Solved => (html! { <p class="credit">{ end::credit(player) }</p> }, code(cx, on)),
         Phase::Finished => {
-            (html! { <>{ answer(cx, on) }{ end::known(cx, on) }{ step::results(cx, on) }</> }, code(cx, on))
+            (html! { <>{ answer(cx, on) }{ step::results(cx, on) }{ end::known(cx, on) }</> }, code(cx, on))
         }
     };
     group(player, told, rest)
@@ -52,14 +53,6 @@ pub(super) fn group(player: &Player, told: Html, rest: Html) -> Html {
             { rest }
         </div>
     }
-}
-
-/// Whether the turn says what is wrong with Raft. Beginners don't know Raft yet, so their lesson says in its own words what the
-/// servers do. So does one in which the reader breaks a rule.
-pub(super) fn names_flaws(cx: &ViewContext) -> bool {
-    cx.screen.detail(cx.player) != Detail::Values
-        && !cx.player.has_own_buttons()
-        && !cx.player.has_decisions()
 }
 
 /// What a question is about, for screen readers.
@@ -81,14 +74,23 @@ fn answer(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! { <>{ question::graded(&quiz) }{ class::votes(&cx.for_feature()) }{ explanation }</> }
 }
 
-/// Why the right answer is right: in the lesson's words, or else by the rule that has decided.
+/// Why the right answer is right, unless the verdict says so: in the lesson's words, or else by the rule that has decided. The
+/// reply to a wrong answer says much the same, so after one it is folded.
 fn reason(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> Html {
-    if quiz.question.reason.is_some() || cx.screen.detail(cx.player) == Detail::Values {
-        question::reason_after_reply(cx.player)
+    let has_reply = cx.player.reply().is_some();
+    let reason = if let Some(words) = cx.player.reason_of_lesson() {
+        has_reply.then(|| html! { <p>{ words }</p> })
+    } else if cx.screen.detail(cx.player) == Detail::Values {
+        None
     } else if Need::REASONS.is_missing() {
-        cx.placeholder(on)
+        Some(cx.placeholder(on))
     } else {
-        question::rule(cx.player, quiz).unwrap_or_default()
+        question::rule(cx.player, quiz)
+    };
+    if has_reply && reason.is_some() {
+        html! { <details class="further"><summary>{ translated("More about the right answer") }</summary>{ reason }</details> }
+    } else {
+        reason.unwrap_or_default()
     }
 }
 
@@ -103,11 +105,7 @@ fn refutation(player: &Player) -> Html {
 
 /// The goals of a task, how it stands, and what the reader solves it with.
 fn open_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let buttons = if way::has_moves(cx) {
-        html! { <div class="task">{ for way::help(cx, on) }</div> }
-    } else {
-        html! { <div class="moves">{ for server::offers::buttons(cx, None, on) }</div> }
-    };
+    let class = classes!("moves", is_guided(cx.player).then_some("guided"));
     html! {
         <>
             { task::progress(cx.player) }
@@ -115,9 +113,15 @@ fn open_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
             if has_toolbar(cx) {
                 { stage::toolbar(&cx.for_feature(), false, on) }
             }
-            { buttons }
+            <div {class}>{ for server::offers::buttons(cx, None, on) }</div>
         </>
     }
+}
+
+/// Whether the buttons lead a beginner through the solution, in its order.
+pub(super) fn is_guided(player: &Player) -> bool {
+    let has_labels = player.whole_scenario().is_some_and(|whole| whole.buttons().next().is_some());
+    has_labels && player.is_for_beginners() && !player.has_own_buttons()
 }
 
 /// Whether a task gets the tools for the network that its solution uses.
@@ -128,32 +132,35 @@ pub(super) fn has_toolbar(cx: &ViewContext) -> bool {
 /// How to begin, and then what goes on. A hint takes its place.
 fn state(cx: &ViewContext) -> String {
     let (player, world) = (cx.player, cx.player.world());
-    let timers_wait = || world.hosts().iter().any(|host| timers::is_long(world, host));
+    let timers_wait = world.hosts().iter().any(|host| timers::is_long(world, host));
     if player.hint().is_some() {
         String::new()
     } else if player.has_own_buttons() {
-        let mut actions = player.task_buttons().into_iter().flat_map(|(actions, _)| actions);
-        let can_time_out = actions
-            .any(|action| matches!(action, Statement::Do(Instruction::Servers(ServerAction::TimeOut, _))));
-        match (timers_wait() && !player.is_for_beginners(), can_time_out) {
-            (true, true) => tr!("Here, timers wait for you. “Time out” makes a server ask for votes."),
-            (true, false) => tr!("Here, servers wait a very long time before they ask for votes."),
-            (false, _) => String::new(),
-        }
-    } else if player.caption.shown().is_some() && !player.is_at_step() {
+        if timers_wait && !player.is_for_beginners() { about_timers(player) } else { String::new() }
+    } else if player.caption.shown().is_some() && player.has_changed_run() && !player.is_at_step() {
         caption::event(cx)
-    } else if way::has_moves(cx) {
+    } else if is_guided(player) {
         String::new()
-    } else if cx.is_task_with(stage::Command::Cut) {
-        tr!("Click or tap a link to cut it, or a server for its actions.")
-    } else if timers_wait() {
-        longest_advice()
     } else {
-        translated(CLICK).to_owned()
+        let advice = if cx.is_task_with(stage::Command::Cut) { CUT } else { CLICK };
+        if timers_wait { with_timers(advice) } else { translated(advice).to_owned() }
     }
 }
 
-/// How to begin a task in which no timer expires by itself.
-pub(super) fn longest_advice() -> String {
-    tr!("{} Some election timers are very long here.", translated(CLICK))
+/// Why no election begins by itself, in a task with `button` lines.
+fn about_timers(player: &Player) -> String {
+    let times_out =
+        |action: &Statement| matches!(action, Statement::Do(Instruction::Servers(ServerAction::TimeOut, _)));
+    let is_button =
+        |line: &Statement| matches!(line, Statement::Button(_, actions) if actions.iter().any(times_out));
+    if player.run.scenario().statements().any(is_button) {
+        tr!("Here, timers wait for you: you choose who asks for votes.")
+    } else {
+        tr!("Here, no server asks for votes by itself.")
+    }
+}
+
+/// How to begin a task in which a timer doesn't expire by itself.
+pub(super) fn with_timers(advice: &'static str) -> String {
+    tr!("{} Some election timers are very long here.", translated(advice))
 }

@@ -1,11 +1,11 @@
 //! The last row of a lesson: *Back*, the steps, and the main button, which has the same place in every step.
 
-use super::end;
-use crate::features::lesson::Command::{Back, Hint, Next, ShowMe, StartOver};
+use super::{end, turn};
+use crate::features::lesson::Command::{Back, Hint, Next, ShowMe, StartOver, UndoMove};
 use crate::features::lesson::{class, question, step};
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
-use crate::features::{server, time};
+use crate::features::time;
 
 /// The row in one phase.
 pub(super) fn way(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
@@ -26,27 +26,37 @@ fn buttons(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Vec<Html> 
         Phase::Asked => vec![cx.button(ShowMe, on)],
         Phase::Answered => with_trial(cx.button(Next, on)),
         Phase::Refuted => vec![labeled_button(Next, translatable("Answer again"), on)],
-        Phase::Task if has_moves(cx) => server::offers::buttons(cx, None, on),
         Phase::Task => help(cx, on),
-        Phase::Failed => [cx.button(StartOver, on)].into_iter().chain(solve(cx, on)).collect(),
+        Phase::Failed => {
+            let undo = labeled_button(UndoMove, translatable("Undo last move"), on);
+            ways_back(cx, undo, on).into_iter().chain([solve(cx, on)]).flatten().collect()
+        }
         Phase::Solved => vec![labeled_button(Next, translatable("Replay with the rule"), on)],
         Phase::Finished => with_trial(end::onward(cx, on).unwrap_or_else(|| cx.button(Next, on))),
     }
 }
 
-/// Whether the moves of the task take the place of the main button. They lead a beginner through the solution, in its order.
-pub(super) fn has_moves(cx: &ViewContext) -> bool {
-    let player = cx.player;
-    let has_labels = player.whole_scenario().is_some_and(|whole| whole.buttons().next().is_some());
-    has_labels && player.is_for_beginners() && !player.has_own_buttons() && !player.is_presenting
+/// The buttons that help with an open task. Each appears when it is of use, beside those that are there already.
+fn help(cx: &ViewContext, on: &Callback<Command>) -> Vec<Html> {
+    let (player, has_moved) = (cx.player, cx.player.has_changed_run());
+    // Such a task waits for its first move, which starts time. A shared run has moves that are yet to be played.
+    let awaits_move = player.current_lesson().is_some()
+        && (player.has_own_buttons() || turn::is_guided(player))
+        && player.run.is_at_end()
+        && !has_moved;
+    let advice = if player.has_hint_left() { Some(cx.button(Hint, on)) } else { solve(cx, on) };
+    let [undo, start_over] =
+        if has_moved { ways_back(cx, cx.button(UndoMove, on), on) } else { [None, None] };
+    [advice, (!awaits_move).then(|| play_or_pause(player, on)), undo, start_over]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
-/// The buttons that help with an open task.
-pub(super) fn help(cx: &ViewContext, on: &Callback<Command>) -> Vec<Html> {
-    let mut all = vec![play_or_pause(cx.player, on)];
-    all.extend(solve(cx, on));
-    all.extend([StartOver, Hint].map(|command| cx.visible_buttons([command], on)));
-    all
+/// *Undo* and *Start over*. After a single move, both would do the same.
+fn ways_back(cx: &ViewContext, undo: Html, on: &Callback<Command>) -> [Option<Html>; 2] {
+    let moves = cx.player.undoable_moves();
+    [(0 < moves).then_some(undo), (moves != 1).then(|| cx.button(StartOver, on))]
 }
 
 fn solve(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
@@ -63,9 +73,11 @@ pub(super) fn play_or_pause(player: &Player, on: &Callback<Command>) -> Html {
 
 /// The first of the `buttons` takes the place of *Next*, and so gets its focus.
 pub(super) fn row(cx: &ViewContext, back: Html, position: Html, buttons: Vec<Html>) -> Html {
-    // At a question it is a new element, so that the focus leaves it for the answers.
-    let key = u8::from(cx.player.waits_for_answer());
-    let class = classes!("way", (1 < buttons.len()).then_some("several"));
+    // At a question or a task it is a new element, so that the focus leaves it for the answers or the moves.
+    let is_task = cx.screen.mode(cx.player) == Mode::Lesson(Phase::Task) && !cx.player.is_presenting;
+    let key = u8::from(cx.player.waits_for_answer() || is_task);
+    let class =
+        classes!("way", (1 < buttons.len()).then_some("several"), (2 < buttons.len()).then_some("full"));
     let mut buttons = buttons.into_iter();
     let (first, rest) = (buttons.next().unwrap_or_default(), buttons.collect::<Html>());
     let shield = step::shield(&cx.for_feature()).unwrap_or(html! { <key="none"></> });

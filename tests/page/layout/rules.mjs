@@ -4,7 +4,7 @@
 export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   const CARDS = ".popup, .card, .entry-card";
   /** Whichever of these is drawn is wholly in sight. */
-  const WORDS = ".sentence, .asked, .said-reply, .known, .credit, .task-hint, .goals, .headline, .narration, .desk";
+  const WORDS = ".sentence, .asked, .said-reply, .known, .credit, .task-hint, .goals, .headline, .narration, .desk, .short-note";
   /** These are drawn, too. Elsewhere a verdict or a question may take the sentence's place. */
   const WORDS_OF_MODE = {
     welcome: ".narration",
@@ -258,6 +258,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     for (const block of mode() in WORDS_OF_MODE ? all(WORDS_OF_MODE[mode()]) : []) {
       if (block.textContent.trim() && !texts.some(({ element }) => block.contains(element))) add(`hidden: ${nameOf(block)}`);
     }
+    if (mode() === "asked" && one(".flawed") && !textsIn(".flawed, .short-note").length) add("hidden: that Raft is wrong on purpose");
   }
 
   function buttonsAreInSight() {
