@@ -71,7 +71,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "vote",
         &["votes", "voted", translatable("voting")],
-        Some("story-4-leader"),
+        Some("story-2-sold-twice"),
         "A server's support for a candidate. Each server has one vote per term.",
     ),
     word(
@@ -108,10 +108,10 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "entry",
         &["entries"],
-        Some("log-you-sell"),
+        Some("story-5-log"),
         "One change in a log, with the term in which a leader added it.",
     ),
-    word("index", &["indexes"], Some("snapshot-empty-log"), "An entry's position in the log, starting at 1."),
+    word("index", &["indexes"], Some("log-you-sell"), "An entry's position in the log, starting at 1."),
     word(
         "consistency check",
         &[],
@@ -387,7 +387,7 @@ mod tests {
         const ORDINARY: &str = "added adds agree also an any at began behaves between by carry change \
             clocks confirmed effect getting per right safe \
             changes command committing confirm copy created current decision differs earlier example final \
-            guess hearing higher holds in knowing later latest list make makes memory old ones or order part \
+            guess hearing higher holds in knowing later latest list make makes memory most old ones or order part \
             parts passes period position prevents produced raft read reads refuses requiring retry seen sees \
             send short single some something starting step stored stores such support tells time trial twice \
             write";

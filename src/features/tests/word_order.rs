@@ -53,9 +53,11 @@ fn read(lesson: &'static Lesson, mut page: Page) -> Vec<Sight> {
         let player = &page.player;
         let Mode::Lesson(phase) = page.screen.mode(player) else { panic!("{} is closed", lesson.name) };
         let step = step(player, phase).unwrap_or_default();
+        // The heading of a chapter may name what it will teach.
+        let text = shown(&page).replace(&format!("\n{}\n", lesson.topic), "\n");
         all.push(Sight {
             stop: Stop::Lesson(lesson),
-            text: format!("{}\n{}", shown(&page), setbacks(player, phase).join("\n")),
+            text: format!("{text}\n{}", setbacks(player, phase).join("\n")),
             teaches: words(&step).filter(|word| word.lesson == Some(lesson.name)).collect(),
         });
         match phase {
