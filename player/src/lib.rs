@@ -101,7 +101,6 @@ pub use playback::Speed;
 pub use progress::{LearningProgress, ReviewItem, Reviews, TestRecord};
 pub use reading::{
     ANSWER_FIRST, ANSWER_SEPARATOR, Named, Prompt, Quiz, QuizStage, Reading, TaskLine, TaskState,
-    link_reasons,
 };
 pub use refusal::{LOCKED, Unavailable};
 pub use replay::TurningPoint;
@@ -113,6 +112,13 @@ pub use selection::{LogCell, Selected};
 pub use session::MAX_NOTE_LENGTH;
 pub use situation::{Remark, Situation, roles};
 pub use spotlight::{Cause, Highlight, Spotlight, Story, broken, broken_later, moment_of};
+
+/// Lets players find the reason for an answer, and the turning point of a replay. Only a program with the feature `split` has to
+/// call this.
+pub fn link_reasons() {
+    reading::link_reasons();
+    replay::link();
+}
 
 /// A run, its time, and what the visitor does with it.
 pub struct Player {

@@ -7,7 +7,7 @@ mod statement;
 
 use crate::Player;
 
-pub(crate) use motion::{Jump, Motion, Recipient};
+pub(crate) use motion::{Jump, Motion, Recipient, Repetition};
 pub use speed::Speed;
 
 /// How fast time passes, and how it moves at the moment.

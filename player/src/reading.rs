@@ -20,14 +20,15 @@ use sim::{BranchId, Moment};
 use crate::branches::BranchComparison;
 use crate::caption::Caption;
 use crate::progress::ReviewItem;
-use crate::replay::Replay;
+use crate::replay::{Replay, Rerun};
 use crate::undo::Undo;
 
 pub use completion::ANSWER_SEPARATOR;
 pub(crate) use completion::SHOWN;
 pub use named::Named;
 pub use position::Prompt;
-pub use questions::{ANSWER_FIRST, link_reasons};
+pub use questions::ANSWER_FIRST;
+pub(crate) use questions::link_reasons;
 pub use task::{TaskLine, TaskState};
 
 /// The open scenario, and the position in it.
@@ -47,6 +48,8 @@ pub struct Reading {
     pub(crate) is_finished: bool,
     /// The lesson, if this run is a detour or a replay of it.
     pub(crate) aside: Option<Box<Aside>>,
+    /// The latest replay of free play.
+    pub(crate) rerun: Option<Box<Rerun>>,
     /// Whether there is the run of a learner's servers instead of a scenario.
     pub(crate) has_guests: bool,
     /// The entries that the failure of that run is about.
@@ -217,7 +220,7 @@ pub(crate) enum AsideKind {
     /// A wrong answer plays on. This is the reply to it.
     Detour(Option<String>),
     /// The reader's moves play again.
-    Replay(Box<Replay>),
+    Replay(Option<Box<Replay>>),
 }
 
 /// A lesson that waits while another run is shown.

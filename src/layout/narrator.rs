@@ -27,6 +27,11 @@ pub(super) fn narrator(cx: &ViewContext) -> (Html, Html) {
             if player.has_guests() { Html::default() } else { announcements(player, None) },
         );
     }
+    if let Some((headline, detail)) = of_replay(player) {
+        let spoken = (player.caption.verbosity != Verbosity::Nothing)
+            .then(|| [&headline, language::gap(), &detail].concat());
+        return (memo(draw, (headline, detail)), announcements(player, spoken));
+    }
     let (narration, standing_us) = player.narration();
     let (headline, why) = narration.words(cx.screen.detail(player) == Detail::Values, player);
     let spoken = match player.caption.verbosity {
@@ -46,11 +51,25 @@ pub(super) fn narrator(cx: &ViewContext) -> (Html, Html) {
         (Some(next), _) => tr!("Next on the list to try: {next}."),
     };
     if cx.screen.plays_by_hand(player) && !player.is_playing() {
-        let is_replayed = cx.screen.tools.replayed_until == Some(player.world().now())
-            && player.world().setup().flaws().is_empty();
-        detail.insert_str(0, translated(if is_replayed { "With the rule: " } else { "Paused. " }));
+        detail.insert_str(
+            0,
+            translated(if player.is_at_end_of_rerun() { "With the rule: " } else { "Paused. " }),
+        );
     }
     (memo(draw, (headline, detail)), announcements(player, spoken))
+}
+
+/// What the rule has just changed, or the moves that are playing again.
+fn of_replay(player: &Player) -> Option<(String, String)> {
+    match player.turning_point() {
+        Some(point) => {
+            Some((tr!("With the rule, {}.", point.sentence.headline), point.sentence.detail.clone()))
+        }
+        None if player.is_playing() => {
+            Some((tr!("Your moves again, now with the rule."), player.latest_moves()?))
+        }
+        None => None,
+    }
 }
 
 /// The words about a run that isn't the visitor's own doing: a learner's servers, a log, or a scenario as it was written. With the

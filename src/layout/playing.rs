@@ -56,7 +56,7 @@ pub(super) fn tries(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The four buttons, except those that the host page has locked. *Show me* and the pause at a harm have their own.
+/// The four buttons, except those that the host page has locked. *Show me*, the pause at a harm and its replay have their own.
 pub(super) fn actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
     if cx.player.is_demonstrating() {
         return Html::default();
@@ -68,6 +68,11 @@ pub(super) fn actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 <button type="button" onclick={click(time::Command::Play, on)}>{ translated("Play on") }</button>
             </div>
         };
+    }
+    if let Some((command, label)) =
+        way_through_replay(cx.player).filter(|(command, _)| !cx.is_locked(command.clone()))
+    {
+        return html! { <div class="actions at-harm">{ labeled_button(command, label, on) }</div> };
     }
     let send = (stage::Command::Send.into(), icon::REQUEST, tr!("Send a request"), tr!("Send"));
     let all = [Some(send), Some(time_out(cx.player)), crash(cx.player), network(cx.player)];
@@ -82,6 +87,15 @@ pub(super) fn actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
         }
     };
     html! { <div class="actions">{ for all.into_iter().flatten().map(button) }</div> }
+}
+
+/// The one button of a replay. A visitor who pauses it gets the usual ones.
+fn way_through_replay(player: &Player) -> Option<(Command, &'static str)> {
+    if player.is_playing() {
+        Some((time::Command::GoTo(player.turning_moment()?).into(), translatable("Skip ahead")))
+    } else {
+        player.turning_point().map(|_| (time::Command::Play.into(), translatable("Play on")))
+    }
 }
 
 /// A command with its icon, its label, and the label for a narrow button.

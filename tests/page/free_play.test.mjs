@@ -74,6 +74,10 @@ test("on a phone, a stale read pauses the run, and with the rule the read waits"
   await says(page, "S3 answered “x = 7” after x←8 was done.");
   assert.deepEqual([(await state(page)).playing, await page.locator("td.harmed").count()], [false, 1]);
   await named(page, "Replay with the rule").tap();
+  await says(page, "Split the network → Send x←8");
+  await says(page, "With the rule, S3 does not answer the read yet.There could be a newer leader");
+  assert.equal((await state(page)).playing, false);
+  await named(page, "Play on").tap();
   await says(page, "Your read waits at S3.With the rule: ");
 });
 

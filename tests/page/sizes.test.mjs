@@ -129,6 +129,7 @@ const OF_PARTS = [
   "raft_playground::features::(lesson::task|time::timeline|time::transport|server::followers)",
   "raft_playground::platform::picture",
   "player::narrator::(choice|requests|words)",
+  "player::replay::(compare|moves|words)",
   "incident",
   "planner",
   "exam",

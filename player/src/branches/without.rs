@@ -1,11 +1,12 @@
 //! Replays the visitor's actions on a branch without the flaws.
 
-use experiment::{MarkKind, Redo, TimelineMark, WithoutError};
+use experiment::{Destination, MarkKind, Redo, TimelineMark, WithoutError};
 
 use language::{tr, translatable, translated};
 
-use crate::playback::Motion;
+use crate::playback::{Jump, Motion, Repetition};
 use crate::refusal::Unavailable;
+use crate::replay::compare;
 use crate::run::MAX_EVENTS_PER_FRAME;
 use crate::{Player, text};
 
@@ -13,14 +14,15 @@ use crate::{Player, text};
 pub const NO_FLAW: &str = translatable("No flaw was on. Switch one on in the World panel (W)");
 
 impl Player {
-    /// Starts to replay the visitor's actions on a branch without the flaws. If it `reports`, a notice sums it up.
-    pub fn begin_without_flaws(&mut self, reports: bool) {
+    /// Starts to replay the visitor's actions on a branch without the flaws. If it `reports`, a notice sums it up. If it `plays`, the
+    /// visitor watches the moves, up to the first decision that differs.
+    pub fn begin_without_flaws(&mut self, reports: bool, plays: bool) {
         let here = self.here();
         self.set_playing(false);
         match self.run.set_out_without_flaws() {
             Ok(redo) => {
                 self.undo.record(here);
-                self.continue_replay(redo, reports);
+                self.repeat(Repetition { redo, reports, plays });
             }
             Err(error) => self.report_replay_error(error),
         }
@@ -37,22 +39,31 @@ impl Player {
         });
     }
 
-    /// Continues the replay for one frame.
-    pub(crate) fn continue_replay(&mut self, mut redo: Redo, reports: bool) {
-        match self.run.redo(&mut redo, MAX_EVENTS_PER_FRAME) {
-            Ok(false) => {
-                self.playback.motion = Motion::Repeating(redo, reports);
-            }
+    /// Continues the repetition for one frame.
+    fn repeat(&mut self, mut repetition: Repetition) {
+        match self.run.redo(&mut repetition.redo, MAX_EVENTS_PER_FRAME) {
+            Ok(false) => self.playback.motion = Motion::Repeating(repetition, Player::repeat),
             Ok(true) => {
+                let Repetition { redo, reports, plays } = repetition;
                 self.arrive(None);
                 if reports {
                     self.inform(&self.replay_summary(&redo));
-                } else {
-                    self.caption.is_about_step = false;
                 }
+                if plays {
+                    self.play_rerun(&redo);
+                }
+                self.caption.is_about_step &= reports;
             }
             Err(error) => self.report_replay_error(error),
         }
+    }
+
+    fn play_rerun(&mut self, redo: &Redo) {
+        let Some(rerun) = compare::branches(&self.run, redo) else { return };
+        // The branch has to reach the last stop, so that the visitor can skip there.
+        self.run.run(rerun.end.at, u64::MAX, |run| run.moment() == rerun.end);
+        self.start_jump(Destination::Moment(rerun.start), Jump { keeps_playing: true, ..Jump::default() });
+        self.reading.rerun = Some(Box::new(rerun));
     }
 
     /// The result: *Without vote-twice, no guarantee is broken. 2 of 14 actions were skipped.*

@@ -8,11 +8,18 @@ use crate::{Player, Speed};
 
 /// The longest wait for a timer takes this much wall-clock time: long enough to see the rings drain.
 const WAIT_US: u64 = 1_500_000;
+/// However long the visitor has thought between two moves, their replay takes at most this much wall-clock time for it.
+const MAX_MOVE_US: u64 = 3_000_000;
 
 impl Player {
     /// How fast virtual time passes at the moment. With *auto* that varies, but it never changes the run.
     pub fn current_speed(&self) -> Speed {
         let (speed, world) = (self.speed(), self.world());
+        if speed.is_auto()
+            && let Some(rerun) = self.rerun()
+        {
+            return speed.at_least(Speed::showing(rerun.pause_us(world.now()), MAX_MOVE_US));
+        }
         // A lesson has its own way to skip quiet stretches, which leaves time to read.
         if !speed.is_auto() || self.has_scenario() || !self.waits_for_timer() {
             return speed;

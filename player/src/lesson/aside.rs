@@ -3,7 +3,7 @@
 
 use experiment::Experiment;
 use language::lesson_line;
-use scenario::{QuizAnswer, QuizQuestion, Scenario, Statement};
+use scenario::{QuizAnswer, QuizQuestion};
 
 use crate::Player;
 use crate::reading::{Aside, AsideKind};
@@ -23,17 +23,11 @@ impl Player {
 
     /// Plays the reader's moves again, if that is on offer. True if so.
     pub(crate) fn begin_replay(&mut self) -> bool {
-        let replay = |task: &Scenario| Experiment::at_first_step(self.run.replay_of(task)?);
-        let compared = self.solved_task().and_then(|task| {
-            let mut unchanged = Scenario::clone(task);
-            let Statement::Again(settings, _) = &mut unchanged.lines.last_mut()?.statement else {
-                return None;
-            };
-            settings.clear();
-            let run = replay(task)?;
-            Some((Replay::of(task, run.clone(), replay(&unchanged)?), run))
-        });
-        compared.map(|(replay, run)| self.begin_aside(run, AsideKind::Replay(Box::new(replay)))).is_some()
+        let Some(task) = self.solved_task() else { return false };
+        let Some(run) = self.run.replay_of(task).and_then(Experiment::at_first_step) else { return false };
+        let replay = if self.tells_replay() { Replay::of(task, &run) } else { None };
+        self.begin_aside(run, AsideKind::Replay(replay.map(Box::new)));
+        true
     }
 
     fn begin_aside(&mut self, run: Experiment, kind: AsideKind) {

@@ -147,7 +147,7 @@ impl Player {
         let mut before = self.run.scenario().lines.iter().take_while(|line| line.number < next);
         let is_distant =
             before.any(|line| matches!(line.statement, Statement::At { time, .. } if horizon < time));
-        (is_distant && !self.has_changed_run()).then(|| self.line_for_hosts(next))
+        (is_distant && !self.has_changed_run()).then_some(next)
     }
 
     pub(crate) fn jump_to_next_step(&mut self, keeps_playing: bool) {
@@ -157,7 +157,7 @@ impl Player {
         }
         if let Some(line) = self.distant_step() {
             return self.start_at(StartPosition {
-                place: Some(Place::Line(line)),
+                place: Some(Place::OwnLine(line)),
                 pin: None,
                 plays: keeps_playing,
             });

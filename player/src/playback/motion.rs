@@ -7,6 +7,7 @@ use raft::Time;
 use scenario::Statement;
 use sim::World;
 
+use crate::Player;
 use crate::run::BranchMoment;
 
 /// How time moves.
@@ -28,8 +29,17 @@ pub(crate) enum Motion {
     Seeking,
     /// A statement runs.
     Running(Box<Running>),
-    /// The visitor's actions are repeated without the flaws, with or without a notice at the end.
-    Repeating(Redo, bool),
+    /// The visitor's actions are repeated without the flaws. It brings the code that continues it, so that the first file has none.
+    Repeating(Repetition, fn(&mut Player, Repetition)),
+}
+
+/// A repetition without the flaws, and what follows it.
+pub(crate) struct Repetition {
+    pub(crate) redo: Redo,
+    /// Whether a notice sums it up.
+    pub(crate) reports: bool,
+    /// Whether the visitor then watches it, move by move.
+    pub(crate) plays: bool,
 }
 
 /// A jump to another moment, which may take several frames.

@@ -71,11 +71,12 @@ impl Player {
         if self.has_guests() && !self.is_moving() {
             return Named { entries: self.reading.guests_entries.clone(), ..Named::default() };
         }
+        if let Some(point) = self.turning_point() {
+            let entries = Vec::from_iter(point.entry.map(|index| (point.servers, index.0)));
+            return Named { servers: point.servers, entries, has_heartbeats: false };
+        }
         if self.replayed_moves().is_some() {
-            return Named::of(
-                self.turning_point().map_or("", |point| &point.sentence.headline),
-                self.world(),
-            );
+            return Named::default();
         }
         let asked = self.quiz().map(|quiz| {
             let is_explained = quiz.stage == QuizStage::Decided && self.is_question_the_step();

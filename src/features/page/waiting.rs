@@ -32,9 +32,13 @@ impl Page {
 
     /// The downloads to start now. Each one must end with [`loading::Command::Ended`](crate::features::loading::Command::Ended).
     pub fn start_downloads(&mut self) -> Vec<Need> {
-        // The reader of a question soon needs the reason for its answer. Nothing waits for that yet.
-        let is_early = !self.features.loading.has_fetched_early && self.player.waits_for_answer();
-        let early = self.reason_need().filter(|need| is_early && need.is_missing());
+        // The reader of a question soon needs the reason for its answer, and one who works on a task that of its replay. Nothing waits
+        // for them yet.
+        let soon = match self.player.waits_for_answer() {
+            true => self.reason_need(),
+            false => (self.player.can_undo() && self.player.tells_replay()).then_some(Need::REASONS),
+        };
+        let early = soon.filter(|need| !self.features.loading.has_fetched_early && need.is_missing());
         let loading = &mut self.features.loading;
         loading.has_fetched_early |= early.is_some();
         let wanted =

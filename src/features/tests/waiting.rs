@@ -127,6 +127,22 @@ fn if_a_question_cannot_fetch_that_part_the_answer_is_shown_and_tries_again() {
 }
 
 #[test]
+fn the_first_move_of_a_task_fetches_the_part_for_its_replay_which_waits_for_it() {
+    let mut page = first_file("scenario=election-silence");
+    play_until(&mut page, Player::is_hands_on_task);
+    assert_eq!(page.start_downloads(), []);
+    page.act(sim::Action::Server(ServerId::new(2), ServerAction::Crash));
+    assert!(!page.is_loading());
+    assert_eq!(download(&mut page, Err(DownloadFailure::Network)), [Part::Cards]);
+    update(&mut page, lesson::Command::ShowMe);
+    play_until(&mut page, |player| player.replay_offer().is_some());
+    update(&mut page, lesson::Command::Next);
+    assert!(page.is_loading() && !page.player.is_replaying_moves());
+    assert_eq!(download(&mut page, Ok(())), [Part::Cards]);
+    assert!(page.player.is_replaying_moves());
+}
+
+#[test]
 fn a_question_for_beginners_needs_no_part() {
     let mut page = first_file("scenario=basics-1-crash");
     play_until(&mut page, Player::waits_for_answer);

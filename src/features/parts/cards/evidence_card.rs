@@ -32,8 +32,9 @@ impl CommandHandler<State> for Command {
     }
 
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
-        screen.tools.replayed_until = Some(player.world().now());
-        player.begin_without_flaws(!screen.plays_by_hand(player));
+        let plays =
+            player.is_free_play() && screen.panels.shows(Panel::Caption) && screen.allowed.allows("play");
+        player.begin_without_flaws(!screen.plays_by_hand(player), plays);
     }
 }
 

@@ -307,7 +307,10 @@ fn the_run_pauses_at_the_harm_and_the_replay_with_the_rule_has_none() {
         press(&mut page, recipe(Feat::LostWrite));
         until(&mut page, |page| page.player.is_at_harm());
         update(&mut page, evidence_card::Command::WithoutFlaws);
-        until(&mut page, |page| !page.player.is_under_way());
+        until(&mut page, |page| page.player.turning_point().is_some());
+        assert!(shown(&page).contains("does not commit entry"));
+        update(&mut page, time::Command::Play);
+        until(&mut page, |page| page.player.is_at_end_of_rerun());
         assert_eq!((fates(&page), page.player.run.chronicle().harm()), (vec![Fate::Waiting], None));
     }
 }

@@ -1,0 +1,94 @@
+//! The moves of a replay, named like the buttons that have made them.
+
+use experiment::Experiment;
+use language::{lesson_line, tr};
+use raft::Time;
+use scenario::{Scenario, Statement, narrate};
+use sim::{
+    Action, ClusterAction, Event, EventKind, LinkAction, Links, Moment, Operation, ServerAction, World,
+};
+
+use crate::text;
+
+/// An action, and the world just before it.
+type Deed<'a> = (&'a Event, World);
+
+/// A move has the label of the button that does most of the next actions. Without one, it is a single action.
+pub(super) fn of_task(
+    task: &Scenario,
+    actions: &[(Moment, Event)],
+    mut run: Experiment,
+) -> Vec<(Time, String)> {
+    let mut deeds = Vec::new();
+    for (after, event) in actions {
+        run.seek(Moment { events: after.events - 1, ..*after });
+        deeds.push((event, run.world().clone()));
+    }
+    let (mut rest, mut moves) = (&deeds[..], Vec::new());
+    while let Some((event, _)) = rest.first() {
+        let buttons = task
+            .all_buttons()
+            .filter_map(|(label, statements)| Some((count_done(&statements, rest)?, label)));
+        let (count, name) = match buttons.max_by_key(|(count, _)| *count) {
+            Some((count, label)) => (count, Some(lesson_line(label.as_str()))),
+            None => (1, name(event)),
+        };
+        moves.extend(name.map(|name| (event.at, name)));
+        rest = &rest[count..];
+    }
+    moves
+}
+
+/// A tap on *Send* or *Crash* can also deliver or drop messages, or free a client (`taps.rs`). Those are no moves of their own.
+pub(super) fn of_free_play(actions: &[(Moment, Event)]) -> Vec<(Time, String)> {
+    let (mut moves, mut tapped_at) = (Vec::new(), None);
+    for (_, event) in actions {
+        match event.kind {
+            EventKind::Acted(Action::Message(..)) if tapped_at == Some(event.at) => continue,
+            EventKind::Acted(Action::Cluster(ClusterAction::GiveUp(client)))
+                if sim::Client::is_one_shot(client) =>
+            {
+                continue;
+            }
+            EventKind::Acted(
+                Action::Cluster(ClusterAction::Request { .. }) | Action::Server(_, ServerAction::CrashSynced),
+            ) => tapped_at = Some(event.at),
+            _ => {}
+        }
+        moves.extend(name(event).map(|name| (event.at, name)));
+    }
+    moves
+}
+
+fn name(event: &Event) -> Option<String> {
+    let EventKind::Acted(action) = &event.kind else { return None };
+    Some(match *action {
+        Action::Server(server, ServerAction::Crash | ServerAction::CrashSynced) => tr!("Crash {server}"),
+        Action::Server(server, ServerAction::Restart) => tr!("Restart {}", server),
+        Action::Server(server, ServerAction::TimeOut) => tr!("Time out {server}"),
+        Action::Cluster(ClusterAction::Partition(_)) => tr!("Split the network"),
+        Action::Links(Links::ALL, LinkAction::Heal) => tr!("Heal all"),
+        Action::Cluster(ClusterAction::Request { operation: Operation::Get { key }, .. }) => {
+            tr!("Read {key}")
+        }
+        Action::Cluster(ClusterAction::Request { operation, .. }) => {
+            tr!("Send {}", text::operation(operation))
+        }
+        _ => narrate(event)?.headline,
+    })
+}
+
+/// The number of a button's actions, if the deeds begin with them.
+fn count_done(button: &[Statement], deeds: &[Deed<'_>]) -> Option<usize> {
+    let is_at = |index: usize, action: Action| {
+        deeds.get(index).is_some_and(|(event, _)| event.kind == EventKind::Acted(action))
+    };
+    let mut count = 0;
+    for statement in button {
+        let Statement::Do(instruction) = statement else { continue };
+        for action in instruction.whole(&deeds.get(count)?.1).ok()? {
+            count = is_at(count, action).then_some(count + 1)?;
+        }
+    }
+    (0 < count).then_some(count)
+}

@@ -1,0 +1,228 @@
+//! What a teacher says at a turning point. The sentences of the events are for readers who know all of Raft. These use only the
+//! words that the course has taught when it adds their rule.
+
+use experiment::Experiment;
+use language::{tr, translated};
+use raft::{ElectionCause, Flaw, Flaws, LogIndex, ReadProof, Reason, Refusal, ServerId};
+use scenario::{Sentence, Weight, flaw_does, narrate, rule_broken_by};
+use sim::{Event, EventKind, Host, Moment};
+
+use super::TurningPoint;
+
+/// For a decision that has just been made in a run without these flaws.
+pub(super) fn of_decision(run: &Experiment, event: &Event, flaws: Flaws) -> Option<TurningPoint> {
+    let EventKind::Explained { server, reason } = event.kind else { return None };
+    let mut sentence = narrate(event)?;
+    if let Some(words) = spoken(run.world().host(server)?, reason, flaws) {
+        (sentence.headline, sentence.detail) = words;
+    }
+    let (other, entry) = subjects(reason);
+    Some(TurningPoint {
+        moment: run.moment(),
+        sentence,
+        servers: other.into_iter().chain([server]).collect(),
+        entry,
+    })
+}
+
+/// For a server that follows the rule of one of these flaws, and gives no reason.
+pub(super) fn of_rules(moment: Moment, s: ServerId, flaws: Flaws) -> TurningPoint {
+    let rule = |flaw| {
+        tr!("The rule: {}. Without it, {}.", translated(rule_broken_by(flaw)), translated(flaw_does(flaw)))
+    };
+    let only = flaws.iter().find(|flaw| Flaws::only(*flaw) == flaws);
+    let (headline, detail) = only.and_then(|flaw| instead_of(flaw, s)).unwrap_or_else(|| {
+        (tr!("{s} acts differently here"), flaws.iter().map(rule).collect::<Vec<_>>().join(language::gap()))
+    });
+    let sentence = Sentence {
+        headline,
+        detail,
+        source: None,
+        server: Some(s),
+        term: None,
+        weight: Weight::Decision,
+        predictions: Vec::new(),
+    };
+    TurningPoint { moment, sentence, servers: [s].into_iter().collect(), entry: None }
+}
+
+/// What a correct server does where this flaw first shows, and why.
+fn instead_of(flaw: Flaw, s: ServerId) -> Option<(String, String)> {
+    Some(match flaw {
+        Flaw::VoteTwice => (
+            tr!("{s} writes its vote to disk"),
+            tr!("After a restart, it will still know that it has voted in this term."),
+        ),
+        Flaw::ForgetTerm => (
+            tr!("{s} writes its term to disk"),
+            tr!("After a restart, it will still know which leaders are out of date."),
+        ),
+        Flaw::ClearVoteOnHeartbeat => (
+            tr!("{s} keeps its vote"),
+            tr!("The term is still the same. A second vote could elect a second leader."),
+        ),
+        Flaw::TruncateOnStaleAppend => (
+            tr!("{s} keeps its later entries"),
+            tr!(
+                "Nothing in this message conflicts with them, and the leader may be counting on these copies."
+            ),
+        ),
+        Flaw::LeaderDropsUncommitted => (
+            tr!("{s} keeps all its entries"),
+            tr!("An earlier leader may have committed them, without time to tell the others."),
+        ),
+        Flaw::CommitPastLastNewEntry => (
+            tr!("{s} commits only what this message confirms"),
+            tr!("Its later entries may differ from the leader's."),
+        ),
+        Flaw::TrustStaleAcknowledgement => (
+            tr!("{s} ignores an answer from an earlier term"),
+            tr!("The logs may have changed since then, so that answer proves nothing."),
+        ),
+        Flaw::AcknowledgeBeforeDurable => (
+            tr!("{s} waits for its disk before it answers"),
+            tr!("An answer is a promise, and a crash would erase what is only in memory."),
+        ),
+        Flaw::LeaderCountsUnsyncedSelf => (
+            tr!("{s} does not count its own copy yet"),
+            tr!("That copy isn't on its disk, so a crash could still erase it."),
+        ),
+        Flaw::SnapshotForgetsSessions => (
+            tr!("{s} saves the sessions in its snapshot"),
+            tr!("A server that starts from this snapshot needs them to recognize a repeated request."),
+        ),
+        Flaw::ReuseSessionId => (
+            tr!("{s} gives the session a new id"),
+            tr!("So a late request from an earlier session can't pass for a new one."),
+        ),
+        _ => return None,
+    })
+}
+
+/// What the server does, and why.
+fn spoken(host: &Host, reason: Reason, flaws: Flaws) -> Option<(String, String)> {
+    let s = host.id();
+    Some(match reason {
+        Reason::StartedElection { cause: ElectionCause::NoLeader { .. }, .. } => (
+            tr!("{s} stops waiting and asks for votes"),
+            tr!("It hasn't heard from a leader for too long, so it tries to become the leader itself."),
+        ),
+        Reason::GrantedVote { candidate, pre_vote: false, .. } => (
+            tr!("{s} votes for {candidate}"),
+            tr!(
+                "This time, {candidate} asked while {s} was still waiting, so {s} hadn't used its vote on itself."
+            ),
+        ),
+        Reason::RefusedVote { candidate, term, because, pre_vote: false } => (
+            tr!("{s} refuses to vote for {candidate}"),
+            match because {
+                Refusal::AlreadyVoted { candidate: chosen } if chosen != s => {
+                    tr!("This time, {s} remembers that it has already voted for {chosen} in term {term}.")
+                }
+                Refusal::LogBehind { own_index, .. } => {
+                    tr!(
+                        "{candidate}'s log is behind: it lacks {s}'s entry {own_index}. As the leader, {candidate} could erase that entry."
+                    )
+                }
+                Refusal::AlreadyVoted { .. } | Refusal::StaleTerm { .. } => return None,
+            },
+        ),
+        Reason::RefusedStaleLeader { leader, leader_term, term, .. } => (
+            tr!("{s} refuses to follow {leader}"),
+            tr!(
+                "{leader} was elected in term {leader_term}. But {s} remembers term {term}, so it knows that {leader} is out of date."
+            ),
+        ),
+        Reason::RefusedMismatch {
+            leader,
+            prev_log_index: index,
+            prev_log_term: term,
+            own_term: Some(own),
+        } => (
+            tr!("{s} checks its log and says no to {leader}"),
+            tr!(
+                "{leader} asked, “Do you have entry {index} from term {term}?” But {s}'s entry {index} is from term {own}, so it is a different entry."
+            ),
+        ),
+        Reason::AppendedCommand { index, .. }
+            if flaws.iter().any(|flaw| flaw == Flaw::CommitWithoutQuorum) =>
+        {
+            (
+                tr!("{s} does not commit entry {index} yet"),
+                tr!("Only {s} has the entry, so it could still be lost. {s} waits until a majority has it."),
+            )
+        }
+        // The picture counts all copies, and the leader only those that it has heard of. So this gives no number.
+        Reason::WithheldCommit { index, entry_term, term, .. } => (
+            tr!("{s} does not commit entry {index} yet"),
+            tr!(
+                "A majority has the entry, but it is from term {entry_term}, and {s} leads term {term}. For an older entry, a majority isn't enough."
+            ),
+        ),
+        Reason::SkippedDuplicate { serial, index, .. } if is_repeat(host, index) => (
+            tr!("{s} skips entry {index}"),
+            tr!(
+                "That entry is request #{serial} again. {s} recognizes the number, so it doesn't carry out the request twice."
+            ),
+        ),
+        Reason::BeganRead { proof: ReadProof::Round(_), .. } => (
+            tr!("{s} does not answer the read yet"),
+            tr!(
+                "There could be a newer leader with newer data. So {s} first asks a majority, “Am I still your leader?”"
+            ),
+        ),
+        Reason::DelayedRead { .. } => (
+            tr!("{s} does not answer the read yet"),
+            tr!(
+                "Until {s} commits an entry of its own term, it can't be sure which older entries are committed."
+            ),
+        ),
+        Reason::AppendedNoop { term, .. } => (
+            tr!("{s} adds an empty entry as soon as it wins"),
+            tr!(
+                "The entry is from {s}'s own term, term {term}. Once a majority has it, {s} knows that all earlier entries are committed, too."
+            ),
+        ),
+        Reason::ChangedMembership { index, membership, .. } if membership.is_joint() => (
+            tr!("{s} lists both the old and the new members in entry {index}"),
+            tr!(
+                "Now {s} needs a majority of each list, so it can't decide anything with the newcomers alone."
+            ),
+        ),
+        _ => return None,
+    })
+}
+
+/// Whether an earlier entry has the same request. A server also skips one that a later request has overtaken.
+fn is_repeat(host: &Host, index: LogIndex) -> bool {
+    let command = host.log().entry(index).map(|entry| &entry.command);
+    host.log().iter().any(|entry| entry.index < index && Some(&entry.command) == command)
+}
+
+/// The other server and the entry that a decision is about.
+fn subjects(reason: Reason) -> (Option<ServerId>, Option<LogIndex>) {
+    match reason {
+        Reason::RefusedVote {
+            candidate: other,
+            because: Refusal::LogBehind { own_index: index, .. },
+            ..
+        }
+        | Reason::RefusedMismatch { leader: other, prev_log_index: index, .. }
+        | Reason::AppendedEntries { leader: other, last: index, .. } => (Some(other), Some(index)),
+        Reason::GrantedVote { candidate: other, .. }
+        | Reason::RefusedVote { candidate: other, .. }
+        | Reason::IgnoredCandidate { candidate: other, .. }
+        | Reason::IgnoredStaleReply { from: other, .. }
+        | Reason::IgnoredOldSnapshot { leader: other, .. }
+        | Reason::RefusedStaleLeader { leader: other, .. } => (Some(other), None),
+        Reason::AppendedCommand { index, .. }
+        | Reason::AppendedNoop { index, .. }
+        | Reason::DeletedConflict { from: index, .. }
+        | Reason::Committed { index, .. }
+        | Reason::WithheldCommit { index, .. }
+        | Reason::SkippedDuplicate { index, .. }
+        | Reason::RefusedWithoutSession { index, .. }
+        | Reason::ChangedMembership { index, .. } => (None, Some(index)),
+        _ => (None, None),
+    }
+}
