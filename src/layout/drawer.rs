@@ -22,7 +22,7 @@ const GROUPS: [(&str, &[Option<Tab>]); 5] = [
     (translatable("Messages"), &[Some(Tab::SpaceTime), Some(Tab::Clients)]),
     (translatable("Cluster"), &[Some(Tab::World), Some(Tab::Cluster)]),
     // *Catch the bug* is a page of the scenario's panel.
-    (translatable("Rules"), &[Some(Tab::FigureTwo), None]),
+    (translatable("Rules"), &[Some(Tab::FigureTwo), Some(Tab::Roles), None]),
     (translatable("Lab"), &[Some(Tab::Scenario), Some(Tab::Experiments), Some(Tab::Compare)]),
 ];
 

@@ -45,6 +45,11 @@ const click = (page, control) =>
 const PART = {
   "an event and its causes": ".drawer",
   "why not": ".drawer",
+  "the three roles": async (page) => {
+    await page.keyboard.press("F");
+    await click(page, "open-roles");
+    await page.locator(".roles").waitFor();
+  },
   "the space–time diagram, and a selected arrow": ".drawer",
   "an invalid value in the World panel": ".drawer",
   "the Cluster panel": ".drawer",

@@ -1,8 +1,8 @@
-// The Figure 2 panel: the rules of Raft, which light up and lead to where they last fired.
+// The panels under Rules: Figure 2, whose rules light up and lead to where they last fired, and the three roles.
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { aLeader, start, state } from "./visit.mjs";
+import { aLeader, appears, pass, saved, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -35,4 +35,43 @@ test("Figure 2 has two columns, as in the paper", async () => {
   await page.keyboard.press("F");
   const columns = await page.locator(".figure-2").evaluate((box) => getComputedStyle(box).gridTemplateColumns.split(" "));
   assert.equal(columns.length, 2);
+});
+
+const PHONE = { width: 390, height: 664 };
+const call = (page, method, argument) =>
+  page.locator("raft-playground").evaluate((raft, [name, value]) => raft[name](value), [method, argument]);
+const taken = (page, hasText) => page.locator(".role-label.taken", { hasText });
+
+for (const reducedMotion of ["no-preference", "reduce"]) {
+  test(`a server ${reducedMotion === "reduce" ? "jumps" : "travels"} to its new role, and the saved picture says why`, async () => {
+    const { page, errors } = await open("?seed=1&autoplay=false&panels=roles", { viewport: PHONE, reducedMotion });
+    await appears(page, page.locator(".roles"));
+    const isSeated = async () => {
+      const server = await page.locator("[data-seat=candidate] > circle").boundingBox();
+      const card = await page.locator(".role-card", { hasText: "Candidate" }).boundingBox();
+      return card.y < server.y && server.y < card.y + card.height;
+    };
+    await call(page, "run", "timeout S2");
+    await appears(page, taken(page, "S2 timed out"));
+    assert.equal(await isSeated(), reducedMotion === "reduce");
+    await pass(page, 900);
+    assert.ok(await isSeated());
+    assert.match(await page.locator(".roles").getAttribute("aria-label"), /S2: candidate, term 1\..*From leader to follower/);
+    const { name, bytes } = await saved(page, () => page.getByRole("button", { name: "Save SVG" }).click());
+    assert.match(String(bytes), />Candidate<.*>S2 timed out</s);
+    assert.deepEqual([name, errors], ["raft-roles.svg", []]);
+  });
+}
+
+test("in the recap of elections, a reader on a phone deposes the leader by keyboard, with Next in sight", async () => {
+  const { page, errors } = await open("recap/elections/", { viewport: PHONE });
+  await appears(page, taken(page, "won the election"));
+  const next = await page.locator(".onward a").boundingBox();
+  assert.ok(next.y + next.height <= PHONE.height);
+  await page.getByRole("button", { name: "Cut off the leader" }).press("Enter");
+  await appears(page, page.locator("[data-seat=leader]").nth(1));
+  await page.keyboard.press("Enter");
+  await appears(page, taken(page, "saw the later term"));
+  assert.match(await page.locator(".roles-sample [aria-live]").textContent(), /saw the later term/);
+  assert.deepEqual(errors, []);
 });

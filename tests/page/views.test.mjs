@@ -38,6 +38,7 @@ test("five tabs have all the tools, and opening one or a server's card doesn't m
   for (const name of [
     "why-not",
     "figure-2",
+    "roles",
     "catch",
     "space-time",
     "clients",

@@ -162,7 +162,7 @@ mod tests {
         check("none", &[], Tab::Logs);
         check("stage", &[], Tab::Logs);
         check("transport", &["transport"], Tab::Logs);
-        check("-tape -header", &all[1..15], Tab::Why);
+        check("-tape -header", &all[1..16], Tab::Why);
         check("space-time, why", &["why", "space-time"], Tab::SpaceTime);
         check("all world", &all, Tab::World);
         check("all compare", &all, Tab::Why);
@@ -190,7 +190,7 @@ mod tests {
             result,
             Err(Some(
                 "“everything” is unknown: choose from all, none, stage, header, caption, card, logs, why, \
-                 why-not, figure-2, space-time, clients, world, cluster, compare, scenario, experiments, transport, tape"
+                 why-not, figure-2, space-time, clients, world, cluster, compare, scenario, roles, experiments, transport, tape"
                     .to_owned()
             ))
         );

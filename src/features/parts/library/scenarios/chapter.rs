@@ -49,6 +49,11 @@ pub(super) fn opening(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>
 /// The rules of a chapter, the questions that the reader has missed, and what to do with the rules.
 pub(super) fn recap(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (missed, exercises) = (missed(chapter, cx, on), chapter.exercises());
+    let picture = if chapter.name() == "elections" {
+        cx.feature_view(LazyFeature::Roles, on)
+    } else {
+        art::picture(chapter)
+    };
     let optional = match chapter.next() {
         Some(next) if chapter.is_story() => (next, translated(next.title()).to_owned()),
         _ => (chapter, tr!("All lessons of this chapter")),
@@ -56,7 +61,7 @@ pub(super) fn recap(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) 
     html! {
         <div class="spread long-notes">
             // A reader who came from the start page hasn't seen the map.
-            <div class="notes">{ art::picture(chapter) }{ chapter.is_story().then(|| map::paths(cx, on)) }{ notes::recap(chapter) }</div>
+            <div class="notes">{ picture }{ chapter.is_story().then(|| map::paths(cx, on)) }{ notes::recap(chapter) }</div>
             <div class="beside-notes">
                 if !missed.is_empty() {
                     <h3>{ translated("Questions that you missed") }</h3>

@@ -53,11 +53,12 @@ pub const PANELS: [&str; Panels::ALL.len()] = {
 };
 
 /// Useful sets of panels, each with a name.
-pub const PRESETS: [(&str, &[&str]); 4] = [
+pub const PRESETS: [(&str, &[&str]); 5] = [
     ("All panels", &PANELS),
     ("Cluster and explanations", &["caption", "card", "why", "transport"]),
     ("Cluster and playback", &["transport"]),
     ("Cluster only", &[]),
+    ("The three roles", &["roles", "transport"]),
 ];
 
 /// Useful sizes: name, width and height.

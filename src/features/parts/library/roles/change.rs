@@ -1,0 +1,117 @@
+//! The arrows between the roles, and why a server takes one.
+
+use raft::{ElectionCause, Reason, Term};
+use sim::Status;
+
+use crate::features::prelude::*;
+
+/// An arrow of Figure 4.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Arrow {
+    Start,
+    Campaign,
+    Retry,
+    Win,
+    Concede,
+    StepDown,
+}
+
+impl Arrow {
+    pub(super) const ALL: [Arrow; 6] =
+        [Arrow::Start, Arrow::Campaign, Arrow::Retry, Arrow::Win, Arrow::Concede, Arrow::StepDown];
+
+    /// Where it begins and ends.
+    pub(super) fn ends(self) -> [Status; 2] {
+        match self {
+            Arrow::Start => [Status::Crashed, Status::Follower],
+            Arrow::Campaign => [Status::Follower, Status::Candidate],
+            Arrow::Retry => [Status::Candidate, Status::Candidate],
+            Arrow::Win => [Status::Candidate, Status::Leader],
+            Arrow::Concede => [Status::Candidate, Status::Follower],
+            Arrow::StepDown => [Status::Leader, Status::Follower],
+        }
+    }
+
+    /// Its label while it isn't lit.
+    pub(super) fn rule(self) -> &'static str {
+        translated(translatable(match self {
+            Arrow::Start => "starts or restarts",
+            Arrow::Campaign => "hears no leader in time",
+            Arrow::Retry => "no winner: tries again",
+            Arrow::Win => "a majority votes for it",
+            Arrow::Concede => "hears the winner, or sees a later term",
+            Arrow::StepDown => "sees a later term",
+        }))
+    }
+}
+
+/// Why a server has taken an arrow.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Cause {
+    Silence,
+    Timeout,
+    PreVote,
+    WonPreVote,
+    LaterTerm(Term),
+    HeardLeader,
+    NoMajority,
+    /// The arrow says all that is known.
+    Plain,
+}
+
+/// A change of role.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct Change {
+    pub(super) arrow: Arrow,
+    pub(super) cause: Cause,
+}
+
+impl Change {
+    /// The change between two roles, if an arrow joins them.
+    pub(super) fn between(from: Status, to: Status, cause: Cause) -> Option<Change> {
+        Arrow::ALL.into_iter().find(|arrow| arrow.ends() == [from, to]).map(|arrow| Change { arrow, cause })
+    }
+
+    /// What a decision does to a server in this role.
+    pub(super) fn of(reason: Reason, from: Status) -> Option<Change> {
+        let (to, cause) = match reason {
+            Reason::Started { .. } => return Some(Change { arrow: Arrow::Start, cause: Cause::Plain }),
+            Reason::StartedPreVote { .. } => (Status::Candidate, Cause::PreVote),
+            Reason::StartedElection { cause, .. } => {
+                let cause = match cause {
+                    ElectionCause::NoLeader { .. } => Cause::Silence,
+                    ElectionCause::MadeToTimeOut => Cause::Timeout,
+                    ElectionCause::WouldBeElected { .. } => Cause::WonPreVote,
+                    _ => Cause::Plain,
+                };
+                (Status::Candidate, cause)
+            }
+            Reason::BecameLeader { .. } => (Status::Leader, Cause::Plain),
+            Reason::HigherTerm { new, .. } => (Status::Follower, Cause::LaterTerm(new)),
+            Reason::FollowsLeader { .. } => (Status::Follower, Cause::HeardLeader),
+            Reason::LostQuorum { .. } => (Status::Follower, Cause::NoMajority),
+            _ => return None,
+        };
+        Change::between(from, to, cause)
+    }
+
+    /// The label of its arrow. It is in the past tense, so it stays true.
+    pub(super) fn words(self, servers: ServerSet) -> String {
+        let who = if servers.len() <= 2 { text::servers(servers) } else { tr!("{} servers", servers.len()) };
+        match (self.cause, self.arrow) {
+            (Cause::Silence, _) => tr!("{who} heard no leader in time"),
+            (Cause::Timeout, _) => tr!("{who} timed out"),
+            (Cause::PreVote, _) => tr!("{who} asked for pre-votes"),
+            (Cause::WonPreVote, _) => tr!("{who} won the pre-vote"),
+            (Cause::LaterTerm(term), _) => tr!("{who} saw the later term {term}"),
+            (Cause::HeardLeader, _) => tr!("{who} heard from the leader"),
+            (Cause::NoMajority, _) => tr!("{who} heard no majority"),
+            (Cause::Plain, Arrow::Start) => tr!("{who} started"),
+            (Cause::Plain, Arrow::Campaign) => tr!("{who} started an election"),
+            (Cause::Plain, Arrow::Retry) => tr!("{who} tried again"),
+            (Cause::Plain, Arrow::Win) => tr!("{who} won the election"),
+            (Cause::Plain, Arrow::Concede) => tr!("{who} stopped asking for votes"),
+            (Cause::Plain, Arrow::StepDown) => tr!("{who} stepped down"),
+        }
+    }
+}

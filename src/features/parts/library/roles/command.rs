@@ -1,0 +1,55 @@
+//! Saving the picture, and playing with that of the recap.
+
+use super::State;
+use super::picture::Picture;
+use super::sample::Fault;
+use crate::effect::PictureFormat;
+use crate::features::prelude::*;
+use crate::features::share;
+use crate::platform::picture::save_offprint;
+
+commands! {
+    "look", "View" {
+        /// Save the picture of this moment.
+        Save(PictureFormat);
+        /// Cause or end a fault in the recap's cluster.
+        Try(Fault);
+    }
+}
+
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
+        match (self, &cx.state.sample) {
+            (Command::Try(fault), Some(sample)) => Availability::disabled_if(
+                sample.actions(*fault).is_none(),
+                translatable("Wait until a new leader is elected"),
+            ),
+            _ => Availability::Enabled,
+        }
+    }
+
+    fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
+        let like = match self {
+            Command::Save(PictureFormat::Png) => share::Command::SavePng,
+            Command::Save(_) => share::Command::SaveSvg,
+            Command::Try(_) => return None,
+        };
+        cx.screen.allowed.missing(like.control())
+    }
+
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
+        match self {
+            Command::Save(format) => {
+                let tracker = state.tracker.get_or_insert_default();
+                tracker.rest();
+                let picture = Picture::of(player.world(), tracker, player, screen).offprint();
+                screen.effects.push(save_offprint(picture, "raft-roles".to_owned(), format));
+            }
+            Command::Try(fault) => {
+                if let Some(sample) = &mut state.sample {
+                    sample.toggle(fault);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,224 @@
+//! Draws the roles. The cards and the labels are HTML, so that the browser wraps their words in any language.
+
+use raft::{Role, Term};
+use sim::Status;
+
+use super::change::{Arrow, Change};
+use super::geometry::{EM, Geometry};
+use super::sample::cut_off;
+use super::tracker::Tracker;
+use crate::features::prelude::*;
+use crate::features::shared::classes::term_class;
+use crate::features::{TimerLeft, election_timeout, look, timer_arc};
+use crate::ui::point::{ORIGIN, Rect, Vector, draw_arrow, px, vector};
+use crate::ui::{style, use_size};
+
+const ROLES: [(Status, &str); 3] = [
+    (Status::Follower, translatable("Follower")),
+    (Status::Candidate, translatable("Candidate")),
+    (Status::Leader, translatable("Leader")),
+];
+
+/// A larger room enlarges the letters, too. It is also the room in a file.
+const USUAL_ROOM: Vector = vector(740.0, 290.0);
+
+/// The roles at one moment.
+#[derive(Clone, PartialEq)]
+pub(super) struct Picture {
+    servers: Vec<Seated>,
+    lit: Vec<(Change, ServerSet)>,
+    /// The remark on each card.
+    notes: [String; 3],
+}
+
+#[derive(Clone, PartialEq)]
+struct Seated {
+    id: ServerId,
+    role: Status,
+    term: Term,
+    is_paused: bool,
+    timer: Option<TimerLeft>,
+    trip: Option<(Arrow, f64)>,
+}
+
+impl Picture {
+    pub(super) fn of(world: &World, tracker: &Tracker, player: &Player, screen: &Screen) -> Picture {
+        let is_panel = player.scene == Scene::Frame;
+        let pace = if is_panel && !screen.reduced_motion { screen.pace } else { None };
+        let seated = |host: &Host| Seated {
+            id: host.id(),
+            role: host.status(),
+            term: host.term(),
+            is_paused: host.is_paused(),
+            timer: election_timeout(world, host).map(|left| left.on(host, world.now(), pace)),
+            trip: if screen.reduced_motion { None } else { tracker.trip(host.id()) },
+        };
+        let counts_votes = !is_panel || !player.hides_forecasts() && !world.is_replaying();
+        Picture {
+            servers: world.hosts().iter().map(seated).collect(),
+            lit: tracker.lit(world),
+            notes: ROLES.map(|(role, _)| note(role, world, counts_votes)),
+        }
+    }
+
+    /// The latest change in words.
+    pub(super) fn news(&self) -> Option<String> {
+        self.lit.last().map(|(change, servers)| tr!("{}.", change.words(*servers)))
+    }
+
+    /// All of it in words: the servers, the latest change, and the arrows.
+    fn description(&self) -> String {
+        let servers = self
+            .servers
+            .iter()
+            .map(|Seated { id, role, term, .. }| tr!("{id}: {}, term {term}.", translated(role.name())));
+        let arrows = Arrow::ALL.into_iter().map(|arrow| {
+            let [from, to] = arrow.ends().map(|role| translated(role.name()));
+            tr!("From {from} to {to}: {}.", arrow.rule())
+        });
+        servers.chain(self.news()).chain(arrows).collect::<Vec<_>>().join(language::gap())
+    }
+
+    /// The picture for a file, in which timers would say nothing.
+    pub(super) fn offprint(mut self) -> Html {
+        self.servers.iter_mut().for_each(|server| server.timer = None);
+        html! { <div title={translated("The three roles")}>{ self.draw(USUAL_ROOM * 1.25, None) }</div> }
+    }
+
+    /// `room` is in pixels.
+    fn draw(&self, room: Vector, on: Option<&Callback<Command>>) -> Html {
+        let font = (EM * (room.x / USUAL_ROOM.x).min(room.y / USUAL_ROOM.y)).floor().max(EM);
+        let scale = font / EM;
+        let geometry = Geometry::new(room / scale, self.servers.len());
+        let sized = |size: Vector| format!("width:{}px;height:{}px", px(size.x * scale), px(size.y * scale));
+        let placed = |area: Rect| {
+            let corner = area.min() * scale;
+            style(format!("left:{}px;top:{}px;{}", px(corner.x), px(corner.y), sized(area.size)))
+        };
+        let cards = ROLES.iter().zip(&self.notes).map(|((role, name), note)| {
+            html! { <div class="role-card" ~style={placed(geometry.card(*role))}><b>{ translated(name) }</b><span>{ note.clone() }</span></div> }
+        });
+        let (mut lines, mut labels) = (Vec::new(), Vec::new());
+        for arrow in Arrow::ALL {
+            let (course, lit) =
+                (geometry.course(arrow), self.lit.iter().find(|(change, _)| change.arrow == arrow));
+            let words =
+                lit.map_or_else(|| arrow.rule().to_owned(), |(change, servers)| change.words(*servers));
+            let taken = lit.map(|_| "taken");
+            lines.push(html! { <path class={classes!("role-arrow", taken)} d={path(&course.line)} /> });
+            labels.push(html! { <div class={classes!("role-label", course.side, taken)} ~style={placed(course.label)}><span>{ words }</span></div> });
+        }
+        let view_box = format!("0 0 {}", geometry.size);
+        let indexes = 0..self.servers.len();
+        html! {
+            <div class={classes!("roles", geometry.is_wide.then_some("across"))} role="img" aria-label={self.description()}
+                ~style={style(format!("font-size:{}px;{}", px(font), sized(geometry.size)))}>
+                { for cards }
+                <svg viewBox={view_box.clone()}>
+                    { for lines }
+                    { for indexes.clone().flat_map(|index| ROLES.map(|(role, _)| self.seat(role, index, &geometry))) }
+                </svg>
+                { for labels }
+                <svg viewBox={view_box}>{ for indexes.map(|index| self.server(index, &geometry, on)) }</svg>
+            </div>
+        }
+    }
+
+    /// The latest lit arrow that a server has taken.
+    fn taken_by(&self, id: ServerId) -> Option<Arrow> {
+        self.lit.iter().rfind(|(_, servers)| servers.contains(id)).map(|(change, _)| change.arrow)
+    }
+
+    /// A dot, or the outline of the server that has just left.
+    fn seat(&self, role: Status, index: usize, geometry: &Geometry) -> Html {
+        let Seated { id, role: now, .. } = self.servers[index];
+        let has_left = role != now && self.taken_by(id).is_some_and(|arrow| arrow.ends()[0] == role);
+        html! {
+            <g class={if has_left { "role-left" } else { "role-seat" }} transform={format!("translate({})", geometry.seat(role, index))}>
+                <circle r={px(if has_left { geometry.pitch / 2.0 - 3.0 } else { 3.5 })} />
+                if has_left {
+                    <text y="4">{ tr!("{id} left") }</text>
+                }
+            </g>
+        }
+    }
+
+    fn server(&self, index: usize, geometry: &Geometry, on: Option<&Callback<Command>>) -> Html {
+        let Seated { id, role, term, is_paused, timer, trip } = self.servers[index];
+        let at = trip.map_or(geometry.seat(role, index), |(arrow, part)| geometry.on_way(arrow, index, part));
+        let radius = geometry.pitch / 2.0 - 1.5;
+        let class = classes!("role-server", term_class(term), self.taken_by(id).map(|_| "taken"));
+        let fact = match (is_paused, term.0) {
+            (true, _) => tr!("paused"),
+            (false, ..10) => tr!("term {term}"),
+            (false, _) => format!("t{term}"),
+        };
+        html! {
+            <g {class} data-seat={role.name()} transform={format!("translate({at})")}
+                onclick={on.map(|on| click(look::Command::Select(id), on))}>
+                <circle r={px(radius)} />
+                { timer.map(|left| timer_arc("role-timer", ORIGIN, radius, left, 0)) }
+                <text class="role-name" y="-3">{ format!("{} {id}", text::sign(role)).trim().to_owned() }</text>
+                <text y="10">{ fact }</text>
+            </g>
+        }
+    }
+}
+
+/// What a role does, unless there is news about a server in it.
+fn note(role: Status, world: &World, counts_votes: bool) -> String {
+    let servers = world.servers_where(&|host| host.status() == role);
+    let only = |set: ServerSet| if set.len() == 1 { set.iter().next() } else { None };
+    if let Some(id) = only(servers.intersection(cut_off(world))) {
+        return tr!("{id} is cut off");
+    }
+    if counts_votes
+        && let Some(host) = only(servers).and_then(|id| world.host(id))
+        && let Some(Role::Candidate(candidate)) = host.server().map(raft::Server::role)
+        && !host.membership().is_joint()
+    {
+        let (id, votes, needed) =
+            (host.id(), candidate.granted().len(), raft::majority(host.membership().voters));
+        return match (candidate.is_pre_vote(), votes) {
+            (true, _) => tr!("{id} asks for pre-votes"),
+            (false, 1) => tr!("{id} has 1 vote, needs {needed}"),
+            (false, _) => tr!("{id} has {votes} votes, needs {needed}"),
+        };
+    }
+    match role {
+        Status::Crashed | Status::Follower => tr!("listens and answers"),
+        Status::Candidate => tr!("asks for votes"),
+        Status::Leader => tr!("takes requests"),
+    }
+}
+
+/// A line with round corners and a head.
+fn path(line: &[Vector]) -> String {
+    const CORNER: f64 = 8.0;
+    let (mut path, mut at) = (format!("M{}", line[0]), line[0]);
+    for bend in line.windows(3) {
+        let [before, after] = [bend[0], bend[2]].map(|end| bend[1] + (end - bend[1]).unit() * CORNER);
+        path += &format!("L{before}Q{} {after}", bend[1]);
+        at = after;
+    }
+    draw_arrow(&mut path, [at, line[line.len() - 1]], Some((6.0, 4.0)));
+    path
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct FittedProps {
+    pub(super) picture: Picture,
+    /// With this, a click selects a server.
+    #[prop_or_default]
+    pub(super) on: Option<Callback<Command>>,
+}
+
+/// The picture in the room that the style sheet gives it. An empty element measures that room, because the picture may exceed it.
+#[component]
+pub(super) fn Fitted(FittedProps { picture, on }: &FittedProps) -> Html {
+    const MIN_WIDTH: u32 = 276;
+    let (node, room) = (use_node_ref(), use_state_eq(|| (MIN_WIDTH, 0)));
+    let measured = room.setter();
+    use_size(&node, move |width, height| measured.set((width.max(MIN_WIDTH), height)));
+    html! { <><div class="roles-room" ref={node} />{ picture.draw(vector(room.0.into(), room.1.into()), on.as_ref()) }</> }
+}
