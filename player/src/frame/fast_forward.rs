@@ -1,5 +1,6 @@
 //! Quiet stretches pass quickly, so that readers don't wait for the next event.
 
+use raft::Duration;
 use sim::World;
 
 use crate::Player;
@@ -10,6 +11,8 @@ use crate::traffic::is_routine;
 const FAST_FORWARD_DELAY_US: u64 = 1_500_000;
 /// How many times faster it passes then.
 const FAST_FORWARD_FACTOR: u64 = 10;
+/// A task sets a timeout this long so that it waits for the reader. Hurrying there would make a slow reader lose.
+const LONG_TIMEOUT: Duration = Duration::from_millis(10_000);
 
 impl Player {
     /// Whether a quiet stretch passes quickly.
@@ -20,7 +23,7 @@ impl Player {
     /// The wall-clock time that a frame stands for.
     pub(crate) fn fast_forwarded_us(&mut self, elapsed_us: u64) -> u64 {
         let is_stuck =
-            || needs_leader(self.world()) || self.has_own_buttons() && has_waiting_client(self.world());
+            || awaits_election(self.world()) || self.has_own_buttons() && awaits_retry(self.world());
         let waits =
             || self.is_hands_on_task() && (self.is_for_beginners() || self.has_own_buttons()) && is_stuck();
         let is_led = self.has_scenario() && !self.is_over() || waits();
@@ -30,8 +33,15 @@ impl Player {
     }
 }
 
-fn has_waiting_client(world: &World) -> bool {
-    world.clients().iter().any(|client| client.call().is_some())
+fn awaits_election(world: &World) -> bool {
+    let mut timeouts =
+        world.hosts().iter().map(|host| world.setup().of(host.id()).config.election_timeout_min);
+    needs_leader(world) && timeouts.any(|timeout| timeout < LONG_TIMEOUT)
+}
+
+fn awaits_retry(world: &World) -> bool {
+    world.setup().client_patience < LONG_TIMEOUT
+        && world.clients().iter().any(|client| client.call().is_some())
 }
 
 /// Whether there is nothing to see but heartbeats and timers.

@@ -1,5 +1,7 @@
 //! The reader breaks a rule or decides as a server: detours, replays, and the laws of the path's lessons.
 
+mod fair_tasks;
+
 use lessons::{LESSONS, Lesson, Path};
 use scenario::{QuizAnswer, Scenario, Statement};
 
@@ -13,16 +15,16 @@ const A: QuizAnswer = QuizAnswer::Choice(0);
 const B: QuizAnswer = QuizAnswer::Choice(1);
 
 /// The lessons between the story and the last challenge.
-fn path() -> impl Iterator<Item = &'static Lesson> {
+pub(super) fn path() -> impl Iterator<Item = &'static Lesson> {
     Path::Core.among(LESSONS).filter(|lesson| !lesson.is_story() && lesson.next().is_some())
 }
 
-fn tap(page: &mut Page, command: lesson::Command) {
+pub(super) fn tap(page: &mut Page, command: lesson::Command) {
     update(page, command);
     wait(page, 30);
 }
 
-fn read_until(page: &mut Page, is_there: impl Fn(&Player) -> bool) {
+pub(super) fn read_until(page: &mut Page, is_there: impl Fn(&Player) -> bool) {
     for _ in 0..30 {
         if is_there(&page.player) {
             return;
@@ -55,7 +57,7 @@ fn a_wrong_vote_really_loses_the_ticket_and_then_the_question_returns() {
     tap(&mut page, Next);
     assert!(page.player.waits_for_answer() && page.player.world().digest() == before);
     tap(&mut page, Answer(B));
-    assert!(shown(&page).contains("Right.") && shown(&page).contains("is behind, and may lack"));
+    assert!(shown(&page).contains("Right.") && shown(&page).contains("S2 would replace it"));
 }
 
 #[test]
@@ -76,18 +78,18 @@ fn the_readers_own_moves_fail_with_the_rule_on() {
     let mut page = at_task("safety-lost-ticket&for=4711");
     let time_out = |page: &Page| {
         let behind = page.player.world().hosts().iter().min_by_key(|host| host.log().last_index());
-        format!("Time out {}", behind.expect("there are servers").id())
+        format!("{} asks for votes", behind.expect("there are servers").id())
     };
     let behind = time_out(&page);
-    press(&mut page, &["Reboot all", &behind, "Ben buys"]);
+    press(&mut page, &["Power outage", &behind, "Ben buys"]);
     assert_eq!(people(&page), "Ana ticket Ben ticket");
     let code = page.player.completion_code().expect("it is solved").1.to_owned();
     assert_eq!(homework::check(&code.parse().expect(&code)).expect(&code).task, Some(homework::Task::Solved));
     tap(&mut page, Next);
-    assert_eq!(page.player.replayed_moves().expect("it has stopped"), ["Reboot all", &behind]);
+    assert_eq!(page.player.replayed_moves().expect("it has stopped"), ["Power outage", &behind]);
     let text = shown(&page);
-    assert!(text.contains("refuses to") && text.contains("its own is longer"), "{text}");
-    tap(&mut page, Next);
+    assert!(text.contains("refuses to") && text.contains("could erase that entry"), "{text}");
+    read_until(&mut page, |player| !player.has_next_step());
     assert!(page.player.is_replaying_moves() && !people(&page).contains("Ben ticket"));
     assert!(shown(&page).contains("You now know") && page.player.completion_code().unwrap().1 == code);
 }
@@ -95,15 +97,15 @@ fn the_readers_own_moves_fail_with_the_rule_on() {
 #[test]
 fn a_failed_try_says_what_happened_and_one_tap_starts_again() {
     let mut page = at_task("safety-lost-ticket");
-    assert!(!shown(&page).contains("up to date"));
-    press(&mut page, &["Restart S3"]);
-    assert!(shown(&page).contains("The leader has brought S3 up to date"));
+    assert!(!shown(&page).contains("S2 has won"));
+    press(&mut page, &["S2 asks for votes"]);
+    assert!(shown(&page).contains("S2 has won, but it has Ana's entry"));
     tap(&mut page, StartOver);
     assert!(page.player.is_at_task() && !page.player.has_diverged());
 }
 
 /// Presses the buttons that a reader picks, until the task is solved or has failed.
-fn play(lesson: &Lesson, turns: usize, pick: impl Fn(usize, &Page) -> Option<Command>) -> Page {
+pub(super) fn play(lesson: &Lesson, turns: usize, pick: impl Fn(usize, &Page) -> Option<Command>) -> Page {
     let mut page = at_task(lesson.name);
     for turn in 0..turns {
         if page.player.has_reached_goals() || page.player.has_diverged() {
@@ -127,75 +129,13 @@ fn no_task_is_solved_from_left_to_right_or_with_the_first_button_that_works() {
     }
 }
 
-/// The replay stops where its rule acts, by playing, by skipping and on the way back, and names the moves by their buttons.
-fn check_replay(page: &mut Page) {
-    let name = page.player.lesson().expect("it is open");
-    assert!(!page.player.is_playing(), "{name}: success pauses");
-    let expected = match name {
-        "election-silence" => "starts an election",
-        "election-tie" => " votes for ",
-        "log-turned-away" => "the logs don't match",
-        "safety-lost-ticket" | "disk-two-leaders" => "refuses to vote",
-        "safety-four-copies" => "does not commit entry 2",
-        "disk-old-leader" => "rejects a message from S1",
-        "client-charged-twice" => "a duplicate",
-        _ => panic!("name the decision of {name}"),
-    };
-    let task = page.player.whole_scenario().expect(name).clone();
-    for skips in [true, false] {
-        for command in if skips { vec![Next, Next] } else { vec![Back, Next] } {
-            update(page, command);
-        }
-        wait(page, 120);
-        let point = page.player.turning_point().expect(name);
-        assert!(point.sentence.headline.contains(expected), "{name}: {:?}", point.sentence);
-    }
-    let moves = page.player.replayed_moves().expect(name);
-    let is_button = |words: &&str| task.all_buttons().any(|(label, _)| label.as_str() == *words);
-    assert!(!moves.is_empty() && moves.iter().all(is_button), "{name}: {moves:?}");
-    read_until(page, |player| !player.has_next_step());
-    update(page, Back);
-    assert!(page.player.turning_point().is_some(), "{name}");
-    read_until(page, |player| !player.has_next_step());
-}
-
-#[test]
-fn the_replay_of_each_solution_stops_where_its_rule_acts() {
-    for lesson in path().filter(|lesson| lesson.text().contains("\nagain ")) {
-        let mut page = at_task(lesson.name);
-        tap(&mut page, lesson::Command::ShowMe);
-        read_until(&mut page, |player| player.replay_offer().is_some());
-        check_replay(&mut page);
-    }
-}
-
-#[test]
-fn a_rule_that_changes_no_decision_has_no_stop() {
-    let mut page = visit("");
-    let text = "servers 3\nflaw vote-twice\nstart\nsay Elect S1.\ngoal S1 leads\nsolution\ntimeout S1\nuntil S1 leads\n\
-        again flaw vote-twice off\nsay Again.\nwait 100ms\nsay The same.";
-    update(&mut page, lesson::Command::OpenText(text.to_owned()));
-    read_until(&mut page, Player::is_hands_on_task);
-    page.act(sim::Action::Server(ServerId::new(1), sim::ServerAction::TimeOut));
-    page.change(|player| player.set_playing(true));
-    wait(&mut page, 10);
-    tap(&mut page, Next);
-    assert!(page.player.is_replaying_moves() && shown(&page).contains("The same."), "{}", shown(&page));
-}
-
-#[test]
-fn a_task_says_that_its_timers_wait() {
-    assert!(shown(&at_task("safety-lost-ticket")).contains("timers wait for you"));
-    assert!(!shown(&at_task("election-tie")).contains("Here, servers wait"));
-}
-
 #[test]
 fn a_reader_who_is_halfway_stays_in_a_lesson_whose_words_have_changed() {
     let page = at_task("safety-four-copies");
     let view = vec!["lesson safety-four-copies".to_owned()];
     let text = page.player.run.scenario().to_string();
     for (old, new, stays) in
-        [("Ana a ticket", "Ana her ticket", true), ("Reboot all", "Reboot", true), ("50ms", "51ms", false)]
+        [("Ana her ticket", "Ana a ticket", true), ("Power outage", "Outage", true), ("50ms", "51ms", false)]
     {
         assert!(text.contains(old), "{text}");
         let run = Experiment::at_first_step(Scenario::parse(&text.replace(old, new)).unwrap()).unwrap();
@@ -208,25 +148,6 @@ fn a_reader_who_is_halfway_stays_in_a_lesson_whose_words_have_changed() {
         wait(&mut later, 1);
         assert_eq!(later.player.lesson().is_some(), stays, "{new}");
     }
-}
-
-#[test]
-fn what_a_replay_says_is_true_of_every_way_to_solve_its_task() {
-    let mut solved = 0;
-    for lesson in path().filter(|lesson| lesson.text().contains("\nagain ")) {
-        for reader in 0..12 {
-            let mut page = play(lesson, 10, |turn, page| {
-                let (buttons, dice) = (enabled(page), lessons::hash(&format!("{turn} {reader} dice")) >> 20);
-                buttons.get(dice as usize % buttons.len().max(1)).cloned()
-            });
-            if page.player.has_reached_goals() {
-                solved += 1;
-                check_replay(&mut page);
-                assert_eq!(page.player.run.failures(), [], "{}, reader {reader}", lesson.name);
-            }
-        }
-    }
-    assert!(5 <= solved, "{solved}");
 }
 
 #[test]
