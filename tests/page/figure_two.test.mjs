@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { aLeader, appears, pass, saved, start, state } from "./visit.mjs";
+import { aLeader, appears, pass, saved, start, state, until } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -65,13 +65,20 @@ for (const reducedMotion of ["no-preference", "reduce"]) {
 
 test("in the recap of elections, a reader on a phone deposes the leader by keyboard, with Next in sight", async () => {
   const { page, errors } = await open("recap/elections/", { viewport: PHONE });
-  await appears(page, taken(page, "won the election"));
+  const announces = (words) =>
+    until(
+      page,
+      (words) =>
+        document.querySelector("raft-playground").shadowRoot.querySelector(".roles-sample [aria-live]")?.textContent.includes(words),
+      words,
+      { frameMs: 100 },
+    );
+  await announces("won the election");
   const next = await page.locator(".onward a").boundingBox();
   assert.ok(next.y + next.height <= PHONE.height);
   await page.getByRole("button", { name: "Cut off the leader" }).press("Enter");
-  await appears(page, page.locator("[data-seat=leader]").nth(1));
+  await announces("heard no leader in time");
   await page.keyboard.press("Enter");
-  await appears(page, taken(page, "saw the later term"));
-  assert.match(await page.locator(".roles-sample [aria-live]").textContent(), /saw the later term/);
+  await announces("saw the later term");
   assert.deepEqual(errors, []);
 });

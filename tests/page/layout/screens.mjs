@@ -100,6 +100,7 @@ export const PAGES = [
   "recap/the-last-seat/",
   "recap/log-replication/",
   "recap/safety/",
+  "recap/elections/",
   "learn/",
   "chapter/log-replication/",
   "recap/",

@@ -10,8 +10,9 @@ use crate::ui::point::{Rect, Vector, vector};
 pub(super) const EM: f64 = 12.0;
 /// From this width on, the cards stand side by side.
 const WIDE: f64 = 580.0;
-/// The distance between two seats: the least that a term fits in, and the most.
-pub(super) const MIN_PITCH: f64 = 50.0;
+/// The distance between two seats: the least, the least that the word *term* fits in, and the most.
+pub(super) const MIN_PITCH: f64 = 37.0;
+pub(super) const FULL_PITCH: f64 = 50.0;
 const MAX_PITCH: f64 = 64.0;
 const PADDING: f64 = 3.0;
 
@@ -37,11 +38,6 @@ fn rect(left: f64, top: f64, right: f64, bottom: f64) -> Rect {
     Rect::new(vector(left + right, top + bottom) / 2.0, vector(right - left, bottom - top))
 }
 
-#[expect(clippy::manual_clamp, reason = "`f64::clamp` would link the printing of floats")]
-fn at_most_max(pitch: f64) -> f64 {
-    pitch.min(MAX_PITCH).max(MIN_PITCH)
-}
-
 impl Geometry {
     /// It has the width of the room, and is higher only if the servers need that.
     pub(super) fn new(room: Vector, servers: usize) -> Geometry {
@@ -49,18 +45,20 @@ impl Geometry {
         let (width, heading, top, bottom) = if is_wide {
             ((room.x - 2.0 * 112.0).min(0.7 * room.x) / 3.0, 42.0, 32.0, 42.0)
         } else {
-            (room.x - 18.0, 22.0, 22.0, 1.0)
+            (room.x - 18.0, 20.0, 18.0, 1.0)
         };
         let inner = width - 2.0 * PADDING;
-        let rows = servers.div_ceil(((inner / MIN_PITCH) as usize).max(1));
-        let least = heading + rows as f64 * MIN_PITCH + PADDING;
+        // Below each other, a second row of seats would push the leader out of sight.
+        let narrowest = if is_wide { FULL_PITCH } else { MIN_PITCH };
+        let rows = servers.div_ceil(((inner / narrowest) as usize).max(1));
+        let least = heading + (rows as f64 * narrowest).max(FULL_PITCH) + PADDING;
         let free = room.y - top - bottom;
         let (height, stride) = if is_wide {
             (free.min(heading + width).max(least), vector((room.x - width) / 2.0, 0.0))
         } else {
-            const GAP: f64 = 42.0;
+            const GAP: f64 = 38.0;
             let extra = ((free - 3.0 * least - 2.0 * GAP) / 5.0).max(0.0);
-            let height = least + extra.min(MAX_PITCH - MIN_PITCH);
+            let height = least + extra.min(MAX_PITCH - FULL_PITCH);
             (height, vector(0.0, height + GAP + extra.min(GAP / 2.0)))
         };
         let first = rect(0.0, top, width, top + height);
@@ -183,12 +181,12 @@ fn down(arrow: Arrow, [follower, candidate, leader]: [Rect; 3]) -> Course {
 fn ring(floor: Vector, servers: usize) -> Option<(f64, Vec<Vector>)> {
     let (side, sine) = (floor.x.min(floor.y), (PI / servers as f64).sin());
     let largest = side * sine / (1.0 + sine);
-    let pitch = at_most_max(0.9 * largest);
+    let pitch = FULL_PITCH.midpoint(largest).min(MAX_PITCH);
     let seat = |index| {
         let angle = TAU * index as f64 / servers as f64;
         vector(angle.sin(), -angle.cos()) * (side - pitch) / 2.0
     };
-    (2 < servers && MIN_PITCH <= largest).then(|| (pitch, (0..servers).map(seat).collect()))
+    (2 < servers && FULL_PITCH <= largest).then(|| (pitch, (0..servers).map(seat).collect()))
 }
 
 fn grid(floor: Vector, servers: usize, rows: usize) -> (f64, Vec<Vector>) {
@@ -197,5 +195,5 @@ fn grid(floor: Vector, servers: usize, rows: usize) -> (f64, Vec<Vector>) {
     let seat = |index| {
         vector(cell.x * (index % columns) as f64, cell.y * (index / columns) as f64) + (cell - floor) / 2.0
     };
-    (at_most_max(cell.x.min(cell.y)), (0..servers).map(seat).collect())
+    (cell.x.min(cell.y).min(MAX_PITCH), (0..servers).map(seat).collect())
 }

@@ -4,7 +4,7 @@ use raft::{Role, Term};
 use sim::Status;
 
 use super::change::{Arrow, Change};
-use super::geometry::{EM, Geometry};
+use super::geometry::{EM, FULL_PITCH, Geometry};
 use super::sample::cut_off;
 use super::tracker::Tracker;
 use crate::features::prelude::*;
@@ -133,11 +133,12 @@ impl Picture {
     fn seat(&self, role: Status, index: usize, geometry: &Geometry) -> Html {
         let Seated { id, role: now, .. } = self.servers[index];
         let has_left = role != now && self.taken_by(id).is_some_and(|arrow| arrow.ends()[0] == role);
+        let words = if FULL_PITCH <= geometry.pitch { tr!("{id} left") } else { id.to_string() };
         html! {
             <g class={if has_left { "role-left" } else { "role-seat" }} transform={format!("translate({})", geometry.seat(role, index))}>
                 <circle r={px(if has_left { geometry.pitch / 2.0 - 3.0 } else { 3.5 })} />
                 if has_left {
-                    <text y="4">{ tr!("{id} left") }</text>
+                    <text y="4">{ words }</text>
                 }
             </g>
         }
@@ -148,9 +149,10 @@ impl Picture {
         let at = trip.map_or(geometry.seat(role, index), |(arrow, part)| geometry.on_way(arrow, index, part));
         let radius = geometry.pitch / 2.0 - 1.5;
         let class = classes!("role-server", term_class(term), self.taken_by(id).map(|_| "taken"));
-        let fact = match (is_paused, term.0) {
-            (true, _) => tr!("paused"),
-            (false, ..10) => tr!("term {term}"),
+        let fact = match (is_paused, FULL_PITCH <= geometry.pitch) {
+            (true, true) => tr!("paused"),
+            (true, false) => "‖".to_owned(),
+            (false, true) if term.0 < 10 => tr!("term {term}"),
             (false, _) => format!("t{term}"),
         };
         html! {
@@ -158,7 +160,7 @@ impl Picture {
                 onclick={on.map(|on| click(look::Command::Select(id), on))}>
                 <circle r={px(radius)} />
                 { timer.map(|left| timer_arc("role-timer", ORIGIN, radius, left, 0)) }
-                <text class="role-name" y="-3">{ format!("{} {id}", text::sign(role)).trim().to_owned() }</text>
+                <text class="role-name" y="-3">{ format!("{}{id}", text::sign(role)) }</text>
                 <text y="10">{ fact }</text>
             </g>
         }
@@ -176,6 +178,7 @@ fn note(role: Status, world: &World, counts_votes: bool) -> String {
         && let Some(host) = only(servers).and_then(|id| world.host(id))
         && let Some(Role::Candidate(candidate)) = host.server().map(raft::Server::role)
         && !host.membership().is_joint()
+        && !candidate.granted().is_empty()
     {
         let (id, votes, needed) =
             (host.id(), candidate.granted().len(), raft::majority(host.membership().voters));

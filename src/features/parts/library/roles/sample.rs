@@ -28,9 +28,13 @@ pub(super) struct Sample {
 
 impl Sample {
     pub(super) fn new() -> Sample {
-        // With fixed delays, the servers that get the same news move together.
-        let setup =
-            Setup { latency: Span::millis(10, 10), disk_latency: Span::millis(0, 0), ..Setup::default() };
+        // With fixed delays, the servers that get the same news move together. With this seed, the first election has one candidate.
+        let setup = Setup {
+            seed: 4,
+            latency: Span::millis(10, 10),
+            disk_latency: Span::millis(0, 0),
+            ..Setup::default()
+        };
         let (run, mut tracker) = (Experiment::bare(setup).expect("the setup is valid"), Tracker::default());
         tracker.follow(&run);
         Sample { run, tracker }

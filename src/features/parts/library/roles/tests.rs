@@ -77,14 +77,16 @@ fn the_recap_shows_the_arrow_of_each_button_and_then_rests_in_any_order() {
     };
     for order in 0..27 {
         let mut sample = Sample::new();
-        settle(&mut sample);
-        for index in [order % 3, order / 3 % 3, order / 9] {
+        assert!(!settle(&mut sample).contains(&Arrow::Concede));
+        for (turn, index) in [order % 3, order / 3 % 3, order / 9].into_iter().enumerate() {
             let (fault, label) = sample.faults()[index].clone();
             sample.toggle(fault);
             let expected = match (fault, label.ends_with("leader")) {
                 (_, true) => Arrow::Campaign,
                 (Fault::Crash, _) => Arrow::Start,
                 (Fault::Cut, _) => Arrow::StepDown,
+                (Fault::Tie, _) if turn == 0 => Arrow::Retry,
+                // The former leader can be the next to time out.
                 (Fault::Tie, _) => Arrow::Concede,
             };
             assert!(settle(&mut sample).contains(&expected), "{order}: {label}");
