@@ -67,7 +67,7 @@ impl Names<'_> {
             Command::Noop => Some(tr!("empty")),
             Command::OpenSession(_) => Some(tr!("sign-in")),
             Command::Configure(members) if members.is_joint() => Some(tr!("old + new")),
-            Command::Configure(_) => Some(tr!("new list")),
+            Command::Configure(_) => Some(tr!("members")),
             _ => self.request(operation_in(command)?),
         }
     }

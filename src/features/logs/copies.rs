@@ -232,7 +232,7 @@ mod tests {
                  partition S1 S2 | S3 S4 S5\nrequest C1 S1 set x 1\nuntil S2 log 1\n{faults}\n"
             );
             let (_, verdict) = counted(&format!("{text}say Entry 1.")).unwrap();
-            let (_, later) = counted(&format!("{text}heal\nwait 300ms\nsay Entry 1.")).unwrap();
+            let (_, later) = counted(&format!("{text}try heal\nwait 300ms\nsay Entry 1.")).unwrap();
             assert_eq!(verdict == Verdict::Needs(3), later == Verdict::Committed, "{faults}");
             assert_eq!(later == Verdict::Committed, faults == "wait 1ms");
         }

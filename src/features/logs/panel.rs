@@ -69,7 +69,7 @@ pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
     let onfocusout = track_focus.reform(Event::from);
     let foot = table.reason.as_ref().map(Reason::draw).or_else(|| table.copies.as_ref().map(Copies::draw));
     html! {
-        <div role="group" class="logs" aria-label={translated("Logs")}>
+        <div role="group" class={classes!("logs", table.is_crowded.then_some("crowded"))} aria-label={translated("Logs")}>
             <div class="heading">
                 <h2>{ translated("Logs") }</h2>
                 if view.is_scrolled_back {

@@ -10,7 +10,7 @@ use sim::Status;
 use super::columns::{Column, MarkedLog, WIDE, Wanted, columns};
 use super::copies::{Copies, copies, rival};
 use super::matches::{Matches, matches};
-use super::reasons::{Reason, reason};
+use super::reasons::{Reason, foot_lines, reason};
 use super::{LogView, State};
 use crate::features::prelude::*;
 
@@ -29,6 +29,8 @@ pub(crate) struct Table {
     pub(crate) matches: Option<Matches>,
     /// Whether the reader knows what a commit is, so that a legend helps.
     pub(crate) explains_commits: bool,
+    /// Whether a story has so many rows that its cluster needs the room of the heading on a phone.
+    pub(crate) is_crowded: bool,
     pub(crate) is_paused: bool,
     /// One row for each server.
     pub(crate) rows: Vec<Rc<Row>>,
@@ -175,6 +177,9 @@ impl Table {
             explains_commits: !player.hides_commits()
                 && !is_plain
                 && cx.screen.draws(Symbol::Commits, player),
+            is_crowded: 4 < logs.len() + foot_lines(&cx.view)
+                && detail == Detail::Logs
+                && player.names().are_given(),
             is_paused: !player.is_moving(),
         }
     }
@@ -278,7 +283,9 @@ fn known(host: &Host, player: &Player) -> Option<u64> {
 fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &FeatureContext<State>) -> Wanted {
     let start = logs.iter().map(|log| log.base).min().unwrap_or(0) + 1;
     let ends = logs.iter().map(|log| log.host.log().last_index().0);
-    let last = ends.chain(reach).fold(start + MIN_COLUMNS - 1, u64::max);
+    // In a story, no empty columns appear when the last server takes a snapshot.
+    let least = if cx.player.names().are_given() { start.max(MIN_COLUMNS) } else { start + MIN_COLUMNS - 1 };
+    let last = ends.chain(reach).fold(least, u64::max);
     let chosen = cx.player.cell.and_then(|cell| cell.index).map(|index| index.0);
     let newest = |count: u64| (start..=last).rev().take(count as usize);
     let is_told = cx.player.has_scenario() || cx.player.has_guests();

@@ -304,7 +304,7 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
         _ => (name, line("outcome", words, STATUS)),
     };
     let (index, small) = (named(names).position(|other| other == client), SMALL_FACE * layout.font_size);
-    let width = usual_width(&name, layout.font_size) + MARGIN;
+    let width = usual_width(&name, layout.font_size) + small;
     let name = line("name", name, NAME);
     let person = if style.has_portrait() {
         html! { <>{ portrait(index, style.face()) }{ name }</> }

@@ -190,7 +190,9 @@ impl<'a> StageInputs<'a> {
         } else {
             base.routine
         };
-        let links = if matches!(state.tool, Some(Tool::Cut(_))) || cx.view.is_task_with(super::Command::Cut) {
+        let links = if matches!(state.tool, Some(Tool::Cut(_)))
+            || cx.view.is_task_with(super::Command::Cut) && !player.has_own_buttons()
+        {
             LinkUse::Offered
         } else if has_tools || state.tool.is_some() || state.link.is_some() {
             LinkUse::Hidden
@@ -260,7 +262,8 @@ pub(super) fn is_singled_out(id: MessageId, flight: &Flight, inputs: StageInputs
 /// The visible messages in the order of sending: all of them, or at high speeds only those that do not move.
 pub(super) fn visible(inputs: StageInputs<'_>) -> Vec<(MessageId, &Flight)> {
     // A beginner's first picture has no messages: they are left from setting the lesson up.
-    if inputs.is_plain && inputs.player.sentence() == Some(0) && inputs.player.is_at_step() {
+    let player = inputs.player;
+    if inputs.is_plain && player.is_for_beginners() && player.sentence() == Some(0) && player.is_at_step() {
         return Vec::new();
     }
     let row = |flight: &Flight| (flight.waits, flight.packet.from(), flight.packet.to());

@@ -64,7 +64,7 @@ pub(crate) fn view(
         is_selected: inputs.selection == Some(Selected::Message(id)),
         is_twice: flights.any(|(other, copy)| other != id && copy.packet == flight.packet),
         number: inputs.highlight.number(id),
-        is_plain: inputs.is_plain,
+        is_plain: inputs.is_plain || inputs.player.names().are_given(),
     }
 }
 

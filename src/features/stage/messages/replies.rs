@@ -58,7 +58,9 @@ pub(crate) fn arrived(focus: &StepFocus, inputs: StageInputs<'_>) -> Vec<(Server
                 add(*server, candidate, tr!("said No"))
             }
             Reason::RefusedMismatch { leader, .. }
-                if focus.named.contains(*server) && lacks_entries(host, leader) =>
+                if focus.named.contains(*server)
+                    && lacks_entries(host, leader)
+                    && player.has_taught_entries() =>
             {
                 add(*server, leader, tr!("No match"))
             }

@@ -83,7 +83,8 @@ pub(crate) fn of(packet: &Packet, run: &Experiment, is_plain: bool) -> Wording {
         Body::RequestVoteReply(reply) if reply.vote_granted => answers(true, tr!("Yes")),
         Body::RequestVoteReply(_) => answers(false, tr!("No")),
         Body::AppendEntries(request) if request.entries.is_empty() => {
-            Wording { kind: Kind::Heartbeat, ..asks(tr!("Heartbeat")) }
+            let words = if names.are_given() { tr!("Still here") } else { tr!("Heartbeat") };
+            Wording { kind: Kind::Heartbeat, ..asks(words) }
         }
         Body::AppendEntries(request) => Wording {
             kind: Kind::Entry,

@@ -16,7 +16,7 @@ const MARGIN: f64 = 2.0;
 pub(super) struct Tear {
     group: ServerSet,
     pub(super) corners: Vec<Vector>,
-    /// Where it enters and leaves a ring.
+    /// Where it enters and leaves a ring that it cuts in two.
     gaps: Option<[Vector; 2]>,
 }
 
@@ -70,7 +70,9 @@ pub(super) fn between(groups: &[ServerSet], layout: Layout) -> Vec<Tear> {
     let mut tears = Vec::new();
     for &group in groups.iter().filter(|group| Some(*group) != main) {
         if layout.shape != Shape::Row {
-            tears.extend(through_ring(group, &all, layout));
+            let tear = through_ring(group, &all, layout);
+            // Between several tears, a side may have no room but beyond their ends.
+            tears.extend(tear.map(|tear| if groups.len() == 2 { tear } else { Tear { gaps: None, ..tear } }));
             continue;
         }
         for pair in all.windows(2).filter(|pair| group.contains(pair[0]) != group.contains(pair[1])) {

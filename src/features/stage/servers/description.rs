@@ -79,7 +79,7 @@ pub(super) fn remarks(host: &Host, inputs: StageInputs<'_>) -> Vec<String> {
     if standing.is_about_disk() {
         remarks.push(standing.words());
     }
-    remarks.extend(notes(host, world));
+    remarks.extend(notes(host, inputs));
     remarks.extend(lease(world, host).map(|_| tr!("lease")));
     remarks
 }
@@ -94,9 +94,12 @@ fn is_pre_candidate(host: &Host) -> bool {
 }
 
 /// Its unusual settings, in a few words.
-fn notes(host: &Host, world: &World) -> Vec<String> {
+fn notes(host: &Host, inputs: StageInputs<'_>) -> Vec<String> {
+    let world = inputs.run.world();
     let (id, membership, mut notes) = (host.id(), membership_for(host, world), Vec::new());
     match (membership.outgoing.contains(id), membership.voters.contains(id)) {
+        // In a story, these are the words on the entry, which this server may not have.
+        _ if inputs.player.names().are_given() => {}
         (true, true) => notes.push(tr!("old + new")),
         (true, false) => notes.push(tr!("old")),
         (false, true) if membership.is_joint() => notes.push(tr!("new")),
@@ -123,7 +126,7 @@ fn notes(host: &Host, world: &World) -> Vec<String> {
 /// A description of the server for screen readers.
 pub(super) fn label(host: &Host, standing: Standing, inputs: StageInputs<'_>) -> String {
     if inputs.is_plain {
-        return plain::label(host, &plain::stored(host, inputs));
+        return plain::label(host, &plain::stored(host, inputs), inputs.run.world());
     }
     let world = inputs.run.world();
     let (id, numbers) = (host.id(), inputs.highlight.numbers_of(host.id()));
@@ -139,9 +142,9 @@ pub(super) fn label(host: &Host, standing: Standing, inputs: StageInputs<'_>) ->
         parts.push(votes(candidate.granted().len(), candidate.is_pre_vote()));
     }
     parts.extend(lease(world, host).map(|_| tr!("has a lease")));
-    parts.extend(is_cut_off(world, id).then(|| tr!("cut off")));
+    parts.extend((is_cut_off(world, id) && inputs.alone.is_none()).then(|| tr!("cut off")));
     parts.extend((!numbers.is_empty()).then(|| tr!("evidence {numbers}")));
-    parts.extend(notes(host, world));
+    parts.extend(notes(host, inputs));
     parts.push(tr!("log {}", text::entries(host.log().last_index().0)));
     let durable =
         host.server().map_or(host.log().last_index(), |server| server.state().log().durable_index());
@@ -149,6 +152,7 @@ pub(super) fn label(host: &Host, standing: Standing, inputs: StageInputs<'_>) ->
     parts.extend((unsynced != 0).then(|| tr!("{unsynced} not on disk yet")));
     if let Some(server) = host.server()
         && !inputs.player.hides_commits()
+        && inputs.player.has_taught_entries()
     {
         parts.push(tr!("committed {}", server.state().commit_index()));
     }

@@ -89,7 +89,7 @@ pub(super) fn stored(host: &Host, inputs: StageInputs<'_>) -> Vec<StoredValue> {
 }
 
 /// A description of the server for screen readers.
-pub(crate) fn label(host: &Host, values: &[StoredValue]) -> String {
+pub(crate) fn label(host: &Host, values: &[StoredValue], world: &World) -> String {
     let describe = |value: &StoredValue| match value.safe {
         Some(false) => tr!("{} (not safe yet)", value.text),
         _ => value.text.clone(),
@@ -98,10 +98,10 @@ pub(crate) fn label(host: &Host, values: &[StoredValue]) -> String {
     let stored = if stored.is_empty() { tr!("nothing stored") } else { stored.join(translated(", ")) };
     let server = host.id();
     match host.status() {
-        Status::Leader => tr!("{server}, leader, {stored}"),
+        Status::Leader if 1 < world.hosts().len() => tr!("{server}, leader, {stored}"),
         Status::Candidate => tr!("{server}, asks for votes, {stored}"),
         Status::Crashed => tr!("{server}, crashed, {stored}"),
-        Status::Follower => tr!("{server}, {stored}"),
+        Status::Leader | Status::Follower => tr!("{server}, {stored}"),
     }
 }
 

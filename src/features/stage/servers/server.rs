@@ -77,6 +77,8 @@ pub(crate) fn view(
     };
     if is_you && tag.is_none() {
         words.fact = Some(tr!("You"));
+    } else if standing == Standing::NoMember && tag.is_none() && term == Term::ZERO {
+        words.fact = Some(tr!("spare"));
     }
     let evidence = labels::evidence(host, space, inputs);
     let is_learner = !is_outside && !membership.is_voter(id);

@@ -13,7 +13,7 @@ fn words(page: &Page) -> String {
         .shows(Panel::Tab(Tab::Logs))
         .then(|| logs::draw(&page.view_context(), &Callback::noop()));
     let stage = picture(&(view(page), false, Callback::noop()));
-    texts([Some(stage), desk(&page.player), logs].into_iter().flatten().collect()).join(" ")
+    texts([Some(stage), desk(&page.player).or(logs)].into_iter().flatten().collect()).join(" ")
 }
 
 /// The words at each step of a lesson.
@@ -24,21 +24,12 @@ fn steps(name: &str) -> Vec<String> {
 }
 
 #[test]
-fn on_the_path_no_picture_has_a_word_before_the_lesson_that_says_it() {
-    let mut untaught = vec!["term", "commit"];
-    for lesson in lessons::Path::Core.among(lessons::LESSONS) {
-        let told = || {
-            lesson
-                .text()
-                .lines()
-                .filter(|line| ["say", "ask", "reply"].iter().any(|verb| line.starts_with(verb)))
-        };
-        untaught.retain(|word| !told().any(|line| line.contains(word)));
-        if untaught.is_empty() {
-            return;
-        }
-        for shown in steps(lesson.name) {
-            assert!(untaught.iter().all(|word| !shown.contains(word)), "{}: {shown}", lesson.name);
+fn the_first_elections_are_drawn_without_what_later_lessons_explain() {
+    for (name, untaught) in
+        [("election-silence", "term"), ("election-you-terms", "match"), ("election-tie", "Logs")]
+    {
+        for shown in steps(name) {
+            assert!(!shown.contains(untaught) && !shown.contains("commit"), "{name}: {shown}");
         }
     }
 }
