@@ -6,7 +6,7 @@ use raft::{LogIndex, ServerId};
 use scenario::{Instruction, Line, Scenario, Statement, Symbol, Text};
 use sim::{Moment, ServerAction};
 
-use super::Phase;
+use super::{AsideKind, Phase};
 use crate::Player;
 use crate::scene::Scene;
 
@@ -294,7 +294,11 @@ impl Player {
     }
 
     fn lines_before_step(&self) -> impl Iterator<Item = &Line> {
-        let step = self.current_line().or_else(|| self.stops().next()).map_or(u32::MAX, |line| line.number);
+        // The moves of a replay already have the symbols that its rule brings.
+        let is_replay =
+            self.reading.aside.as_ref().is_some_and(|aside| matches!(aside.kind, AsideKind::Replay(_)));
+        let first = self.stops().nth(is_replay.into()).map_or(u32::MAX, |line| line.number);
+        let step = self.current_line().map_or(first, |line| line.number.max(first));
         self.run.scenario().lines.iter().take_while(move |line| line.number < step)
     }
 

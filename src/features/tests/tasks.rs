@@ -96,6 +96,14 @@ fn show_me_how_plays_the_solution_at_once_and_takes_no_credit_for_the_reader() {
         }
         assert!(page.player.has_reached_goals() && !page.player.has_next_step(), "{}", lesson.name);
         assert!(!page.player.progress.has_done(lesson), "{}", lesson.name);
+        // After a reader's own moves, time runs on below the last sentence.
+        if page.player.names().are_given() && page.player.replay_offer().is_none() {
+            update(&mut page, time::Command::Play);
+            for _ in 0..20 {
+                assert!(page.player.outcome_of_task().is_some(), "{}", lesson.name);
+                update(&mut page, time::Command::Pass(100_000));
+            }
+        }
     }
 }
 

@@ -155,12 +155,14 @@ fn about_timers(player: &Player) -> String {
         |line: &Statement| matches!(line, Statement::Button(_, actions) if actions.iter().any(times_out));
     if player.run.scenario().statements().any(is_button) {
         tr!("Here, timers wait for you: you choose who asks for votes.")
-    } else {
+    } else if player.world().hosts().iter().all(|host| timers::is_long(player.world(), host)) {
         tr!("Here, no server asks for votes by itself.")
+    } else {
+        tr!("Some election timers are very long here.")
     }
 }
 
 /// How to begin a task in which a timer doesn't expire by itself.
 pub(super) fn with_timers(advice: &'static str) -> String {
-    tr!("{} Some election timers are very long here.", translated(advice))
+    [translated(advice), language::gap(), translated("Some election timers are very long here.")].concat()
 }

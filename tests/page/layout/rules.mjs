@@ -252,7 +252,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     const texts = textsIn(WORDS);
     for (const { element, lines, now } of texts) {
       // In a lesson, a card has the place of the buttons and of the words among them.
-      const mayCover = (cover) => cover.closest(CARDS) && element.closest(".turn");
+      const mayCover = (cover) => cover.closest(CARDS) && element.closest(".turn, .way");
       for (const line of lines) requireBox(element, line, now, nameOf(element.closest(WORDS)), mayCover);
     }
     for (const block of mode() in WORDS_OF_MODE ? all(WORDS_OF_MODE[mode()]) : []) {
