@@ -112,8 +112,10 @@ impl Found {
         let texts = texts(page);
         let has = |text: &str, words: &str| match words.strip_suffix('$') {
             Some(end) => text.ends_with(end),
-            // A broken link is no broken guarantee.
-            None => text.contains(words) && !text.contains("link between"),
+            // A broken link is no broken guarantee, and a paused leader is not running.
+            None => {
+                text.contains(words) && !text.contains("link between") && !text.contains(", paused, leader,")
+            }
         };
         let find = |words: &[&str]| texts.iter().find(|text| words.iter().any(|words| has(text, words)));
         for words in OPPOSITES.into_iter().flat_map(|(one, other)| one.iter().chain(other)) {
