@@ -80,7 +80,7 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
         (has_desk || shows_logs(cx), "with-board"),
         (has_desk, "with-desk"),
         (has_drawer, "with-drawer"),
-        (has_drawer && cx.screen.open_panel().name() == "roles", "with-roles"),
+        (has_drawer && cx.screen.open_panel() == Tab::Roles, "with-roles"),
         (has_card(cx), "with-card"),
         (cx.screen.tools.lists_tries, "with-tries"),
         (cx.screen.plays_by_hand(player), "by-hand"),
