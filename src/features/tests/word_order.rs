@@ -54,7 +54,8 @@ fn read(lesson: &'static Lesson, mut page: Page) -> Vec<Sight> {
         let Mode::Lesson(phase) = page.screen.mode(player) else { panic!("{} is closed", lesson.name) };
         let step = step(player, phase).unwrap_or_default();
         // The heading of a chapter may name what it will teach.
-        let text = shown(&page).replace(&format!("\n{}\n", lesson.chapter().unwrap().title()), "\n");
+        let heading = lesson.chapter().expect(lesson.name).title();
+        let text = Vec::from_iter(shown(&page).lines().filter(|line| *line != heading)).join("\n");
         all.push(Sight {
             stop: Stop::Lesson(lesson),
             text: format!("{text}\n{}", setbacks(player, phase).join("\n")),
