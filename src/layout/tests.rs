@@ -256,6 +256,17 @@ fn crash_all(found: &mut Found) {
     }
 }
 
+/// Watches a scenario crash a follower. Beside the list of events, the headline says how the cluster stands.
+fn crash_follower(found: &mut Found) {
+    let mut page = cluster(5);
+    act(&mut page, lesson::Command::OpenText("servers 3\nelect S1\ncrash S2\nwait 100ms\n".to_owned()));
+    while !page.player.is_over() {
+        page.update_for_host(Command::Time(time::Command::NextEvent), &mut Vec::new());
+    }
+    act(&mut page, look::Command::Open(Tab::Why));
+    found.look(&page, "after a follower has crashed");
+}
+
 /// Looks into a broken guarantee, and goes back.
 fn look_into(found: &mut Found) {
     let mut page = cluster(5);
@@ -335,6 +346,7 @@ fn no_sentence_on_the_page_contradicts_another() {
     let mut found = Found::default();
     play(&mut found);
     crash_all(&mut found);
+    crash_follower(&mut found);
     look_into(&mut found);
     open_logs(&mut found);
     take_over(&mut found);
