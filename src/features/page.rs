@@ -86,7 +86,8 @@ impl Page {
         if self.player.is_hands_on_task()
             || !has_tools && self.player.has_scenario() && !self.player.has_next_step()
         {
-            self.change(|player| player.set_playing(true));
+            // Success pauses, also if the action itself has reached the goal.
+            self.change(|player| player.set_playing(!(player.tells_replay() && player.has_reached_goals())));
         }
     }
 

@@ -61,18 +61,18 @@ pub(super) fn actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
     if cx.player.is_demonstrating() {
         return Html::default();
     }
-    if cx.player.is_at_harm() && !cx.is_locked(evidence_card::Command::WithoutFlaws) {
-        return html! {
-            <div class="actions at-harm">
-                { labeled_button(evidence_card::Command::WithoutFlaws, translatable("Replay with the rule"), on) }
-                <button type="button" onclick={click(time::Command::Play, on)}>{ translated("Play on") }</button>
-            </div>
-        };
-    }
+    // One button leads through all of it, so that it keeps the focus.
     if let Some((command, label)) =
         way_through_replay(cx.player).filter(|(command, _)| !cx.is_locked(command.clone()))
     {
-        return html! { <div class="actions at-harm">{ labeled_button(command, label, on) }</div> };
+        return html! {
+            <div class="actions at-harm">
+                { labeled_button(command, label, on) }
+                if cx.player.is_at_harm() {
+                    <button type="button" onclick={click(time::Command::Play, on)}>{ translated("Play on") }</button>
+                }
+            </div>
+        };
     }
     let send = (stage::Command::Send.into(), icon::REQUEST, tr!("Send a request"), tr!("Send"));
     let all = [Some(send), Some(time_out(cx.player)), crash(cx.player), network(cx.player)];
@@ -89,9 +89,11 @@ pub(super) fn actions(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! { <div class="actions">{ for all.into_iter().flatten().map(button) }</div> }
 }
 
-/// The one button of a replay. A visitor who pauses it gets the usual ones.
+/// The main button before and during a replay. A visitor who pauses it gets the usual ones.
 fn way_through_replay(player: &Player) -> Option<(Command, &'static str)> {
-    if player.is_playing() {
+    if player.is_at_harm() {
+        Some((evidence_card::Command::WithoutFlaws.into(), translatable("Replay with the rule")))
+    } else if player.is_playing() {
         Some((time::Command::GoTo(player.turning_moment()?).into(), translatable("Skip ahead")))
     } else {
         player.turning_point().map(|_| (time::Command::Play.into(), translatable("Play on")))

@@ -73,11 +73,12 @@ test("on a phone, a stale read pauses the run, and with the rule the read waits"
   await named(page, "Read here").tap();
   await says(page, "S3 answered “x = 7” after x←8 was done.");
   assert.deepEqual([(await state(page)).playing, await page.locator("td.harmed").count()], [false, 1]);
-  await named(page, "Replay with the rule").tap();
+  await named(page, "Replay with the rule").press("Enter");
   await says(page, "Split the network → Send x←8");
   await says(page, "With the rule, S3 does not answer the read yet.There could be a newer leader");
   assert.equal((await state(page)).playing, false);
-  await named(page, "Play on").tap();
+  // The button has kept the focus, and is now “Play on”.
+  await page.keyboard.press("Enter");
   await says(page, "Your read waits at S3.With the rule: ");
 });
 

@@ -41,7 +41,9 @@ impl Player {
 
     /// Continues the repetition for one frame.
     fn repeat(&mut self, mut repetition: Repetition) {
-        match self.run.redo(&mut repetition.redo, MAX_EVENTS_PER_FRAME) {
+        // A redo returns after each of its three stages. A short one is done in one frame, so that no other buttons flash up.
+        let mut stages = (0..3).map(|_| self.run.redo(&mut repetition.redo, MAX_EVENTS_PER_FRAME));
+        match stages.find(|is_done| *is_done != Ok(false)).unwrap_or(Ok(false)) {
             Ok(false) => self.playback.motion = Motion::Repeating(repetition, Player::repeat),
             Ok(true) => {
                 let Repetition { redo, reports, plays } = repetition;

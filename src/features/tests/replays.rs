@@ -2,7 +2,7 @@
 
 use lessons::Lesson;
 use raft::{Duration, Flaw};
-use scenario::Scenario;
+use scenario::{Scenario, Symbol};
 use sim::{Action, ServerAction, Setting};
 
 use super::inventing::{path, play, read_until, tap};
@@ -55,6 +55,11 @@ fn check_replay(page: &mut Page) {
     let moves = page.player.replayed_moves().expect(name);
     let is_button = |words: &&str| task.all_buttons().any(|(label, _)| label.as_str() == *words);
     assert!(!moves.is_empty() && moves.iter().all(is_button), "{name}: {moves:?}");
+    assert_eq!(
+        page.player.shows(Symbol::Serials),
+        name == "client-charged-twice",
+        "the number that it speaks of is in sight"
+    );
     tap(page, Next);
     update(page, Back);
     assert!(page.player.turning_point().is_some(), "{name}");
