@@ -59,6 +59,7 @@ mod editions;
 mod event;
 mod frame;
 mod host_requests;
+mod known;
 mod lesson;
 pub mod names;
 pub mod narrator;

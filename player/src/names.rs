@@ -84,7 +84,8 @@ impl Names<'_> {
     }
 }
 
-fn key_name(key: Key) -> String {
+/// A key in the reader's language.
+pub fn key_name(key: Key) -> String {
     lesson_line(&key.to_string())
 }
 

@@ -1,7 +1,5 @@
 //! What the page is about.
 
-mod known;
-
 /// What the page is about.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Scene {

@@ -80,7 +80,11 @@ fn from_server(message: &Message, world: &World, you: &Host, names: Names<'_>) -
                     request.last_log_term
                 ),
             }),
-            cells: Vec::from_iter(quote(request.last_log_index, Some(request.last_log_term), tr!("my last"))),
+            cells: Vec::from_iter(quote(
+                request.last_log_index,
+                Some(request.last_log_term),
+                tr!("{from}'s last"),
+            )),
             compared: Some(you.log().last_index().0),
         },
         Body::AppendEntries(request) => {

@@ -31,7 +31,12 @@ fn width_class(column: Column) -> &'static str {
 }
 
 /// The row with the indexes. The frames of the `first` row begin in it.
-pub(super) fn indexes(columns: &[Column], first: Option<&Rc<Row>>, has_room: bool) -> Html {
+pub(super) fn indexes(
+    columns: &[Column],
+    first: Option<&Rc<Row>>,
+    has_room: bool,
+    key: Option<&str>,
+) -> Html {
     let header = |&column: &Column| {
         let Column { from, to: index, is_wide, is_tight } = column;
         let frame = first.and_then(|row| frame(row, column));
@@ -53,7 +58,7 @@ pub(super) fn indexes(columns: &[Column], first: Option<&Rc<Row>>, has_room: boo
             <tr aria-rowindex="1">
                 <th scope="col"><span class="unseen">{ translated("Server") }</span></th>
                 { for columns.iter().map(header) }
-                <th scope="col" class="kv"><span>{ translated("state") }</span></th>
+                <th scope="col" class={classes!("kv", key.map(|_| "keyed"))}><span>{ key.unwrap_or(translated("state")) }</span></th>
             </tr>
         </thead>
     }

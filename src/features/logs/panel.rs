@@ -142,7 +142,7 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
     html! {
         <table {class} ~style={style(size)} data-style={prerendered} role="grid" tabindex="0" aria-label={translated("Logs of all servers")} aria-activedescendant={chosen}
             aria-colcount={(table.last() + 2).to_string()} {onkeydown} {onclick}>
-            { indexes(&table.columns, table.rows.first(), HALF_A_PHONE <= table.view.room) }
+            { indexes(&table.columns, table.rows.first(), HALF_A_PHONE <= table.view.room, table.key.as_deref()) }
             <tbody>
                 for row in table.rows.iter() {
                     { keyed(u64::from(row.server.number()), log_row, (row.clone(), table.columns.clone())) }

@@ -122,7 +122,7 @@ impl StillLogs {
             let table = html! {
                 <div class="logs">
                     <table>
-                        { indexes(&columns, None, true) }
+                        { indexes(&columns, None, true, None) }
                         <tbody>{ for rows.iter().map(|row| log_row(&(row.clone(), columns.clone()))) }</tbody>
                     </table>
                     for below in cuts {

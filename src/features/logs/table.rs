@@ -1,7 +1,7 @@
 //! The content of the table of logs: a row for each server, with a cell in each of the `columns`.
 
 use experiment::{Fate, Harm};
-use player::names::{Names, label};
+use player::names::{Names, key_name, label};
 use player::{Commits, LogCell};
 use raft::{Command, Entry, LogIndex, Term};
 use scenario::Symbol;
@@ -19,6 +19,8 @@ use crate::features::prelude::*;
 pub(crate) struct Table {
     pub(crate) columns: Rc<[Column]>,
     pub(crate) view: LogView,
+    /// The key of a story, whose value is all that the state machines show.
+    pub(crate) key: Option<String>,
     /// The selected cell.
     pub(crate) chosen: Option<LogCell>,
     /// The entry in focus.
@@ -170,6 +172,7 @@ impl Table {
             matches: if reason.is_none() { matches(player, &columns) } else { None },
             columns,
             view: *cx.state,
+            key: player.names().key().map(key_name),
             chosen: player.cell,
             rival: copies.as_ref().and_then(|own| rival(own, player, cx.screen)),
             copies,
