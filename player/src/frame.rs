@@ -54,7 +54,7 @@ impl Player {
         let end = self.playback.recording_end.filter(|end| self.world().now() < *end && !self.can_undo());
         let until = end.map_or(until, |end| end.min(until));
         let (is_free_play, turning_moment) = (self.is_free_play(), self.turning_moment());
-        let awaits_success = self.awaits_success();
+        let awaits_success = self.pauses_on_success() && !self.has_reached_goals();
         // What doesn't fit into this frame follows in the next one.
         let ran = self.run.run(until, MAX_EVENTS_PER_FRAME, |run| {
             on_step(run);

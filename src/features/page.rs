@@ -87,7 +87,9 @@ impl Page {
             || !has_tools && self.player.has_scenario() && !self.player.has_next_step()
         {
             // Success pauses, also if the action itself has reached the goal.
-            self.change(|player| player.set_playing(!(player.tells_replay() && player.has_reached_goals())));
+            self.change(|player| {
+                player.set_playing(!(player.pauses_on_success() && player.has_reached_goals()))
+            });
         }
     }
 

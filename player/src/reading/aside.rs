@@ -15,17 +15,15 @@ impl Player {
         Some(lesson_line(first.statement.prose()?.as_str()))
     }
 
-    /// Whether playback pauses when the goals are reached, so that the picture stays the one that the offer speaks of.
-    pub(crate) fn awaits_success(&self) -> bool {
-        self.tells_replay() && !self.has_reached_goals()
+    /// Whether playback pauses when the goals are reached, so that the picture stays the one that the text speaks of.
+    pub fn pauses_on_success(&self) -> bool {
+        self.is_hands_on_task() && !self.shows.host_panels
     }
 
     /// Whether the open task ends with a replay that needs [`link_reasons`](crate::link_reasons). A host page with panels of its own
     /// counts on the steps of the text, so it gets no other stop.
     pub fn tells_replay(&self) -> bool {
-        self.is_hands_on_task()
-            && !self.shows.host_panels
-            && self.has_statement(|statement| matches!(statement, Statement::Again(..)))
+        self.pauses_on_success() && self.has_statement(|statement| matches!(statement, Statement::Again(..)))
     }
 
     /// Whether a wrong answer plays on, after which its question returns.

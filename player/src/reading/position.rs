@@ -276,19 +276,14 @@ impl Player {
         self.whole_scenario().map_or(&[], |whole| &whole.lines[whole.solution()..])
     }
 
-    /// Whether a `show` line for a symbol stands before the current step. One before the first step counts from the start.
-    pub fn shows(&self, symbol: Symbol) -> bool {
-        self.is_told_to_show(symbol)
-    }
-
     /// The server that the reader is, by the latest `you` line before the current step.
     pub fn you(&self) -> Option<ServerId> {
         let you = |line: &Line| if let Statement::You(server) = line.statement { Some(server) } else { None };
         self.lines_before_step().filter_map(you).last()?.filter(|server| self.world().host(*server).is_some())
     }
 
-    /// Whether a `show` line for a symbol stands before the current step, whatever the age of a session.
-    pub fn is_told_to_show(&self, symbol: Symbol) -> bool {
+    /// Whether a `show` line for a symbol stands before the current step. One before the first step counts from the start.
+    pub fn shows(&self, symbol: Symbol) -> bool {
         self.lines_before_step()
             .any(|line| matches!(line.statement, Statement::Show(shown) if shown == symbol))
     }

@@ -162,7 +162,7 @@ fn spoken(host: &Host, reason: Reason, flaws: Flaws) -> Option<(String, String)>
         Reason::SkippedDuplicate { serial, index, .. } if is_repeat(host, index) => (
             tr!("{s} skips entry {index}"),
             tr!(
-                "That entry is request #{serial} again. {s} recognizes the number, so it doesn't carry out the request twice."
+                "It has the same serial number, #{serial}, as a request that {s} has already applied. So it is only a repeat."
             ),
         ),
         Reason::BeganRead { proof: ReadProof::Round(_), .. } => (

@@ -16,7 +16,7 @@ pub(crate) struct Matches {
 
 /// It is about the reader, or else about the first follower that has other entries.
 pub(super) fn matches(player: &Player, columns: &[Column]) -> Option<Matches> {
-    if !player.is_told_to_show(Symbol::Matches) {
+    if !player.shows(Symbol::Matches) {
         return None;
     }
     let world = player.world();

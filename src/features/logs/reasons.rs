@@ -46,9 +46,9 @@ pub(crate) fn foot_lines(cx: &ViewContext) -> usize {
 /// The table that the current step has, if any.
 pub(crate) fn reason(player: &Player) -> Option<Reason> {
     let rows = match () {
-        () if player.is_told_to_show(Symbol::Disks) => disks(player.world()),
-        () if player.is_told_to_show(Symbol::Majorities) => majorities(player)?,
-        () if player.is_told_to_show(Symbol::Serials) => serials(player)?,
+        () if player.shows(Symbol::Disks) => disks(player.world()),
+        () if player.shows(Symbol::Majorities) => majorities(player)?,
+        () if player.shows(Symbol::Serials) => serials(player)?,
         () => return None,
     };
     Some(Reason(rows))

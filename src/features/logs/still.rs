@@ -53,7 +53,7 @@ pub(crate) struct StillTables {
 impl Log {
     fn of(host: &Host, player: &Player) -> Log {
         let world = player.world();
-        let progress = table::progress(world, host.id()).filter(|_| player.is_told_to_show(Symbol::Indexes));
+        let progress = table::progress(world, host.id()).filter(|_| player.shows(Symbol::Indexes));
         let MarkedLog { base, marks, .. } = table::marked(host, progress, player, false);
         let cell = |index| Cell::new(host, Column::single(index), player, false);
         let cells = (base + 1..=host.log().last_index().0).map_while(cell).collect();

@@ -363,7 +363,7 @@ fn on_disk(host: &Host, player: &Player, has_tools: bool) -> u64 {
 /// The client and the serial number of an entry, if a lesson shows them: *Ana #1*. A repeat has a cross once it is skipped.
 fn serial(entry: &Entry, host: &Host, player: &Player) -> Option<String> {
     let Command::Client(command) = &entry.command else { return None };
-    let name = player.names().client(command.client).filter(|_| player.is_told_to_show(Symbol::Serials))?;
+    let name = player.names().client(command.client).filter(|_| player.shows(Symbol::Serials))?;
     let is_repeat =
         host.log().iter().any(|other| other.index < entry.index && other.command == entry.command);
     let is_applied = host.server().is_some_and(|server| entry.index <= server.state().last_applied());

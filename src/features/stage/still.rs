@@ -29,8 +29,8 @@ pub(crate) fn still_cluster(player: &Player) -> (Html, (u32, u32), bool) {
         routine: Routine::WithoutReplies,
         has_clients: is_told,
         labels_sides: is_told && !is_plain,
-        has_timers: player.is_told_to_show(Symbol::Timers),
-        has_delays: player.is_told_to_show(Symbol::Delays),
+        has_timers: player.shows(Symbol::Timers),
+        has_delays: player.shows(Symbol::Delays),
         size: Some(size),
         min_zoom: 1.0,
         ..StageInputs::at(player)
