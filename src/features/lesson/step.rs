@@ -151,7 +151,7 @@ pub(crate) fn position(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -
     let is_crowded = matches!(phase, Phase::Asked | Phase::Task);
     let note = if is_crowded && names_flaws(cx) { flaws_in_words(cx) } else { None };
     let label = match phase {
-        Phase::Detour | Phase::Refuted => tr!("Your answer plays on"),
+        Phase::Detour | Phase::Refuted => tr!("What happens next"),
         Phase::Replaying => tr!("Your moves again"),
         Phase::Finished => tr!("The end"),
         Phase::Reading

@@ -63,7 +63,7 @@ pub(crate) fn of(packet: &Packet, run: &Experiment, is_plain: bool) -> Wording {
             return match *answer {
                 Answer::Done { .. } if let Some(asked) = named => {
                     match is_refused(asked.operation, *answer) {
-                        true => answers(false, tr!("No")),
+                        true => answers(false, text::capitalize(&tr!("no"))),
                         false => answers(true, names.answer(*answer).unwrap_or_else(|| tr!("Done"))),
                     }
                 }
@@ -80,8 +80,9 @@ pub(crate) fn of(packet: &Packet, run: &Experiment, is_plain: bool) -> Wording {
     match &message.body {
         Body::RequestVote(request) if request.purpose == VotePurpose::PreVote => asks(tr!("Would you vote?")),
         Body::RequestVote(_) => Wording { short: Some(tr!("Vote?")), ..asks(tr!("Vote for me?")) },
-        Body::RequestVoteReply(reply) if reply.vote_granted => answers(true, tr!("Yes")),
-        Body::RequestVoteReply(_) => answers(false, tr!("No")),
+        // Other languages have other words for these than for the answers to a question.
+        Body::RequestVoteReply(reply) if reply.vote_granted => answers(true, text::capitalize(&tr!("yes"))),
+        Body::RequestVoteReply(_) => answers(false, text::capitalize(&tr!("no"))),
         Body::AppendEntries(request) if request.entries.is_empty() => {
             let words = if names.are_given() { tr!("Still here") } else { tr!("Heartbeat") };
             Wording { kind: Kind::Heartbeat, ..asks(words) }
