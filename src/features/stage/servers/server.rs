@@ -69,15 +69,18 @@ pub(crate) fn view(
     );
     let (standing, radii) = (Standing::of(host, world), layout.shape.radii(status));
     let mut words = Words::of(host, standing, lasting.is_some(), layout, inputs);
+    let is_spare = standing == Standing::NoMember && term == Term::ZERO;
     let tag = if is_you {
         labels::tag(host, tr!("You"), space)
+    } else if is_spare {
+        None
     } else {
         let role = role_on_tag(standing, words.role.is_some(), inputs);
         role.or_else(|| labels::vote(host, inputs)).and_then(|words| labels::tag(host, words, space))
     };
     if is_you && tag.is_none() {
         words.fact = Some(tr!("You"));
-    } else if standing == Standing::NoMember && tag.is_none() && term == Term::ZERO {
+    } else if is_spare {
         words.fact = Some(tr!("spare"));
     }
     let evidence = labels::evidence(host, space, inputs);
