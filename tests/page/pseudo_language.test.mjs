@@ -103,7 +103,7 @@ async function englishIn(page) {
     text
       .replace(STATEMENT, "")
       .replace(IN_ENGLISH, "")
-      .replace("log[ ]", "")
+      .replace(/log\[ \]|C-(old,)?new/g, "")
       .match(/[a-z]+/gi)
       ?.some((word) => !NAMES.test(word)),
   );
