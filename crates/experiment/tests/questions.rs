@@ -229,10 +229,15 @@ fn questions_change_no_run() {
         let mut asked = String::new();
         // What follows the buttons of a task can be a replay, which has no questions.
         let mut is_task = false;
-        for line in text.lines() {
+        let mut lines = text.lines().peekable();
+        while let Some(line) = lines.next() {
             asked += &format!("{line}\n");
             is_task |= line.starts_with("button ");
-            if line.starts_with("say") && !is_task {
+            // Steps in a row are one moment, and the questions of a scenario have a budget.
+            if line.starts_with("say")
+                && !is_task
+                && !lines.peek().is_some_and(|next| next.starts_with("say"))
+            {
                 asked += "ask Q\nreply S1: No.\ndecide which servers could win\n";
                 asked += "ask Q\nchoice a leader: A\nchoice no leader: B\ndecide\n";
             }

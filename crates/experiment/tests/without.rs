@@ -51,7 +51,7 @@ fn a_rerun_without_the_flaw_breaks_nothing() {
         assert_eq!((experiment.judges().violations().len(), experiment.moment()), (broken, there), "{name}");
         reported.push(name);
     }
-    assert_eq!(reported.len(), 26, "{reported:?}");
+    assert_eq!(reported.len(), 27, "{reported:?}");
 }
 
 /// Up to the first effect of the flaw, the rerun is identical, to the microsecond.
