@@ -89,7 +89,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "timer",
         &["timers", "election timer", "election timers"],
-        Some("story-4-leader"),
+        Some("story-2-sold-twice"),
         "It shows how much longer a server will wait for a leader.",
     ),
     word(
