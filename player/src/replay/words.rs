@@ -184,7 +184,7 @@ fn spoken(host: &Host, reason: Reason, flaws: Flaws) -> Option<(String, String)>
             ),
         ),
         Reason::ChangedMembership { index, membership, .. } if membership.is_joint() => (
-            tr!("{s} lists both the old and the new members in entry {index}"),
+            tr!("{s} writes both lists, the old and the new, into entry {index}"),
             tr!(
                 "Now {s} needs a majority of each list, so it can't decide anything with the newcomers alone."
             ),
