@@ -15,7 +15,7 @@ const STORY = [
   [1, ["Ana buys", "Ben buys"], ["Ana waiting for S1", "Ben ticket"]],
   [3, ["Crash the leader", "Crash the leader", "Crash the leader"], ["Ana ticket"]],
   [2, ["Ana cancels", "Ben buys", "Restart S3"], ["Ana seat → free ✓", "Ben ticket"]],
-  [2, ["Crash S1", "Ben buys"], ["Ana no answer", "Ben ✕ refused"]],
+  [3, ["Crash S1", "Ben buys"], ["Ana no answer", "Ben ✕ refused"]],
 ];
 
 test("with the keyboard, the focus goes from Next to the moves of the task", async () => {
