@@ -11,7 +11,7 @@ impl Player {
         !self.is_for_beginners() && self.lesson() != Some("election-silence")
     }
 
-    /// The same for the terms of entries, and for commits.
+    /// Whether the course has explained the terms of entries, and commits.
     pub fn has_taught_entries(&self) -> bool {
         self.has_taught_terms() && !matches!(self.lesson(), Some("election-you-terms" | "election-tie"))
     }

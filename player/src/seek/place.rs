@@ -18,7 +18,7 @@ pub enum Place {
     At(Time),
     /// The beginning of a line of the scenario, by the number that host pages know.
     Line(u32),
-    /// The same by its number in the running scenario, which no other line shares.
+    /// The beginning of a line, by its number in the running scenario, which no other line shares.
     OwnLine(u32),
 }
 

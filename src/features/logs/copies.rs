@@ -17,7 +17,7 @@ pub(crate) struct Copies {
     name: String,
     /// The servers that have it, and all servers.
     pub(crate) share: (u32, u32),
-    /// The same for the old and for the new voters, if it needs a majority of both.
+    /// Its copies among the old and among the new voters, if it needs a majority of both.
     halves: Option<[(u32, u32); 2]>,
     /// `None` before the lesson has explained commits.
     pub(crate) verdict: Option<Verdict>,

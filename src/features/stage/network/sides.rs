@@ -13,7 +13,7 @@ pub(crate) struct NetworkSide {
     pub(crate) servers: ServerSet,
     /// The number of running voters in the group, and of all voters.
     votes: (u32, u32),
-    /// The same for the old and for the new voters of a joint configuration.
+    /// Its share of the old and of the new voters of a joint configuration.
     halves: Option<[(u32, u32); 2]>,
     quorum: QuorumStatus,
 }
