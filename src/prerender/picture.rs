@@ -84,7 +84,7 @@ pub struct Shape {
 /// the program keeps the chosen one until the size changes.
 pub(super) fn shapes(page: &mut Page) -> Vec<Shape> {
     let wide = [(900, 770), (670, 550), (640, 425), (475, 500), (560, 300)];
-    let on_phone = [420, 330, 280, 230, 190, 150, 120, 85, 48].map(|height| (PHONE_WIDTH, height));
+    let on_phone = [420, 330, 280, 230, 190, 150, 120, 85, 48, 30].map(|height| (PHONE_WIDTH, height));
     shapes_for(page, &[&wide[..], &on_phone].concat())
 }
 
