@@ -109,24 +109,18 @@ fn from_server(message: &Message, world: &World, you: &Host, names: Names<'_>) -
             }
         }
         Body::AppendEntriesReply(reply) => match reply.outcome {
-            // There is no entry to go back to.
-            AppendOutcome::Mismatch { prev_log_index, .. } if prev_log_index <= you.log().base_index() => {
-                Letter {
-                    words: tr!("{from}: “No, I don't have your entry {prev_log_index}.”"),
-                    ..Letter::default()
-                }
-            }
-            AppendOutcome::Mismatch { prev_log_index, .. } => Letter {
-                words: tr!("{from}: “No, I don't have your entry {prev_log_index}.”"),
-                cells: [
+            AppendOutcome::Mismatch { prev_log_index, .. } => {
+                let can_go_back = you.log().base_index() < prev_log_index;
+                let cells = [
                     quote(prev_log_index, None, "≠".to_owned()),
                     quote(prev_log_index.next(), None, tr!("↑ next")),
-                ]
-                .into_iter()
-                .flatten()
-                .collect(),
-                compared: Some(prev_log_index.0),
-            },
+                ];
+                Letter {
+                    words: tr!("{from}: “No, I don't have your entry {prev_log_index}.”"),
+                    cells: cells.into_iter().flatten().filter(|_| can_go_back).collect(),
+                    compared: can_go_back.then_some(prev_log_index.0),
+                }
+            }
             _ => confirmations(world, you),
         },
         _ => Letter::default(),

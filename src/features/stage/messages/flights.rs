@@ -110,8 +110,7 @@ fn by_rank<'a>(
     }
     let mut ranked: Vec<(_, (MessageId, &Flight, Wording))> = Vec::new();
     for (id, flight) in flights {
-        let wording =
-            wording::of(&flight.packet, inputs.run, inputs.is_plain || !inputs.player.has_taught_entries());
+        let wording = wording::of(&flight.packet, inputs.run, !inputs.player.has_taught_entries());
         // Four times the same words would leave none for a reply.
         let is_repeated =
             is_arranged && 2 <= ranked.iter().filter(|(_, (.., other))| other.words == wording.words).count();

@@ -124,8 +124,5 @@ impl Sample {
 
 /// The servers that have no link to any other.
 pub(super) fn cut_off(world: &World) -> ServerSet {
-    player::servers::sides(world)
-        .into_iter()
-        .filter(|side| side.len() == 1)
-        .fold(ServerSet::EMPTY, ServerSet::union)
+    world.servers_where(&|host| player::servers::is_cut_off(world, host.id()))
 }
