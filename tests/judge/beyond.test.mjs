@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { answerOf, operationsIn } from "../../www/write/view/client-chart.js";
+import { answeredAt, withSnapshots } from "../../www/write/judge/beyond/store-replay.js";
+import { parseLog } from "../../www/write/judge/run-log.js";
 import { explain } from "../../www/write/view/explain.js";
 import { joined } from "../../www/write/tasks/raft-file.js";
 import { fileOf, taskOf } from "../../www/write/tasks/tasks.js";
@@ -74,6 +76,24 @@ test("a stale read is shown with the one write that it contradicts, and a retry 
   assert.deepEqual(descriptions(stale, stale.failure.operations), ["C1's request 2 (set x 2)", "C2's request 1 (get x)"]);
   const [repeated] = operationsIn(judge("17", changed(solution("17"), "return session.result;", "return;")).log);
   assert.ok(1 < repeated.attempts.length && repeated.requestedAt < repeated.answeredAt, JSON.stringify(repeated));
+});
+
+test("the chart and the replay read a log whose fields have another order, and new ones among them", () => {
+  const { log } = judge("19", taskOf("19").start);
+  const reversed = (line) => JSON.stringify({ note: { call: 0, log: [9] }, ...Object.fromEntries(Object.entries(line).reverse()) });
+  const [other, operations] = [parseLog(log).map(reversed).join("\n"), operationsIn(log)];
+  assert.deepEqual(operationsIn(`{"client":\nnull\n${other}`), operations);
+  assert.deepEqual(answeredAt(other, operations[0].answeredAt), [operations[0].id]);
+
+  const args = { term: 2, leaderId: 1, lastIncludedIndex: 2, lastIncludedTerm: 1 };
+  const calls = [
+    {},
+    { after: { lastIncludedIndex: 2, log: [1, 1, 2] }, message: { name: "InstallSnapshot", args: { ...args, data: {} } } },
+  ];
+  const line = reversed({ commands: [1, 2, 3], call: 1, event: "AppendEntries", args: { entries: [1, 1] }, log: [1, 1, 2] });
+  assert.deepEqual(parseLog(withSnapshots({ log: line }, { calls })), [
+    { note: { call: 0, log: [9] }, call: 1, event: "InstallSnapshot", args, logStart: 2, log: [2] },
+  ]);
 });
 
 test("an exception after a snapshot gets a hint about the log only if its line reads the log", () => {

@@ -1,5 +1,6 @@
 // Turns the latest run into data for the view: its first failure, and its calls.
 import { tr } from "../../language/tr.js";
+import { microsOf, parseLog } from "./run-log.js";
 import { Violation } from "./violation.js";
 import { symptom } from "./symptoms.js";
 import { formatShort } from "./variables.js";
@@ -136,9 +137,7 @@ function factsOf({ peer, message, command, returned, facts }, cluster) {
  * @returns {Moment[]}
  */
 export function momentsOf(cluster, log) {
-  const times = new Map(
-    [...log.matchAll(/^\{"time":"([\d.]+)".*?"call":(\d+)/gm)].map(([, ms, call]) => [Number(call), Math.round(Number(ms) * 1_000)]),
-  );
+  const times = new Map(parseLog(log).map(({ call, time }) => [call, microsOf(time)]));
   let [at, lines, printedLeft, otherLeft] = [0, 0, MAX_CHARACTERS, MAX_CHARACTERS];
   return cluster.calls.map((call, number) => {
     // A call has no line if it threw, or if its server crashed before the write was durable. It gets the time of the previous call.

@@ -3,6 +3,7 @@
 // instead. Operations that the result mentions are always shown, and highlighted.
 import { button, fill, make } from "./dom.js";
 import { tr } from "../../language/tr.js";
+import { microsOf, parseLog } from "../judge/run-log.js";
 /** @import { Chart, JobUpdate } from "../types.js" */
 
 /**
@@ -20,7 +21,7 @@ import { tr } from "../../language/tr.js";
 const ROWS = 3;
 
 /**
- * Parses the clients' operations from the log of a run. crates/guests/src/log.rs writes these lines.
+ * Parses the clients' operations from the log of a run.
  *
  * @param {string} log from the sandbox
  * @returns {Operation[]}
@@ -28,9 +29,9 @@ const ROWS = 3;
 export function operationsIn(log) {
   /** @type {Map<string, Operation>} */
   const operations = new Map();
-  for (const [line] of log.matchAll(/^\{("answer":[^,]*,|"asks":\d,)?"client":\d+,("done":"[\w -]*",)?"number":\d+,"time":"[\d.]+"\}$/gm)) {
-    const { client, number: serial, done, asks, time } = JSON.parse(line.replace(/"answer":[^,]*,/, ""));
-    const [id, at, answer] = [`${client} ${serial}`, Math.round(1_000 * time), line.match(/"answer":([^,]*)/)?.[1]];
+  for (const { client, number: serial, done, asks, answer, time } of parseLog(log)) {
+    if (!Number.isInteger(client)) continue;
+    const [id, at] = [`${client} ${serial}`, microsOf(time)];
     const known = operations.get(id);
     if (!known)
       operations.set(id, {
@@ -42,7 +43,7 @@ export function operationsIn(log) {
         answer: "",
       });
     else if (asks) known.attempts.push({ at, server: asks });
-    else Object.assign(known, { answeredAt: at, answer: answer === '"none"' ? tr("gives up") : resultOf(String(done), String(answer)) });
+    else Object.assign(known, { answeredAt: at, answer: answer === "none" ? tr("gives up") : resultOf(String(done), String(answer)) });
   }
   return [...operations.values()];
 }

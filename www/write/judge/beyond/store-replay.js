@@ -1,15 +1,18 @@
 // Adds to the replay of a store what the picture and the chart need: snapshots, the entries of operations, and answers.
+import { microsOf, parseLog } from "../run-log.js";
 import { operationOf } from "./ledger.js";
 /** @import { Message } from "../types.js" */
 /** @import { JobUpdate, ServerState } from "../../types.js" */
 /** @import { TopicCluster } from "./ledger-cluster.js" */
 
 /** @param {Message} message */
-const eventOf = ({ args }) =>
-  `"event":"InstallSnapshot","args":${JSON.stringify(args, ["term", "leaderId", "lastIncludedIndex", "lastIncludedTerm"])}`;
+const eventOf = ({ args: { term, leaderId, lastIncludedIndex, lastIncludedTerm } }) => ({
+  event: "InstallSnapshot",
+  args: { term, leaderId, lastIncludedIndex, lastIncludedTerm },
+});
 
 /** @param {Partial<ServerState>} [serverState] */
-const logOf = ({ lastIncludedIndex = 0, log = [] } = {}) => `"logStart":${lastIncludedIndex},"log":[${log.slice(lastIncludedIndex)}]`;
+const logOf = ({ lastIncludedIndex = 0, log = [] } = {}) => ({ logStart: lastIncludedIndex, log: log.slice(lastIncludedIndex) });
 
 /**
  * Rewrites a run's log for the picture. crates/sim has got whole logs (snapshot-server.js), but the picture shows the snapshots.
@@ -18,22 +21,22 @@ const logOf = ({ lastIncludedIndex = 0, log = [] } = {}) => `"logStart":${lastIn
  * @param {TopicCluster} cluster
  */
 export function withSnapshots({ log = "", failure }, { calls, exception }) {
-  const lines = log.replace(/^.*?"call":(\d+).*$/gm, (line, number) => {
-    const { after, message } = calls[number];
-    const short = line.replace(/"commands":\[.*?\],/, "").replace(/"log":\[.*?\]/, logOf(after));
-    return message?.name === "InstallSnapshot" ? short.replace(/"event":"AppendEntries","args":\{.*?\}/, eventOf(message)) : short;
+  const lines = parseLog(log).map((line) => {
+    if (line.call === undefined) return line;
+    const { after, message } = calls[line.call];
+    const isSnapshot = message?.name === "InstallSnapshot" && line.event === "AppendEntries";
+    return { ...line, commands: undefined, ...logOf(after), ...(isSnapshot && eventOf(message)) };
   });
   // A failed call has no line in the log. This adds one, so that its snapshot is about to arrive where the picture stops.
   const { name, server, message, before, after } = exception?.call ?? {};
-  if (name !== "InstallSnapshot" || !message || after || !failure?.at) return lines;
-  return `${lines}{"time":"${((failure.at + 1_000) / 1_000).toFixed(3)}","server":${server},${eventOf(message)},${logOf(before)}}\n`;
+  if (name === "InstallSnapshot" && message && !after && failure?.at)
+    lines.push({ time: ((failure.at + 1_000) / 1_000).toFixed(3), server, ...eventOf(message), ...logOf(before) });
+  return lines.map((line) => `${JSON.stringify(line)}\n`).join("");
 }
 
 /** The operations whose answers reach their clients at this moment. @param {string} log @param {number} at */
 export const answeredAt = (log, at) =>
-  [...log.matchAll(/^\{"answer":.*"client":(\d+),.*"number":(\d+),"time":"([\d.]+)"\}$/gm)].flatMap(([, client, serial, ms]) =>
-    Math.round(1_000 * Number(ms)) === at ? `${client} ${serial}` : [],
-  );
+  parseLog(log).flatMap(({ answer, client, number, time }) => (answer !== undefined && microsOf(time) === at ? `${client} ${number}` : []));
 
 /**
  * Finds the entry of each client operation, and the servers that have answered it.
