@@ -65,6 +65,21 @@ fn a_change_that_was_not_committed_is_rolled_back_when_it_is_overwritten() {
     assert!(net.explained(S1, |reason| matches!(reason, Reason::RolledBackMembership { .. })));
 }
 
+/// Figure 13, step 8: a server loads the snapshot's configuration.
+#[test]
+fn a_change_that_a_snapshot_replaces_gives_way_to_the_configuration_of_the_snapshot() {
+    let mut net = started(3, Config::default());
+    net.join(S4).isolate(S1).change(S1, Change::Remove(S3));
+    net.elect(S2).commit(S2, 2).change(S2, Change::AddVoter(S4)).commit(S2, 3).compact(S2);
+    net.heal().time_out(S2).deliver_all().run(200).assert_safe();
+    let all = set(&[S1, S2, S3, S4]);
+    assert_eq!(net.membership(S1).voters, all);
+    assert!(net.explained(
+        S1,
+        |reason| matches!(reason, Reason::RolledBackMembership { membership, .. } if membership.voters == all)
+    ));
+}
+
 /// Thesis 4.1: the next change waits until the one before is committed, also across leaders.
 #[test]
 fn changes_come_one_after_another() {

@@ -99,7 +99,7 @@ impl State {
             //    writes would lose entries that other servers count on.
             let first = self.log.base_index().next();
             if first <= self.log.last_index() {
-                self.forget(first, turn);
+                self.forget(first, Some(membership), turn);
             }
             let mark = self.save_snapshot(snapshot.clone(), turn);
             self.log.restart((index, term), membership, mark);

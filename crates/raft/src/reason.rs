@@ -283,7 +283,7 @@ pub enum Reason {
         next_index: LogIndex,
     },
     /// A follower reported a mismatch at an index that it had acknowledged: the reply is old, or the follower
-    /// lost entries. A match index never decreases, so the leader waits for the next heartbeat.
+    /// lost entries. A match index never decreases, so the leader doesn't send them again.
     DoubtedMismatch {
         follower: ServerId,
         /// The last index that the follower acknowledged.
@@ -464,7 +464,7 @@ pub enum Reason {
         /// Whether this ends a joint configuration.
         leaves_joint: bool,
     },
-    /// It deleted an entry with a configuration, so the previous one is in force again.
+    /// It deleted an entry with a configuration, so the previous one is in force again, or that of the snapshot that replaces its log.
     RolledBackMembership {
         /// The index of the deleted configuration.
         index: LogIndex,

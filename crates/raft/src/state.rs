@@ -283,16 +283,18 @@ impl State {
     /// Deletes the entry at `from` and all that follow it, in memory and on disk.
     pub(crate) fn truncate(&mut self, from: LogIndex, turn: &mut Turn<'_>) {
         let mark = self.next_mark(turn);
-        self.forget(from, turn);
+        self.forget(from, None, turn);
         turn.push(Effect::Write { mark, write: DiskWrite::Truncate(from) });
     }
 
-    /// Deletes the entry at `from` and all that follow it, in memory only.
-    pub(crate) fn forget(&mut self, from: LogIndex, turn: &mut Turn<'_>) {
+    /// Deletes the entry at `from` and all that follow it, in memory only. If a snapshot takes their place, its
+    /// configuration is in force afterwards (§7).
+    pub(crate) fn forget(&mut self, from: LogIndex, of_snapshot: Option<Membership>, turn: &mut Turn<'_>) {
         let index = self.log.membership_index();
         self.log.truncate(from);
         if from <= index {
-            turn.explain(Reason::RolledBackMembership { index, membership: self.log.membership() });
+            let membership = of_snapshot.unwrap_or(self.log.membership());
+            turn.explain(Reason::RolledBackMembership { index, membership });
         }
     }
 

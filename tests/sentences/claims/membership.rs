@@ -1,7 +1,7 @@
 //! Membership changes and leadership transfers.
 
 use super::{Claims, all_voters};
-use raft::{Change, ChangeRefusal, LogIndex, Reason, Role, ServerId, TransferRefusal};
+use raft::{Body, Change, ChangeRefusal, Command, LogIndex, Reason, Role, ServerId, TransferRefusal};
 
 impl Claims<'_> {
     pub(super) fn of_membership(&mut self, s: ServerId, reason: &Reason) {
@@ -15,12 +15,17 @@ impl Claims<'_> {
                 self.says("The joint configuration is committed", self.was_joint(s, reason));
             }
             Reason::RolledBackMembership { membership: told, .. } => {
-                let before = self.before(s).map(|server| server.state().membership());
-                let later = membership != told && self.watch.arrived.is_some();
-                self.is(
-                    "the configuration in force again",
-                    membership == told || later || before == Some(told),
-                );
+                // The entries that replace the deleted ones can bring a later configuration.
+                let is_before_new_entries = match self.watch.arrived.as_ref().map(|message| &message.body) {
+                    Some(Body::AppendEntries(append)) => append.entries.iter().any(|entry| {
+                        matches!(entry.command, Command::Configure(_))
+                            && (entry.index <= log.base_index()
+                                || log.membership_at(entry.index.previous()) == told)
+                    }),
+                    // A flawed leader that drops the end of a joint configuration appends it anew.
+                    _ => self.after(s).is_leader() && log.membership_at(log.last_index().previous()) == told,
+                };
+                self.is("the configuration in force now", membership == told || is_before_new_entries);
             }
             Reason::RefusedChange { change, because } => self.of_refused_change(s, change, because),
             Reason::StartedTransfer { to, match_index, last_index } => {

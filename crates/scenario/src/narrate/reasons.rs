@@ -219,7 +219,7 @@ fn reason_text(s: ServerId, reason: &Reason) -> ReasonText {
         Reason::DoubtedMismatch { follower, match_index } => without_term(
             tr!("{s} does not retry {follower} from an earlier entry"),
             tr!(
-                "{follower} has already acknowledged the log up to entry {match_index}. Either this answer is old, or {follower} has lost entries. The next heartbeat will show which."
+                "{follower} has already acknowledged the log up to entry {match_index}. Either this answer is old, or {follower} has lost entries. In that case, this leader never sends them again."
             ),
         ),
 
@@ -378,8 +378,10 @@ fn reason_text(s: ServerId, reason: &Reason) -> ReasonText {
             ),
         ),
         Reason::RolledBackMembership { index, membership } => without_term(
-            tr!("{s} goes back to the configuration {}", configuration(membership)),
-            tr!("Entry {index}, which held a different configuration, is no longer in its log."),
+            tr!("{s} now uses the configuration {}", configuration(membership)),
+            tr!(
+                "Entry {index}, which held its configuration, is gone. So the latest one in its log or snapshot counts."
+            ),
         ),
 
         // ── Leadership transfer ──
