@@ -94,3 +94,38 @@ fn a_failed_line_remembers_that_an_entry_is_committed() {
     assert_eq!(question, Question::Commits(ServerId::new(2), LogIndex(1)));
     assert_eq!(described[0].headline, "Entry 1 is committed, but every server that knew it has crashed");
 }
+
+#[test]
+fn a_repair_of_a_follower_that_has_lost_entries_is_promised_only_if_it_comes() {
+    let mut said = [0, 0];
+    for (option, loss) in ["complete", "no-op on"].into_iter().flat_map(|option| {
+        ["crash S3\nrequest C2 S1 set z 1\nwait 90ms", "crash S3 lossy", "crash S3\nwipe S3"]
+            .map(|loss| (option, loss))
+    }) {
+        for (delay, more) in
+            (0..60).step_by(4).flat_map(|delay| [(delay, ""), (delay, "request C1 S1 set y 1\nwait 90ms")])
+        {
+            let lines = format!(
+                "servers 3\noption {option}\nelect S1\nrequest C1 S1 set x 1\nwait {}ms\n{loss}\nrestart S3\n{more}\n",
+                delay + 20
+            );
+            let length = |run: &Experiment| run.world().hosts()[2].log().last_index();
+            let (now, later) = (after(&lines), after(&format!("{lines}wait 1s")));
+            let answer = why_not(now.world(), Question::Commits(ServerId::new(3), length(&now).next()));
+            let says = |words| answer.iter().any(|sentence| sentence.detail.contains(words));
+            if says("with the next heartbeat") {
+                said[0] += 1;
+                assert!(length(&now) < length(&later), "{lines}");
+            }
+            if says("never sends those again") {
+                said[1] += 1;
+                assert_eq!(length(&now), length(&later), "{lines}");
+                assert!(
+                    length(&now) < length(&after(&format!("{lines}crash S1\nrestart S1\nwait 3s"))),
+                    "{lines}"
+                );
+            }
+        }
+    }
+    assert!(0 < said[0] && 0 < said[1], "{said:?}");
+}

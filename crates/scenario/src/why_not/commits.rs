@@ -403,8 +403,12 @@ fn not_the_leaders(host: &Host, leading: &Host, index: LogIndex, term: Term, los
 fn not_counted(world: &World, state: &State, leader: &Leader, index: LogIndex, of: ServerSet) -> Sentence {
     let (reached, mut why) = awaited(world, state.id(), of, Rpc::ENTRIES);
     why.extend(per_server(reached, &|server| why_not_counted(world, state, leader, index, server)));
-    let sentence = because(Rule::Leaders3, tr!("Not counted yet: {}", list(of)), join_clauses(&why));
-    sentence.predicting(predictions(why))
+    let headline = if of.difference(counted_holders(state, leader, index)).is_empty() {
+        tr!("{} believes that {} still has it", state.id(), list(of))
+    } else {
+        tr!("Not counted yet: {}", list(of))
+    };
+    because(Rule::Leaders3, headline, join_clauses(&why)).predicting(predictions(why))
 }
 
 fn why_not_counted(world: &World, state: &State, leader: &Leader, index: LogIndex, of: ServerId) -> Clause {
@@ -426,14 +430,23 @@ fn why_not_counted(world: &World, state: &State, leader: &Leader, index: LogInde
         })
         .unwrap_or_else(|| tr!("it has the entry, and {l} will learn that with the next heartbeat").into());
     }
+    let progress = leader.followers().find(|(follower, _)| *follower == of).map(|(_, progress)| progress);
+    let gets_snapshot = progress.is_some_and(|progress| matches!(progress.pace, Pace::Snapshot { .. }));
+    // A match index never decreases within a term (Figure 2).
+    if counts_on_lost(world, l, of) && !gets_snapshot {
+        return tr!("its disk has lost entries that it had acknowledged. {l} never sends those again in this term, but a new leader does").into();
+    }
+    let lost = host.log().last_index().next();
+    let outdated = translated("its acknowledgement of an entry that it no longer has");
+    if let Some(clause) = first_in_flight(world, [of, l], outdated, &|body| acknowledges(body, lost)) {
+        return clause;
+    }
     if let Some(clause) =
         first_in_flight(world, [l, of], translated("the entry"), &|body| carries(body, index))
     {
         return clause;
     }
-    let Some((_, Progress { next_index, pace, .. })) =
-        leader.followers().find(|(follower, _)| *follower == of)
-    else {
+    let Some(Progress { next_index, pace, .. }) = progress else {
         let is_final = world.host(l).is_some_and(|own| own.unsent().all(|message| message.to != of));
         let nothing = is_final.then_some(Prediction::HearsNothing { server: of, from: l });
         return Clause::new(tr!("{l} sends nothing to it"), nothing);
