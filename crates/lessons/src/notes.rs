@@ -78,7 +78,7 @@ pub const ANSWERED: [[&str; 2]; 7] = translatable([
     ],
     [
         "What happens when a term overflows?",
-        "Raft has no rule for it, because a 64-bit term outlasts the cluster: at ten elections a second, it takes 58 billion years. A term must never start again at 0.",
+        "Raft has no rule for it, because a 64-bit term outlasts the cluster: at ten elections a second, it lasts billions of years. A term must never start again at 0.",
     ],
     [
         "Does a snapshot block writes?",
