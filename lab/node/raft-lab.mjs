@@ -50,8 +50,11 @@ function describeError(error) {
 
 const sharedInteger = () => new Int32Array(new SharedArrayBuffer(4));
 
+/** The command itself says what to run for these files (lab/src/judge.rs). @param {string} word */
+const isRust = (word) => word.endsWith(".rs") || word.endsWith("Cargo.toml");
+
 if (parentPort) await runCommand(parentPort, workerData);
-else if (process.argv[2] === "judge") await import("./judge.mjs");
+else if (process.argv[2] === "judge" && !process.argv.some(isRust)) await import("./judge.mjs");
 else runWorkers();
 
 // ── The main thread ──

@@ -210,6 +210,7 @@ test("its command raft-lab judges a file as the page does, watches it, and leads
   await writeFile(join(folder, "my_store.js"), "function onLogFull() {\n  1 +* 2;\n}");
   assert.match(judge("my_store.js").stdout, /Line 2: SyntaxError/);
   assert.deepEqual([judge("missing.js").status, judge("my_store.js", "--test", "none").status, judge().status], [1, 2, 2]);
+  assert.match(judge("src/main.rs").stderr, /run `cargo test` in its project/);
   assert.match(judge("my_store.js", "--test", "none").stderr, /A follower needs a snapshot/);
 
   await writeFile(join(folder, "my_raft.py"), "import raft");
