@@ -218,8 +218,16 @@ mod tests {
     #[test]
     fn try_passes_everything_after_two_hyphens_to_the_program() {
         let (program, faults) = (split("node --help -- -x"), Some(split("disks clocks")));
-        let options =
-            r#try::Options { program, servers: None, seeds: 200, from: 1, seconds: 10, faults, fields: None };
+        let options = r#try::Options {
+            program,
+            servers: None,
+            seeds: 200,
+            from: 1,
+            seconds: 10,
+            faults,
+            fields: None,
+            no_shorten: false,
+        };
         let line = "try --faults disks,clocks -- node --help -- -x";
         assert_eq!(valid(line), Command::Portable(Portable::Try(options)));
     }

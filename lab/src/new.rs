@@ -7,12 +7,13 @@ use clap::Args;
 use crate::platform::Platform;
 use crate::terminal::{Terminal, sanitize};
 
-const FILES: [(&str, &str); 6] = [
+const FILES: [(&str, &str); 7] = [
     ("Cargo.toml", include_str!("../adapters/rust/Cargo.toml.in")),
     (".gitignore", "/target\n/seed-*.jsonl\n"),
     ("src/main.rs", include_str!("../adapters/rust/src/main.rs")),
     ("src/raft.rs", include_str!("../adapters/rust/src/raft.rs")),
     ("src/process.rs", include_str!("../adapters/rust/src/process.rs")),
+    ("src/rules.rs", include_str!("../adapters/rust/src/rules.rs")),
     ("tests/faults.rs", include_str!("../adapters/rust/tests/faults.rs")),
 ];
 

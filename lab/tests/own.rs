@@ -3,6 +3,7 @@
 mod examples;
 mod fields;
 mod rust;
+mod variants;
 mod write_raft;
 
 use std::path::{Path, PathBuf};

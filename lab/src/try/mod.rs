@@ -12,7 +12,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use clap::builder::PossibleValuesParser;
 use clap::{ArgAction, Args, value_parser};
 use guests::{Attempt, FAULTS};
-use swarm::{Attack, Plan};
+use swarm::{Attack, Kind, Plan};
 
 use crate::platform::{Launch, Platform};
 use crate::terminal::{Style, Terminal, sanitize};
@@ -27,6 +27,7 @@ that Raft doesn't allow. docs/own-raft.md tells what your program needs.
 
 The faults are crashes, pauses, partitions, messages (late, lost, doubled or reordered), disks and clocks.
 The fault adversary adds a run to three seeds in ten. It aims at known bugs, such as Figure 8 or stale reads.
+The fault messages adds a run to one seed in ten, in which many messages arrive twice.
 The default is all of them, and for a program without an adapter only partitions.
 
 It shortens the failed run and writes it to seed-N.jsonl. Drop that file onto the playground to see it.
@@ -42,6 +43,10 @@ const ADVERSARY: &str = "adversary";
 const SEEDS_PER_ATTACK: u64 = 5;
 /// The last digit of the seeds in which the adversary reads at a deposed leader. They have no other attack.
 const STALE_READ_DIGIT: u64 = 7;
+/// The last digit of the seeds whose second run has doubled messages.
+const DOUBLED_DIGIT: u64 = 3;
+/// How often such a run changes which messages are doubled. Other faults have a share of up to 3.
+const DOUBLED_SHARE: u64 = 6;
 
 /// How long to look for a shorter run.
 const SHRINK_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(45);
@@ -53,7 +58,7 @@ pub(crate) struct Options {
     /// Your program and its arguments, after `--`, as in `raft-lab try -- python3 my_raft.py`.
     #[arg(last = true, required = true)]
     pub(crate) program: Vec<String>,
-    /// The number of servers, from 1 to 9. The default is 3, and 5 against the adversary.
+    /// The number of servers, from 1 to 9. The default is 3, and 5 in a seed's second run.
     #[arg(long, value_name = "N", value_parser = value_parser!(u8).range(1..=9))]
     pub(crate) servers: Option<u8>,
     /// The number of runs. It stops at the first one that goes wrong.
@@ -74,6 +79,45 @@ pub(crate) struct Options {
     /// What your program calls its variables, if the adapter can't tell: currentTerm=term,votedFor=vote.
     #[arg(long, value_name = "NAMES", value_parser = parse_fields)]
     pub(crate) fields: Option<String>,
+    /// Report a failed run at once, without shortening it.
+    #[arg(long)]
+    pub(crate) no_shorten: bool,
+}
+
+/// The run that some seeds get after their random one.
+#[derive(Clone, Copy)]
+enum SecondRun {
+    Attack(Attack),
+    Doubled,
+}
+
+impl SecondRun {
+    fn attempt(
+        self,
+        seed: u64,
+        options: &Options,
+        is_simulated: bool,
+        programs: &mut ServerProcesses<'_>,
+    ) -> Attempt {
+        // Most attacks need five servers. And with three, one reply makes a majority, so counting it twice does no harm.
+        let servers = options.servers.unwrap_or(5);
+        match self {
+            SecondRun::Attack(attack) => guests::attack_with(attack, seed, servers, programs),
+            SecondRun::Doubled => {
+                let mut plan = options.plan(seed, is_simulated);
+                plan.setup.servers = servers;
+                plan.shares.push((Kind::Duplication, DOUBLED_SHARE));
+                guests::attempt(&plan, programs)
+            }
+        }
+    }
+
+    fn description(self) -> String {
+        match self {
+            SecondRun::Attack(attack) => format!("an adversary that {}", attack.description()),
+            SecondRun::Doubled => "messages that arrive twice".to_owned(),
+        }
+    }
 }
 
 /// Checks that the value of `--fields` is a list of pairs. The adapter interprets them.
@@ -101,11 +145,13 @@ impl Options {
         guests::plan(seed, self.servers.unwrap_or(3), self.seconds, |name| self.has_fault(name, is_simulated))
     }
 
-    /// The attack in the seed's second run, if it has one.
-    fn attack(&self, seed: u64, is_simulated: bool) -> Option<Attack> {
+    fn second_run(&self, seed: u64, is_simulated: bool) -> Option<SecondRun> {
+        if seed % 10 == DOUBLED_DIGIT {
+            return self.has_fault("messages", is_simulated).then_some(SecondRun::Doubled);
+        }
         let stale_read = (seed % 10 == STALE_READ_DIGIT).then_some(Attack::StaleRead);
         let attack = seed.is_multiple_of(SEEDS_PER_ATTACK).then(|| Attack::of(seed)).or(stale_read);
-        attack.filter(|_| self.has_fault(ADVERSARY, is_simulated))
+        attack.filter(|_| self.has_fault(ADVERSARY, is_simulated)).map(SecondRun::Attack)
     }
 }
 
@@ -125,17 +171,16 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
         platform.announce(NO_ADAPTER);
     }
     let (has_events, remarks) = (AtomicBool::new(false), SeedRemarks::default());
-    let first_failure = Mutex::new(None::<(u64, Attempt, Option<Attack>, bool)>);
+    let first_failure = Mutex::new(None::<(u64, Attempt, Option<SecondRun>, bool)>);
     platform.test_seeds(options.all_seeds(), &|seed| {
         let programs = &mut ServerProcesses::new(&launch, platform);
         let mut attempt = guests::attempt(&options.plan(seed, is_simulated), programs);
         let has_passed = attempt.outcome.failure.is_none() && !platform.is_interrupted();
-        let attack = options.attack(seed, is_simulated).filter(|_| has_passed);
-        if let Some(attack) = attack {
-            PassedRuns::add(false, platform);
+        let second = options.second_run(seed, is_simulated).filter(|_| has_passed);
+        if let Some(second) = second {
+            PassedRuns::add(None, platform);
             remarks.add(seed, &attempt, platform);
-            // Most attacks need five servers.
-            attempt = guests::attack_with(attack, seed, options.servers.unwrap_or(5), programs);
+            attempt = second.attempt(seed, options, is_simulated, programs);
         }
         // Ctrl-C also ends the servers, which isn't their fault.
         if platform.is_interrupted() {
@@ -148,24 +193,26 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
             .for_each(|line| platform.announce(&sanitize(line)));
         has_events.fetch_or(attempt.has_events, Ordering::Relaxed);
         if attempt.outcome.failure.is_none() {
-            PassedRuns::add(attack.is_some(), platform);
+            PassedRuns::add(second, platform);
             remarks.add(seed, &attempt, platform);
             return true;
         }
         let mut first_failure = first_failure.lock().expect("a panic aborts");
         if first_failure.as_ref().is_none_or(|(known, ..)| seed < *known) {
-            *first_failure = Some((seed, attempt, attack, programs.has_hung));
+            *first_failure = Some((seed, attempt, second, programs.has_hung));
         }
         false
     });
     let first_failure = first_failure.into_inner().expect("a panic aborts");
     let is_success = first_failure.is_none();
     let mut saved = Vec::new();
-    if let Some((seed, attempt, attack, has_hung)) = first_failure {
+    if let Some((seed, attempt, second, has_hung)) = first_failure {
         let servers = attempt.outcome.setup.servers;
-        let shrunk = shrink_and_report(seed, attempt, has_hung, &launch, platform, terminal);
-        if let Some(attack) = attack.map(Attack::description) {
-            terminal.print(&format!("  This run has {servers} servers, and an adversary that {attack}."));
+        // After a hang, each shorter run would hang as long again.
+        let keeps_whole = has_hung || options.no_shorten;
+        let shrunk = shrink_and_report(seed, attempt, keeps_whole, &launch, platform, terminal);
+        if let Some(faults) = second.map(SecondRun::description) {
+            terminal.print(&format!("  This run has {servers} servers, and {faults}."));
         }
         remarks.add(seed, &shrunk, platform);
         saved.push((seed, shrunk.log));
@@ -187,7 +234,7 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
 fn shrink_and_report(
     seed: u64,
     attempt: Attempt,
-    has_hung: bool,
+    keeps_whole: bool,
     launch: &Launch,
     platform: &dyn Platform,
     terminal: &mut Terminal<'_>,
@@ -198,8 +245,7 @@ fn shrink_and_report(
         report::print_failure(seed, &attempt, terminal);
         return attempt;
     }
-    if has_hung {
-        // Each shorter run would hang as long again.
+    if keeps_whole {
         report::print_failure(seed, &attempt, terminal);
         terminal.print(&format!("  The run up to there: {}", report::save(seed, &attempt.log, platform)));
         return attempt;
@@ -244,6 +290,7 @@ mod tests {
                 seconds: 1,
                 faults: faults.map(|names| names.into_iter().map(str::to_owned).collect()),
                 fields: None,
+                no_shorten: false,
             };
             (0..20).map(|seed| format!("{:?}", options.plan(seed, is_simulated))).collect::<Vec<_>>()
         };

@@ -46,6 +46,8 @@ struct Process {
     tail: VecDeque<String>,
     /// Whether it has had a turn. In the first one, an adapter loads the program.
     has_had_turn: bool,
+    /// The mistake that its adapter has reported. It ends the run in the next turn, when the log has the lines before it.
+    mistake: Option<String>,
 }
 
 /// A line that a process has written, or EOF if `line` is `None`.
@@ -193,6 +195,7 @@ impl Programs for ServerProcesses<'_> {
             partial_lines: Default::default(),
             tail: VecDeque::new(),
             has_had_turn: false,
+            mistake: None,
         });
         self.write(server, first);
         let (mut early, since) = (Vec::new(), self.platform.now());
@@ -217,6 +220,9 @@ impl Programs for ServerProcesses<'_> {
         if self.platform.is_interrupted() {
             return Err("the run was interrupted".to_owned());
         }
+        if let Some(Process { mistake: Some(mistake), .. }) = &self.running[server_index(server)] {
+            return Err(mistake.clone());
+        }
         self.write(server, line);
         let mut lines = Vec::new();
         if !self.is_simulated {
@@ -227,6 +233,14 @@ impl Programs for ServerProcesses<'_> {
         let (since, timeout) = (self.platform.now(), if has_had_turn { TURN_TIMEOUT } else { START_TIMEOUT });
         while lines.len() < MAX_LINES {
             let line = self.read_line(server, since, timeout)?;
+            if let Some(mistake) = reported_mistake(&line)
+                && let Some(process) = &mut self.running[server_index(server)]
+            {
+                process.mistake = Some(mistake);
+                // The rest of the turn is dropped, or the receiver of a wrong request might be blamed.
+                lines.push(r#"{"wait":0}"#.to_owned());
+                return Ok(lines);
+            }
             let is_last = line.starts_with("{\"wait\"");
             lines.push(line);
             if is_last {
@@ -268,6 +282,11 @@ impl Drop for ServerProcesses<'_> {
     fn drop(&mut self) {
         self.stop_all();
     }
+}
+
+/// The text of a line `{"mistake":"…"}`.
+fn reported_mistake(line: &str) -> Option<String> {
+    serde_json::from_str(line.strip_prefix(r#"{"mistake":"#)?.strip_suffix('}')?).ok()
 }
 
 /// Empties a buffer, and returns its text without trailing whitespace.

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use sim::Suspicion;
 use swarm::TrialFailure;
 
-use super::evidence;
+use super::{SecondRun, evidence};
 use crate::platform::Platform;
 use crate::terminal::{Style, Terminal, sanitize};
 
@@ -23,7 +23,7 @@ pub(super) fn print_failure(seed: u64, attempt: &Attempt, terminal: &mut Termina
             let seconds = waited.as_millis() / 1_000;
             format!("no client gets an answer within {seconds} s after everything was repaired")
         }
-        (None, failure) => failure.told(),
+        (None, failure) => without_repeated_name(&failure.told()).to_owned(),
     };
     print_headline(seed, &what, terminal);
     let details = match (&attempt.wrong, failure) {
@@ -32,6 +32,14 @@ pub(super) fn print_failure(seed: u64, attempt: &Attempt, terminal: &mut Termina
         (None, _) => Vec::new(),
     };
     details.iter().for_each(|line| terminal.print(&format!("  {}", sanitize(line))));
+}
+
+/// A program's failure gets the server's name as a prefix, but the mistake that an adapter reports may already begin with it.
+fn without_repeated_name(told: &str) -> &str {
+    match told.split_once(": ") {
+        Some((server, rest)) if rest.starts_with(server) => rest,
+        _ => told,
+    }
 }
 
 /// Prints the first line of a failure as a headline, and indents the rest, which is the program's output.
@@ -62,27 +70,44 @@ fn save_as(file: &str, log: &str, platform: &dyn Platform) -> String {
 pub(super) struct PassedRuns {
     random: usize,
     attacks: usize,
+    doubled: usize,
 }
 
 impl PassedRuns {
     const RANDOM: &str = "passed";
     const ATTACK: &str = "passed an attack";
+    const DOUBLED: &str = "passed doubled messages";
 
-    pub(super) fn add(is_attack: bool, platform: &dyn Platform) {
-        platform.store(if is_attack { PassedRuns::ATTACK } else { PassedRuns::RANDOM });
+    pub(super) fn add(second: Option<SecondRun>, platform: &dyn Platform) {
+        platform.store(match second {
+            None => PassedRuns::RANDOM,
+            Some(SecondRun::Attack(_)) => PassedRuns::ATTACK,
+            Some(SecondRun::Doubled) => PassedRuns::DOUBLED,
+        });
     }
 
     pub(super) fn count(platform: &dyn Platform) -> PassedRuns {
         let stored = platform.stored();
         let count = |mark: &str| stored.iter().filter(|text| *text == mark).count();
-        PassedRuns { random: count(PassedRuns::RANDOM), attacks: count(PassedRuns::ATTACK) }
+        PassedRuns {
+            random: count(PassedRuns::RANDOM),
+            attacks: count(PassedRuns::ATTACK),
+            doubled: count(PassedRuns::DOUBLED),
+        }
     }
 }
 
 impl fmt::Display for PassedRuns {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.random, if self.random == 1 { "run" } else { "runs" })?;
-        if self.attacks == 0 { Ok(()) } else { write!(f, ", nor in {} against the adversary", self.attacks) }
+        for (count, kind) in
+            [(self.attacks, "against the adversary"), (self.doubled, "with doubled messages")]
+        {
+            if 0 < count {
+                write!(f, ", nor in {count} {kind}")?;
+            }
+        }
+        Ok(())
     }
 }
 
@@ -129,7 +154,11 @@ impl SeedRemarks {
         let suspicions = attempt.suspicions.iter().map(|suspicion| {
             (suspicion.mistake.code(), suspicion_lines(seed, suspicion, attempt.has_events))
         });
-        let unclear = Some(&attempt.not_understood).filter(|lines| !lines.is_empty()).map(|lines| {
+        // A program that fails cuts its log short, so what the log lacks says nothing about how it logs.
+        let is_cut_short =
+            matches!(attempt.outcome.failure, Some(TrialFailure::Guests { rule: "program", .. }));
+        let lines = &attempt.not_understood;
+        let unclear = (!is_cut_short && !lines.is_empty()).then(|| {
             let headline = format!("Not everything in the log of seed {seed} is understood:");
             ("unclear", [&[headline], &lines[..]].concat())
         });

@@ -48,7 +48,7 @@ pub(crate) const RUST: Language = Language {
     example: ("main.rs", include_str!("../../examples/raft.rs")),
     adapter: ("", ""),
     mistakes: include_str!("rust-mistakes.txt"),
-    habits: "",
+    habits: include_str!("rust-habits.txt"),
     compile: None,
     run: "",
 };

@@ -2,6 +2,9 @@
 //!
 //! `raft-lab try` starts this program once for each server, and talks to it in lines of JSON.
 
+#[path = "rules.rs"]
+mod rules;
+
 use std::collections::BTreeMap;
 use std::io::{self, IsTerminal};
 
@@ -9,6 +12,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use crate::raft::{Command, Effects, Entry, Raft, Request, Server, ServerId, State, Variables};
+use rules::{Call, Exchange, Rules};
 
 /// Times are in microseconds.
 const HEARTBEAT: u64 = 100_000;
@@ -17,6 +21,8 @@ const MIN_TIMEOUT: u64 = 300_000;
 const NOT_LEADER: u8 = 11;
 const NO_SUCH_KEY: u8 = 20;
 const OTHER_VALUE: u8 = 22;
+
+const LATE_HEARTBEAT: &str = "A new leader waits 100 ms for its first heartbeat. If it sends one at once, fewer others start an election (§5.2).";
 
 /// Runs one server until `raft-lab` ends it.
 pub fn run<R: Raft>() {
@@ -43,8 +49,7 @@ struct Process<R> {
     /// When the heartbeat of a leader or the election timer of another server is due.
     deadline: u64,
     is_leader: bool,
-    /// When a leader of the current term has last sent AppendEntries.
-    heard_at: Option<u64>,
+    rules: Rules,
     disk: String,
     applied: usize,
     values: BTreeMap<String, Value>,
@@ -67,13 +72,13 @@ impl<R: Raft> Process<R> {
             random: read(&init["seed"]),
             deadline: 0,
             is_leader: false,
-            heard_at: None,
+            rules: Rules::default(),
             applied: 0,
             values: BTreeMap::new(),
             lines: Vec::new(),
         };
         process.restart_timer();
-        process.finish(json!({ "event": "start" }));
+        process.finish(Call::Start, json!({ "event": "start" }));
         process
     }
 
@@ -97,15 +102,12 @@ impl<R: Raft> Process<R> {
             if self.is_leader {
                 self.deadline = self.now + HEARTBEAT;
                 self.raft.on_heartbeat(&mut self.server);
+                self.finish(Call::Heartbeat, json!({}));
             } else {
-                assert!(
-                    self.heard_at.is_none_or(|at| at + MIN_TIMEOUT <= self.now),
-                    "The election timer elapses just after the leader was heard. Each AppendEntries from it restarts the timer (§5.2)."
-                );
                 self.restart_timer();
                 self.raft.on_election_timeout(&mut self.server);
+                self.finish(Call::ElectionTimeout, json!({}));
             }
-            self.finish(json!({}));
         }
         self.write(json!({ "wait": self.deadline }));
     }
@@ -115,14 +117,15 @@ impl<R: Raft> Process<R> {
             return self.answer(&command, json!({ "type": "error", "code": NOT_LEADER }));
         }
         self.raft.on_command(&mut self.server, command);
-        self.finish(json!({}));
+        self.finish(Call::Command, json!({}));
     }
 
     /// A reply travels with its request, so the sender has nothing to remember.
     fn receive(&mut self, peer: ServerId, body: &Value) {
         let (raft, server, mut body) = (&mut self.raft, &mut self.server, body.clone());
         let is_reply = !body["reply"].is_null();
-        match (read(&body), is_reply) {
+        let request: Request = read(&body);
+        match (request.clone(), is_reply) {
             (Request::RequestVote(args), false) => body["reply"] = json!(raft.on_request_vote(server, args)),
             (Request::AppendEntries(args), false) => {
                 body["reply"] = json!(raft.on_append_entries(server, args))
@@ -134,9 +137,8 @@ impl<R: Raft> Process<R> {
                 raft.on_append_entries_reply(server, peer, args, read(&body["reply"]))
             }
         }
-        if !is_reply && body["type"] == "AppendEntries" && body["args"]["term"] == body["reply"]["term"] {
-            self.heard_at = Some(self.now);
-        }
+        let is_yes = body["reply"]["vote_granted"] == true || body["reply"]["success"] == true;
+        let exchange = Exchange { peer, request, reply_term: read(&body["reply"]["term"]), is_yes };
         let mut event = json!({ "event": body["type"], "args": body["args"], "reply": body["reply"] });
         for (name, value) in event["args"].as_object_mut().into_iter().flatten() {
             match name.as_str() {
@@ -147,15 +149,15 @@ impl<R: Raft> Process<R> {
         }
         if is_reply {
             event["from"] = json!(address(peer));
-        }
-        self.finish(event);
-        if !is_reply {
+            self.finish(Call::Reply(exchange), event);
+        } else {
+            self.finish(Call::Request(exchange), event);
             self.send(&address(peer), body);
         }
     }
 
-    /// Saves what a call has changed, and only then logs it, sends its messages and applies what is committed.
-    fn finish(&mut self, mut event: Value) {
+    /// Saves what a call has changed, and only then logs and checks it, sends its messages and applies what is committed.
+    fn finish(&mut self, call: Call, mut event: Value) {
         let disk = serialized(&self.raft);
         if disk != self.disk {
             self.write(json!({ "disk": disk }));
@@ -176,9 +178,16 @@ impl<R: Raft> Process<R> {
         event["commitIndex"] = json!(commit_index);
         let committed: Vec<Entry> = entries.iter().take(commit_index).skip(self.applied).cloned().collect();
         self.write(event);
+        let checked = self.rules.check(self.now, &call, &self.raft.variables(), &self.server);
         let Effects { sent, printed, restarts_timer } = std::mem::take(&mut self.server.effects);
         printed.into_iter().for_each(|text| self.write(json!({ "note": text })));
+        if let Err(mistake) = checked {
+            self.write(json!({ "mistake": format!("S{} {mistake}", self.server.me()) }));
+        }
         let was_leader = std::mem::replace(&mut self.is_leader, state == State::Leader);
+        if !was_leader && self.is_leader && sent.len() < self.server.peers().len() {
+            self.write(json!({ "note": LATE_HEARTBEAT }));
+        }
         match (was_leader, self.is_leader) {
             (false, true) => self.deadline = self.now + HEARTBEAT,
             (_, false) if was_leader || restarts_timer => self.restart_timer(),
