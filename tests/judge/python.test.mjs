@@ -189,6 +189,50 @@ test("nothing but on_disk survives a crash, and servers share nothing", () => {
   );
 });
 
+test("each copy of a message or an entry has the values and types of a pickle's, and shares no more than that", () => {
+  const law = `import dataclasses, enum, sys
+copies, pickle = sys.modules["copies"], sys.modules["pickle"]
+class Kind(enum.StrEnum): WRITE = "write"
+class Row(Entry): pass
+def parts(value):
+    inner = value if isinstance(value, (list, tuple)) else vars(value).values() if dataclasses.is_dataclass(value) else ()
+    return [value, *(part for item in inner for part in parts(item))]
+def check(value, index):
+    data = pickle.dumps(value)
+    ours, theirs = [
+        [(type(a), repr(a), a is b, a is c) for a, b, c in zip(parts(copy()), parts(copy()), parts(value), strict=True)]
+        for copy in (lambda: copies.decoded(index), lambda: pickle.loads(data))
+    ]
+    assert ours == theirs, value
+def law():
+    given = copies.decoded({"client": 9, "msg_id": 300, "type": "write", "key": "a key", "value": 1})
+    others = [{}, {"value": True}, {"value": [1]}, {"type": Kind.WRITE}, {"client": []}]
+    for command in [None, "no-op", *(dataclasses.replace(given, **other) for other in others), given]:
+        for entry in Entry(1, command), Entry(999, command), Entry(True, command), Row(1, command):
+            check(entry, copies.keep_entry(entry)[0])
+            for forced in {}, {"term": 2}, {"note": []}:
+                vars(entry).update(forced)
+                for term, entries in (1, [entry]), (1, (entry,)), (1.0, [entry]), (257, []), (1, []):
+                    message = AppendEntries(term, 1, 0, 0, entries, 0)
+                    check(message, copies.message_for_judge(message)[0])
+    print("it holds")`;
+  assert.deepEqual(printedBy(changed(...atTop(law), ...inInit("if self.me == 1: law()"))), ["S1 it holds"]);
+});
+
+test("unusual texts and numbers get from Python to the judge, also after its memory has grown", () => {
+  const lines = ["big = bytes(80_000_000)", "print('é选票🗳\\0\\ud800')", "print(*range(2_500), sep='')"];
+  assert.deepEqual(printedBy(changed(...inInit(`if self.me == 1: ${lines.join("; ")}`))), [
+    "S1 é选票🗳\0\ud800",
+    `S1 ${[...Array(2_500).keys()].join("")}`,
+  ]);
+  for (const [term, shown] of [
+    ["-1", "-1"],
+    ["-2**40", "-1099511627776"],
+    ["10**400", "Infinity"],
+  ])
+    assert.match(judge(changed(...inInit(`self.current_term = ${term}`)), ONE_RUN).output, RegExp(`a whole number, but it is ${shown}\\.`));
+});
+
 test("a run repeats exactly, with random, the time, uuid, and sets of texts and of objects", () => {
   const text = changed(
     ...atTop(
@@ -208,4 +252,10 @@ test("a run repeats exactly, with random, the time, uuid, and sets of texts and 
 test("a change inside an entry is seen", () => {
   const text = TYPED.replace("    def on_heartbeat(self) -> None:\n", "$&        self.log[1].term += len(self.log) > 2\n");
   assert.match(judge(text, { runs: 0, isVerdictOnly: true }).output, /changes entry 1 of its own log/);
+});
+
+// This one is last, because the page wouldn't use the interpreter again.
+test("a value that overflows the stack is named as the cause", () => {
+  const lines = ["deep = []", "for _ in range(200_000): deep = [deep]", "self.send(self.peers[0], RequestVote(1, self.me, 0, deep))"];
+  assert.match(judge(changed(...inTimeout(...lines)), { runs: 0 }).output, /^Your code can't run here\nPython has run out of stack/);
 });

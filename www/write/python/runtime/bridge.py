@@ -1,8 +1,7 @@
-"""Runs the learner's five servers for mirror.js. The only entry is `call`, which takes and returns JSON."""
+"""Runs the learner's five servers for mirror.js. The only entry is `call`, which c-api.js calls."""
 
 from __future__ import annotations
 
-import _json
 import builtins
 import copy
 import dataclasses
@@ -10,7 +9,7 @@ import functools
 import gc
 import inspect
 import io
-import json
+import marshal
 import operator
 import pickle
 import random
@@ -19,23 +18,36 @@ import sys
 import time
 import traceback
 import types
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any, NoReturn, cast
 
 import raft
 import tracer
-from copies import ATOMS, by_peer, copy_of, decoded, entry_for_judge, is_constant, keep, kept, message_for_judge, plain
+from copies import (
+    ATOMS,
+    by_peer,
+    copy_of,
+    decoded,
+    forget,
+    is_constant,
+    keep_disk,
+    keep_entry,
+    message_for_judge,
+    plain,
+)
 from tracer import FILE, Misuse
 
 # A result already shows these parameters, so they are left out of the local variables.
 SHOWN_PARAMETERS = ("self", "peer", "args", "reply", "command")
+# The variables in the event "values".
+VALUES = ("current_term", "voted_for", "commit_index", "state")
 # The limit for one call. The judge allows far fewer messages. Prints may use half, so they never crowd out a message.
 MAX_EVENTS = 20_000
 # Deeper calls could overflow the browser's stack, which Python doesn't survive.
 MAX_DEPTH = 150
 
 # What has happened in the current call, in order. mirror.js applies these events to its mirror.
-events: list[list[Any]] = []
+events: list[Sequence[Any]] = []
 is_replaying = is_tracing = False
 
 
@@ -44,7 +56,7 @@ class Output(io.TextIOBase):
 
     def write(self, text: str) -> int:
         if is_replaying and len(events) < MAX_EVENTS // 2:
-            events.append(["print", text])
+            events.append(["print", str(text)])
         return len(text)
 
 
@@ -82,7 +94,8 @@ class RunningServer:
         self.names = vars(self.modules["my_raft"])
         self.names["__builtins__"] = {**vars(builtins), **tracer.HOOKS}
         self.peers, self.peer_count, tracer.turns = peers, len(peers), 0
-        exec(program, self.names)
+        # CPython tunes code to the classes and globals that it meets, so shared code would be slow on all servers.
+        exec(marshal.loads(program), self.names)
         hide_addresses(self.names, {})
         kind = self.names.get("Raft")
         if not isinstance(kind, type) or not issubclass(kind, raft.Server):
@@ -96,10 +109,14 @@ class RunningServer:
         self.has_log_on_disk = "log" in names and isinstance(getattr(self.server, "log", None), list)
         self.whole_log = b"" if "log" in names and not self.has_log_on_disk else None
         self.is_started = True
+        self.methods: dict[type, str] = {}
+        self.read_variables = operator.attrgetter(*dict.fromkeys([*VALUES, *self.on_disk]))
         # The log after the latest call, and the fields of each entry, which are compared much faster than objects.
         self.entries: list[Any] = []
         self.rows: list[Any] = []
+        self.are_entries_constant = False
         # Copies of what was last reported to the judge.
+        self.variables: tuple[Any, ...] = ()
         self.values: tuple[Any, ...] = ()
         self.progress: tuple[Any, ...] = ()
         self.old_rows: list[Any] = []
@@ -111,36 +128,48 @@ class RunningServer:
             raise Misuse("early")
         if type(peer) is not int:
             raise Misuse("peer", repr(peer))
+        method = self.methods.get(type(request)) or self.method_for(request)
+        if len(events) < MAX_EVENTS:
+            if self.has_other_entries():
+                self.report_log()
+            # The judge checks the message after the call, so it needs the line that has called `Server.send`.
+            events.append(("send", peer, method, message_for_judge(request), sys._getframe(2).f_lineno))
+
+    def method_for(self, request: Any) -> str:
         method = raft.method_for(self.server, request)
         if method.endswith("_reply"):
             raise Misuse("reply")
         if not hasattr(self.server, method):
             raise Misuse("request", repr(request), method)
-        if len(events) < MAX_EVENTS:
-            if self.has_other_entries():
-                self.report_log()
-            # The judge checks the message after the call, so it needs the line that has called `Server.send`.
-            events.append(["send", peer, method, message_for_judge(request), [sys._getframe(2).f_lineno]])
+        # Otherwise, the request's fields have chosen the method.
+        if method == raft.method_named_after(type(request).__name__):
+            self.methods[type(request)] = method
+        return method
 
     def restart_timer(self) -> None:
         if len(events) < MAX_EVENTS:
-            events.append(["timer"])
+            events.append(("timer",))
 
     def has_other_entries(self) -> bool:
-        log = raft.items_of(self.server.log)
+        log = self.server.log
+        if self.are_entries_constant and type(log) is list and self.entries == log:
+            return False
+        log = raft.items_of(log)
         if log is None:
             raise Misuse("log", repr(self.server.log))
-        if len(log) == len(self.entries) and all(map(operator.is_, log, self.entries)):
-            return False
-        self.entries, self.rows = log[:], [getattr(entry, "__dict__", entry) for entry in log]
-        return True
+        return len(log) != len(self.entries) or not all(map(operator.is_, log, self.entries))
 
     def report_log(self) -> None:
-        log, old = self.entries, self.old_rows
-        at = [*map(operator.eq, self.rows, old), False].index(False)
-        events.append(["log", at, [{**entry_for_judge(entry), "$": keep(entry)} for entry in log[at:]]])
+        log, old = list(raft.items_of(self.server.log) or ()), self.old_rows
+        # Mostly, entries were only appended.
+        same = len(self.entries) if self.are_entries_constant and self.entries == log[: len(self.entries)] else 0
+        rows = [getattr(entry, "__dict__", entry) for entry in log[same:]]
+        self.entries, self.rows[same:] = log, rows
+        self.are_entries_constant = all(map(is_constant, log[same:]))
+        at = same or [*map(operator.eq, rows, old), False].index(False)
+        events.append(("log", at, [keep_entry(entry) for entry in log[at:]]))
         old[at:] = [
-            row if is_constant(entry) else copy_of(row) for row, entry in zip(self.rows[at:], log[at:], strict=True)
+            self.rows[index] if is_constant(log[index]) else copy_of(self.rows[index]) for index in range(at, len(log))
         ]
         self.texts.pop("log", None)
         if self.whole_log is not None:
@@ -150,23 +179,12 @@ class RunningServer:
         server = self.server
         if self.has_other_entries() or self.rows != self.old_rows:
             self.report_log()
-        values = server.current_term, server.voted_for, server.commit_index, server.state
-        if values != self.values:
-            self.values = values
-            events.append(["values", *map(plain, (*values[:3], raft.state_named(server.state, self.names)))])
+        if (variables := self.read_variables(server)) != self.variables:
+            self.report_variables(variables)
         progress = getattr(server, "next_index", None), getattr(server, "match_index", None)
         if progress != self.progress:
-            self.progress = tuple(map(copy.copy, progress))
-            events.append(["progress", *map(by_peer, progress)])
-        saved = {name: getattr(server, name) for name in self.on_disk}
-        if self.whole_log:
-            saved["log"] = self.whole_log
-        if saved != self.saved:
-            # Only a pickle shows a change deep inside a value.
-            comparable = saved if ATOMS.issuperset(map(type, saved.values())) else pickle.dumps(saved)
-            if comparable != self.saved:
-                self.saved = comparable
-                events.append(["saved", keep(saved)])
+            self.progress = copy.copy(progress[0]), copy.copy(progress[1])
+            events.append(("progress", by_peer(progress[0]), by_peer(progress[1])))
         if len(self.peers) < self.peer_count:
             self.peer_count = len(self.peers)
             events.append(["peers", [*map(plain, self.peers)]])
@@ -175,6 +193,23 @@ class RunningServer:
             tracer.identities.clear()
         if is_replaying:
             self.report_texts()
+
+    def report_variables(self, variables: tuple[Any, ...]) -> None:
+        if (values := variables[: len(VALUES)]) != self.values:
+            term, vote, commit_index, state = self.values = values
+            state = state if type(state) is str else plain(raft.state_named(state, self.names))
+            events.append(("values", plain(term), plain(vote), plain(commit_index), state))
+        saved = {name: getattr(self.server, name) for name in self.on_disk}
+        if self.whole_log:
+            saved["log"] = self.whole_log
+        if saved != self.saved:
+            # Only a pickle shows a change deep inside a value.
+            comparable = saved if ATOMS.issuperset(map(type, saved.values())) else pickle.dumps(saved)
+            if comparable != self.saved:
+                self.saved = comparable
+                events.append(("saved", keep_disk(saved)))
+        # A disk that needs a pickle must be looked at after every call.
+        self.variables = variables if type(self.saved) is dict else ()
 
     def report_texts(self) -> None:
         """Reports the repr of each changed variable, for the tab Variables."""
@@ -189,19 +224,19 @@ class RunningServer:
 
 
 servers: dict[int, RunningServer] = {}
-program = compile("", FILE, "exec")
+program = b""
 
 
 def load(text: str) -> None:
     global program
-    program = tracer.instrumented(text)
+    program = marshal.dumps(tracer.instrumented(text))
 
 
 def begin(is_replay: bool, is_traced: bool) -> None:
     global is_replaying, is_tracing
     is_replaying, is_tracing = is_replay, is_traced
     tracer.identities.clear()
-    kept.clear()
+    forget()
     servers.clear()
     gc.collect()
 
@@ -223,14 +258,18 @@ def restore(me: int, saved: int, log: list[int] | None) -> None:
     servers[me].report_changes()
 
 
-def run(me: int, method: str, peer: int | None, *values: Any) -> Any:
+def run(me: int, method: str, peer: int | None, args: Any = None, reply: Any = None) -> Any:
     running = servers[me]
     # Pickle looks up classes in `sys.modules`, and must find those of this server.
     sys.modules.update(running.modules)
     handle = getattr(running.server, method)
     tracer.turns = 0
     try:
-        arguments = [peer, *map(decoded, values)] if peer else [*map(decoded, values)]
+        arguments = [peer] if peer else []
+        if args is not None:
+            arguments.append(decoded(args))
+        if reply is not None:
+            arguments.append(decoded(reply))
         result = traced(handle, arguments) if is_tracing else handle(*arguments)
     except Exception:
         if is_replaying:
@@ -260,19 +299,15 @@ def write(value: Any) -> str:
 
 
 JOBS: dict[str, Callable[..., Any]] = {job.__name__: job for job in (load, begin, start, restore, run, write)}
-decode = json.JSONDecoder().raw_decode
-# `json.dumps` would create an encoder for each call.
-encode = _json.make_encoder(None, repr, _json.encode_basestring_ascii, None, ":", ",", False, False, True)
 
 
-def call(text: str) -> str:
+def call(job: tuple[Any, ...]) -> tuple[Any, ...]:
     """Takes the name of a job with its arguments, and returns the job's events with its result or its error."""
-    name, *values = decode(text)[0]
     events.clear()
     try:
-        return "".join(encode([events, JOBS[name](*values)], 0))
+        return events, JOBS[job[0]](*job[1:])
     except BaseException as error:
-        return json.dumps([events, None, describe_error(error)])
+        return events, None, describe_error(error)
 
 
 def describe_error(error: BaseException) -> dict[str, Any]:

@@ -1,14 +1,18 @@
 """Copies the values that pass between the learner's servers and the judge.
 
 Messages, entries and disks stay here as copies, so they keep their types and share nothing. The judge gets what it
-needs of each, and under "$" its index in `kept`. Any other value that JSON would change comes as {"$text": repr}.
+needs of each, and its index in `kept`. Any other value that JavaScript would change comes as {"$text": repr}.
+
+Pickle is slow, so the usual messages and entries are kept as their fields, and built again from those.
 """
 
 from __future__ import annotations
 
 import copy
+import functools
 import pickle
 import sys
+from collections.abc import Callable, Iterable
 from typing import Any
 
 from raft import Command, Entry, fields_of, items_of
@@ -21,9 +25,28 @@ BOOLEAN_FIELDS = ("success", "vote_granted")
 # Each process has only one object for each of these values, so only they may be the same object on two servers.
 SINGLETONS = {None, *range(-5, 257)}
 
-# A pickle, or a faster form for an object of singletons: its module, its class, its fields, and its pickled entries.
-Stored = bytes | tuple[str, str, dict[str, Any], bytes | None]
-kept: list[Stored] = []
+# A term, and the `client` and `msg_id` of the command, if there is one.
+EntryView = tuple[Any, ...]
+# An object of singletons: its module, its class, its fields, and its entries.
+Flat = tuple[tuple[str, str], dict[str, Any], bytes | list[EntryView] | None]
+# A pickle, a message, a disk of singletons, or one usual entry.
+kept: list[bytes | Flat | dict[str, Any] | list[EntryView]] = []
+# The clients' commands by `client` and `msg_id`: the fields, their types, and what copies each that is no singleton.
+commands: dict[EntryView, tuple[dict[str, Any], list[type], list[tuple[str, Callable[[], Any]]]]] = {}
+# The usual entries of all logs by `id`, because each is sent many times: its view, its and its command's `__dict__`,
+# copies of those two, and the entry, so that no other gets its `id`.
+logged: dict[int, tuple[EntryView, object, object, Entry]] = {}
+
+new: Any = object.__new__
+# It also works on a frozen dataclass.
+assign = object.__setattr__
+
+
+def forget() -> None:
+    kept.clear()
+    commands.clear()
+    logged.clear()
+    simple_name.cache_clear()
 
 
 def plain(value: Any) -> Any:
@@ -37,65 +60,128 @@ def is_constant(entry: Any) -> bool:
     )
 
 
-def is_simple(kind: Any) -> bool:
-    """Whether another server has a class of this name, whose objects are nothing but their `__dict__`."""
+@functools.cache
+def simple_name(kind: Any) -> tuple[str, str] | None:
+    """The module and name by which another server finds a class, if its objects are nothing but their `__dict__`."""
     is_plain = kind is not object and kind.__new__ is object.__new__ and not hasattr(kind, "__slots__")
-    return is_plain and "." not in kind.__qualname__
+    return (kind.__module__, kind.__name__) if is_plain and "." not in kind.__qualname__ else None
 
 
-def are_singletons(fields: dict[str, Any]) -> bool:
-    return ATOMS.issuperset(map(type, fields.values())) and SINGLETONS.issuperset(fields.values())
+def are_singletons(values: Iterable[Any]) -> bool:
+    # A generator would take longer than these few turns.
+    for value in values:  # noqa: SIM110
+        if type(value) not in ATOMS or value not in SINGLETONS:
+            return False
+    return True
 
 
-def restored(value: Stored) -> Any:
-    if isinstance(value, bytes):
-        return pickle.loads(value)
-    module, name, fields, entries = value
-    made: Any = object.__new__(getattr(sys.modules[module], name))
-    made.__dict__.update(fields)
-    if entries is not None:
-        made.__dict__["entries"] = pickle.loads(entries) if entries else []
-    return made
+def usual_view(entry: Any) -> EntryView | None:
+    """A view from which `rebuilt` can copy an entry, if that is just an `Entry` with a client's command or none."""
+    if not is_constant(entry) or len(entry.__dict__) != 2 or entry.term not in SINGLETONS:
+        return None
+    if (command := entry.command) is None:
+        return (entry.term,)
+    fields, client, msg_id = command.__dict__, command.client, command.msg_id
+    known = type(client) is type(msg_id) is int and commands.get((client, msg_id))
+    is_unchanged = known and known[0] == fields and known[1] == [*map(type, fields.values())]
+    return (entry.term, client, msg_id) if is_unchanged else None
 
 
-def keep(value: Any) -> int:
-    kept.append(pickle.dumps(value))
+def usual_views(entries: list[Any]) -> list[EntryView] | None:
+    views = []
+    for entry in entries:
+        known = logged.get(id(entry))
+        view = known[0] if known and known[1] == known[2] else usual_view(entry)
+        if view is None:
+            return None
+        views.append(view)
+    return views
+
+
+def rebuilt(views: list[EntryView]) -> list[Entry]:
+    entries = []
+    for view in views:
+        command = None
+        if len(view) > 1:
+            fields, _, copiers = commands[view[1], view[2]]
+            command, fields = new(Command), fields.copy()
+            for name, copier in copiers:
+                fields[name] = copier()
+            assign(command, "__dict__", fields)
+        entry = new(Entry)
+        assign(entry, "__dict__", {"term": view[0], "command": command})
+        entries.append(entry)
+    return entries
+
+
+def keep_disk(disk: dict[str, Any]) -> int:
+    kept.append(disk if are_singletons(disk.values()) else pickle.dumps(disk))
     return len(kept) - 1
+
+
+def keep_entry(entry: Any) -> tuple[int, EntryView]:
+    view = usual_view(entry)
+    if view and entry.command:
+        own, inner = entry.__dict__, entry.command.__dict__
+        logged[id(entry)] = view, (own, inner), (own.copy(), inner.copy()), entry
+    kept.append([view] if view else pickle.dumps(entry))
+    return len(kept) - 1, view or entry_for_judge(entry)
+
+
+def copier_of(value: Any) -> Callable[[], Any]:
+    return value.encode().decode if type(value) is str else functools.partial(pickle.loads, pickle.dumps(value))
+
+
+def command_of(given: dict[str, Any]) -> Command:
+    command = Command(**given)
+    if (key := (command.client, command.msg_id)) not in commands:
+        fields = dict(vars(command).items())
+        copiers = [(name, copier_of(value)) for name, value in fields.items() if value not in SINGLETONS]
+        commands[key] = fields, [*map(type, fields.values())], copiers
+    return command
 
 
 def decoded(value: Any) -> Any:
     """Decodes a value from the judge: an index in `kept`, a command, or a list of those."""
-    if type(value) is int:
-        return restored(kept[value])
-    return Command(**value) if type(value) is dict else [*map(decoded, value)]
+    if type(value) is not int:
+        return command_of(value) if type(value) is dict else [*map(decoded, value)]
+    stored: Any = kept[value]
+    if type(stored) is tuple:
+        (module, name), fields, entries = stored
+        message, fields = new(getattr(sys.modules[module], name)), fields.copy()
+        if entries is not None:
+            fields["entries"] = rebuilt(entries) if type(entries) is list else pickle.loads(entries)
+        assign(message, "__dict__", fields)
+        return message
+    if type(stored) is list:
+        return rebuilt(stored)[0]
+    return stored.copy() if type(stored) is dict else pickle.loads(stored)
 
 
-def entry_for_judge(entry: Any) -> dict[str, Any]:
+def entry_for_judge(entry: Any) -> EntryView:
     fields = getattr(entry, "__dict__", None) or fields_of(entry)
-    term, command = fields.get("term"), fields.get("command")
-    if type(command) is not Command:
-        return {"term": plain(term)}
-    return {
-        "term": term if type(term) is int else plain(term),
-        "command": {"client": command.client, "msg_id": command.msg_id},
-    }
+    term, command = plain(fields.get("term")), fields.get("command")
+    return (term, plain(command.client), plain(command.msg_id)) if type(command) is Command else (term,)
 
 
-def message_for_judge(message: Any) -> dict[str, Any]:
-    kind = type(message)
-    is_flat = is_simple(kind)
-    fields = {**(message.__dict__ if is_flat else fields_of(message))}
-    view = {**fields, "$": len(kept)}
-    items = items_of(fields.get("entries"))
-    entries = None if items is None else fields.pop("entries")
-    if not are_singletons(fields):
-        is_flat = False
-        view.update({name: bool(value) if name in BOOLEAN_FIELDS else plain(value) for name, value in fields.items()})
-    if items is not None:
-        view["entries"] = [*map(entry_for_judge, items)]
-        entries = b"" if type(entries) is list and not entries else is_flat and pickle.dumps(entries)
-    kept.append((kind.__module__, kind.__name__, fields, entries) if is_flat else pickle.dumps(message))
-    return view
+def message_for_judge(message: Any) -> tuple[int, dict[str, Any], list[EntryView] | None]:
+    """Keeps a message, and returns its index, its fields and its entries."""
+    kind: Any = type(message)
+    name = simple_name(kind)
+    fields = message.__dict__.copy() if name else {**fields_of(message)}
+    entries = views = usual = None
+    if "entries" in fields:
+        entries = fields["entries"]
+        views = usual = usual_views(entries) if type(entries) is list else None
+        if views is None and (items := items_of(entries)) is not None:
+            views = [*map(entry_for_judge, items)]
+        if views is not None:
+            fields["entries"] = None
+    if not are_singletons(fields.values()):
+        name = None
+        fields = {field: bool(value) if field in BOOLEAN_FIELDS else plain(value) for field, value in fields.items()}
+    kept.append((name, fields, usual if views is usual else pickle.dumps(entries)) if name else pickle.dumps(message))
+    return len(kept) - 1, fields, views
 
 
 def copy_of(row: Any) -> Any:

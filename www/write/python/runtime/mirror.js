@@ -12,8 +12,7 @@ import { wording } from "../../judge/wording.js";
 import { PYTHON_DETAILS, PYTHON_WORDING } from "./python-wording.js";
 /** @import { Anything, ServerFactory, Run, Simulation, Verdict } from "../../judge/types.js" */
 /** @import { Fact, Replay, Failure } from "../../types.js" */
-
-/** @typedef {(text: string) => string | undefined} Call `call` in bridge.py */
+/** @import { Call } from "./c-api.js" */
 
 const ON_DISK = tr('It lists the variables that survive a crash by their names in quotes, such as `["commit_index"]`.');
 const CONSTANTS = new Map([
@@ -76,9 +75,9 @@ class Bridge {
    * @param {(event: Anything[]) => void} [onEvent]
    */
   runJob(job, onEvent = () => {}) {
-    const answer = this.#call(JSON.stringify(job));
+    const answer = this.#call(job);
     if (!answer) throw new Violation(tr("Python has run out of stack. Is a value nested thousands of times?"), { kind: "Broken" });
-    const [events, result, error] = JSON.parse(answer);
+    const [events, result, error] = answer;
     const errors = [];
     for (const event of events) {
       try {
@@ -116,15 +115,24 @@ function forPython(value) {
 /** @type {Map<string, string>} */
 const CAMEL_CASE = new Map();
 
-/** Converts the field names of a message to camel case. @param {Record<string, unknown>} fields */
-function forJudge(fields) {
+/** Reads the result of `entry_for_judge` in copies.py. @param {unknown[]} parts */
+const entryOf = (parts) => (parts.length === 1 ? { term: parts[0] } : { term: parts[0], command: { client: parts[1], msg_id: parts[2] } });
+
+/**
+ * Reads the result of `message_for_judge` in copies.py, and converts the field names to camel case.
+ *
+ * @param {[index: number, fields: Record<string, unknown>, entries: unknown[][] | null]} parts
+ */
+function forJudge([index, fields, entries]) {
   /** @type {Record<string, unknown>} */
-  const renamed = {};
+  const message = {};
   for (const name in fields) {
     if (!CAMEL_CASE.has(name)) CAMEL_CASE.set(name, inCamelCase(name));
-    renamed[CAMEL_CASE.get(name) ?? name] = fields[name];
+    message[CAMEL_CASE.get(name) ?? name] = fields[name];
   }
-  return renamed;
+  if (entries) message.entries = entries.map(entryOf);
+  message.$ = index;
+  return message;
 }
 
 /**
@@ -144,7 +152,10 @@ const mirrorsOn = (bridge) => (me, peers, send, restartElectionTimer, console, t
     values: (currentTerm, votedFor, commitIndex, state) => Object.assign(code, { currentTerm, votedFor, commitIndex, state }),
     progress: (nextIndex, matchIndex) => Object.assign(code, { nextIndex, matchIndex }),
     saved: (saved) => (code.saved = saved),
-    log: (index, entries) => code.log.splice(index, Infinity, ...entries),
+    log(index, entries) {
+      code.log.length = index;
+      for (const [$, parts] of entries) code.log.push(Object.assign(entryOf(parts), { $ }));
+    },
     texts: (texts) => code.texts.push(...texts),
     timer: restartElectionTimer,
     peers: (left) => peers.splice(0, Infinity, ...left),
@@ -161,18 +172,18 @@ const mirrorsOn = (bridge) => (me, peers, send, restartElectionTimer, console, t
       cluster.remark("is", remark);
     },
     print: (text) => (printed += text),
-    send(peer, method, request, lines) {
+    send(peer, method, request, line) {
       // A malformed entry is reported as a mistake in the log. Otherwise, the judge would blame the message.
       const index = code.log.findIndex((/** @type {Anything} */ { term }, /** @type {number} */ index) => index && !isIndex(term));
       if (0 < index) throw MISUSES.entry(`log[${index}]`, quoted(code.log[index]));
       try {
         send(peer, requests[method], forJudge(request));
       } catch (error) {
-        throw Object.assign(Object(error), { lines });
+        throw Object.assign(Object(error), { lines: [line] });
       }
     },
   };
-  const onEvent = (/** @type {Anything[]} */ [kind, ...values]) => events[kind](...values);
+  const onEvent = (/** @type {Anything[]} */ event) => events[event.shift()](...event);
   const invoke = (/** @type {string} */ job, /** @type {unknown[]} */ ...values) => {
     try {
       return bridge.runJob([job, me, ...values], onEvent);

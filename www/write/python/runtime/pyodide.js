@@ -1,6 +1,7 @@
 /*! Pyodide: MPL-2.0, with CPython and others. See licenses.txt beside this file. */
-// Starts Pyodide. Everything that depends on its internals is in this file. xtask/python.mjs bundles both as a classic script, and
-// tests/judge/python.test.mjs fails if an upgrade breaks it.
+// Starts Pyodide. Everything that depends on its internals is in this file and in c-api.js. xtask/python.mjs bundles them with
+// Pyodide as a classic script, and tests/judge/python.test.mjs fails if an upgrade breaks it.
+import { bridgeOn } from "./c-api.js";
 
 /** The ABI of the pinned version of Pyodide, as in its pyodide-lock.json. */
 const ABI_VERSION = "2026_0";
@@ -10,7 +11,7 @@ const ABI_VERSION = "2026_0";
  *
  * @param {WebAssembly.Module} module has the standard library in its custom section `library`
  * @param {Record<string, string>} sources the source of each of our Python modules, by name
- * @returns {Promise<(text: string) => string>} `call` in bridge.py
+ * @returns {Promise<import("./c-api.js").Call>}
  */
 export async function startPython(module, sources) {
   const [library] = WebAssembly.Module.customSections(module, "library");
@@ -46,5 +47,5 @@ export async function startPython(module, sources) {
     return array;
   };
   for (const [name, text] of Object.entries(sources)) python.FS.writeFile(`${name}.py`, text);
-  return python.pyimport("bridge").call;
+  return bridgeOn(Object(python)._module, (expression) => python.runPython(`id(${expression})`));
 }
