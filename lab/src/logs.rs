@@ -4,7 +4,7 @@ use std::fs;
 use std::io::Read;
 
 use clap::Args;
-use exam::{Chance, Fate, Logs, Round, Verdict};
+use exam::{Chance, Fate, NamedLogs, Round, Verdict};
 use raft::ServerSet;
 use serde_json::{Value, json};
 
@@ -20,6 +20,7 @@ It says whether the logs can occur, who can win the next election, and what can 
 
 With --json, the object has logs, which the page takes as ?logs=; verdict (possible, impossible or unknown);
 history; proof {rule, cells, text}; candidates [{server, chance, voters}]; and entries [{index, term, fate}].
+All of these count the servers from 1; names has what you called each.
 
 The exit status is 0 if the logs can occur, 1 if they can't, if that is unknown or if they can't be read, and 2
 for an invalid command.";
@@ -57,43 +58,52 @@ fn answer(options: &Options, input: &mut dyn Read, terminal: &mut Terminal<'_>) 
             .collect::<Vec<_>>()
             .join("\n"),
     };
-    let logs = text.parse::<Logs>().map_err(|why| why.to_string())?;
-    Logs::left_out_of(&text).iter().for_each(|remark| terminal.print_error(remark));
-    let verdict = logs.verdict();
+    let named = text.parse::<NamedLogs>().map_err(|why| why.to_string())?;
+    named.remarks.iter().for_each(|remark| terminal.print_error(&sanitize(remark)));
+    let verdict = named.logs.verdict();
     match options.json {
-        true => terminal.print(&to_json(&logs, &verdict).to_string()),
-        false => print_text(&logs, &verdict, terminal),
+        true => terminal.print(&to_json(&named, &verdict).to_string()),
+        false => print_text(&named, &verdict, terminal),
     }
     let Verdict::Possible(rounds) = verdict else { return Ok(false) };
     if let Some(file) = &options.scenario {
-        fs::write(file, logs.history_script(&rounds))
+        fs::write(file, named.logs.history_script(&rounds))
             .map_err(|why| format!("{file}: can't write this file: {why}"))?;
+        if let Some(legend) = named.legend() {
+            terminal.print_error(&legend);
+        }
     }
     Ok(true)
 }
 
-fn print_text(logs: &Logs, verdict: &Verdict, terminal: &mut Terminal<'_>) {
-    terminal.print(&terminal.paint(Style::Title, verdict.sentence()));
+fn print_text(named: &NamedLogs, verdict: &Verdict, terminal: &mut Terminal<'_>) {
+    let logs = &named.logs;
+    terminal.print(&terminal.paint(Style::Title, "Your logs, as we read them"));
+    named.lines().lines().for_each(|line| terminal.print(&format!("  {line}")));
+    terminal.print(&format!("\n{}", terminal.paint(Style::Title, verdict.sentence())));
     match verdict {
-        Verdict::Impossible(proof) => return terminal.print(&proof.explanation()),
+        Verdict::Impossible(proof) => return terminal.print(&named.rename(&proof.explanation_for(logs))),
         Verdict::Possible(rounds) => {
-            rounds.iter().for_each(|round| terminal.print(&format!("  {}", round.sentence())))
+            rounds.iter().for_each(|round| terminal.print(&format!("  {}", named.rename(&round.sentence()))))
         }
         Verdict::Unknown => {}
     }
     terminal.print(&format!("\n{}", terminal.paint(Style::Title, "Who can win the next election?")));
     for candidacy in logs.candidacies() {
-        terminal.print(&format!("  {}", candidacy.sentence(logs)));
-        candidacy.ballots.iter().for_each(|ballot| terminal.print(&format!("    {}", ballot.sentence())));
+        terminal.print(&format!("  {}", named.rename(&candidacy.sentence(logs))));
+        candidacy
+            .ballots
+            .iter()
+            .for_each(|ballot| terminal.print(&format!("    {}", named.rename(&ballot.sentence()))));
     }
     terminal.print(&format!("\n{}", terminal.paint(Style::Title, "What can become of each entry?")));
-    logs.outlooks()
-        .iter()
-        .for_each(|outlook| terminal.print(&format!("  {}: {}", outlook.name(), outlook.fate.sentence())));
+    logs.outlooks().iter().for_each(|outlook| {
+        terminal.print(&format!("  {}: {}", named.rename(&outlook.name()), outlook.fate.sentence()))
+    });
     terminal.print(&terminal.paint(Style::Dim, Fate::assumptions()));
 }
 
-fn to_json(logs: &Logs, verdict: &Verdict) -> Value {
+fn to_json(NamedLogs { logs, names, .. }: &NamedLogs, verdict: &Verdict) -> Value {
     let numbers = |servers: ServerSet| servers.iter().map(raft::ServerId::number).collect::<Vec<_>>();
     let round = |round: &Round| {
         let copies: Vec<_> = round
@@ -118,7 +128,7 @@ fn to_json(logs: &Logs, verdict: &Verdict) -> Value {
             (
                 "impossible",
                 Value::Null,
-                json!({ "rule": proof.rule(), "cells": cells, "text": proof.explanation() }),
+                json!({ "rule": proof.rule(), "cells": cells, "text": proof.explanation_for(logs) }),
             )
         }
     };
@@ -138,5 +148,5 @@ fn to_json(logs: &Logs, verdict: &Verdict) -> Value {
                 .map(|entry| json!({ "index": entry.0, "term": entry.1, "fate": logs.fate(entry).name() })),
         );
     }
-    json!({ "logs": logs.to_string(), "verdict": name, "history": history, "proof": proof, "candidates": candidates, "entries": entries })
+    json!({ "logs": logs.to_string(), "names": names, "verdict": name, "history": history, "proof": proof, "candidates": candidates, "entries": entries })
 }

@@ -35,6 +35,18 @@ fn the_json_has_the_history_or_the_proof() {
 }
 
 #[test]
+fn the_text_has_what_was_read_and_the_names_of_the_writer_while_the_json_counts_from_1() {
+    let logs = ["S0: 112", "S1: 1", "S2: 11"];
+    let (_, text, _) = lab(&[&["logs"], &logs[..]].concat());
+    for words in ["  S0: 1 1 2\n  S1: 1\n  S2: 1 1\n", "S1 can't win", "S2 can win"] {
+        assert!(text.contains(words) && !text.contains("S3"), "{text}");
+    }
+    let (_, found) = answer(&logs);
+    assert_eq!(found["names"], json!(["S0", "S1", "S2"]));
+    assert_eq!(found["candidates"][1], json!({ "server": 2, "chance": "cannot", "voters": [2] }));
+}
+
+#[test]
 fn logs_that_can_not_be_read_name_their_line() {
     let (status, _, errors) = lab(&["logs", "1 1", "1 one"]);
     assert!(status == Some(1) && errors.starts_with("Line 2: “one” isn't a term"), "{errors}");

@@ -49,6 +49,30 @@ test("on a phone, a tap makes the logs impossible and marks the cells that prove
   assert.deepEqual(errors, []);
 });
 
+test("the grid is one stop for Tab, and the arrow keys move in it", async () => {
+  const { page, errors } = await open("?logs=1,1/1,2/1");
+  const reaches = async (keys, target) => {
+    for (const key of keys) await page.keyboard.press(key);
+    await appears(page, target.and(page.locator(":focus")));
+  };
+  await named(page, "Unknown").focus();
+  await reaches(["Tab", "ArrowUp", "ArrowLeft"], named(page, "S1, entry 1: term 1"));
+  await reaches(["ArrowDown", "ArrowDown", "ArrowDown", "ArrowRight", "Enter"], named(page, "S3, entry 2: term 1"));
+  await reaches(["ArrowUp", "End"], named(page, "S2, entry 6: none"));
+  await reaches(["Tab"], field(page));
+  await reaches(["Shift+Tab", "Home"], named(page, "S2, entry 1: term 1"));
+  await reaches(["Shift+Tab"], named(page, "Unknown"));
+  assert.deepEqual(errors, []);
+});
+
+test("after a refusal, neither the earlier answer nor its marks stay", async () => {
+  const { page } = await open("?logs=1,1/1,2/1,3");
+  await says(page, "No, these logs can't occur.");
+  await field(page).fill("S1: 1 1 _ 2");
+  await says(page, "a log has no holes");
+  assert.equal(await page.locator(".exam-logs .marked, .exam-answers h3").count(), 0);
+});
+
 test("a link has the logs, their current terms, and which are unknown", async () => {
   const { page } = await open("?logs=1,2,4/1,2_4/-/x/x");
   assert.equal(await field(page).inputValue(), "S1: 1 2 4\nS2 term 4: 1 2\nS3: -\nS4: ?\nS5: ?");

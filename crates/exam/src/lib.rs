@@ -7,6 +7,7 @@
 //! | module | finds |
 //! | --- | --- |
 //! | `logs`, `parse` | the [`Logs`] in what people write |
+//! | `named` | the writer's names for the servers |
 //! | `proof` | a rule that the logs break |
 //! | `history` | rounds that lead to the logs |
 //! | `election` | the votes of each server |
@@ -30,6 +31,7 @@ mod election;
 mod fate;
 mod history;
 mod logs;
+mod named;
 mod parse;
 mod proof;
 mod puzzle;
@@ -39,6 +41,7 @@ mod script;
 pub use election::{Ballot, Candidacy, Chance};
 pub use fate::{Fate, Outlook};
 pub use logs::{Cell, EXAMPLES, GivenServer, Logs};
+pub use named::NamedLogs;
 pub use parse::LogsError;
 pub use proof::Proof;
 pub use puzzle::{Puzzle, PuzzleKind};

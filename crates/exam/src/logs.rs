@@ -96,11 +96,7 @@ impl Logs {
     /// A line for each server, as people write them.
     #[must_use]
     pub fn lines(&self) -> String {
-        let line = |(place, GivenServer { log, term }): (usize, &GivenServer)| {
-            let log = log.as_deref().map_or("?".to_owned(), |log| words(log, " "));
-            format!("{}{}: {log}", id(place), term.map_or(String::new(), |term| format!(" term {term}")))
-        };
-        self.0.iter().enumerate().map(line).collect::<Vec<_>>().join("\n")
+        crate::NamedLogs::new(self.clone(), &[]).lines()
     }
 
     /// The highest term that is given, of an entry or a server.

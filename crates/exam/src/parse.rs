@@ -1,4 +1,15 @@
-//! Reads logs as people write them: one for each line, with or without a name, brackets and commas.
+//! Reads logs as people write them. Each word and number gets a meaning, is named in a remark, or has its line refused.
+//!
+//! A text goes through `plain`, `token`, `lines`, `table`, `sheet` (with `row` and `name`) and `terms`, in this order.
+
+mod lines;
+mod name;
+mod plain;
+mod row;
+mod sheet;
+mod table;
+mod terms;
+mod token;
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -6,7 +17,11 @@ use std::str::FromStr;
 
 use language::tr;
 
-use crate::logs::{GivenServer, Logs, id};
+use crate::{GivenServer, Logs, NamedLogs};
+use name::{Name, Style};
+use sheet::Sheet;
+
+pub(crate) use name::stem_and_number;
 
 /// The size of a cluster of which the text has fewer logs than the smallest one has servers.
 const USUAL_SERVERS: usize = 5;
@@ -33,87 +48,131 @@ impl fmt::Display for LogsError {
 
 impl std::error::Error for LogsError {}
 
-/// What a line, or its part up to a semicolon, says.
-enum Row {
-    /// A server, with its number if its name is such as `S3`.
-    Server(Option<usize>, GivenServer),
-    /// The size of the cluster.
-    Size(usize),
-    /// A heading or a rule of a table.
-    Nothing,
-}
-
 impl FromStr for Logs {
     type Err = LogsError;
 
     fn from_str(text: &str) -> Result<Logs, LogsError> {
-        let error = |message| LogsError { line: None, message };
-        if MAX_BYTES < text.len() {
-            return Err(error(tr!(
-                "This text is too long for {} logs. Paste only the logs.",
-                Logs::SERVERS[1]
-            )));
-        }
-        let (mut rows, mut size) = (Vec::new(), None);
-        let mut text = plain(text);
-        // The form of a link.
-        if !text.trim().contains(char::is_whitespace) {
-            text = text.replace('/', ";").replace('_', "@");
-        }
-        for (number, line) in (1..).zip(text.lines()) {
-            for part in separated(line).split(';') {
-                match row(part).map_err(|message| LogsError { line: Some(number), message })? {
-                    Row::Server(name, server) => rows.push((number, name, server)),
-                    Row::Size(servers) => size = Some(servers),
-                    Row::Nothing => {}
-                }
-            }
-        }
-        if let [(_, None, first), (_, Some(_), _), ..] = &rows[..]
-            && first.log.as_deref().is_some_and(is_counting)
-        {
-            rows.remove(0);
-        }
-        if rows.is_empty() {
-            return Err(error(tr!("Write a log on each line, as the terms of its entries: S1: 1 1 2")));
-        }
-        // Some number their servers from 0.
-        let is_numbered = rows.iter().all(|(_, name, _)| name.is_some_and(|name| 0 < name));
-        let given =
-            if is_numbered { rows.iter().filter_map(|row| row.1).max().unwrap_or(0) } else { rows.len() };
-        let size = size.unwrap_or(if given < Logs::SERVERS[0] { USUAL_SERVERS } else { given });
-        if size < given {
-            return Err(error(tr!("A cluster of {size} servers has no {given} logs. Correct its size.")));
-        }
-        let mut servers = vec![None; size.min(Logs::SERVERS[1] + 1)];
-        for (order, (line, name, server)) in rows.into_iter().enumerate() {
-            let place = name.filter(|_| is_numbered).map_or(order, |name| name - 1);
-            if servers.get_mut(place).and_then(|known| known.replace(server)).is_some() {
-                let message = tr!("{} has a log already. Give each server one.", id(place));
-                return Err(LogsError { line: Some(line), message });
-            }
-        }
-        Logs::new(servers.into_iter().map(Option::unwrap_or_default).collect())
+        text.parse().map(|named: NamedLogs| named.logs)
     }
+}
+
+impl FromStr for NamedLogs {
+    type Err = LogsError;
+
+    fn from_str(text: &str) -> Result<NamedLogs, LogsError> {
+        if MAX_BYTES < text.len() {
+            let message = tr!("This text is too long for {} logs. Paste only the logs.", Logs::SERVERS[1]);
+            return Err(LogsError { line: None, message });
+        }
+        let is_link = !text.trim().contains(char::is_whitespace) && !text.contains("_,");
+        let text =
+            if is_link { text.replace('/', ";").replace('_', "@") } else { text.replace("\r\n", "\n") };
+        let tabs = |line: &str| line.find(|letter| letter != '\t');
+        let indent = "\t".repeat(text.lines().filter_map(tabs).min().unwrap_or(0));
+        let plain: Vec<_> = text
+            .split(['\n', '\r', '\u{b}', '\u{c}', '\u{2028}', '\u{2029}'])
+            .map(|line| plain::plain(line.strip_prefix(&indent).unwrap_or(line)))
+            .collect();
+        let (mut lines, mut remarks) = (Vec::new(), Vec::new());
+        for (number, (line, comment)) in (1..).zip(&plain) {
+            let [mut line, comment] =
+                [line, comment.trim_start_matches('#')].map(|text| token::tokens(number, text));
+            // In Markdown, a name may be a heading.
+            if line.is_empty()
+                && name::name(&comment).is_some_and(|(name, length)| {
+                    name.style != Style::Word && comment[length..].iter().all(|token| token.is(":"))
+                })
+            {
+                line = comment;
+            } else if !comment.is_empty() {
+                remarks.push(token::ignored(&comment));
+            }
+            lines.extend((!line.is_empty()).then_some(line));
+        }
+        let body = table::body(&lines::one_log_each(lines))?;
+        let mut sheet = Sheet::read(&body)?;
+        let mut first = sheet.rulers.first().map_or(1, |ruler| ruler[0].value());
+        let mut named = cluster(&sheet, terms::terms(&sheet.rows, &mut first, is_link)?)?;
+        remarks.append(&mut sheet.remarks);
+        if sheet.rows.iter().any(|row| token::has(row.tokens, token::Kind::Leader)) {
+            remarks.push(tr!("The word “leader” is ignored: any server may have led."));
+        }
+        if first != 1 {
+            remarks.push(tr!(
+                "Your entry {first} is entry 1 here. Any earlier ones must be the same in all logs."
+            ));
+        }
+        remarks.dedup();
+        named.remarks = remarks;
+        Ok(named)
+    }
+}
+
+/// Gives each log its place: that of its number if all names count from 1, and otherwise that of its line.
+fn cluster(sheet: &Sheet<'_>, logs: Vec<Vec<u64>>) -> Result<NamedLogs, LogsError> {
+    let mut given = Vec::new();
+    for (row, log) in sheet.rows.iter().zip(logs) {
+        let server = GivenServer { log: (!row.is_unknown).then_some(log), term: row.term };
+        given.extend(
+            (0..row.names.len().max(1)).map(|place| (row.tokens[0], row.names.get(place), server.clone())),
+        );
+    }
+    let Some((last, ..)) = given.last() else {
+        return Err(LogsError {
+            line: None,
+            message: tr!("Write a log on each line, as the terms of its entries: S1: 1 1 2"),
+        });
+    };
+    let numbers: Vec<usize> = given
+        .iter()
+        .map(|(_, name, _)| name.and_then(Name::number))
+        .collect::<Option<_>>()
+        .unwrap_or_default();
+    let is_from_zero = numbers.contains(&0);
+    let least =
+        given.len().max(numbers.iter().max().map_or(0, |highest| highest + usize::from(is_from_zero)));
+    let (size, line) =
+        sheet.size.unwrap_or((if least < Logs::SERVERS[0] { USUAL_SERVERS } else { least }, last.line));
+    if size < least {
+        let given = least;
+        return Err(LogsError {
+            line: Some(line),
+            message: tr!("A cluster of {size} servers has no {given} logs. Correct its size."),
+        });
+    }
+    let mut logs = Logs::new(vec![GivenServer::default(); size.min(Logs::SERVERS[1] + 1)])
+        .map_err(|error| LogsError { line: Some(line), ..error })?;
+    let mut names = vec![String::new(); size];
+    for (order, (token, name, server)) in given.iter().enumerate() {
+        let place = numbers.get(order).filter(|_| !is_from_zero).map_or(order, |number| number - 1);
+        let mut text = name.map_or(String::new(), |name| name.text.clone());
+        let namesakes = |end: usize| {
+            given[..end]
+                .iter()
+                .filter(|other| other.1.is_some_and(|other| other.text.eq_ignore_ascii_case(&text)))
+                .count()
+        };
+        if name.is_some_and(|name| name.style == Style::Role && name.number().is_none())
+            && 1 < namesakes(given.len())
+        {
+            text = format!("{text} {}", namesakes(order + 1));
+        } else if 0 < namesakes(order) || !names[place].is_empty() {
+            return Err(token.error(tr!("{} has a log already. Give each server one.", text)));
+        }
+        (names[place], logs.0[place]) = (text, server.clone());
+        // After each log, so that the line that passes a limit is named.
+        if let Err(error) = Logs::new(logs.0.clone()) {
+            return Err(token.error(NamedLogs::new(logs, &names).rename(&error.message)));
+        }
+    }
+    Ok(NamedLogs::new(logs, &names))
 }
 
 impl Logs {
     /// What a text says that its logs leave out, in sentences.
     #[must_use]
     pub fn left_out_of(text: &str) -> Vec<String> {
-        let text = plain(text);
-        let number = |word: &str| word.parse::<u64>().ok();
-        let heading: Vec<u64> =
-            text.lines().next().unwrap_or_default().split_whitespace().filter_map(number).collect();
-        let is_heading = is_counting(&heading)
-            && text.parse::<Logs>().is_ok_and(|logs| logs.known().all(|(_, log)| log != heading));
-        let leader =
-            text.contains("leader").then(|| tr!("The word “leader” is ignored: any server may have led."));
-        let first = heading.first().filter(|first| is_heading && **first != 1);
-        let first = first.map(|first| {
-            tr!("Your entry {first} is entry 1 here. Any earlier ones must be the same in all logs.")
-        });
-        leader.into_iter().chain(first).collect()
+        text.parse().map_or(Vec::new(), |named: NamedLogs| named.remarks)
     }
 
     /// The logs of these servers.
@@ -148,119 +207,6 @@ impl Logs {
         };
         Err(LogsError { line: None, message })
     }
-}
-
-/// The text in lower case, with the signs of a word processor or a Chinese keyboard as those of ASCII.
-fn plain(text: &str) -> String {
-    let letter = |letter: char| match letter {
-        '！'..='～' => char::from_u32(u32::from(letter) - 0xFEE0).unwrap_or(letter),
-        '–' | '—' | '−' | '∅' => '-',
-        '、' | '\u{feff}' | '\u{200b}' => ' ',
-        '\r' => '\n',
-        _ => letter,
-    };
-    text.replace("\r\n", "\n").chars().map(letter).collect::<String>().to_lowercase()
-}
-
-/// A line without its comment, and with a semicolon between its logs: `[[1,1],[1,2]]`, or `s1: 1 1  s2: 1 2`.
-fn separated(line: &str) -> String {
-    let line =
-        ["#", "//", " <- ", " ← "].iter().fold(line, |line, sign| line.split(sign).next().unwrap_or(line));
-    let is_name = |word: &str| {
-        let number = word.strip_prefix('s').and_then(|rest| rest.split_once(':'));
-        number.is_some_and(|(number, _)| number.parse::<u64>().is_ok())
-    };
-    let mut text = String::new();
-    for word in line.split_whitespace() {
-        text += if is_name(word) && text.contains(':') { ";" } else { " " };
-        text += word;
-    }
-    text.replace("],", "];").replace("][", "];[").replace("] [", "];[")
-}
-
-/// Whether the numbers are a heading with indexes.
-fn is_counting(numbers: &[u64]) -> bool {
-    2 < numbers.len() && numbers.windows(2).all(|pair| pair[0] + 1 == pair[1])
-}
-
-/// The terms in a word: `3.1` is the first entry of term 3, but `1.1.2` are three entries.
-fn without_dots(word: &str) -> impl Iterator<Item = &str> {
-    let parts = if word.trim_end_matches('.').matches('.').count() == 1 { 1 } else { usize::MAX };
-    word.split('.').take(parts)
-}
-
-fn row(line: &str) -> Result<Row, String> {
-    let line = line.trim();
-    let is_rule = 2 < line.len() && line.contains("--") && !line.contains(char::is_alphanumeric);
-    let spaced = line.replace('@', " term ").replace("[]", " - ");
-    // A name may be a number, as in a list.
-    let numbered = |sign| spaced.split_once(sign).filter(|(name, _)| name.trim().parse::<u64>().is_ok());
-    let (name, rest) = [":", ". ", ") "].into_iter().find_map(numbered).unwrap_or(("", &spaced));
-    let words = rest.split(|letter: char| letter.is_whitespace() || ",:=|()[]{}<>*".contains(letter));
-    let mut words: Vec<&str> = words.flat_map(without_dots).collect();
-    words.retain(|word| !["", "current", "log", "terms", "for", "of", "in"].contains(word));
-    // The label of a table's row, unlike in `term 4: 1 1 2`.
-    if line.starts_with("term")
-        && words.first() == Some(&"term")
-        && line.split(':').next().is_some_and(|start| start.split_whitespace().count() != 2)
-    {
-        words.remove(0);
-    }
-    match words[..] {
-        [] if name.is_empty() => return Ok(Row::Nothing),
-        ["index" | "indexes" | "idx" | "索引", ..] => return Ok(Row::Nothing),
-        _ if is_rule => return Ok(Row::Nothing),
-        ["servers" | "nodes", size] | [size, "servers" | "nodes"] if let Ok(size) = size.parse() => {
-            return Ok(Row::Size(size));
-        }
-        _ => {}
-    }
-    let mut number = name.trim().parse().ok();
-    match words[..] {
-        ["server" | "node" | "follower" | "s", name, ..] if number.is_none() && name.len() == 1 => {
-            number = name.parse().ok();
-            words.drain(..2);
-        }
-        [name, ..] if name.starts_with(char::is_alphabetic) && entry(name).is_none() && !is_keyword(name) => {
-            number = name.trim_start_matches(char::is_alphabetic).parse().ok();
-            words.remove(0);
-        }
-        _ => {}
-    }
-    Ok(Row::Server(number, server(&words)?))
-}
-
-fn is_keyword(word: &str) -> bool {
-    ["term", "currentterm", "x", "unknown", "empty"].contains(&word)
-}
-
-/// The term of an entry: `3` or `t3`.
-fn entry(word: &str) -> Option<u64> {
-    word.strip_prefix('t').unwrap_or(word).parse().ok()
-}
-
-/// The words after a server's name.
-fn server(words: &[&str]) -> Result<GivenServer, String> {
-    let (mut log, mut term, mut is_known, mut words) = (Vec::new(), None, true, words.iter().copied());
-    while let Some(word) = words.next() {
-        match word {
-            "term" | "currentterm" => {
-                let missing = || tr!("Write the current term after “term”: S1 term 4: 1 1 2");
-                term = Some(words.next().and_then(entry).ok_or_else(missing)?);
-            }
-            "?" | "x" | "unknown" if log.is_empty() => is_known = false,
-            "-" | "_" | "empty" | "leader" | "follower" => {}
-            // Without spaces, each digit is an entry.
-            _ if 2 < word.len() && word.bytes().all(|byte| byte.is_ascii_digit()) && log.is_empty() => {
-                log.extend(word.bytes().map(|digit| u64::from(digit - b'0')));
-            }
-            _ => log.push(entry(word).filter(|_| is_known).ok_or_else(|| {
-                let word: String = word.chars().take(20).collect();
-                tr!("“{word}” isn't a term. Write only the term of each entry: S1: 1 1 2")
-            })?),
-        }
-    }
-    Ok(GivenServer { log: is_known.then_some(log), term })
 }
 
 #[cfg(test)]

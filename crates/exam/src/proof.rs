@@ -3,7 +3,7 @@
 use language::tr;
 use raft::{ServerId, ServerSet};
 
-use crate::logs::{Cell, Logs, Reign, common, id, names, rank};
+use crate::logs::{Cell, Logs, Reign, common, id, names, place, rank};
 
 /// Why some logs can't occur.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -67,6 +67,28 @@ impl Proof {
     /// The rule, and how the logs break it.
     #[must_use]
     pub fn explanation(&self) -> String {
+        self.words(ServerSet::EMPTY)
+    }
+
+    /// The rule, and how these logs break it. If the same entry counts for two servers, it also says why.
+    #[must_use]
+    pub fn explanation_for(&self, logs: &Logs) -> String {
+        let Proof::Election { term, ahead, .. } = self else { return self.explanation() };
+        let reigns = logs.reigns();
+        let is_shared = |server, log: &[u64]| {
+            logs.known().any(|(other, theirs)| {
+                other != server
+                    && ahead.iter().any(|cell| cell.server == other && cell.index <= common(log, theirs))
+            })
+        };
+        let stuck = logs.known().filter(|(server, log)| {
+            is_shared(*server, log) && latest_source(logs, &reigns, place(*server), log) < *term
+        });
+        self.words(stuck.map(|(server, _)| server).collect())
+    }
+
+    /// `stuck` are servers that can't have passed their entries on after an election.
+    fn words(&self, stuck: ServerSet) -> String {
         match *self {
             Proof::Order(Cell { server, index }) => tr!(
                 "Terms never go down within a log, because a leader's term is later than that of any entry that it takes over \
@@ -103,6 +125,9 @@ impl Proof {
                     (!cells.is_empty()).then(|| {
                         tr!("These entries are from earlier terms, so they existed by then, each on another server: {}. A server with one of them is more up-to-date than that log, and refuses its vote (§5.4.1).", language::list(&cells))
                     }),
+                    (!stuck.is_empty()).then(|| {
+                        tr!("No server got them from {} afterwards: only a leader passes entries on, and the logs and current terms leave no later term for that.", names(stuck))
+                    }),
                     (!earlier.is_empty()).then(|| tr!("{} never reached that term, and so can't have voted in it.", names(earlier))),
                     Some(tr!("That leaves no majority.")),
                 ];
@@ -120,14 +145,9 @@ pub(crate) fn find(logs: &Logs) -> Option<Proof> {
     };
     let election = || {
         let reigns = logs.reigns();
-        // Of a term without entries, nothing is known: its leader may have copied any log.
-        let is_source = |term, log: &[u64]| {
-            reigns.iter().find(|reign| reign.term == term).is_none_or(|reign| reign.after.starts_with(log))
-        };
-        let latest_source = |place: usize, log: &[u64]| {
-            (1..=logs.0[place].term.unwrap_or(u64::MAX)).rev().find(|term| is_source(*term, log)).unwrap_or(0)
-        };
-        reigns.iter().find_map(|reign| election(logs, *reign, &latest_source))
+        reigns
+            .iter()
+            .find_map(|reign| election(logs, *reign, &|place, log| latest_source(logs, &reigns, place, log)))
     };
     (logs
         .0
@@ -137,6 +157,15 @@ pub(crate) fn find(logs: &Logs) -> Option<Proof> {
     .or_else(|| pairs().find_map(matching))
     .or_else(|| pairs().find_map(beginnings))
     .or_else(election)
+}
+
+/// The last term in which the server at a place can have got a log, or have led with it.
+fn latest_source(logs: &Logs, reigns: &[Reign<'_>], place: usize, log: &[u64]) -> u64 {
+    // Of a term without entries, nothing is known: its leader may have copied any log.
+    let is_source = |term: &u64| {
+        reigns.iter().find(|reign| reign.term == *term).is_none_or(|reign| reign.after.starts_with(log))
+    };
+    (1..=logs.0[place].term.unwrap_or(u64::MAX)).rev().find(is_source).unwrap_or(0)
 }
 
 fn within(server: ServerId, log: &[u64], current: Option<u64>) -> Option<Proof> {
@@ -173,8 +202,7 @@ pub(crate) fn election(
     latest_source: &dyn Fn(usize, &[u64]) -> u64,
 ) -> Option<Proof> {
     let Reign { term, before, after } = reign;
-    let (mut earlier, mut ahead, mut held, mut older) =
-        (ServerSet::EMPTY, Vec::new(), Vec::new(), Vec::new());
+    let (mut earlier, mut ahead, mut older) = (ServerSet::EMPTY, Vec::new(), Vec::new());
     for (place, server) in logs.0.iter().enumerate() {
         let log = server.log.as_deref().unwrap_or_default();
         // These entries existed at the election.
@@ -182,29 +210,26 @@ pub(crate) fn election(
         let cell = Cell { server: id(place), index: old.len() };
         if !server.has_reached(term) {
             earlier.insert(cell.server);
-            held.push(server.log.as_deref());
         } else if rank(before) < rank(old) && old == log && latest_source(place, log) < term {
             ahead.push(cell);
-            held.push(Some(log));
         } else if rank(before) < rank(old) {
             older.push((cell, old));
         }
     }
-    // Some server had each of the others, and no server has two branches.
+    // Each of the others was kept through this term by its server, or by one that led later and passed it on. No server that is
+    // counted so far has led later: that term would be a source of its log. And no server has two branches.
     older.sort_by_key(|(_, log)| std::cmp::Reverse(log.len()));
-    for (cell, log) in older {
-        if held.iter().flatten().any(|other| other.starts_with(log)) {
-            continue;
-        }
-        match held.iter_mut().find(|other| other.is_none()) {
-            Some(unknown) => *unknown = Some(log),
-            None => {
-                ahead.push(cell);
-                held.push(Some(log));
-            }
+    for (place, (cell, log)) in older.iter().enumerate() {
+        if !older[..place].iter().any(|(_, longer)| longer.starts_with(log)) {
+            ahead.push(*cell);
         }
     }
     let (server, _) = logs.known().find(|(_, log)| log.starts_with(after))?;
     let first = Cell { server, index: before.len() + 1 };
-    (logs.0.len() < held.len() + logs.majority()).then_some(Proof::Election { term, first, earlier, ahead })
+    (logs.0.len() < earlier.len() as usize + ahead.len() + logs.majority()).then_some(Proof::Election {
+        term,
+        first,
+        earlier,
+        ahead,
+    })
 }

@@ -1,5 +1,7 @@
 //! Each answer is held against the real cluster, and against the model checker.
 
+mod pasted;
+mod reachable;
 mod stated;
 
 use std::collections::BTreeSet;

@@ -5,7 +5,7 @@ mod command;
 mod editor;
 mod picture;
 
-use ::exam::{EXAMPLES, Logs, LogsError, Outlook, Puzzle, PuzzleKind, Verdict};
+use ::exam::{EXAMPLES, GivenServer, Logs, LogsError, NamedLogs, Outlook, Puzzle, PuzzleKind, Verdict};
 
 use crate::features::prelude::*;
 
@@ -16,11 +16,13 @@ pub struct State {
     /// What the field has.
     text: String,
     error: Option<LogsError>,
-    /// The latest logs that could be read. They stay while the text has an error.
-    logs: Logs,
+    /// The latest logs that could be read. While the text has an error, they stay in the grid without their answers.
+    named: NamedLogs,
     verdict: Verdict,
     outlooks: Vec<Outlook>,
     pen: Pen,
+    /// The places of the server and the entry whose cell Tab goes to.
+    cursor: (usize, usize),
     quiz: Option<Quiz>,
     /// How many questions were asked.
     asked: u64,
@@ -42,7 +44,8 @@ impl Default for State {
         State {
             text,
             error: None,
-            logs,
+            named: NamedLogs::new(logs, &[]),
+            cursor: (0, 0),
             verdict,
             outlooks,
             pen: Pen::Term(1),
@@ -55,21 +58,27 @@ impl Default for State {
 
 impl State {
     /// Takes new logs, or keeps the old ones beside an error.
-    fn read(&mut self, logs: Result<Logs, LogsError>) {
+    fn read(&mut self, named: Result<NamedLogs, LogsError>) {
         self.quiz = None;
-        self.error = logs.as_ref().err().cloned();
-        if let Some(logs) = logs.ok().filter(|logs| *logs != self.logs) {
-            self.verdict = logs.verdict();
+        self.error = named.as_ref().err().cloned();
+        let Ok(named) = named else { return };
+        if named.logs != self.named.logs {
+            self.verdict = named.logs.verdict();
             self.outlooks =
-                if let Verdict::Impossible(_) = self.verdict { Vec::new() } else { logs.outlooks() };
-            self.logs = logs;
+                if let Verdict::Impossible(_) = self.verdict { Vec::new() } else { named.logs.outlooks() };
         }
+        (self.named, self.cursor) = (named, (0, 0));
     }
 
-    /// Like [`State::read`], and writes the logs into the field.
-    fn set(&mut self, logs: Result<Logs, LogsError>) {
-        self.read(logs);
-        self.text = self.logs.lines();
+    /// Takes new logs, and writes them into the field.
+    fn set(&mut self, named: Result<NamedLogs, LogsError>) {
+        self.read(named);
+        self.text = self.named.lines();
+    }
+
+    /// Changes the logs, and keeps the names.
+    fn edit(&mut self, servers: Vec<GivenServer>) {
+        self.set(Logs::new(servers).map(|logs| NamedLogs::new(logs, &self.named.names)));
     }
 
     /// Whether a question waits, so that the answers are hidden.

@@ -11,19 +11,21 @@ pub(super) fn answers(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
     let state = cx.state;
     let is_impossible = matches!(state.verdict, Verdict::Impossible(_));
     html! {
-        <div class={classes!("exam-answers", state.error.is_some().then_some("stale"))}>
+        <div class="exam-answers">
             { state.quiz.as_ref().map(|quiz| question(quiz, on)) }
-            if !state.is_asking() {
+            if state.error.is_some() {
+                <section><p>{ translated("There is no answer until you correct the logs. The cells still show your previous ones.") }</p></section>
+            } else if !state.is_asking() {
                 { occurrence(cx, on) }
                 if !is_impossible {
                     <section>
                         <h3>{ translated("Who can win the next election?") }</h3>
-                        { for state.logs.candidacies().iter().map(|candidacy| votes(candidacy, state)) }
+                        { for state.named.logs.candidacies().iter().map(|candidacy| votes(candidacy, state)) }
                         <small>{ translated("A server votes unless its own log is more up-to-date: the later last term wins, and then the longer log (§5.4.1).") }</small>
                     </section>
                     <section>
                         <h3>{ translated("What can become of each entry?") }</h3>
-                        if state.logs.known().count() < state.logs.servers().len() {
+                        if state.named.logs.known().count() < state.named.logs.servers().len() {
                             <p>{ translated("That depends on the logs that aren't given. Enter them, too.") }</p>
                         } else {
                             <ul>{ for state.outlooks.iter().enumerate().map(|outlook| fate(outlook, cx, on)) }</ul>
@@ -71,15 +73,16 @@ fn play(
 }
 
 fn occurrence(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    let verdict = &cx.state.verdict;
+    let State { verdict, named, .. } = cx.state;
     html! {
         <section>
             <h3 aria-live="polite">{ verdict.sentence() }</h3>
             if let Verdict::Possible(rounds) = verdict {
-                <ol>for round in rounds { <li>{ round.sentence() }</li> }</ol>
+                <ol>for round in rounds { <li>{ named.rename(&round.sentence()) }</li> }</ol>
                 { play(None, translatable("Play this history"), cx, on) }
+                if let Some(legend) = named.legend() { <small>{ legend }</small> }
             } else if let Verdict::Impossible(proof) = verdict {
-                <p>{ proof.explanation() }</p>
+                <p>{ named.rename(&proof.explanation_for(&named.logs)) }</p>
             }
         </section>
     }
@@ -93,18 +96,19 @@ fn votes(candidacy: &Candidacy, state: &State) -> Html {
     };
     html! {
         <details>
-            <summary>{ sign }{ candidacy.sentence(&state.logs) }</summary>
-            <ul>for ballot in &candidacy.ballots { <li>{ ballot.sentence() }</li> }</ul>
+            <summary>{ sign }{ state.named.rename(&candidacy.sentence(&state.named.logs)) }</summary>
+            <ul>for ballot in &candidacy.ballots { <li>{ state.named.rename(&ballot.sentence()) }</li> }</ul>
         </details>
     }
 }
 
 fn fate((place, outlook): (usize, &Outlook), cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let name = cx.state.named.rename(&outlook.name());
     html! {
         <li>
-            <b>{ outlook.name() }{ translated(": ") }</b>{ outlook.fate.sentence() }
+            <b>{ name.clone() }{ translated(": ") }</b>{ outlook.fate.sentence() }
             if let Fate::Open { .. } = outlook.fate {
-                <div class="exam-row" role="group" aria-label={outlook.name()}>
+                <div class="exam-row" role="group" aria-label={name}>
                     { play(Some((place, true)), translatable("See it committed"), cx, on) }
                     { play(Some((place, false)), translatable("See it lost"), cx, on) }
                 </div>

@@ -1,6 +1,6 @@
 //! Draw your own logs.
 
-use ::exam::{Fate, GivenServer, Logs, Puzzle, PuzzleKind, Verdict};
+use ::exam::{Fate, GivenServer, Logs, NamedLogs, Puzzle, PuzzleKind, Verdict};
 
 use super::{Quiz, State, picture};
 use crate::effect::PictureFormat;
@@ -29,6 +29,8 @@ commands! {
         Pick(Pen);
         /// Use the pen on the server and the entry at these places, which count from 0.
         Tap(usize, usize);
+        /// Make the cell of this server and entry the one that Tab goes to.
+        MoveTo(usize, usize);
         /// Give the cluster this many servers.
         Resize(usize);
         /// Answer the question with yes or no.
@@ -49,11 +51,15 @@ commands! {
 impl State {
     fn script(&self, command: &Command) -> Option<String> {
         match (command, &self.verdict) {
-            (Command::Play(None), Verdict::Possible(rounds)) => Some(self.logs.history_script(rounds)),
+            (Command::Play(None), Verdict::Possible(rounds)) => Some(self.named.logs.history_script(rounds)),
             (Command::Play(Some((place, keeps))), _) => {
                 let outlook = self.outlooks.get(*place)?;
                 let Fate::Open { kept, lost } = &outlook.fate else { return None };
-                Some(self.logs.future_script(if *keeps { kept } else { lost }, (outlook.first, outlook.term)))
+                Some(
+                    self.named
+                        .logs
+                        .future_script(if *keeps { kept } else { lost }, (outlook.first, outlook.term)),
+                )
             }
             _ => None,
         }
@@ -74,13 +80,13 @@ impl CommandHandler<State> for Command {
     }
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
-        let mut servers = state.logs.servers().to_vec();
+        let mut servers = state.named.logs.servers().to_vec();
         match self {
             Command::Open(line) => {
                 if let Some((kind, ..)) = PuzzleKind::ALL.into_iter().find(|(_, name, _)| *name == line) {
                     state.asked += 1;
                     let puzzle = Puzzle::new(kind, player.seed().wrapping_add(state.asked));
-                    state.set(Ok(puzzle.logs.clone()));
+                    state.set(Ok(NamedLogs::new(puzzle.logs.clone(), &[])));
                     state.quiz = Some(Quiz { kind, puzzle, given: None });
                 } else if !line.is_empty() {
                     state.set(line.parse());
@@ -104,11 +110,13 @@ impl CommandHandler<State> for Command {
                     Pen::Eraser | Pen::Unknown => terms.truncate(entry),
                 }
                 *log = (state.pen != Pen::Unknown).then_some(terms);
-                state.set(Logs::new(servers));
+                state.edit(servers);
+                state.cursor = (server, entry);
             }
+            Command::MoveTo(server, entry) => state.cursor = (server, entry),
             Command::Resize(size) => {
                 servers.resize(size.min(Logs::SERVERS[1] + 1), GivenServer::default());
-                state.set(Logs::new(servers));
+                state.edit(servers);
             }
             Command::Answer(is_yes) => {
                 if let Some(quiz) = &mut state.quiz {
@@ -126,11 +134,11 @@ impl CommandHandler<State> for Command {
                     }
                 }
             }
-            Command::SaveSvg => screen.effects.push(picture::save(&state.logs, PictureFormat::Svg)),
-            Command::SavePng => screen.effects.push(picture::save(&state.logs, PictureFormat::Png)),
-            Command::SavePdf => screen.effects.push(picture::save(&state.logs, PictureFormat::Pdf)),
+            Command::SaveSvg => screen.effects.push(picture::save(&state.named, PictureFormat::Svg)),
+            Command::SavePng => screen.effects.push(picture::save(&state.named, PictureFormat::Png)),
+            Command::SavePdf => screen.effects.push(picture::save(&state.named, PictureFormat::Pdf)),
             Command::CopyLink => {
-                let query = query([("logs", &*state.logs.to_string())].into_iter());
+                let query = query([("logs", &*state.named.logs.to_string())].into_iter());
                 screen.effects.push(SideEffect::Copy(format!("{}?{query}", screen.location.address)));
             }
         }

@@ -7,6 +7,7 @@ use crate::features::exam;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::features::shared::draw::menu;
+use crate::platform::find;
 use crate::ui::input_value;
 
 /// A short log has room for this many entries.
@@ -38,10 +39,12 @@ pub(super) fn editor(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
                         aria-invalid={state.error.is_some().to_string()} {oninput} />
                 </label>
                 <p class="error" role="alert">{ state.error.as_ref().map(ToString::to_string) }</p>
-                for remark in Logs::left_out_of(&state.text) { <p role="status">{ remark }</p> }
+                if state.error.is_none() {
+                    for remark in &state.named.remarks { <p role="status">{ remark.clone() }</p> }
+                }
                 <small>{ translated("“S2: ?” is an unknown log, and “S2: -” an empty one. “S2 term 4: 1 1” gives the current term, too.") }</small>
                 <div class="exam-row">
-                    { menu("exam-servers", translatable("Size of the cluster"), sizes.collect(), exam::Command::Resize(state.logs.servers().len()), on) }
+                    { menu("exam-servers", translatable("Size of the cluster"), sizes.collect(), exam::Command::Resize(state.named.logs.servers().len()), on) }
                     { cx.view.visible_buttons([exam::Command::CopyLink], on) }
                 </div>
                 <div class="exam-row">
@@ -71,9 +74,11 @@ fn pens(state: &State, on: &Callback<Command>) -> Html {
 }
 
 fn grid(state: &State, on: &Callback<Command>) -> Html {
-    let columns = (picture::longest(&state.logs) + 1).clamp(MIN_COLUMNS, Logs::MAX_ENTRIES);
+    // The column with the focus stays when its entries are erased.
+    let columns =
+        (picture::longest(&state.named.logs).max(state.cursor.1) + 1).clamp(MIN_COLUMNS, Logs::MAX_ENTRIES);
     let proof = match &state.verdict {
-        Verdict::Impossible(proof) if !state.is_asking() => proof.cells(),
+        Verdict::Impossible(proof) if !state.is_asking() && state.error.is_none() => proof.cells(),
         _ => Vec::new(),
     };
     let asked = state.quiz.as_ref().and_then(|quiz| quiz.puzzle.entry);
@@ -81,5 +86,36 @@ fn grid(state: &State, on: &Callback<Command>) -> Html {
         proof.contains(&cell) || term.is_some_and(|term| asked == Some((cell.index, term)))
     };
     let tap = |server, entry| state.quiz.is_none().then(|| click(exam::Command::Tap(server, entry), on));
-    picture::table(&state.logs, columns, &is_marked, &tap)
+    let on = on.clone();
+    let onkeydown = Callback::from(move |event| {
+        if let Some(command) = move_focus(&event, columns) {
+            on.emit(command.into());
+        }
+    });
+    picture::table(&state.named, columns, &is_marked, &tap, Some((state.cursor, onkeydown)))
+}
+
+/// Gives the focus to the cell that a key leads to.
+fn move_focus(event: &KeyboardEvent, columns: usize) -> Option<exam::Command> {
+    if event.alt_key() || event.meta_key() {
+        return None;
+    }
+    let cell: web_sys::Element = event.target_dyn_into()?;
+    let place = cell.get_attribute("data-cell")?;
+    let (server, entry) = place.split_once('-')?;
+    let (server, entry): (usize, usize) = (server.parse().ok()?, entry.parse().ok()?);
+    let (server, entry) = match &*event.key() {
+        "ArrowLeft" => (server, entry.saturating_sub(1)),
+        "ArrowRight" => (server, entry + 1),
+        "ArrowUp" => (server.saturating_sub(1), entry),
+        "ArrowDown" => (server + 1, entry),
+        "Home" => (server, 0),
+        "End" => (server, columns - 1),
+        _ => return None,
+    };
+    event.prevent_default();
+    let next: web_sys::HtmlElement =
+        find(&cell.closest("table").ok()??, &format!("[data-cell='{server}-{entry}']"))?;
+    next.focus().ok()?;
+    Some(exam::Command::MoveTo(server, entry))
 }

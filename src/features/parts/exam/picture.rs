@@ -1,6 +1,6 @@
 //! The logs as cells: in the editor, and in a file.
 
-use ::exam::{Cell, GivenServer, Logs};
+use ::exam::{Cell, GivenServer, Logs, NamedLogs};
 
 use crate::effect::PictureFormat;
 use crate::features::prelude::*;
@@ -8,10 +8,11 @@ use crate::features::shared::classes::term_class;
 use crate::platform::picture::save_offprint;
 
 /// The side effect that saves the logs. They may be for an exam, so nothing marks the answer.
-pub(super) fn save(logs: &Logs, form: PictureFormat) -> SideEffect {
+pub(super) fn save(named: &NamedLogs, form: PictureFormat) -> SideEffect {
+    let logs = &named.logs;
     let picture = html! {
         <div class="exam-editor" title={translated("Logs of all servers")}>
-            <div role="img" aria-label={logs.lines()}>{ table(logs, longest(logs).max(1), &|_, _| false, &|_, _| None) }</div>
+            <div role="img" aria-label={named.lines()}>{ table(named, longest(logs).max(1), &|_, _| false, &|_, _| None, None) }</div>
         </div>
     };
     let terms = logs
@@ -25,15 +26,20 @@ pub(super) fn longest(logs: &Logs) -> usize {
     logs.known().map(|(_, log)| log.len()).max().unwrap_or(0)
 }
 
-/// `is_marked` gets a cell with its term, and `tap` the places of a server and an entry.
+/// `is_marked` gets a cell with its term, and `tap` the places of a server and an entry. `keyboard` has the cell that Tab goes
+/// to, and what a key does there.
 pub(super) fn table(
-    logs: &Logs,
+    NamedLogs { logs, names, .. }: &NamedLogs,
     columns: usize,
     is_marked: &dyn Fn(Cell, Option<u64>) -> bool,
     tap: &dyn Fn(usize, usize) -> Option<Callback<MouseEvent>>,
+    keyboard: Option<((usize, usize), Callback<KeyboardEvent>)>,
 ) -> Html {
+    let (cursor, onkeydown) = keyboard.unzip();
+    let style =
+        format!("--name-width: {}ch", names.iter().map(|name| language::width(name)).max().unwrap_or(0) + 1);
     let row = |(place, GivenServer { log, term }): (usize, &GivenServer)| {
-        let server = ServerId::new(place as u8 + 1);
+        let (id, server) = (ServerId::new(place as u8 + 1), &names[place]);
         let cell = |index: usize| {
             let term = log.as_ref().and_then(|log| log.get(index - 1).copied());
             let (words, name) = match term {
@@ -43,20 +49,26 @@ pub(super) fn table(
             };
             let class = classes!(
                 term.map(|term| classes!("term-cell", term_class(raft::Term(term)))),
-                is_marked(Cell { server, index }, term).then_some("marked")
+                is_marked(Cell { server: id, index }, term).then_some("marked")
             );
             let onclick = tap(place, index - 1);
-            html! { <td><button type="button" {class} aria-label={name} aria-disabled={onclick.is_none().then_some("true")} {onclick}>{ words }</button></td> }
+            let tabindex = if cursor == Some((place, index - 1)) { "0" } else { "-1" };
+            html! {
+                <td>
+                    <button type="button" {class} aria-label={name} aria-disabled={onclick.is_none().then_some("true")}
+                        data-cell={format!("{place}-{}", index - 1)} {tabindex} {onclick}>{ words }</button>
+                </td>
+            }
         };
         html! {
             <tr>
-                <th scope="row">{ server.to_string() }{ term.map(|term| html! { <small>{ tr!("term {term}") }</small> }) }</th>
+                <th scope="row">{ server.clone() }{ term.map(|term| html! { <small>{ tr!("term {term}") }</small> }) }</th>
                 { for (1..=columns).map(cell) }
             </tr>
         }
     };
     html! {
-        <table class="exam-logs" aria-label={translated("Logs of all servers")}>
+        <table class="exam-logs" role={cursor.map(|_| "grid")} aria-label={translated("Logs of all servers")} {style} {onkeydown}>
             <thead><tr><th scope="col">{ translated("entry") }</th>for index in 1..=columns { <th scope="col">{ index }</th> }</tr></thead>
             <tbody>{ for logs.servers().iter().enumerate().map(row) }</tbody>
         </table>

@@ -9,7 +9,7 @@ fn shown(page: &Page) -> String {
 }
 
 fn line(page: &Page) -> String {
-    page.state::<State>().logs.to_string()
+    page.state::<State>().named.logs.to_string()
 }
 
 #[test]
@@ -32,14 +32,21 @@ fn taps_write_entries_erase_them_and_make_a_log_unknown() {
 }
 
 #[test]
-fn a_text_with_a_mistake_stays_beside_its_error_and_the_last_logs() {
+fn a_text_with_a_mistake_stays_beside_its_error_and_no_earlier_answer_does() {
     let mut page = page("logs=1,1/1,2/1,3");
     update(&mut page, Type("S1: 1 one".to_owned()));
-    assert!(
-        shown(&page).contains("Line 1: “one” isn't a term")
-            && shown(&page).contains("No, these logs can't occur.")
-    );
+    assert!(shown(&page).contains("Line 1: “one” isn't a term") && !shown(&page).contains("these logs can"));
     assert_eq!((&*page.state::<State>().text, &*line(&page)), ("S1: 1 one", "1,1/1,2/1,3"));
+}
+
+#[test]
+fn the_names_of_the_writer_are_in_the_answer_and_stay_after_a_tap() {
+    let mut page = page("logs");
+    update(&mut page, Type("S0: 1 1 2\nS1: 1\nS2: 1 1".to_owned()));
+    assert!(shown(&page).contains("S1 can't win") && shown(&page).contains("S2 can win"));
+    update(&mut page, Tap(1, 1));
+    update(&mut page, Resize(4));
+    assert_eq!(page.state::<State>().text, "S0: 1 1 2\nS1: 1 1\nS2: 1 1\nS3: ?");
 }
 
 #[test]

@@ -1,0 +1,250 @@
+//! Pasted logs are read as their writer meant them, or refused with the line and the cause.
+
+use exam::{Logs, NamedLogs};
+use raft::Dice;
+
+fn read(text: &str) -> String {
+    text.parse::<Logs>().map_or_else(|error| error.to_string(), |logs| logs.to_string())
+}
+
+/// Each text with what is expected of it.
+fn samples() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let all = include_str!("pasted.txt").split("\n==> ").skip(1);
+    all.filter_map(|sample| sample.split_once('\n')).map(|(expected, text)| (text, expected.trim()))
+}
+
+fn assert_none(wrong: &[String]) {
+    assert!(wrong.is_empty(), "{} texts:\n{}", wrong.len(), wrong[..wrong.len().min(22)].join("\n"));
+}
+
+#[test]
+fn texts_from_slides_spreadsheets_chats_and_code_are_read_or_refused() {
+    let is_right = |text, expected: &str| {
+        if expected.contains(' ') { read(text).contains(expected) } else { read(text) == expected }
+    };
+    let wrong = samples().filter(|(text, expected)| !is_right(*text, expected));
+    assert_none(&wrong.map(|(text, _)| format!("{text:?}: {}", read(text))).collect::<Vec<_>>());
+}
+
+fn pick<T: Copy>(dice: &mut Dice, all: &[T]) -> T {
+    all[dice.below(all.len() as u64) as usize]
+}
+
+/// A server's name and its cells, of which 0 is a hole.
+type Server = (String, Vec<u64>);
+
+/// The first log has three entries or more, which shows how all are written.
+fn servers(dice: &mut Dice) -> Vec<Server> {
+    let style = dice.below(9) as usize;
+    let server = |place: usize| {
+        let (number, letter, mut term) = (place + 1, &"abcdefg"[place..=place], 1);
+        let names = [
+            format!("S{number}"),
+            format!("S{place}"),
+            format!("({letter})"),
+            letter.to_uppercase(),
+            format!("Server {number}"),
+            format!("node-{place}"),
+            format!("Peer {}", letter.to_uppercase()),
+            format!("节点{number}"),
+            format!("n{number}"),
+        ];
+        let log = (0..dice.below(6) + if place == 0 { 3 } else { 0 }).map(|_| {
+            term += dice.below(2);
+            term
+        });
+        (names[style].clone(), log.collect())
+    };
+    let mut all: Vec<Server> = (0..7).map(server).collect();
+    all.truncate(3 + dice.below(5) as usize);
+    all
+}
+
+fn as_lines(servers: &[Server], dice: &mut Dice) -> Vec<String> {
+    let entry = pick(
+        dice,
+        &[
+            "#",
+            "#",
+            "#",
+            "t#",
+            "[#]",
+            "term #",
+            "任期#",
+            "@:#",
+            "#/@",
+            "(@,#)",
+            "(#, @)",
+            "{index: @, term: #}",
+        ],
+    );
+    let line = |(name, log): &Server| {
+        let cell = |(index, term): (u64, &u64)| match term {
+            0 => "_".to_owned(),
+            _ => entry.replace('#', &term.to_string()).replace('@', &index.to_string()),
+        };
+        let between = pick(
+            dice,
+            &[
+                " ",
+                ",",
+                ", ",
+                "，",
+                "、",
+                " | ",
+                "\u{a0}",
+                if entry.ends_with([']', ')']) { "" } else { "\t" },
+            ],
+        );
+        let log = match (1..).zip(log).map(cell).collect::<Vec<_>>().join(between) {
+            log if log.is_empty() => pick(dice, &["-", "[]", "(empty)", "空", "∅"]).to_owned(),
+            log => pick(dice, &["#", "#", "[#]", "【#】", "`#`", "#。", "#;"]).replace('#', &log),
+        };
+        let name = pick(dice, &["#", "#", "- #", "* **#**", "• #", "> #", "  #"]).replace('#', name);
+        [&*name, pick(dice, &[": ", "：", " = ", ":\t", ":\n", " (follower): "]), &log].concat()
+    };
+    servers.iter().map(line).collect()
+}
+
+fn as_table(servers: &[Server], dice: &mut Dice) -> Vec<String> {
+    let (width, blank) = (servers.iter().map(|(_, log)| log.len()).max().unwrap(), pick(dice, &["", "-"]));
+    let corner = pick(dice, &["", "index", "Server", "索引", "Log index"]).to_owned();
+    let row = |(name, log): &Server| {
+        let cells = (0..width)
+            .map(|place| log.get(place).filter(|term| **term != 0).map_or(blank.to_owned(), u64::to_string));
+        [name.clone()].into_iter().chain(cells).collect()
+    };
+    let mut rows: Vec<Vec<String>> =
+        [(corner, (1..=width as u64).collect())].iter().chain(servers).map(row).collect();
+    match dice.below(3) {
+        0 => rows = (0..=width).map(|column| rows.iter().map(|row| row[column].clone()).collect()).collect(),
+        1 => drop(rows.remove(0)),
+        _ => {}
+    }
+    let (start, between, end) = pick(
+        dice,
+        &[
+            ("| ", " | ", " |"),
+            ("", ",", ""),
+            ("", ";", ""),
+            ("", "\t", ""),
+            ("\"", "\",\"", "\""),
+            ("", " & ", " \\\\"),
+        ],
+    );
+    let mut lines: Vec<String> = rows.iter().map(|row| [start, &row.join(between), end].concat()).collect();
+    if start == "| " {
+        lines.insert(1, pick(dice, &["|---", "|:-:", "| :-- "]).repeat(rows[0].len()) + "|");
+    }
+    lines
+}
+
+fn written(servers: &[Server], dice: &mut Dice) -> String {
+    let lines = if dice.below(2) == 0 { as_lines(servers, dice) } else { as_table(servers, dice) };
+    let title = pick(
+        dice,
+        &[
+            "",
+            "",
+            "Logs:\n",
+            "Question 3\n",
+            "## Raft\n",
+            "Figure 7: After the crash\n",
+            "日志如下：\n",
+            "\u{feff}",
+        ],
+    );
+    let (open, close) =
+        pick(dice, &[("", ""), ("```\n", "\n```"), ("```text\n", "\n```\n"), ("", "\nWho can win?")]);
+    [title, open, &lines.join(pick(dice, &["\n", "\r\n", "\n\n"])), close].concat()
+}
+
+#[test]
+fn random_logs_in_random_mixes_of_forms_are_read_back_with_their_names() {
+    let wrong = (0..1_500).filter_map(|seed| {
+        let dice = &mut Dice::new(seed);
+        let servers = servers(dice);
+        let text = written(&servers, dice);
+        let found = text.parse().map(|named: NamedLogs| {
+            assert_eq!(
+                named.lines().parse(),
+                Ok(NamedLogs::new(named.logs.clone(), &named.names)),
+                "{text:?}"
+            );
+            named.names.into_iter().zip(named.logs.known().map(|(_, log)| log.to_vec())).collect()
+        });
+        (found != Ok(servers)).then(|| format!("{text:?}: {}", read(&text)))
+    });
+    assert_none(&wrong.collect::<Vec<_>>());
+}
+
+#[test]
+fn a_hole_in_any_form_gets_the_answer_that_a_log_has_none() {
+    let wrong = (0..500).filter_map(|seed| {
+        let dice = &mut Dice::new(seed);
+        let mut servers = servers(dice);
+        let place = dice.below(servers[0].1.len() as u64 - 1) as usize;
+        servers[0].1[place] = 0;
+        let text = written(&servers, dice);
+        (!read(&text).contains("a log has no holes")).then(|| format!("{text:?}: {}", read(&text)))
+    });
+    assert_none(&wrong.collect::<Vec<_>>());
+}
+
+#[test]
+fn a_stray_word_or_number_never_goes_unnoticed() {
+    let wrong = (0..1_500).filter_map(|seed| {
+        let dice = &mut Dice::new(seed);
+        let text = as_lines(&servers(dice), dice).join("\n");
+        let places: Vec<usize> = text.match_indices([' ', '\n']).map(|(at, _)| at).collect();
+        let (before, after) = text.split_at(pick(dice, &places));
+        let changed = [before, pick(dice, &[" maybe", " 9", "\nmaybe 9\n"]), after].concat();
+        (changed.parse::<NamedLogs>() == text.parse()).then(|| format!("{changed:?}"))
+    });
+    assert_none(&wrong.collect::<Vec<_>>());
+}
+
+#[test]
+fn a_damaged_text_is_refused_with_its_line_or_has_logs_that_a_link_keeps() {
+    let (dice, all) = (&mut Dice::new(1), include_str!("pasted.txt").chars().collect::<Vec<_>>());
+    for (text, _) in samples().flat_map(|sample| [sample; 30]) {
+        let mut letters: Vec<char> = text.chars().collect();
+        for _ in 0..=dice.below(3) {
+            let at = dice.below(letters.len() as u64 + 1) as usize;
+            let end = letters.len().min(at + dice.below(4) as usize);
+            letters.splice(at..end, (0..dice.below(3)).map(|_| pick(dice, &all)));
+        }
+        let text = String::from_iter(letters);
+        match text.parse::<Logs>() {
+            Ok(logs) => assert_eq!(
+                [read(&logs.to_string()), read(&logs.lines())],
+                [logs.to_string(), logs.to_string()]
+            ),
+            Err(error) => assert!(error.line.is_some() || error.message.starts_with("Write a log"), "{text}"),
+        }
+    }
+}
+
+#[test]
+fn every_link_is_read_as_it_was_written() {
+    let servers = ["-", "x", "1", "12", "1,2", "1,2,3", "-_0", "x_4", "1_2", "11_12", "1,2_3"];
+    let links = servers
+        .iter()
+        .flat_map(|a| servers.iter().flat_map(move |b| servers.map(|c| format!("{a}/{b}/{c}"))));
+    assert_none(&links.filter(|link| read(link) != *link).collect::<Vec<_>>());
+}
+
+#[test]
+fn the_answer_has_the_names_of_the_writer() {
+    let named: NamedLogs = "S0: 1 1 2\nS1: 1\nS2: 1 1".parse().unwrap();
+    let said: Vec<_> =
+        named.logs.candidacies().iter().map(|one| named.rename(&one.sentence(&named.logs))).collect();
+    assert_eq!(said[1..], ["S1 can't win: 2 of 3 refuse.", "S2 can win: S1 and S2 would vote for it."]);
+    for (text, names) in [
+        ("S0: 1\nS2: 1\n4 servers", "S0,S2,S1,S3"),
+        ("n3: 1", "n1,n2,n3"),
+        ("a) 1\nb) 1", "(a),(b),S3,S4,S5"),
+    ] {
+        assert_eq!(text.parse::<NamedLogs>().unwrap().names.join(","), names);
+    }
+}
