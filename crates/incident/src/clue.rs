@@ -12,6 +12,8 @@ pub(crate) enum ClueKind {
     Starts,
     /// It is shut down.
     Stops,
+    /// It is told to shut down, and may still take part for a while.
+    Leaves,
     /// It exits after a fatal error.
     Dies,
     /// It finds that its data is gone.
@@ -26,6 +28,8 @@ pub(crate) enum ClueKind {
     Campaigns,
     /// It becomes the leader of the term.
     Wins,
+    /// It was the leader, not long ago.
+    HasLed,
     /// It stops leading at this moment.
     Resigns,
     /// It stops leading, because it hears no majority (thesis 6.2).
@@ -119,8 +123,8 @@ impl ClueKind {
 
     /// Whether it makes a [`Remark`], and no [`Proof`].
     pub(crate) fn is_remark(self) -> bool {
-        use ClueKind::{Complains, Cut, Ends, Exits, IsKilled, Names};
-        matches!(self, Names(_) | Ends(_) | Complains(_) | Exits(_) | IsKilled | Cut)
+        use ClueKind::{Complains, Cut, Ends, Exits, IsKilled, Leaves, Names};
+        matches!(self, Names(_) | Ends(_) | Complains(_) | Exits(_) | IsKilled | Leaves | Cut)
     }
 }
 

@@ -1,9 +1,9 @@
 //! Infers what happened from what single lines prove.
 //!
 //! `clocks` aligns the clocks, `leaders` finds who led, `health` and `contact` find each server's troubles, `gaps` the times
-//! without a leader, `outage` the one that hasn't ended, and `elections` the failed elections. `causes` has the causes that
-//! lines spell out, and `complaints` ranks all errors. `losses` names the cause of each change of leader, and `insights` and
-//! `errors` have the sentences.
+//! between leaders, `spells` and `outage` those in which servers say that they have none, and `elections` the failed
+//! elections. `causes` has the causes that lines spell out, and `complaints` ranks all errors. `losses` names the cause of
+//! each change of leader, and `insights` and `errors` have the sentences.
 //!
 //! # Invariants
 //!
@@ -22,6 +22,7 @@ mod insights;
 mod leaders;
 mod losses;
 mod outage;
+mod spells;
 mod troubles;
 mod voters;
 
@@ -97,7 +98,6 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
         health::find_starts(&mut proofs, members.len());
     }
     let suffrage = Suffrage::take(&mut proofs, members.len());
-    let complaints = complaints::groups(&remarks);
     // Other programs go on complaining when the cluster has long been silent.
     let telling = remarks.iter().filter(|remark| {
         proofs.is_empty()
@@ -116,7 +116,7 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
         system: group.to_string(),
         remarks,
         named: Vec::new(),
-        complaints,
+        complaints: Vec::new(),
         suffrage,
         members,
         clock,
@@ -132,6 +132,7 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
     if let Some((product, _)) = analysis.product() {
         product.clone_into(&mut analysis.system);
     }
+    analysis.complaints = complaints::groups(&analysis);
     analysis.named = causes::named_causes(&analysis);
 
     let tenures = leaders::tenures(&analysis);
@@ -139,17 +140,20 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
     let lost_contacts = contact::lost_contacts(&analysis);
     analysis.troubles = TroubleIndex::new(analysis.troubles.all.into_iter().chain(lost_contacts).collect());
     let mut successions = gaps::successions(&analysis, &tenures);
-    let outage = outage::outage(&analysis, successions.last());
-    if let Some((outage, last)) = outage.as_ref().filter(|outage| outage.is_total).zip(successions.last_mut())
-    {
-        last.end_by(outage.from);
+    let outages = outage::outages(&analysis, &successions);
+    for outage in outages.iter().filter(|outage| outage.is_total) {
+        if let Some(last) =
+            outage.succession.map(|index| &mut successions[index]).filter(|one| one.next.is_none())
+        {
+            last.end_by(outage.from);
+        }
     }
     let rounds = elections::rounds(&analysis, &successions);
-    let mut insights = insights::insights(&analysis, &successions, &rounds, outage.as_ref());
+    let mut insights = insights::insights(&analysis, &successions, &rounds, &outages);
 
     let mut episodes: Vec<Episode> = successions.iter().flat_map(|one| one.episodes(&analysis)).collect();
     episodes.extend(rounds.iter().map(|round| round.episode(&analysis)));
-    episodes.extend(outage.iter().flat_map(|outage| outage.episodes(&analysis)));
+    episodes.extend(outages.iter().flat_map(|outage| outage.episodes(&analysis)));
     episodes.extend(analysis.named.drain(..).flat_map(NamedCause::into_episodes));
     let worst = insights.iter().max_by_key(|insight| insight.seriousness());
     let trouble = worst.filter(|worst| InsightKind::Errors < worst.kind).map(|worst| (worst.from, worst.to));

@@ -29,6 +29,7 @@
 //!   incomplete, and a wrong cause sends an engineer the wrong way.
 //! - A cause is about the cluster's own servers or data, and new at the trouble (`tests/noise.rs`). No advice destroys data on
 //!   a guess (`tests/advice.rs`).
+//! - What comes later never erases an outage, and is never its cause (`tests/later.rs`).
 //! - No error is passed over in silence: each line with a level or a word of trouble is in a [`Complaint`], and their ranking
 //!   needs no table of causes (`tests/quotes.rs`).
 //! - Only `read` knows how a system words its lines (`read/etcd.rs`, `read/hashicorp.rs`, `read/wordings.rs`), so another

@@ -148,7 +148,10 @@ impl<T: Ord + Clone> Interned<T> {
 fn is_telling(kind: ClueKind) -> bool {
     match kind {
         ClueKind::Complains(alarm) => !alarm.is_explained,
-        _ => !matches!(kind, ClueKind::Stops | ClueKind::Adds | ClueKind::Knows | ClueKind::Uses(_)),
+        _ => !matches!(
+            kind,
+            ClueKind::Stops | ClueKind::Leaves | ClueKind::Adds | ClueKind::Knows | ClueKind::Uses(_)
+        ),
     }
 }
 

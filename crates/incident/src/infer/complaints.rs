@@ -6,12 +6,14 @@ use std::collections::BTreeMap;
 use super::{Analysis, count, distinct, shortened};
 use crate::clue::{Alarm, ClueKind, Remark, Weight};
 use crate::model::{Complaint, Severity};
-use crate::time::{MINUTE, Millis};
+use crate::time::{MINUTE, Millis, SECOND};
 
 /// The most errors in the list that we can't explain, and the most that we can.
 const MAX_LISTED: usize = 12;
 /// A cause may show this long before its effect.
 const LEAD_TIME: Millis = 5 * MINUTE;
+/// A good start this long before the trouble, or a shutdown this long after it began, has nothing to do with it.
+const APART: Millis = 10 * SECOND;
 /// So few lines were picked by their reader, so all of them are about the trouble.
 const MAX_EXCERPT: usize = 30;
 
@@ -24,15 +26,23 @@ pub(super) struct Group {
     pub(super) last: Option<Millis>,
     /// Whether many ordinary lines follow each of its lines.
     pub(super) has_passed: bool,
+    /// If servers only log it when they start, the time by which the first such start had gone well.
+    started: Option<Millis>,
+    /// Whether servers only log it while they shut down.
+    pub(super) is_of_stop: bool,
 }
 
-pub(super) fn groups(remarks: &[Remark]) -> Vec<Group> {
+pub(super) fn groups(analysis: &Analysis) -> Vec<Group> {
     let mut kinds: BTreeMap<(Alarm, &str), Vec<&Remark>> = BTreeMap::new();
-    for remark in remarks {
+    for remark in &analysis.remarks {
         if let ClueKind::Complains(alarm) = remark.kind {
             kinds.entry((alarm, &remark.message.template)).or_default().push(remark);
         }
     }
+    let started = |remark: &Remark| analysis.end_of_start(remark.by?, remark.at?);
+    let is_of_stop = |remark: &&Remark| {
+        remark.by.zip(remark.at).is_some_and(|(by, at)| analysis.is_stopping(by, at, remark.line))
+    };
     let group = |((alarm, template), remarks): ((Alarm, &str), Vec<&Remark>)| Group {
         complaint: Complaint {
             severity: alarm.severity,
@@ -46,6 +56,8 @@ pub(super) fn groups(remarks: &[Remark]) -> Vec<Group> {
         said: remarks[0].message.said.clone(),
         last: remarks[remarks.len() - 1].at,
         has_passed: remarks.iter().all(|remark| remark.has_passed),
+        started: started(remarks[0]).filter(|_| remarks.iter().all(|remark| started(remark).is_some())),
+        is_of_stop: remarks.iter().all(is_of_stop),
     };
     kinds.into_iter().map(group).collect()
 }
@@ -74,12 +86,17 @@ pub(super) fn ranked(groups: &[Group], trouble: Option<(Millis, Millis)>) -> Vec
     let is_excerpt = groups.iter().map(|group| group.complaint.count).sum::<usize>() <= MAX_EXCERPT;
     let trouble = trouble.or_else(|| outbreak(groups));
     let mut ranked: Vec<&Group> = groups.iter().collect();
-    ranked.sort_by_key(|Group { complaint, alarm, last, .. }| {
+    ranked.sort_by_key(|Group { complaint, alarm, last, started, is_of_stop, .. }| {
         let is_fatal = alarm.severity == Severity::Fatal;
         let is_near = |at: &Option<Millis>| {
             trouble.zip(*at).is_none_or(|((from, to), at)| (from - LEAD_TIME..=to + MINUTE).contains(&at))
         };
-        let is_new = is_excerpt || is_near(&complaint.first) || is_fatal && is_near(last);
+        let is_apart = !is_fatal
+            && trouble.is_some_and(|(from, _)| {
+                started.is_some_and(|at| at + APART < from)
+                    || *is_of_stop && Some(from + APART) < complaint.first
+            });
+        let is_new = !is_apart && (is_excerpt || is_near(&complaint.first) || is_fatal && is_near(last));
         let is_minor = alarm.severity == Severity::Info && alarm.weight < Weight::Named;
         let repeats = if is_new { 0 } else { complaint.count };
         let order = (is_fatal && is_new, alarm.weight != Weight::Routine, !is_minor, is_new, alarm.weight);

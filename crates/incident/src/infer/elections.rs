@@ -16,7 +16,10 @@ pub(super) struct Candidacy {
     is_pre_vote: bool,
     /// Each server that refused, with its answer, or `None` if it wasn't reached.
     pub(super) refusals: Vec<(usize, Option<VoteAnswer>)>,
-    pub(super) is_lost: bool,
+    /// Whether the lines prove that it didn't win.
+    is_lost: bool,
+    /// Whether it is lost, or another election follows and no line says that it won.
+    pub(super) has_failed: bool,
     pub(super) lines: Vec<usize>,
 }
 
@@ -51,6 +54,7 @@ pub(super) fn rounds(analysis: &Analysis, successions: &[Succession<'_>]) -> Vec
                     is_pre_vote,
                     refusals: Vec::new(),
                     is_lost: false,
+                    has_failed: false,
                     lines,
                 });
             }
@@ -58,6 +62,9 @@ pub(super) fn rounds(analysis: &Analysis, successions: &[Succession<'_>]) -> Vec
     }
     for proof in &analysis.proofs {
         refuse(analysis, &mut all, proof);
+    }
+    for own in &mut all {
+        own.iter_mut().rev().skip(1).for_each(|round| round.has_failed = true);
     }
     let mut all: Vec<Candidacy> = all.into_iter().flatten().collect();
     all.sort_by_key(|round| round.at);
@@ -92,6 +99,12 @@ pub(super) fn rounds(analysis: &Analysis, successions: &[Succession<'_>]) -> Vec
             .is_some_and(|before| before.is_direct && (!may_win || before.gap().is_some_and(is_inside)));
         round.is_lost =
             is_repeated || is_beaten || is_in_gap || analysis.blocking(round.at) <= round.refusals.len();
+        let may_have_led = may_win
+            && winner.is_some_and(|winner| {
+                let later = between(&analysis.own[round.server], round.at + SECOND, winner.first.at);
+                winner.server == round.server && !later.iter().any(Proof::is_campaign)
+            });
+        round.has_failed = round.is_lost || !may_win || round.has_failed && !may_have_led;
         !has_won
     });
     all
@@ -136,6 +149,15 @@ fn refuse(analysis: &Analysis, all: &mut [Vec<Candidacy>], proof: &Proof) {
 }
 
 impl Candidacy {
+    /// Whether it has failed, and not just because its cluster was still starting, or its server already shutting down.
+    pub(super) fn is_trouble(&self, analysis: &Analysis) -> bool {
+        // Without the candidate's log, only a voter can show a start.
+        let voter = self.refusals.first().filter(|_| !analysis.members[self.server].has_log);
+        self.has_failed
+            && !analysis.is_starting(voter.map_or(self.server, |(voter, _)| *voter), self.at, self.at)
+            && !analysis.is_stopping(self.server, self.at, self.lines[0])
+    }
+
     pub(super) fn episode(&self, analysis: &Analysis) -> Episode {
         let name = analysis.name(self.server);
         let term = self.term.map(|term| format!(" for term {term}")).unwrap_or_default();

@@ -216,7 +216,7 @@ impl InsightsBuilder<'_> {
         // A Vault tries to join until it can, and is unsealed only then. It warns of what it lacks while it catches up.
         let is_unsealed = analysis.remarks.iter().any(|end| end.kind == ClueKind::Ends(Cause::Sealed));
         let joined = analysis.proofs.first().filter(|_| is_unsealed).map(|first| first.at);
-        let is_news = |Group { alarm, complaint, last, has_passed, .. }: &&Group| {
+        let is_news = |Group { alarm, complaint, last, has_passed, is_of_stop, .. }: &&Group| {
             let (is_error, has_raft) = (Severity::Error <= alarm.severity, !analysis.proofs.is_empty());
             let lasts = complaint.first.zip(*last).is_some_and(|(first, last)| first + 2 * MINUTE < last);
             let is_of_start = || {
@@ -227,6 +227,7 @@ impl InsightsBuilder<'_> {
                     || complaint.servers.iter().any(|server| analysis.is_starting(*server, first, last))
             };
             match leader {
+                _ if *is_of_stop => false,
                 // Raft works, so only its own errors count, and not those from before it worked or from its shutdown.
                 Some(Succession { leader, end, .. }) => {
                     let works =

@@ -1,6 +1,7 @@
 //! What happened to single servers: stops, freezes, slow disks, lost data, and changes of membership.
 
 use super::leaders::Tenure;
+use super::spells::is_sign;
 use super::{Analysis, count, lines};
 use crate::clue::ClueKind::*;
 use crate::clue::{Cause, Delay, LinkError, Proof, Remark, between};
@@ -12,6 +13,8 @@ use crate::time::{Millis, SECOND, at_least, duration};
 const LIFE_CYCLE: Millis = 10 * SECOND;
 /// After an ordinary start, a server has a leader and reaches the others within this time.
 const START_TIME: Millis = 60 * SECOND;
+/// A shutdown of a server, or of a whole cluster, takes at most this long.
+pub(super) const STOP_TIME: Millis = 15 * SECOND;
 /// Slow operations that are closer than this are one episode.
 const SAME_TROUBLE: Millis = 30 * SECOND;
 
@@ -41,7 +44,18 @@ pub(super) fn troubles(analysis: &Analysis, tenures: &[Tenure]) -> Vec<Episode> 
 pub(super) fn takes_part(proof: &Proof) -> bool {
     !matches!(
         proof.kind,
-        Starts | Stops | Dies | Follows | LostData | Knows | Adds | Removes | Uses(_) | Misses(_) | Waits(..)
+        Starts
+            | Stops
+            | Dies
+            | Follows
+            | HasLed
+            | LostData
+            | Knows
+            | Adds
+            | Removes
+            | Uses(_)
+            | Misses(_)
+            | Waits(..)
     )
 }
 
@@ -73,9 +87,47 @@ impl Analysis {
         between(&self.own[server], to - START_TIME, from + SECOND).iter().rfind(is_start).is_some_and(
             |start| {
                 !between(&self.own[server], start.at, from - 1).iter().any(Proof::has_leader)
+                    && between(&self.own[server], start.at, from)
+                        .iter()
+                        .all(|proof| proof.kind != MissesLeader)
                     && between(&self.proofs, from, start.at + START_TIME).iter().any(Proof::has_leader)
             },
         )
+    }
+
+    /// When the cluster first had a leader after a start of a server, if a time belongs to that start.
+    pub(super) fn end_of_start(&self, server: usize, at: Millis) -> Option<Millis> {
+        let near = between(&self.own[server], at - START_TIME, at + LIFE_CYCLE);
+        let start = near.iter().rfind(|proof| proof.kind == Starts)?;
+        let led =
+            between(&self.proofs, start.at, start.at + START_TIME).iter().find(|proof| proof.has_leader())?;
+        (at <= led.latest + LIFE_CYCLE / 2).then_some(led.at.max(at))
+    }
+
+    /// Whether a server wrote a line after it was told to stop.
+    pub(super) fn is_stopping(&self, server: usize, at: Millis, line: usize) -> bool {
+        let near = between(&self.own[server], at - STOP_TIME, at + STOP_TIME);
+        let (before, after) =
+            near.split_at(near.partition_point(|proof| (proof.at, proof.line) <= (at, line)));
+        let is_turn = |proof: &&Proof| proof.kind == Starts || proof.is_end();
+        let is_stop = |turn: Option<&Proof>| turn.is_some_and(|turn| turn.kind == Stops);
+        let is_order = |remark: &Remark| (remark.by, remark.kind) == (Some(server), Leaves);
+        // Long after the last line of a shutdown, an error is of the next start.
+        let (last, goes_on) = (before.iter().rfind(is_turn), is_stop(after.iter().find(is_turn)));
+        is_stop(last.filter(|last| goes_on || at <= last.latest + 2 * SECOND))
+            || goes_on && self.remarks_between(at - STOP_TIME, at).iter().any(is_order)
+    }
+
+    /// Whether a stop is too late to be why a leader was lost: it came long after that, or its server already had no leader.
+    pub(super) fn is_after_loss(&self, stop: &Episode, loss: Millis) -> bool {
+        let Some(server) = stop.server else { return false };
+        let own = between(&self.own[server], loss - SECOND, stop.from);
+        // Without a shutdown, it may have stopped right after its last line.
+        let Some(end) = self.before_stop(stop).iter().find(|proof| proof.is_end()).or(own.last()) else {
+            return false;
+        };
+        let is_earlier = |proof: &Proof| is_sign(proof) && proof.latest + SECOND < end.at;
+        loss + STOP_TIME < end.at || loss < end.at && own.iter().any(is_earlier)
     }
 
     /// Whether a server was told to stop, and had no fatal error.

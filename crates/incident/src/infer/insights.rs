@@ -5,9 +5,11 @@ use std::cmp::Reverse;
 use super::causes::NamedCause;
 use super::elections::{Candidacy, refusal};
 use super::gaps::Succession;
+use super::health::STOP_TIME;
 use super::leaders::Tenure;
 use super::losses::{Diagnosis, ask_for_logs, crash_advice, diagnosis, stall_advice};
 use super::outage::Outage;
+use super::spells::MAX_SILENCE;
 use super::{Analysis, capitalized, count, distinct, lines, shortened};
 use crate::clue::{Cause, ClueKind, Delay, Proof, Setting, VoteAnswer, between};
 use crate::model::{Episode, EpisodeKind, Insight, InsightKind, Severity};
@@ -37,7 +39,7 @@ pub(super) fn insights(
     analysis: &Analysis,
     successions: &[Succession<'_>],
     rounds: &[Candidacy],
-    outage: Option<&Outage>,
+    outages: &[Outage],
 ) -> Vec<Insight> {
     let mut builder = InsightsBuilder {
         analysis,
@@ -55,14 +57,15 @@ pub(super) fn insights(
         leader.server == next.server
             && leader.win.is_some_and(|win| is_new || next.first.at - win.at < SECOND)
     };
-    let is_outage = |end: Millis| outage.is_some_and(|outage| outage.from - 10 * SECOND <= end);
+    let is_outage = |end: Millis| outages.iter().any(|outage| outage.has(end));
     let has_ended = |one: &Succession<'_>| one.end.as_ref().is_some_and(|end| !is_outage(end.at));
     for succession in
         successions.iter().filter(|one| one.next.map_or(has_ended(one), |next| !is_setup(one, next)))
     {
-        builder.loss(succession, diagnosis(analysis, succession, rounds), rounds);
+        builder.loss(succession, diagnosis(analysis, succession, rounds));
     }
-    outage.into_iter().for_each(|outage| builder.outage(outage));
+    outages.iter().for_each(|outage| builder.outage(outage));
+    builder.insights.sort_by_key(|insight| insight.to);
     builder.losses = builder.insights.len();
     for server in 0..analysis.members.len() {
         // The first election is no trouble.
@@ -70,15 +73,25 @@ pub(super) fn insights(
             successions.first().filter(|first| first.leader.win.is_some()).map(|first| first.leader.first.at);
         let is_first = |round: &Candidacy| {
             begun.is_some_and(|begun| (begun - 20 * SECOND..=begun).contains(&round.at))
+                && !round.is_trouble(analysis)
                 || analysis.is_starting(server, round.at, round.at)
         };
-        let is_reported =
-            |round: &Candidacy| builder.losses(round.at - SECOND, round.at + SECOND).next().is_some();
+        let is_reported = |round: &Candidacy| {
+            builder
+                .losses(round.at - SECOND, round.at + SECOND)
+                .any(|loss| loss.kind != InsightKind::Planned || !round.is_trouble(analysis))
+        };
         let own: Vec<&Candidacy> = rounds
             .iter()
             .filter(|round| round.server == server && !is_reported(round) && !is_first(round))
             .collect();
-        own.chunk_by(|one, two| two.at - one.at <= 30 * SECOND).for_each(|rounds| builder.campaign(rounds));
+        // Of a long outage, an excerpt may have only a few campaigns.
+        let goes_on = |one: &&Candidacy, two: &&Candidacy| {
+            let mut lines = between(&analysis.own[server], one.at + SECOND, two.at).iter();
+            two.at - one.at <= MAX_SILENCE
+                || analysis.members[server].has_log && lines.all(Proof::is_campaign)
+        };
+        own.chunk_by(goes_on).for_each(|rounds| builder.campaign(rounds));
         builder.exits(server);
         builder.crashes(server);
     }
@@ -183,6 +196,11 @@ impl<'a> InsightsBuilder<'a> {
         losses[losses.partition_point(|loss| loss.to < from)..].iter().take_while(move |loss| loss.from <= to)
     }
 
+    fn rounds_between(&self, from: Millis, to: Millis) -> &'a [Candidacy] {
+        let rounds = &self.rounds[self.rounds.partition_point(|round| round.at < from)..];
+        &rounds[..rounds.partition_point(|round| round.at <= to)]
+    }
+
     fn leader_at(&self, at: Millis) -> Option<&'a Succession<'a>> {
         let begun = self.successions.partition_point(|one| one.leader.since() < at);
         self.successions.get(begun.saturating_sub(1))
@@ -217,7 +235,7 @@ impl<'a> InsightsBuilder<'a> {
         })
     }
 
-    fn loss(&mut self, succession: &Succession<'_>, mut cause: Diagnosis<'_>, rounds: &[Candidacy]) {
+    fn loss(&mut self, succession: &Succession<'_>, mut cause: Diagnosis<'_>) {
         let analysis = self.analysis;
         let (at, term) = (succession.end.as_ref().map(|end| end.at), |term: Option<u64>| {
             term.map(|term| format!(" in term {term}")).unwrap_or_default()
@@ -234,6 +252,11 @@ impl<'a> InsightsBuilder<'a> {
                 format!("{when} {}", analysis.time(next.first.at)),
             )
         });
+        let to = succession.next.map_or(analysis.end, |next| next.first.at);
+        let from = at.unwrap_or(to).min(to);
+        let rounds = self.rounds_between(from - SECOND, to);
+        let has_trouble = rounds.iter().any(|round| round.is_trouble(analysis));
+        cause.is_planned &= !has_trouble;
         let outage = succession
             .outage(analysis)
             .filter(|_| !cause.is_planned || succession.gap().is_some_and(|(from, to)| SECOND <= to - from));
@@ -246,14 +269,9 @@ impl<'a> InsightsBuilder<'a> {
         };
         let mut detail: Vec<String> =
             cause.troubles.iter().filter(is_news).map(|trouble| trouble.text.clone()).collect();
-        let to = succession.next.map_or(analysis.end, |next| next.first.at);
-        let from = at.unwrap_or(to).min(to);
-        let failed = rounds[rounds.partition_point(|round| round.at < from - SECOND)..]
-            .iter()
-            .take_while(|round| round.at <= to);
-        let failed = failed.filter(|round| round.is_lost).count();
+        let failed = rounds.iter().filter(|round| round.has_failed).count();
         detail.extend(cause.detail.take());
-        detail.extend((0 < failed && from < to).then(|| {
+        detail.extend((has_trouble && from < to).then(|| {
             format!("The logs show {} in that time.", count(failed, "failed election", "failed elections"))
         }));
         // A clean stop is no trouble, unless it leaves others without a leader.
@@ -262,11 +280,12 @@ impl<'a> InsightsBuilder<'a> {
             .any(|server| {
                 !analysis.own[server]
                     .last()
-                    .is_some_and(|last| last.kind == ClueKind::Stops && last.at <= from + 15 * SECOND)
+                    .is_some_and(|last| last.kind == ClueKind::Stops && last.at <= from + STOP_TIME)
             });
         // Of one log alone, `crashes` says all that is known.
-        let is_restart =
-            !others_run && matches!(cause.troubles[..], [crash] if crash.kind == EpisodeKind::Crashed);
+        let is_restart = !others_run
+            && !has_trouble
+            && matches!(cause.troubles[..], [crash] if crash.kind == EpisodeKind::Crashed);
         if is_restart || analysis.spans_cut(from, to) {
             return;
         }
@@ -276,6 +295,7 @@ impl<'a> InsightsBuilder<'a> {
             && to - from < 15 * SECOND;
         if let Some(stop) = cause.troubles.first()
             && !cause.is_planned
+            && !has_trouble
             && cause.troubles.iter().all(|stop| analysis.is_clean(stop))
             && (!others_run || is_replaced)
         {
@@ -325,11 +345,24 @@ impl<'a> InsightsBuilder<'a> {
             analysis,
             &outage.leaderless,
             outage.from - 15 * SECOND,
-            analysis.end,
+            outage.view.1,
         );
+        let before = outage.succession.map(|index| &self.successions[index]);
+        let end = before.and_then(|one| one.end.as_ref()).map(|end| end.at);
+        let lost = before.filter(|_| end.is_some_and(|end| outage.has(end)));
+        if cause.is_unknown {
+            let loss = lost.map(|one| diagnosis(analysis, one, self.rounds)).filter(|loss| !loss.is_unknown);
+            cause = match loss {
+                Some(loss) if !loss.causes.is_empty() => loss,
+                loss => outage.lost_contacts(analysis).or(loss).unwrap_or(cause),
+            };
+        }
+        if let Some(lost) = lost {
+            cause = cause.with_late_heartbeats(analysis, lost.leader.server, outage.from);
+        }
         let stops = cause.troubles.iter().filter(|trouble| trouble.kind == EpisodeKind::Stopped);
         let mut detail: Vec<String> = stops.map(|stop| stop.text.clone()).collect();
-        let rounds: Vec<&Candidacy> = self.rounds.iter().filter(|round| outage.from <= round.at).collect();
+        let rounds = self.rounds_between(outage.from, outage.view.1);
         if let Some(last) = rounds.last() {
             let candidates = analysis.names(&distinct(rounds.iter().map(|round| round.server)));
             detail.push(format!("{candidates} asked for votes {}.", times(rounds.len())));
@@ -339,10 +372,20 @@ impl<'a> InsightsBuilder<'a> {
                     .map(|(voter, answer)| refusal(analysis, *voter, analysis.name(last.server), *answer)),
             );
         }
-        detail.push("The outage still goes on at the end of the logs.".to_owned());
+        let next = self.successions.get(outage.succession.map_or(0, |index| index + 1));
+        detail.push(match next.map(|next| next.leader) {
+            _ if outage.is_open => "The outage still goes on at the end of the logs.".to_owned(),
+            Some(next) => format!(
+                "{} had become leader by {}.",
+                analysis.name(next.server),
+                analysis.time(next.first.at)
+            ),
+            None => "The logs show no new leader after that.".to_owned(),
+        });
+        let kind = outage.kind(analysis, end.is_some_and(|end| end <= outage.to));
         cause.summary = format!("{}: {}.", outage.effect(analysis), cause.summary);
         cause.lines.extend(&outage.lines);
-        self.add(InsightKind::Outage, (outage.from, outage.to), detail.join(" "), cause);
+        self.add(kind, (outage.from, outage.to), detail.join(" "), cause);
     }
 
     /// Campaigns of one server that cost no leader.
@@ -350,10 +393,14 @@ impl<'a> InsightsBuilder<'a> {
         let (analysis, server) = (self.analysis, rounds[0].server);
         let (from, to, name) = (rounds[0].at, rounds[rounds.len() - 1].at, analysis.name(server));
         let lines: Vec<usize> = rounds.iter().flat_map(|round| round.lines.clone()).collect();
-        if self.losses(to - 30 * SECOND, to + 30 * SECOND).any(|loss| loss.causes.contains(&server)) {
+        let has_trouble = rounds.iter().any(|round| round.is_trouble(analysis));
+        let explains = |loss: &Insight| {
+            loss.causes.contains(&server) && (loss.kind != InsightKind::Planned || !has_trouble)
+        };
+        if self.losses(to - 30 * SECOND, to + 30 * SECOND).any(explains) {
             return;
         }
-        let is_order = |proof: &&Proof| proof.kind == ClueKind::TakesOver && from == to;
+        let is_order = |proof: &&Proof| proof.kind == ClueKind::TakesOver && from == to && !has_trouble;
         if let Some((order, Some(leader))) = between(&analysis.own[server], from - SECOND, from)
             .iter()
             .find(is_order)
@@ -515,12 +562,8 @@ impl<'a> InsightsBuilder<'a> {
                 (cause.advice, fault) = stall_advice(analysis, trouble, server);
                 cause.faults.push((fault, trouble.from, trouble.to));
                 if trouble.kind == EpisodeKind::SlowDisk {
-                    let rounds = self.rounds[self.rounds.partition_point(|round| round.at < span.0)..].iter();
-                    let candidates = distinct(
-                        rounds
-                            .take_while(|round| round.at <= span.1 + AFTER_SLOW_WRITE)
-                            .map(|round| round.server),
-                    );
+                    let rounds = self.rounds_between(span.0, span.1 + AFTER_SLOW_WRITE);
+                    let candidates = distinct(rounds.iter().map(|round| round.server));
                     if !candidates.is_empty() {
                         detail = format!("Then {} asked for votes.{detail}", analysis.names(&candidates));
                     }

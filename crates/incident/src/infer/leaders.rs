@@ -31,7 +31,7 @@ pub(super) fn tenures(analysis: &Analysis) -> Vec<Tenure> {
             SeesLeader | TakesOver => (proof.other, proof.term, true),
             MissesLeader => (proof.other, missed_term(analysis, proof), false),
             HadLeader => (proof.other, None, false),
-            Resigns | LosesQuorum => (Some(proof.by), None, false),
+            HasLed | Resigns | LosesQuorum => (Some(proof.by), None, false),
             _ => continue,
         };
         let Some(server) = server else { continue };

@@ -12,6 +12,9 @@ use crate::read::Library;
 use crate::replay_setup::Fault;
 use crate::time::{MINUTE, Millis, SECOND, duration};
 
+/// A healthy leader is less late than this now and then.
+const LATE_HEARTBEAT: Millis = 300;
+
 /// A cause, in words.
 #[derive(Default)]
 pub(super) struct Diagnosis<'a> {
@@ -77,10 +80,40 @@ pub(super) fn diagnosis<'a>(
         LeaderLoss::outranked,
     ];
     let cause = causes.into_iter().find_map(|cause| cause(&loss)).unwrap_or_else(|| loss.unknown());
-    cause.explained(analysis, &[leader], at - 10 * SECOND, at.max(until.min(at + 30 * SECOND)) + 6 * SECOND)
+    cause
+        .explained(analysis, &[leader], at - 10 * SECOND, at.max(until.min(at + 30 * SECOND)) + 6 * SECOND)
+        .with_late_heartbeats(analysis, leader, at)
 }
 
 impl<'a> Diagnosis<'a> {
+    /// With the heartbeats that a leader sent late just before it was lost, if there is no cause of its own.
+    pub(super) fn with_late_heartbeats(
+        mut self,
+        analysis: &Analysis,
+        leader: usize,
+        at: Millis,
+    ) -> Diagnosis<'a> {
+        let late =
+            between(&analysis.own[leader], at - MINUTE / 2, at + SECOND).iter().filter_map(
+                |proof| match proof.kind {
+                    Waits(Delay::Heartbeat, took) if LATE_HEARTBEAT <= took => Some((took, proof.line)),
+                    _ => None,
+                },
+            );
+        let is_open = self.causes.is_empty() && self.key_line.is_none() && !self.is_planned;
+        let Some((took, line)) = late.max().filter(|_| is_open) else { return self };
+        let (name, late) = (analysis.name(leader), format!("were late by up to {}", duration(took)));
+        let summary = match &self.summary {
+            _ if self.is_unknown => format!("the heartbeats of {name} {late}"),
+            what if what.split(' ').next() == Some(name) => format!("{what}, after its heartbeats {late}"),
+            what => format!("{what}, after the heartbeats of {name} {late}"),
+        };
+        let advice =
+            format!("Look at the disk and the CPU of {name}, which may be overloaded. {}", self.advice);
+        self.lines.push(line);
+        Diagnosis { summary, advice, key_line: Some(line), is_unknown: false, ..self }
+    }
+
     pub(super) fn named(analysis: &Analysis, index: usize) -> Diagnosis<'a> {
         let named = &analysis.named[index];
         let (summary, advice, lines) =
@@ -210,7 +243,11 @@ impl<'a> LeaderLoss<'a> {
     /// The leader had stopped, or so many others that it had no majority.
     fn stopped(&self) -> Option<Diagnosis<'a>> {
         let analysis = self.analysis;
-        let is_stopped = |stop: &&Episode| stop.kind == EpisodeKind::Stopped && self.at <= stop.likely_to();
+        let is_stopped = |stop: &&Episode| {
+            stop.kind == EpisodeKind::Stopped
+                && self.at <= stop.likely_to()
+                && !analysis.is_after_loss(stop, self.at)
+        };
         let mut troubles: Vec<&Episode> = analysis
             .troubles
             .between(self.at, self.until.max(self.at))
@@ -219,7 +256,12 @@ impl<'a> LeaderLoss<'a> {
             .collect();
         let are_many =
             analysis.blocking(self.at) <= distinct(troubles.iter().filter_map(|stop| stop.server)).len();
-        troubles.retain(|stop| are_many || stop.server == Some(self.leader) && stop.from <= self.at + SECOND);
+        // A leader may step down in the midst of its shutdown.
+        let has_begun = |stop: &Episode| {
+            stop.from <= self.at + SECOND
+                || analysis.before_stop(stop).iter().any(|proof| proof.is_end() && proof.at <= self.at)
+        };
+        troubles.retain(|stop| are_many || stop.server == Some(self.leader) && has_begun(stop));
         stopped(analysis, troubles, are_many)
     }
 
@@ -227,6 +269,10 @@ impl<'a> LeaderLoss<'a> {
     fn crashed(&self) -> Option<Diagnosis<'a>> {
         let analysis = self.analysis;
         let own = self.own(EpisodeKind::Crashed, SECOND).filter(|own| own.to <= self.until)?;
+        // A leader that steps down has lost the lead before it crashes.
+        if self.own_line(own.from, |proof| proof.kind == LosesQuorum).is_some() {
+            return None;
+        }
         let is_together = |crash: &&Episode| {
             crash.kind == EpisodeKind::Crashed
                 && crash.from < own.to

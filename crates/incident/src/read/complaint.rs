@@ -21,7 +21,9 @@ pub(super) fn level(line: &[u8]) -> Option<(Severity, usize)> {
         let is_escape = before.contains(&0x1b) && word[0] == b'm' || before.ends_with(b"\\");
         let word = &word[usize::from(is_escape)..];
         let is_level = match word {
-            [_] => after.starts_with(b" | ") || is_klog_date(after),
+            [letter] => {
+                letter.is_ascii_uppercase() && (is_level_of_etcd(before, after) || is_klog_date(after))
+            }
             b"panic" | b"fatal" if after.starts_with(b": ") || after.starts_with(b" error: ") => true,
             b"panicked" if after.starts_with(b" at ") => true,
             _ => {
@@ -38,7 +40,9 @@ pub(super) fn level(line: &[u8]) -> Option<(Severity, usize)> {
                 b"e" | b"err" | b"erro" | b"error" | b"severe" | b"crit" | b"critical" | b"emer" => {
                     return Some((Severity::Error, end));
                 }
-                b"c" | b"f" | b"ftl" | b"fata" | b"fatal" | b"panic" | b"panicked" => {
+                b"c" | b"f" | b"ftl" | b"fata" | b"fatal" | b"panic" | b"panicked"
+                    if !is_mention(before, after) =>
+                {
                     return Some((Severity::Fatal, end));
                 }
                 b"i" | b"n" | b"d" | b"inf" | b"info" | b"information" | b"notice" | b"dbg" | b"debug"
@@ -48,6 +52,34 @@ pub(super) fn level(line: &[u8]) -> Option<(Severity, usize)> {
         }
         previous = word;
     }
+}
+
+/// The word that a text ends with, which is empty after a space.
+fn last_word(text: &[u8]) -> &[u8] {
+    text.rsplit(u8::is_ascii_whitespace).next().unwrap_or_default()
+}
+
+/// Whether a letter is the level in `10:05:00.1 E | raft: `. A cell of a table has no time before it, and no package after it.
+fn is_level_of_etcd(before: &[u8], after: &[u8]) -> bool {
+    let Some(message) = after.strip_prefix(b" | ").filter(|_| !before.ends_with(b"-")) else { return false };
+    has_time_of_day(last_word(before.trim_ascii_end()))
+        || !before.starts_with(b"|")
+            && message.split(|byte| *byte == b' ').next().is_some_and(|word| word.ends_with(b":"))
+}
+
+pub(super) fn has_time_of_day(head: &[u8]) -> bool {
+    memchr::memchr_iter(b':', head)
+        .any(|at| matches!(head[at..], [_, b'0'..=b'9', _, b':' | b'0'..=b'9', ..]))
+}
+
+/// Whether a word such as *FATAL* is only a part of a name, a flag, a setting, a command or a table.
+fn is_mention(before: &[u8], after: &[u8]) -> bool {
+    let previous = last_word(before.trim_ascii_end());
+    matches!(before, [.., b'_' | b'/'] | [.., b'a'..=b'z', b'-' | b'.'])
+        || matches!(after, [b'_' | b'=' | b'/', ..])
+        || after.trim_ascii().is_empty()
+        || matches!(previous, [b'-', b'-', b'a'..=b'z', ..] | [b'-', b'a'..=b'z' | b'A'..=b'Z', ..] | b"grep")
+        || matches!(before, [b'|' | b'$' | b'#', b' ', ..]) && !has_time_of_day(before)
 }
 
 /// What follows the level in the lines of Kubernetes and CockroachDB: `0304 10:05:00`, perhaps with a year.
@@ -145,6 +177,35 @@ fn is_variable(word: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_letter_or_a_word_in_a_table_a_command_or_a_setting_is_no_level() {
+        for line in [
+            "| ssh | -- ls -F | lab |",
+            "| 13:50:00 | ls -C | lab |",
+            "zone | C | up",
+            "ps -e | grep etcd",
+            "tail -f | less",
+            "| kv-a | E | note: none |",
+            "| name | FATAL | 0 |",
+            "etcd --log-level=fatal --name a",
+            "etcd --log-level panic --name a",
+            "LOG_LEVEL=FATAL",
+            "EXIT_ON_PANIC=1",
+            "kernel.panic: 10",
+            "grep FATAL etcd.log",
+        ] {
+            assert_eq!(level(line.as_bytes()), None, "{line}");
+        }
+        for line in [
+            "10:05:00.1 C | no data",
+            "C | etcdmain: no data",
+            "| 10:05:00 | FATAL | no data |",
+            "panic: no data",
+        ] {
+            assert_eq!(level(line.as_bytes()).map(|(severity, _)| severity), Some(Severity::Fatal), "{line}");
+        }
+    }
 
     #[test]
     fn every_form_of_a_line_has_the_same_level_and_message() {

@@ -29,11 +29,6 @@ pub(super) struct FileState {
     shapes: BTreeMap<u64, (usize, usize)>,
 }
 
-fn has_time_of_day(head: &[u8]) -> bool {
-    memchr::memchr_iter(b':', head)
-        .any(|at| matches!(head[at..], [_, b'0'..=b'9', _, b':' | b'0'..=b'9', ..]))
-}
-
 impl ClusterLogs {
     pub(super) fn read_line(&mut self, finder: &Finder, line: &[u8], number: u64) {
         if line.trim_ascii().is_empty() {
@@ -51,7 +46,7 @@ impl ClusterLogs {
         state.previous.0.extend_from_slice(line);
         (state.previous.1, state.is_previous_kept) = (number, is_kept);
         let head = &line[..line.len().min(200)];
-        if has_time_of_day(head) {
+        if complaint::has_time_of_day(head) {
             state.timed.clear();
             state.timed.extend_from_slice(head);
         }

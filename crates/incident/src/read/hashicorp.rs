@@ -40,17 +40,32 @@ pub(super) const PATTERNS: &[Pattern] = &[
     ("memberlist: Suspect ", |hit| about_name(hit, Misses(LinkError::Gossip), word(hit.after))),
     ("adding LAN server", added), ("adding server", added),
     ("shutdown complete", |hit| (hit.before.contains("agent") || hit.field("@module") == Some("agent")).then(|| hit.add(Stops, None))?),
-    ("shutting down server", |hit| ["agent.server: ", "consul: ", "nomad: "].iter().any(|logger| hit.before.ends_with(logger)).then(|| hit.add(Stops, None))?),
+    ("shutting down server", |hit| of_logger(hit, SERVERS, Stops)), ("server starting leave", |hit| of_logger(hit, SERVERS, Leaves)),
+    ("gracefully shutting down", |hit| of_logger(hit, &["agent"], Leaves)), ("requesting shutdown", |hit| of_logger(hit, &["agent"], Leaves)),
     // Vault.
     ("stepping down from active operation to standby", |hit| hit.add(HandsOver, None)),
-    ("core: marked as sealed", |hit| hit.add(Stops, None)), ("core: vault is sealed", |hit| hit.add(Stops, None)),
+    ("marked as sealed", |hit| of_logger(hit, &["core"], Stops)), ("vault is sealed", |hit| of_logger(hit, &["core"], Stops)),
+    ("stopping raft active node", |hit| of_logger(hit, &["core"], HasLed)),
     ("vault is unsealed", |hit| hit.add(Ends(Cause::Sealed), None)),
     // rqlite, which prints only the warnings of Raft by default.
     ("opening store with node ID ", opened),
+    ("received signal ", |hit| (hit.before.contains("[rqlited]") && hit.after.contains("shutting down")).then(|| hit.add(Leaves, None))?),
     ("rqlite server stopped", |hit| hit.add(Stops, None)),
     ("stepping down as Leader before shutdown", |hit| hit.add(HandsOver, None)),
     (" is now Leader", now_leader),
 ];
+
+/// The loggers of the servers of Consul and Nomad.
+const SERVERS: &[&str] = &["agent.server", "consul", "nomad"];
+
+/// A clue, if the known words begin a message of one of these loggers, in text or in JSON.
+fn of_logger(hit: &mut Hit<'_>, loggers: &[&str], kind: ClueKind) -> Option<()> {
+    let in_json = || {
+        hit.field("@module").filter(|_| hit.before.trim_end_matches(['"', ':', ' ']).ends_with("@message"))
+    };
+    let logger = hit.before.strip_suffix(": ").or_else(in_json)?;
+    loggers.iter().any(|name| logger.ends_with(name)).then(|| hit.add(kind, None))?
+}
 
 /// *Node at ADDRESS [Follower]*. In JSON, it is missing.
 fn entered(hit: &mut Hit<'_>, kind: ClueKind, term: Option<u64>) -> Option<()> {

@@ -18,7 +18,7 @@ const PRODUCTS: [(Library, &[&str], Setting); 5] = [
     ),
     (
         Library::Hashicorp,
-        &["storage.raft", "ha.raft", " core: ", " vault[", " vault.service"],
+        &["storage.raft", "ha.raft", " core: ", "\"@module\":\"core\"", " vault[", " vault.service"],
         Setting::Product("Vault", 5 * SECOND),
     ),
     (Library::Hashicorp, &["[raft] ", "[store] "], Setting::Product("rqlite", SECOND)),
