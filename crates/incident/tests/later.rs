@@ -66,15 +66,11 @@ fn outages(incident: &Incident) -> impl Iterator<Item = &Insight> {
     incident.insights.iter().filter(is_outage).filter(|one| 3_000 <= one.to - one.from)
 }
 
-/// Whether the answer is *no trouble*, although a server that neither started nor stopped then has lost an election.
+/// Whether the answer is *no trouble*, although an election was lost after the start of the cluster.
 fn is_false_all_clear(incident: &Incident) -> bool {
-    let of = |kind| incident.episodes.iter().filter(move |episode| episode.kind == kind);
     let led = incident.episodes.iter().find(|episode| matches!(episode.kind, EpisodeKind::Leads(_)));
-    let has_lost = of(EpisodeKind::Loses).any(|lost| {
-        let mut stops = of(EpisodeKind::Stopped).filter(|stop| stop.server == lost.server);
-        led.is_none_or(|first| first.from < lost.from)
-            && !stops.any(|stop| (stop.from - 10_000..stop.to + 10_000).contains(&lost.from))
-    });
+    let mut lost = incident.episodes.iter().filter(|episode| episode.kind == EpisodeKind::Loses);
+    let has_lost = lost.any(|lost| led.is_none_or(|first| first.from < lost.from));
     incident.headline().contains("no trouble")
         && (has_lost || incident.insights.iter().any(|one| one.detail.contains("failed election")))
 }
@@ -206,7 +202,8 @@ fn late_heartbeats_are_quoted_first_and_the_warnings_of_a_good_start_last() {
 
 #[test]
 fn an_error_within_a_shutdown_is_no_headline_but_one_before_it_is() {
-    let forms: [fn(u32, &str, &str, &str) -> String; 2] = [
+    type Form = fn(u32, &str, &str, &str) -> String;
+    let forms: [Form; 2] = [
         |at, level, by, text| format!("2026-03-04T10:05:0{at}.000Z [{level}] {by}: {text}\n"),
         |at, level, by, text| {
             format!(

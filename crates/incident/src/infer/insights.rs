@@ -271,7 +271,7 @@ impl<'a> InsightsBuilder<'a> {
             cause.troubles.iter().filter(is_news).map(|trouble| trouble.text.clone()).collect();
         let failed = rounds.iter().filter(|round| round.has_failed).count();
         detail.extend(cause.detail.take());
-        detail.extend((has_trouble && from < to).then(|| {
+        detail.extend((0 < failed && from < to).then(|| {
             format!("The logs show {} in that time.", count(failed, "failed election", "failed elections"))
         }));
         // A clean stop is no trouble, unless it leaves others without a leader.
@@ -681,7 +681,11 @@ impl<'a> InsightsBuilder<'a> {
         if let Some(worst) = self.insights.iter_mut().min_by_key(|insight| Reverse(insight.seriousness())) {
             let is_sealed =
                 analysis.named.iter().any(|named| named.cause == Cause::Sealed && named.is_lasting);
-            if worst.kind == InsightKind::Planned && !is_sealed && !self.successions.is_empty() {
+            // Elections may also fail in an orderly restart. Then the headline only says what happened.
+            let is_smooth = self.successions.first().is_some_and(|first| {
+                self.rounds.iter().all(|round| !round.has_failed || round.at <= first.leader.first.at)
+            });
+            if worst.kind == InsightKind::Planned && !is_sealed && is_smooth {
                 let what = worst.headline.split(". ").next().unwrap_or_default();
                 worst.headline = format!("The logs show {trouble}: {}.", analysis.clause(what));
             }

@@ -109,10 +109,14 @@ fn outage(
 ) -> Option<Outage> {
     let (last, now) = (successions.last(), at.unwrap_or(analysis.end));
     let after = last.and_then(|last| last.leader.proven).map_or(Millis::MIN / 2, |(_, until)| until + 1);
-    let signs: Vec<Option<Spell>> = spells.iter().map(|own| own.at(analysis, after, now)).collect();
+    let mut signs: Vec<Option<Spell>> = spells.iter().map(|own| own.at(analysis, after, now)).collect();
+    // A short spell before that of another server may be an ordinary election whose end is missing.
+    let latest = signs.iter().flatten().map(|own| own.first.at).max()?;
+    for own in signs.iter_mut().filter(|_| at.is_some()) {
+        own.take_if(|own| own.last.at + SECOND < latest && own.last.at < own.first.at + MIN_DURATION);
+    }
     let to = signs.iter().flatten().filter(|own| !own.has_stopped).map(|own| own.last.at).max()?;
-    let firsts = signs.iter().flatten().map(|own| own.first.at);
-    let (earliest, latest) = (firsts.clone().min()?, firsts.max()?);
+    let earliest = signs.iter().flatten().map(|own| own.first.at).min()?;
     let view = (if at.is_some() { earliest - MINUTE } else { Millis::MIN }, now);
     let since = |server: usize| {
         let Some(Spell { first, .. }) = signs[server] else { return gone(analysis, server, view) };
@@ -127,31 +131,37 @@ fn outage(
     };
     let voters = analysis.voters(to);
     // A port may also be closed to one server only, so that counts only if no log is missing that could know better.
-    // If the outage ends without a stop or a start, it was more likely a partition.
+    let are_all = voters.len() == analysis.size(to)
+        && voters.iter().all(|server| analysis.members[*server].has_log && since(*server).is_some());
+    let is_sure =
+        |server: &usize| are_all || signs[*server].is_some() || last_stop(analysis, *server, now).is_some();
+    let mut blocked: Vec<Millis> = voters.iter().copied().filter(is_sure).filter_map(since).collect();
+    blocked.sort_unstable();
+    let leader = last.map(|last| last.leader.server);
+    // If the outage ends without a stop or a start, it may have been a partition, with a leader on its other side.
     let is_final = || {
         let mut later = between(&analysis.proofs, now, analysis.end).iter();
         later
             .find(|proof| proof.has_leader() || proof.is_end() || proof.kind == Starts)
             .is_some_and(|turn| !turn.has_leader())
     };
-    let are_all = voters.len() == analysis.size(to)
-        && voters.iter().all(|server| analysis.members[*server].has_log && since(*server).is_some())
-        && (at.is_none() || is_final());
-    let is_sure =
-        |server: &usize| are_all || signs[*server].is_some() || last_stop(analysis, *server, now).is_some();
-    let mut blocked: Vec<Millis> = voters.iter().copied().filter(is_sure).filter_map(since).collect();
-    blocked.sort_unstable();
-    let leader = last.map(|last| last.leader.server);
-    let total = blocked.get(analysis.blocking(to) - 1).and_then(|enough| {
-        let Some(last) = last else { return Some(latest.max(*enough)) };
-        let end =
-            last.end.as_ref().map(|end| end.at).filter(|end| *end <= now).or(since(last.leader.server))?;
-        // Unless the first campaign is for the next term, the lines of another leader may be missing.
-        let campaign = between(&analysis.proofs, end - SECOND, to).iter().find(|proof| proof.is_campaign());
-        let is_next = campaign
-            .is_some_and(|first| first.term.is_some() && first.term == last.leader.term.map(|term| term + 1));
-        Some(if is_next && *enough <= end + NOTICE { end } else { end.max(*enough) })
-    });
+    let total =
+        blocked.get(analysis.blocking(to) - 1).filter(|_| at.is_none() || is_final()).and_then(|enough| {
+            let Some(last) = last else { return Some(latest.max(*enough)) };
+            let end = last
+                .end
+                .as_ref()
+                .map(|end| end.at)
+                .filter(|end| *end <= now)
+                .or(since(last.leader.server))?;
+            // Unless the first campaign is for the next term, the lines of another leader may be missing.
+            let campaign =
+                between(&analysis.proofs, end - SECOND, to).iter().find(|proof| proof.is_campaign());
+            let is_next = campaign.is_some_and(|first| {
+                first.term.is_some() && first.term == last.leader.term.map(|term| term + 1)
+            });
+            Some(if is_next && *enough <= end + NOTICE { end } else { end.max(*enough) })
+        });
     let leaderless: Vec<usize> = (0..signs.len()).filter(|server| signs[*server].is_some()).collect();
     let from = total.unwrap_or(latest);
     let ends = signs.iter().flatten().flat_map(|own| [own.first.line, own.last.line]);
