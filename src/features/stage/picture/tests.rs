@@ -341,3 +341,12 @@ fn a_step_draws_the_lost_answer_the_requests_for_votes_and_the_refusals_that_it_
         assert!(texts.contains(&words.to_owned()), "{name}: {texts:?}");
     }
 }
+
+#[test]
+fn a_seat_that_the_new_leader_has_sold_is_not_called_unsafe_beside_the_old_one() {
+    let mut counts = Vec::new();
+    each_step("election-silence", |page, _| {
+        counts.push(tally::tallies(StageInputs::of(&page.view_context().for_feature())).len());
+    });
+    assert!(counts.contains(&1) && counts.ends_with(&[0]), "{counts:?}");
+}

@@ -74,8 +74,13 @@ fn copies(inputs: StageInputs<'_>) -> Option<Tally> {
     let (world, names) = (inputs.run.world(), inputs.player.names());
     let all = world.hosts().len() as u32;
     let latest = |host: &Host| Some((host.id(), plain::stored(host, inputs).pop()?));
+    let values = || world.hosts().iter().filter_map(latest);
+    // A client that asks again leaves its first request behind on the old leader.
+    let is_safe_elsewhere = |text: &str| {
+        names.are_given() && values().any(|(_, other)| other.safe == Some(true) && other.text == text)
+    };
     let unsafe_values =
-        world.hosts().iter().filter_map(latest).filter(|(_, value)| value.safe == Some(false));
+        values().filter(|(_, value)| value.safe == Some(false) && !is_safe_elsewhere(&value.text));
     let (server, value) =
         unsafe_values.max_by_key(|(server, value)| (value.term, Some(*server) == world.leader()))?;
     let count = match names.key() {
