@@ -100,7 +100,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
         about: "Break a ticket shop, and end up with Raft.",
         problem: "Ana and Ben want the same concert seat. Can your shop sell it exactly once, while servers crash and links break?",
         idea: "You break the shop with your own hands. Each repair is one of Raft's ideas.",
-        claim: "**Raft makes servers agree on one order of requests.** You have used its main parts. These are their usual names. From now on, a note such as “§5.2” points to the Raft paper, which you don't have to read.",
+        claim: "**Raft makes servers agree on one order of requests.** From now on, a note such as “§5.2” points to the Raft paper, which you don't have to read. Here are the usual names for what you have used.",
         rules: &[
             ["All servers together", "A **cluster**."],
             ["Ana and Ben", "**Clients**. What they ask the shop to do is a **command**."],
