@@ -36,8 +36,8 @@ pub(super) fn table(
     keyboard: Option<((usize, usize), Callback<KeyboardEvent>)>,
 ) -> Html {
     let (cursor, onkeydown) = keyboard.unzip();
-    let style =
-        format!("--name-width: {}ch", names.iter().map(|name| language::width(name)).max().unwrap_or(0) + 1);
+    let has_long_names = names.iter().any(|name| 4 < language::width(name));
+    let class = classes!("exam-logs", has_long_names.then_some("long-names"));
     let row = |(place, GivenServer { log, term }): (usize, &GivenServer)| {
         let (id, server) = (ServerId::new(place as u8 + 1), &names[place]);
         let cell = |index: usize| {
@@ -68,7 +68,7 @@ pub(super) fn table(
         }
     };
     html! {
-        <table class="exam-logs" role={cursor.map(|_| "grid")} aria-label={translated("Logs of all servers")} {style} {onkeydown}>
+        <table {class} role={cursor.map(|_| "grid")} aria-label={translated("Logs of all servers")} {onkeydown}>
             <thead><tr><th scope="col">{ translated("entry") }</th>for index in 1..=columns { <th scope="col">{ index }</th> }</tr></thead>
             <tbody>{ for logs.servers().iter().enumerate().map(row) }</tbody>
         </table>
