@@ -26,6 +26,12 @@ fn texts_from_slides_spreadsheets_chats_and_code_are_read_or_refused() {
     assert_none(&wrong.map(|(text, _)| format!("{text:?}: {}", read(text))).collect::<Vec<_>>());
 }
 
+#[test]
+fn a_word_with_one_number_becomes_a_server_only_with_a_remark() {
+    let remarks = Logs::left_out_of("Alice: 1 1\nBob: 1 2\nScore: 3");
+    assert_eq!(remarks, ["“Score: 3” is read as a server with one entry. If it isn't one, delete it."]);
+}
+
 fn pick<T: Copy>(dice: &mut Dice, all: &[T]) -> T {
     all[dice.below(all.len() as u64) as usize]
 }

@@ -37,6 +37,19 @@ impl<'a> Sheet<'a> {
             Sheet { rulers: body.rulers.clone(), remarks: body.remarks.clone(), ..Sheet::default() };
         let rows: Vec<_> = body.lines.iter().map(|line| Row::read(line)).collect();
         let all: Vec<&Row<'_>> = rows.iter().flatten().collect();
+        // If all lines begin like `2 - 1 1`, the dashes are no holes.
+        let dashed: Line<'_> = body
+            .lines
+            .iter()
+            .filter(|line| line.get(1).is_some_and(|next| next.is("-") && next.gap != 0))
+            .map(|line| line[0])
+            .collect();
+        if 2 < dashed.len()
+            && is_counting(&dashed)
+            && let Some(line) = body.lines.iter().find(|line| line[0].line == dashed[0].line)
+        {
+            return Err(no_log(line));
+        }
         for (line, row) in body.lines.iter().zip(&rows) {
             match row {
                 Ok(row) if is_server(row, &all) => sheet.add(row.clone()),
@@ -178,6 +191,20 @@ impl<'a> Sheet<'a> {
             }
             if row.names.is_empty() && may_be_several(row, self.rows.len() == 1) {
                 return Err(no_log(row.tokens));
+            }
+            // In `Follower 1 1`, only other followers show that the first number belongs to the name.
+            if matches!(kinds(row.tokens)[..], [Follower, Number] | [Follower, Number, Number, ..])
+                && row.tokens[1].gap != 0
+                && self.rows.iter().filter(|other| other.tokens[0].kind == Follower).count() == 1
+            {
+                return Err(row.unclear());
+            }
+            // Among free names, `Score: 3` looks like `Carol: 3`.
+            if style(row) == Some(Style::Word) && row.entries.len() == 1 && row.names[0].number().is_none() {
+                self.remarks.push(tr!(
+                    "“{}” is read as a server with one entry. If it isn't one, delete it.",
+                    quote(row.tokens)
+                ));
             }
             // A dash after the name is an empty cell if other rows have no sign there.
             if row.delimiter == Some('-')

@@ -83,12 +83,38 @@ pub(super) fn body<'a>(lines: &[Line<'a>]) -> Result<Body<'a>, LogsError> {
         let is_named = !is_corner && name(line).is_some_and(|(name, _)| name.style == Style::Server);
         let has_records = has(line, Open) && has(line, Term) && has(line, Number);
         if !is_named && !has_records && is_heading(line, &columns, is_ruled) {
+            if may_count_entries(&cells, below) {
+                return Err(no_log_column(line));
+            }
             heading = body.heading(line, &cells, columns)?;
         } else {
             body.lines.push(arranged(line, &heading)?);
         }
     }
     Ok(body)
+}
+
+/// Whether the column “Entries” has only single numbers, which may be the lengths of the logs.
+fn may_count_entries(heading: &[&[Token<'_>]], below: &[Line<'_>]) -> bool {
+    let is_entries = |cell: &&[Token<'_>]| cell.iter().any(|token| token.is("entries") || token.is("条目"));
+    heading.iter().position(is_entries).is_some_and(|place| {
+        below.iter().map(|line| cells(line)).all(|cells| {
+            cells
+                .iter()
+                .skip(heading.len())
+                .chain(cells.get(place))
+                .map(|cell| count(cell, Number))
+                .sum::<usize>()
+                < 2
+        })
+    })
+}
+
+fn no_log_column(line: &[Token<'_>]) -> LogsError {
+    line[0].error(tr!(
+        "We can't tell which column of “{}” has the logs. Write a line for each server: S1: 1 1 2",
+        quote(line)
+    ))
 }
 
 pub(super) fn is_counting(tokens: &[Token<'_>]) -> bool {
@@ -224,10 +250,7 @@ impl<'a> Body<'a> {
             false => logs == 0 || 1 < logs && is_delimited(line),
         };
         if is_unclear {
-            return Err(line[0].error(tr!(
-                "We can't tell which column of “{}” has the logs. Write a line for each server: S1: 1 1 2",
-                quote(line)
-            )));
+            return Err(no_log_column(line));
         }
         let mut ruler = Vec::new();
         for (cell, column) in cells.iter().zip(&columns) {
