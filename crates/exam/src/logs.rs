@@ -93,12 +93,6 @@ impl Logs {
         self.0.len() / 2 + 1
     }
 
-    /// A line for each server, as people write them.
-    #[must_use]
-    pub fn lines(&self) -> String {
-        crate::NamedLogs::new(self.clone(), &[]).lines()
-    }
-
     /// The highest term that is given, of an entry or a server.
     pub(crate) fn highest_term(&self) -> u64 {
         let entries = self.known().flat_map(|(_, log)| log.iter().copied());

@@ -17,6 +17,14 @@ pub struct NamedLogs {
     pub remarks: Vec<String>,
 }
 
+impl Logs {
+    /// A line for each server, as people write them.
+    #[must_use]
+    pub fn lines(&self) -> String {
+        NamedLogs::new(self.clone(), &[]).lines()
+    }
+}
+
 impl NamedLogs {
     /// Gives the first servers these names. The others, and those whose name is empty, get the next free number.
     #[must_use]
