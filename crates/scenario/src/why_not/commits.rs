@@ -129,8 +129,12 @@ fn missing(world: &World, host: &Host, index: LogIndex) -> Vec<Sentence> {
     {
         Some((leader, state, knows)) => {
             let detail = tr!("{}, the leader, has it.", leader.id());
-            sentences.push(because(Rule::Leaders3, headline, detail));
-            sentences.push(not_counted(world, state, knows, index, [s].into_iter().collect()));
+            let why = not_counted(world, state, knows, index, [s].into_iter().collect());
+            // The leader still counts a copy that a disk has lost.
+            if counted_holders(state, knows, index).contains(s) {
+                return vec![because(Rule::Leaders3, headline, detail + gap() + &why.detail)];
+            }
+            sentences.extend([because(Rule::Leaders3, headline, detail), why]);
         }
         _ => sentences.push(because(Rule::Leaders2, headline, translated("No leader has it either."))),
     }
@@ -403,12 +407,8 @@ fn not_the_leaders(host: &Host, leading: &Host, index: LogIndex, term: Term, los
 fn not_counted(world: &World, state: &State, leader: &Leader, index: LogIndex, of: ServerSet) -> Sentence {
     let (reached, mut why) = awaited(world, state.id(), of, Rpc::ENTRIES);
     why.extend(per_server(reached, &|server| why_not_counted(world, state, leader, index, server)));
-    let headline = if of.difference(counted_holders(state, leader, index)).is_empty() {
-        tr!("{} believes that {} still has it", state.id(), list(of))
-    } else {
-        tr!("Not counted yet: {}", list(of))
-    };
-    because(Rule::Leaders3, headline, join_clauses(&why)).predicting(predictions(why))
+    let sentence = because(Rule::Leaders3, tr!("Not counted yet: {}", list(of)), join_clauses(&why));
+    sentence.predicting(predictions(why))
 }
 
 fn why_not_counted(world: &World, state: &State, leader: &Leader, index: LogIndex, of: ServerId) -> Clause {
