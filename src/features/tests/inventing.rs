@@ -19,12 +19,12 @@ pub(super) fn path() -> impl Iterator<Item = &'static Lesson> {
     Path::Core.among(LESSONS).filter(|lesson| !lesson.is_story() && lesson.next().is_some())
 }
 
-pub(super) fn tap(page: &mut Page, command: lesson::Command) {
+pub(crate) fn tap(page: &mut Page, command: lesson::Command) {
     update(page, command);
     wait(page, 30);
 }
 
-pub(super) fn read_until(page: &mut Page, is_there: impl Fn(&Player) -> bool) {
+pub(crate) fn read_until(page: &mut Page, is_there: impl Fn(&Player) -> bool) {
     for _ in 0..30 {
         if is_there(&page.player) {
             return;

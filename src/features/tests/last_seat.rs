@@ -9,7 +9,7 @@ use crate::features::{Page, lesson, look, server, stage, time};
 use crate::layout::{Drawings, layout};
 
 /// A lesson at its task.
-pub(super) fn at_task(query: &str) -> Page {
+pub(crate) fn at_task(query: &str) -> Page {
     let mut page = visit(&format!("scenario={query}"));
     while !page.player.is_hands_on_task() {
         let next = page.next_without_answer();

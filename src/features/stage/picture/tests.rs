@@ -341,17 +341,3 @@ fn a_step_draws_the_lost_answer_the_requests_for_votes_and_the_refusals_that_it_
         assert!(texts.contains(&words.to_owned()), "{name}: {texts:?}");
     }
 }
-
-#[test]
-fn a_seat_that_the_new_leader_has_sold_is_not_called_unsafe_beside_the_old_one() {
-    let (mut page, mut counts) = (page("scenario=election-silence"), Vec::new());
-    while page.player.has_next_step() || page.player.is_hands_on_task() {
-        let next =
-            if page.player.is_hands_on_task() { lesson::Command::ShowMe } else { page.next_without_answer() };
-        update(&mut page, Command::Lesson(next));
-        (0..120).for_each(|_| update(&mut page, Command::Time(time::Command::Pass(250_000))));
-        counts.push(tally::tallies(StageInputs::of(&page.view_context().for_feature())).len());
-        assert!(counts.len() < 20, "the lesson ends");
-    }
-    assert!(counts.contains(&1) && counts.ends_with(&[0]), "{counts:?}");
-}

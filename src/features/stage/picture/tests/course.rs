@@ -3,6 +3,8 @@
 use super::*;
 use crate::features::lesson::desk::desk;
 use crate::features::logs;
+use crate::features::tests::inventing::{read_until, tap};
+use crate::features::tests::last_seat::at_task;
 use crate::features::tests::texts;
 
 /// The words on the stage, on the desk and in the logs.
@@ -59,4 +61,16 @@ fn a_rule_that_loses_answers_is_seen_before_any_is_lost() {
     let mut page = Page::new(&Options { text: Some(text.to_owned()), ..Options::default() }, 1, Vec::new());
     until(&mut page, |page| !page.player.world().rules().is_empty());
     assert!(words(&page).contains("answers get lost"), "{}", words(&page));
+}
+
+#[test]
+fn a_seat_that_the_new_leader_has_sold_is_not_called_unsafe_beside_the_old_one() {
+    let tallies = |page: &Page| tally::tallies(StageInputs::of(&page.view_context().for_feature())).len();
+    let mut page = at_task("election-silence");
+    tap(&mut page, lesson::Command::ShowMe);
+    read_until(&mut page, |player| player.replay_offer().is_some());
+    assert_eq!(tallies(&page), 1);
+    tap(&mut page, lesson::Command::Next);
+    read_until(&mut page, |player| !player.has_next_step());
+    assert_eq!(tallies(&page), 0);
 }
