@@ -110,7 +110,7 @@ test("a chapter ends with a recap, the questions that the reader missed, and wha
   assert.deepEqual([await page.evaluate(() => window.ruler.faults()), await axeFindings(page)], [[], []]);
   await page.locator(".onward a").click();
   await readOn(page, control(page, "task-hint"));
-  for (const move of ["S3 asks for votes", "Ben looks"]) {
+  for (const move of ["Reboot and elect S3", "Ben looks"]) {
     await named(page, move).click();
     await holds(page, (state) => state.leader === 3);
   }
