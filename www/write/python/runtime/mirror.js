@@ -147,8 +147,6 @@ const mirrorsOn = (bridge) => (me, peers, send, restartElectionTimer, console, t
   /** @type {Record<string, string>} The name of the RPC that each method handles. */
   const requests = {};
   let printed = "";
-  /** The entries before this index are known to have a term. */
-  let checked = 1;
   /** @type {Record<string, (...values: Anything[]) => void>} */
   const events = {
     values: (currentTerm, votedFor, commitIndex, state) => Object.assign(code, { currentTerm, votedFor, commitIndex, state }),
@@ -156,7 +154,6 @@ const mirrorsOn = (bridge) => (me, peers, send, restartElectionTimer, console, t
     saved: (saved) => (code.saved = saved),
     log(index, entries) {
       code.log.length = index;
-      checked = Math.max(1, Math.min(checked, index));
       for (const [$, parts] of entries) code.log.push(Object.assign(entryOf(parts), { $ }));
     },
     texts: (texts) => code.texts.push(...texts),
@@ -177,8 +174,8 @@ const mirrorsOn = (bridge) => (me, peers, send, restartElectionTimer, console, t
     print: (text) => (printed += text),
     send(peer, method, request, line) {
       // A malformed entry is reported as a mistake in the log. Otherwise, the judge would blame the message.
-      for (; checked < code.log.length; checked += 1)
-        if (!isIndex(code.log[checked].term)) throw MISUSES.entry(`log[${checked}]`, quoted(code.log[checked]));
+      const index = code.log.findIndex((/** @type {Anything} */ { term }, /** @type {number} */ index) => index && !isIndex(term));
+      if (0 < index) throw MISUSES.entry(`log[${index}]`, quoted(code.log[index]));
       try {
         send(peer, requests[method], forJudge(request));
       } catch (error) {
@@ -187,27 +184,27 @@ const mirrorsOn = (bridge) => (me, peers, send, restartElectionTimer, console, t
     },
   };
   const onEvent = (/** @type {Anything[]} */ event) => events[event.shift()](...event);
-  const invoke = (/** @type {unknown[]} */ ...job) => {
+  const invoke = (/** @type {string} */ job, /** @type {unknown[]} */ ...values) => {
     try {
-      return bridge.runJob(job, onEvent);
+      return bridge.runJob([job, me, ...values], onEvent);
     } finally {
       if (printed) for (const line of printed.replace(/\n$/, "").split("\n")) Object(console).log(line);
       printed = "";
     }
   };
-  const { methods, hasLogOnDisk } = invoke("start", me, peers, Server.current?.random);
+  const { methods, hasLogOnDisk } = invoke("start", peers, Server.current?.random);
   for (const method of methods) {
     const { handler, request } = namesForJudge(method);
     requests[method] = request;
     code[handler] = code[request] = (/** @type {unknown[]} */ ...values) => {
       const peer = typeof values[0] === "number" ? values.shift() : null;
-      const result = invoke("run", me, method, peer, ...values.map(forPython));
+      const result = invoke("run", method, peer, ...values.map(forPython));
       return result ? forJudge(result) : undefined;
     };
   }
   const first = [...code.log];
   // The judge has restored the mirror from the disk. Its log is reset, because Python reports changes relative to the initial log.
-  const restore = () => invoke("restore", me, code.saved, hasLogOnDisk ? forPython(code.log.splice(0, Infinity, ...first)) : null);
+  const restore = () => invoke("restore", code.saved, hasLogOnDisk ? forPython(code.log.splice(0, Infinity, ...first)) : null);
   return Object.assign(code, { onDisk: hasLogOnDisk ? ["saved", "log"] : ["saved"], restore });
 };
 
@@ -217,11 +214,6 @@ class PythonServer extends Server {
     super(...parameters);
     if (parameters[4]) this.code.restore();
     this.changeTracker.changes = (code) => code.texts.splice(0).map((/** @type {Fact} */ [name, text]) => [name, printer.truncate(text)]);
-  }
-
-  /** The learner's code never sees the judge's message: copies.py makes its own. @param {Anything} value */
-  copy(value) {
-    return value;
   }
 
   /** Adds the variables at the time of an exception to the call, including the local ones. @param {Parameters<Server["run"]>} call */
