@@ -231,6 +231,9 @@ test("unusual texts and numbers get from Python to the judge, also after its mem
     ["10**400", "Infinity"],
   ])
     assert.match(judge(changed(...inInit(`self.current_term = ${term}`)), ONE_RUN).output, RegExp(`a whole number, but it is ${shown}\\.`));
+  // CPython stores a number in digits of 30 bits.
+  for (const index of [257, 2 ** 30 - 1, 2 ** 30, 2 ** 40])
+    assert.match(judge(changed(...inInit(`self.commit_index = ${index}`)), ONE_RUN).output, RegExp(`commit_index is ${index},`));
 });
 
 test("a run repeats exactly, with random, the time, uuid, and sets of texts and of objects", () => {

@@ -1,7 +1,7 @@
 // Validates and reads the messages between the learner's servers. A message may have more fields than in Figure 2, or be another RPC.
 import { tr } from "../../language/tr.js";
 import { Violation } from "./violation.js";
-import { copy, isIndex, itemsOf, quoted } from "./values.js";
+import { isIndex, itemsOf, quoted } from "./values.js";
 import { wording } from "./wording.js";
 /** @import { Anything, Message } from "./types.js" */
 /** @import { Args, Reply, ServerState } from "../types.js" */
@@ -41,7 +41,7 @@ export function requestOf(server, to, name, givenArgs) {
       tr(`\`send\` needs "RequestVote", "AppendEntries" or the name of another of your functions second, but got ${quoted(name)}.`),
     );
   }
-  const args = copy(givenArgs);
+  const args = server.copy(givenArgs);
   const numbers = RPCS.get(name)?.numbers ?? [];
   for (const field of numbers) {
     if (isIndex(args?.[field])) continue;

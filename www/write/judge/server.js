@@ -185,16 +185,21 @@ export class Server {
     lines.push(`{"wait":${this.isLeader ? this.#heartbeatAt : this.#electionAt}}`);
   }
 
+  /** Copies a message or an entry of the learner's code, so that it shares nothing with others. @param {Anything} value */
+  copy(value) {
+    return copy(value);
+  }
+
   /** @param {Message} message @param {string[]} lines */
   receive(message, lines) {
     const { from, name } = message;
     const { args, replyIn, onReply } = this.read(message);
     if ("reply" in message) {
       const fields = { message, peer: from, args, reply: replyIn(message.reply) };
-      this.run(onReply, fields, from, copy(message.args), copy(message.reply));
+      this.run(onReply, fields, from, this.copy(message.args), this.copy(message.reply));
       return this.finish(lines);
     }
-    const returned = copy(this.run(name, { message, args }, copy(message.args)));
+    const returned = this.copy(this.run(name, { message, args }, this.copy(message.args)));
     this.call.returned = returned;
     this.call.result = replyIn(returned);
     // The fields are listed, because spreading the message took a tenth of a run's time.

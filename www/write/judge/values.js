@@ -67,7 +67,7 @@ export function copy(value, depth = 0) {
  * @returns {boolean}
  */
 export function isSame(copied, value) {
-  if (!isObject(copied) || !isObject(value)) return Object.is(copied, value);
+  if (copied === value || !isObject(copied) || !isObject(value)) return Object.is(copied, value);
   if (Array.isArray(copied)) return copied.length === value.length && copied.every((item, index) => isSame(item, value[index]));
   if (copied.constructor !== Object) {
     if (copied instanceof Set || copied instanceof Map) return Symbol.iterator in value && isSame([...copied], [...value]);

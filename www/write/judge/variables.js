@@ -1,7 +1,7 @@
 // Reads a server's variables: those of Figure 2 for the checks, and all of them for the tab Variables.
 import { tr } from "../../language/tr.js";
 import { Violation } from "./violation.js";
-import { copy, isIndex, isSame, itemsOf, quoted, formatValue } from "./values.js";
+import { isIndex, isSame, itemsOf, quoted, formatValue } from "./values.js";
 import { wording } from "./wording.js";
 /** @import { Anything, Observation } from "./types.js" */
 /** @import { Fact } from "../types.js" */
@@ -51,9 +51,7 @@ export function observe(server) {
     if (!isIndex(log[index]?.term)) throw invalid("log", tr("an entry with a `term`"), [`log[${index}]`, log[index]]);
   const terms = hasChanged ? [...log].slice(1).map(({ term }) => term) : serverState.log;
   const progress = state === "leader" && { nextIndex: byPeer(nextIndex), matchIndex: byPeer(matchIndex) };
-  const entries = hasChanged
-    ? [...log].map((entry, index) => (isSame(old[index], entry) ? old[index] : copyOfEntry(entry, server.cluster)))
-    : old;
+  const entries = hasChanged ? [...log].map((entry, index) => (isSame(old[index], entry) ? old[index] : copyOfEntry(entry, server))) : old;
   const observation = { serverState: { me, state, currentTerm, votedFor, commitIndex, log: terms, ...progress }, entries };
   server.stored = observation;
   return observation;
@@ -63,11 +61,11 @@ export function observe(server) {
  * Copies an entry, but shares the client's command with it, so that comparing logs needn't look inside the commands.
  *
  * @param {Anything} entry
- * @param {Cluster} cluster
+ * @param {Server} server
  */
-function copyOfEntry(entry, cluster) {
-  const copied = copy(entry);
-  if (cluster.commandIn(entry?.command)) copied.command = entry.command;
+function copyOfEntry(entry, server) {
+  const copied = server.copy(entry);
+  if (server.cluster.commandIn(entry?.command)) copied.command = entry.command;
   return copied;
 }
 

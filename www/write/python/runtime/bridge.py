@@ -263,14 +263,17 @@ def run(me: int, method: str, peer: int | None, args: Any = None, reply: Any = N
     # Pickle looks up classes in `sys.modules`, and must find those of this server.
     sys.modules.update(running.modules)
     handle = getattr(running.server, method)
+    if is_tracing:
+        handle = functools.partial(traced, handle)
     tracer.turns = 0
     try:
-        arguments = [peer] if peer else []
-        if args is not None:
-            arguments.append(decoded(args))
-        if reply is not None:
-            arguments.append(decoded(reply))
-        result = traced(handle, arguments) if is_tracing else handle(*arguments)
+        # CPython is slower to call a method with a list of arguments.
+        if args is None:
+            result = handle()
+        elif peer is None:
+            result = handle(decoded(args))
+        else:
+            result = handle(peer, decoded(args), decoded(reply))
     except Exception:
         if is_replaying:
             running.report_texts()
@@ -282,7 +285,7 @@ def run(me: int, method: str, peer: int | None, args: Any = None, reply: Any = N
     return None if result is None else message_for_judge(result)
 
 
-def traced(handle: Callable[..., Any], arguments: list[Any]) -> Any:
+def traced(handle: Callable[..., Any], *arguments: Any) -> Any:
     tracer.path.clear()
     tracer.raised.clear()
     sys.settrace(tracer.follow)

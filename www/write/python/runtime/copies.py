@@ -22,9 +22,6 @@ CONSTANTS = {*ATOMS, Command}
 # These fields of a reply are converted to bool, so any truthy value counts as a yes.
 BOOLEAN_FIELDS = ("success", "vote_granted")
 
-# Each process has only one object for each of these values, so only they may be the same object on two servers.
-SINGLETONS = {None, *range(-5, 257)}
-
 # A term, and the `client` and `msg_id` of the command, if there is one.
 EntryView = tuple[Any, ...]
 # An object of singletons: its module, its class, its fields, and its entries.
@@ -68,16 +65,17 @@ def simple_name(kind: Any) -> tuple[str, str] | None:
 
 
 def are_singletons(values: Iterable[Any]) -> bool:
+    """Whether each process has only one object for each value. Only those may be the same object on two servers."""
     # A generator would take longer than these few turns.
     for value in values:  # noqa: SIM110
-        if type(value) not in ATOMS or value not in SINGLETONS:
+        if not (-5 <= value <= 256 if type(value) is int else value is None or type(value) is bool):
             return False
     return True
 
 
 def usual_view(entry: Any) -> EntryView | None:
     """A view from which `rebuilt` can copy an entry, if that is just an `Entry` with a client's command or none."""
-    if not is_constant(entry) or len(entry.__dict__) != 2 or entry.term not in SINGLETONS:
+    if not is_constant(entry) or len(entry.__dict__) != 2 or not are_singletons((entry.term,)):
         return None
     if (command := entry.command) is None:
         return (entry.term,)
@@ -109,7 +107,8 @@ def rebuilt(views: list[EntryView]) -> list[Entry]:
                 fields[name] = copier()
             assign(command, "__dict__", fields)
         entry = new(Entry)
-        assign(entry, "__dict__", {"term": view[0], "command": command})
+        own = entry.__dict__
+        own["term"], own["command"] = view[0], command
         entries.append(entry)
     return entries
 
@@ -136,7 +135,7 @@ def command_of(given: dict[str, Any]) -> Command:
     command = Command(**given)
     if (key := (command.client, command.msg_id)) not in commands:
         fields = dict(vars(command).items())
-        copiers = [(name, copier_of(value)) for name, value in fields.items() if value not in SINGLETONS]
+        copiers = [(name, copier_of(value)) for name, value in fields.items() if not are_singletons((value,))]
         commands[key] = fields, [*map(type, fields.values())], copiers
     return command
 

@@ -112,24 +112,15 @@ function forPython(value) {
   return { client, msg_id, type, key, value: to, expected: from };
 }
 
-/** @type {Map<string, string>} */
-const CAMEL_CASE = new Map();
-
 /** Reads the result of `entry_for_judge` in copies.py. @param {unknown[]} parts */
 const entryOf = (parts) => (parts.length === 1 ? { term: parts[0] } : { term: parts[0], command: { client: parts[1], msg_id: parts[2] } });
 
 /**
- * Reads the result of `message_for_judge` in copies.py, and converts the field names to camel case.
+ * Reads the result of `message_for_judge` in copies.py.
  *
  * @param {[index: number, fields: Record<string, unknown>, entries: unknown[][] | null]} parts
  */
-function forJudge([index, fields, entries]) {
-  /** @type {Record<string, unknown>} */
-  const message = {};
-  for (const name in fields) {
-    if (!CAMEL_CASE.has(name)) CAMEL_CASE.set(name, inCamelCase(name));
-    message[CAMEL_CASE.get(name) ?? name] = fields[name];
-  }
+function forJudge([index, message, entries]) {
   if (entries) message.entries = entries.map(entryOf);
   message.$ = index;
   return message;
@@ -147,6 +138,8 @@ const mirrorsOn = (bridge) => (me, peers, send, restartElectionTimer, console, t
   /** @type {Record<string, string>} The name of the RPC that each method handles. */
   const requests = {};
   let printed = "";
+  /** The entries before this index are known to have a term. */
+  let checked = 1;
   /** @type {Record<string, (...values: Anything[]) => void>} */
   const events = {
     values: (currentTerm, votedFor, commitIndex, state) => Object.assign(code, { currentTerm, votedFor, commitIndex, state }),
@@ -154,6 +147,7 @@ const mirrorsOn = (bridge) => (me, peers, send, restartElectionTimer, console, t
     saved: (saved) => (code.saved = saved),
     log(index, entries) {
       code.log.length = index;
+      checked = Math.max(1, Math.min(checked, index));
       for (const [$, parts] of entries) code.log.push(Object.assign(entryOf(parts), { $ }));
     },
     texts: (texts) => code.texts.push(...texts),
@@ -174,8 +168,8 @@ const mirrorsOn = (bridge) => (me, peers, send, restartElectionTimer, console, t
     print: (text) => (printed += text),
     send(peer, method, request, line) {
       // A malformed entry is reported as a mistake in the log. Otherwise, the judge would blame the message.
-      const index = code.log.findIndex((/** @type {Anything} */ { term }, /** @type {number} */ index) => index && !isIndex(term));
-      if (0 < index) throw MISUSES.entry(`log[${index}]`, quoted(code.log[index]));
+      for (; checked < code.log.length; checked += 1)
+        if (!isIndex(code.log[checked].term)) throw MISUSES.entry(`log[${checked}]`, quoted(code.log[checked]));
       try {
         send(peer, requests[method], forJudge(request));
       } catch (error) {
@@ -184,27 +178,27 @@ const mirrorsOn = (bridge) => (me, peers, send, restartElectionTimer, console, t
     },
   };
   const onEvent = (/** @type {Anything[]} */ event) => events[event.shift()](...event);
-  const invoke = (/** @type {string} */ job, /** @type {unknown[]} */ ...values) => {
+  const invoke = (/** @type {unknown[]} */ ...job) => {
     try {
-      return bridge.runJob([job, me, ...values], onEvent);
+      return bridge.runJob(job, onEvent);
     } finally {
       if (printed) for (const line of printed.replace(/\n$/, "").split("\n")) Object(console).log(line);
       printed = "";
     }
   };
-  const { methods, hasLogOnDisk } = invoke("start", peers, Server.current?.random);
+  const { methods, hasLogOnDisk } = invoke("start", me, peers, Server.current?.random);
   for (const method of methods) {
     const { handler, request } = namesForJudge(method);
     requests[method] = request;
     code[handler] = code[request] = (/** @type {unknown[]} */ ...values) => {
       const peer = typeof values[0] === "number" ? values.shift() : null;
-      const result = invoke("run", method, peer, ...values.map(forPython));
+      const result = invoke("run", me, method, peer, ...values.map(forPython));
       return result ? forJudge(result) : undefined;
     };
   }
   const first = [...code.log];
   // The judge has restored the mirror from the disk. Its log is reset, because Python reports changes relative to the initial log.
-  const restore = () => invoke("restore", code.saved, hasLogOnDisk ? forPython(code.log.splice(0, Infinity, ...first)) : null);
+  const restore = () => invoke("restore", me, code.saved, hasLogOnDisk ? forPython(code.log.splice(0, Infinity, ...first)) : null);
   return Object.assign(code, { onDisk: hasLogOnDisk ? ["saved", "log"] : ["saved"], restore });
 };
 
@@ -214,6 +208,11 @@ class PythonServer extends Server {
     super(...parameters);
     if (parameters[4]) this.code.restore();
     this.changeTracker.changes = (code) => code.texts.splice(0).map((/** @type {Fact} */ [name, text]) => [name, printer.truncate(text)]);
+  }
+
+  /** The learner's code never sees the judge's messages and entries: copies.py makes its own. @param {Anything} value */
+  copy(value) {
+    return value;
   }
 
   /** Adds the variables at the time of an exception to the call, including the local ones. @param {Parameters<Server["run"]>} call */
