@@ -75,15 +75,16 @@ impl FromStr for NamedLogs {
             .collect();
         let (mut lines, mut remarks) = (Vec::new(), Vec::new());
         for (number, (line, comment)) in (1..).zip(&plain) {
-            let [mut line, comment] =
-                [line, comment.trim_start_matches('#')].map(|text| token::tokens(number, text));
-            // In Markdown, a name may be a heading.
-            if line.is_empty()
-                && name::name(&comment).is_some_and(|(name, length)| {
-                    name.style != Style::Word && comment[length..].iter().all(|token| token.is(":"))
-                })
+            let comment = comment.trim_start_matches(['#', '/', '<', '-', '←']);
+            let [mut line, comment] = [line, comment].map(|text| token::tokens(number, text));
+            // A name may be a heading in Markdown, or a comment after a log that has none.
+            if name::names(&line).0.is_empty()
+                && let Some((name, length)) = name::name(&comment)
+                && (name.style == Style::Server || name.style != Style::Word && line.is_empty())
+                && comment[length..].iter().all(|token| token.is(":"))
             {
-                line = comment;
+                let colon = line.first().map(|first| first.implied(token::Kind::Sign(':')));
+                line = comment.into_iter().chain(colon).chain(line).collect();
             } else if !comment.is_empty() {
                 remarks.push(token::ignored(&comment));
             }

@@ -65,7 +65,7 @@ pub(super) fn name(tokens: &[Token<'_>]) -> Option<(Name, usize)> {
         [Open, Number, Close, Number | Word | Server, ..] if first.is("(") => {
             return numbered("S", 1, Style::Item, 3);
         }
-        [Open, Word, Close, ..] if tokens[1].is_letter() => (Style::Item, 3),
+        [Open, Word, Close, ..] if tokens[1].is_item() => (Style::Item, 3),
         [Word | Server, Sign('_'), Open, Number, Close] => return numbered(first.text, 3, style, 5),
         [Word, Sign('_'), Number, ..] if first.is_letter() && is_glued(1) => {
             return numbered(first.text, 2, style, 3);
@@ -86,7 +86,7 @@ pub(super) fn name(tokens: &[Token<'_>]) -> Option<(Name, usize)> {
         [Server | Follower, Word, Number, ..] if is_glued(2) => (Style::Role, 1),
         [Server | Follower, Word, ..] if tokens[1].text.chars().count() == 1 => (style, 2),
         [Leader | Follower, ..] => (style, 1),
-        [Word, Close | Sign('.'), ..] if first.is_letter() => {
+        [Word, Close | Sign('.'), ..] if first.is_item() => {
             return Some((Name { text: format!("({})", first.text), style: Style::Item }, 2));
         }
         [Word, ..] if first.is_letter() => (Style::Item, 1),

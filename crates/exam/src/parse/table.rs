@@ -159,7 +159,9 @@ fn cells<'a, 'b>(mut line: &'b [Token<'a>]) -> Cells<'a, 'b> {
 }
 
 fn column(cell: &[Token<'_>]) -> Column {
-    let is_label = |token: &Token<'_>| token.kind == Index || token.is("#") || token.is("i");
+    // `(i)` is the first of several servers, and not an index.
+    let is_item = cell.last().is_some_and(|token| token.is(")") || token.is("."));
+    let is_label = |token: &Token<'_>| token.kind == Index || token.is("#") || token.is("i") && !is_item;
     if cell.is_empty() {
         Column::Blank
     } else if has(cell, Number)

@@ -90,6 +90,11 @@ impl<'a> Token<'a> {
         self.kind == Kind::Word && self.text.len() == 1
     }
 
+    /// Whether it can count the items of a list, as in `(b)` or `ii)`.
+    pub(super) fn is_item(&self) -> bool {
+        self.is_letter() || ["ii", "iii", "iv", "vi", "vii"].iter().any(|numeral| self.is(numeral))
+    }
+
     pub(super) fn is_word(&self) -> bool {
         self.text.starts_with(char::is_alphabetic)
     }
