@@ -58,7 +58,7 @@ pub const PAPER: Paper = translatable(Paper {
     ],
     after: [
         "It looks dense, but each rule is there because the shop fails without it. If one puzzles you, ask what would happen to Ana's ticket.",
-        "In the other lessons, a note such as “Leaders 4” names the rule at work: the fourth one for leaders in Figure 2.",
+        "If you go deeper, you will see notes such as “Leaders 4”. That means the fourth rule for leaders in Figure 2.",
     ],
 });
 
@@ -256,7 +256,10 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
         idea: "The list of members, the **configuration**, is an entry in the log. Servers get it at different times, so the old and the new majorities must overlap at each step. Any change needs a leader and a majority of the new members, so remove dead servers early.",
         claim: "**The old and the new members must never be able to decide separately.**",
         rules: &[
-            ["A server gets a new list of members", "It uses it at once, before it is committed."],
+            [
+                "A server gets a new list of members",
+                "It uses that list at once, because the list may be committed before the server hears so.",
+            ],
             [
                 "The change is under way",
                 "Elections and commits need a majority of the old members, and also a majority of the new ones.",
