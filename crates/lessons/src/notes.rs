@@ -258,7 +258,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
         rules: &[
             [
                 "A server gets a new list of members",
-                "It uses that list at once, because the list may be committed before the server hears so.",
+                "It uses the new list at once, even before that list is committed.",
             ],
             [
                 "The change is under way",
