@@ -130,10 +130,19 @@ fn cluster(sheet: &Sheet<'_>, logs: Vec<Vec<u64>>) -> Result<NamedLogs, LogsErro
         .collect::<Option<_>>()
         .unwrap_or_default();
     let is_from_zero = numbers.contains(&0);
+    let [fewest, most] = Logs::SERVERS;
+    let beyond = numbers.iter().position(|number| most < number + usize::from(is_from_zero));
+    if given.len() <= most
+        && let Some((token, Some(name), _)) = beyond.map(|order| &given[order])
+    {
+        return Err(token.error(tr!(
+            "The number in “{}” is too high: a cluster can have {fewest} to {most} servers here. Number them from 1.",
+            name.text
+        )));
+    }
     let least =
         given.len().max(numbers.iter().max().map_or(0, |highest| highest + usize::from(is_from_zero)));
-    let (size, line) =
-        sheet.size.unwrap_or((if least < Logs::SERVERS[0] { USUAL_SERVERS } else { least }, last.line));
+    let (size, line) = sheet.size.unwrap_or((if least < fewest { USUAL_SERVERS } else { least }, last.line));
     if size < least {
         let given = least;
         return Err(LogsError {
@@ -141,7 +150,7 @@ fn cluster(sheet: &Sheet<'_>, logs: Vec<Vec<u64>>) -> Result<NamedLogs, LogsErro
             message: tr!("A cluster of {size} servers has no {given} logs. Correct its size."),
         });
     }
-    let mut logs = Logs::new(vec![GivenServer::default(); size.min(Logs::SERVERS[1] + 1)])
+    let mut logs = Logs::new(vec![GivenServer::default(); size.min(most + 1)])
         .map_err(|error| LogsError { line: Some(line), ..error })?;
     let mut names = vec![String::new(); size];
     for (order, (token, name, server)) in given.iter().enumerate() {
@@ -275,6 +284,8 @@ mod tests {
             ("S1 term", "Line 1: Write the current term"),
             ("1;1;1;1;1;1;1;1", "3 to 7 servers"),
             ("S4000000000: 1", "3 to 7 servers"),
+            ("node101: 1\nnode102: 1\nnode103: 1", "Line 1: The number in “node101” is too high"),
+            ("S0: 1\nS7: 1\nS1: 1", "Line 2: The number in “S7” is too high"),
             ("servers 3\nS5: 1", "A cluster of 3 servers has no 5 logs"),
             ("1111111111111", "S1 has more than 12 entries"),
             ("0 1 1", "Terms begin at 1"),
