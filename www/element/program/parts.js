@@ -17,11 +17,7 @@ let firstFile;
 let started;
 /** @type {Map<string, Promise<WebAssembly.Module>>} */
 const compiled = new Map();
-/**
- * Linking a module again would reset its variables. This has each file that was linked, and the number of each chunk in one.
- *
- * @type {Set<WebAssembly.Module | number>}
- */
+/** @type {Set<WebAssembly.Module>} Linking a module again would reset its variables. */
 const linked = new Set();
 
 /** @type {CSSStyleSheet | undefined} */
@@ -95,17 +91,10 @@ function loadStyle() {
   return styled;
 }
 
-/** @param {WebAssembly.Module} module a file, with the small chunks that xtask/split has put into it */
+/** @param {WebAssembly.Module} module */
 function link(module) {
-  /** @type {(key: WebAssembly.Module | number, make: () => WebAssembly.Module) => void} */
-  const once = (key, make) => {
-    if (!linked.has(key)) new WebAssembly.Instance(make(), { __wasm_split: firstFile });
-    linked.add(key);
-  };
-  for (const chunk of WebAssembly.Module.customSections(module, "chunk")) {
-    once(new DataView(chunk).getUint16(0), () => new WebAssembly.Module(chunk.slice(2)));
-  }
-  once(module, () => module);
+  if (!linked.has(module)) new WebAssembly.Instance(module, { __wasm_split: firstFile });
+  linked.add(module);
 }
 
 /** @param {string} name */

@@ -1,95 +1,67 @@
-//! Makes a module smaller without changing what it does.
+//! Makes the first file smaller without changing what it does.
 
+use std::collections::BTreeSet;
 use std::convert::Infallible;
-use std::fmt::Write;
 
-use wasm_encoder::reencode::{Error, Reencode};
-use wasm_encoder::{CodeSection, FunctionSection, ImportSection, Module};
+use wasm_encoder::reencode::{Error, Reencode, utils};
+use wasm_encoder::{CodeSection, ElementSection, FunctionSection, ImportSection, Module};
 use wasmparser::{
-    CodeSectionReader, CustomSectionReader, FunctionSectionReader, ImportSectionReader, KnownCustom, Name,
-    Parser, Payload, TypeRef,
+    CodeSectionReader, ConstExpr, CustomSectionReader, Element, ElementItems, FunctionSectionReader,
+    ImportSectionReader, Operator, Parser,
 };
 
 use crate::Result;
+use crate::function::Functions;
 use crate::imports::Names;
+use crate::layout::Layout;
 
-/// The module without its names, without the padding that the linker leaves in numbers, and with its functions sorted by their
-/// type and code. Similar ones are then neighbors, and compress better. These `imports` get new names.
+/// The module without its names, without the padding that the linker leaves in numbers, and with its functions in a new [`Layout`].
+/// These `imports` get new names.
 pub fn compact(program: &[u8], imports: Names) -> Result<Module> {
-    let bodies = bodies(program)?;
-    let mut order: Vec<usize> = (0..bodies.len()).collect();
-    let imported = bodies.iter().filter(|body| body.is_empty()).count();
-    let types = types(program)?;
-    order[imported..].sort_by_key(|index| (types[index - imported], bodies[*index]));
-    let mut indexes = vec![0; order.len()];
-    for (new, old) in (0..).zip(&order) {
-        indexes[*old] = new;
-    }
-    let mut sorter =
-        Sorter { imports, indexes, order: order[imported..].iter().map(|index| index - imported).collect() };
+    let layout = Layout::new(Functions::read(program)?, roots(program)?);
     let mut module = Module::new();
-    sorter.parse_core_module(&mut module, Parser::new(0), program)?;
+    Writer { imports, layout }.parse_core_module(&mut module, Parser::new(0), program)?;
     Ok(module)
-}
-
-/// A line for each function: its bytes, a tab, and its name.
-pub fn listing(program: &[u8]) -> Result<String> {
-    let (bodies, mut lines) = (bodies(program)?, String::new());
-    for payload in Parser::new(0).parse_all(program) {
-        let Payload::CustomSection(section) = payload? else { continue };
-        let KnownCustom::Name(names) = section.as_known() else { continue };
-        for names in names {
-            let Name::Function(functions) = names? else { continue };
-            for function in functions.into_iter().flatten() {
-                writeln!(lines, "{}\t{}", bodies[function.index as usize].len(), function.name)?;
-            }
-        }
-    }
-    Ok(lines)
-}
-
-/// The code of each function. That of an imported one is empty.
-fn bodies(program: &[u8]) -> Result<Vec<&[u8]>> {
-    let mut bodies = Vec::new();
-    for payload in Parser::new(0).parse_all(program) {
-        match payload? {
-            Payload::ImportSection(imports) => {
-                let functions =
-                    imports.into_imports().flatten().filter(|import| matches!(import.ty, TypeRef::Func(_)));
-                bodies.extend(functions.map(|_| &[][..]));
-            }
-            Payload::CodeSectionEntry(body) => bodies.push(body.as_bytes()),
-            _ => {}
-        }
-    }
-    Ok(bodies)
-}
-
-/// The type of each function that isn't imported.
-fn types(program: &[u8]) -> Result<Vec<u32>> {
-    for payload in Parser::new(0).parse_all(program) {
-        if let Payload::FunctionSection(types) = payload? {
-            return Ok(types.into_iter().collect::<wasmparser::Result<_>>()?);
-        }
-    }
-    Ok(Vec::new())
-}
-
-struct Sorter {
-    imports: Names,
-    /// The new index of each function.
-    indexes: Vec<u32>,
-    /// The old positions in the code section, in their new order.
-    order: Vec<usize>,
 }
 
 type Reencoded<T> = std::result::Result<T, Error>;
 
-impl Reencode for Sorter {
+/// The functions that a module names outside its code.
+fn roots(program: &[u8]) -> Result<BTreeSet<u32>> {
+    let mut roots = Roots(BTreeSet::new());
+    roots.parse_core_module(&mut Module::new(), Parser::new(0), program)?;
+    Ok(roots.0)
+}
+
+struct Roots(BTreeSet<u32>);
+
+impl Reencode for Roots {
     type Error = Infallible;
 
     fn function_index(&mut self, function: u32) -> Reencoded<u32> {
-        Ok(self.indexes[function as usize])
+        self.0.insert(function);
+        Ok(function)
+    }
+
+    fn parse_code_section(&mut self, _: &mut CodeSection, _: CodeSectionReader) -> Reencoded<()> {
+        Ok(())
+    }
+
+    fn parse_custom_section(&mut self, _: &mut Module, _: CustomSectionReader) -> Reencoded<()> {
+        Ok(())
+    }
+}
+
+struct Writer {
+    imports: Names,
+    layout: Layout,
+}
+
+impl Reencode for Writer {
+    type Error = Infallible;
+
+    fn function_index(&mut self, function: u32) -> Reencoded<u32> {
+        Ok(self.layout.index(function))
     }
 
     fn parse_import_section(
@@ -111,20 +83,32 @@ impl Reencode for Sorter {
 
     fn parse_function_section(
         &mut self,
-        functions: &mut FunctionSection,
-        section: FunctionSectionReader,
+        types: &mut FunctionSection,
+        _: FunctionSectionReader,
     ) -> Reencoded<()> {
-        let types: Vec<u32> = section.into_iter().collect::<wasmparser::Result<_>>()?;
-        self.order.iter().for_each(|old| _ = functions.function(types[*old]));
+        *types = self.layout.types();
         Ok(())
     }
 
-    fn parse_code_section(&mut self, code: &mut CodeSection, section: CodeSectionReader) -> Reencoded<()> {
-        let bodies: Vec<_> = section.into_iter().collect::<wasmparser::Result<_>>()?;
-        self.order.clone().into_iter().try_for_each(|old| self.parse_function_body(code, bodies[old].clone()))
+    fn parse_code_section(&mut self, code: &mut CodeSection, _: CodeSectionReader) -> Reencoded<()> {
+        *code = self.layout.code();
+        Ok(())
+    }
+
+    fn parse_element(&mut self, elements: &mut ElementSection, element: Element) -> Reencoded<()> {
+        if is_placeholder(&element) { Ok(()) } else { utils::parse_element(self, elements, element) }
     }
 
     fn parse_custom_section(&mut self, _: &mut Module, _: CustomSectionReader) -> Reencoded<()> {
         Ok(())
     }
+}
+
+/// Whether a segment has only nulls, which have kept wasm-bindgen out of the slots of a part. A table begins with nulls anyway, and
+/// Rust's code names no segment by its index.
+fn is_placeholder(element: &Element) -> bool {
+    let ElementItems::Expressions(_, items) = element.items.clone() else { return false };
+    let is_null =
+        |item: ConstExpr| matches!(item.get_operators_reader().read(), Ok(Operator::RefNull { .. }));
+    items.into_iter().all(|item| item.is_ok_and(is_null))
 }

@@ -3,9 +3,18 @@
 //! * `split parts FILE DIRECTORY` splits it into the first file and the parts.
 //! * `split finish FILE GLUE LISTING` compacts the first file and its glue code after wasm-bindgen, and lists its functions
 //!   for a test.
+//!
+//! Both rewrite each function so that it compresses better (`function`, `layout`). `tests/page/histories.mjs` shows that the program still does
+//! the same.
 
+mod chunk;
 mod compact;
+mod function;
 mod imports;
+mod layout;
+mod listing;
+mod locals;
+mod order;
 mod parts;
 
 use std::path::Path;
@@ -19,7 +28,7 @@ fn main() -> Result<()> {
         [step, file, folder] if step == "parts" => parts::split(&fs::read(file)?, Path::new(folder)),
         [step, file, glue, listing] if step == "finish" => {
             let program = fs::read(file)?;
-            fs::write(listing, compact::listing(&program)?)?;
+            fs::write(listing, listing::listing(&program)?)?;
             let names = imports::short_names(&program)?;
             fs::write(glue, imports::rename(fs::read_to_string(glue)?, &names))?;
             Ok(fs::write(file, compact::compact(&program, names)?.finish())?)

@@ -1,17 +1,16 @@
 //! Splits the program at its `#[wasm_split]` functions.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
+use std::ops::Range;
 use std::path::Path;
 
-use wasm_encoder::CustomSection;
 use wasm_split_cli_support::{Options, transform};
 
 use crate::Result;
-use crate::compact::compact;
-use crate::imports::Names;
+use crate::chunk::{self, Chunk, merge};
 
-/// A smaller chunk is not worth a request. Each part that needs it gets a copy, in a custom section (`www/element/program/parts.js`).
+/// A smaller chunk is not worth a request. Each part that needs it gets a copy, unless it has variables.
 const MIN_FILE_BYTES: usize = 30_000;
 /// The element requests one file for each of these (`www/element/views.js`), so their chunks are copied whatever their size.
 const VIEWS: [&str; 3] = ["lesson", "playing", "details"];
@@ -21,34 +20,42 @@ const VIEWS: [&str; 3] = ["lesson", "playing", "details"];
 pub fn split(program: &[u8], folder: &Path) -> Result<()> {
     let (main, mut options) = (folder.join("main.wasm"), Options::new(program));
     (options.output_dir, options.main_out_path) = (folder, &main);
-    let parts = pack(folder, transform(options)?.prefetch_map.into_iter().collect())?;
+    let parts =
+        pack(folder, transform(options)?.prefetch_map.into_iter().collect(), &chunk::constants(program)?)?;
     // For plain names, this is JSON.
     Ok(fs::write(folder.join("parts.json"), format!("{parts:?}"))?)
 }
 
+/// The names of the files that each part needs.
+type Parts = BTreeMap<String, Vec<String>>;
+
 /// Makes the files of the parts smaller and fewer. Returns those that each part still needs.
-fn pack(folder: &Path, mut parts: BTreeMap<String, Vec<String>>) -> Result<BTreeMap<String, Vec<String>>> {
+fn pack(folder: &Path, mut parts: Parts, constants: &Range<i32>) -> Result<Parts> {
     let path = |name: &str| folder.join(name).with_extension("wasm");
-    let mut modules = BTreeMap::new();
+    let mut files = BTreeMap::new();
     for name in parts.values().flatten() {
-        if !modules.contains_key(name) {
-            let module = compact(&fs::read(path(name))?, Names::new())?;
-            fs::write(path(name), module.as_slice())?;
-            modules.insert(name.clone(), (u16::try_from(modules.len())?, module));
-        }
+        files.insert(name.clone(), fs::read(path(name))?);
     }
-    let of_views: Vec<String> = VIEWS.iter().filter_map(|view| parts.get(*view)).flatten().cloned().collect();
-    let is_copied = |name: &String| modules[name].1.len() < MIN_FILE_BYTES || of_views.contains(name);
+    let mut chunks = BTreeMap::new();
+    let mut copied: BTreeSet<String> =
+        VIEWS.iter().filter_map(|view| parts.get(*view)).flatten().cloned().collect();
+    for (name, file) in &files {
+        let chunk = Chunk::read(file)?;
+        let alone = merge(&[&chunk]).finish();
+        if alone.len() < MIN_FILE_BYTES {
+            copied.insert(name.clone());
+        }
+        fs::write(path(name), alone)?;
+        chunks.insert(name, chunk);
+    }
     for (part, names) in &mut parts {
         let own = format!("split_{part}");
-        let mut file =
-            modules.get(&own).ok_or(format!("the part `{part}` has no code of its own"))?.1.clone();
-        for name in names.extract_if(.., |name| *name != own && is_copied(name)) {
-            let (number, chunk) = &modules[&name];
-            let data = [&number.to_be_bytes(), chunk.as_slice()].concat();
-            file.section(&CustomSection { name: "chunk".into(), data: data.into() });
-        }
-        fs::write(path(&own), file.finish())?;
+        let main = chunks.get(&own).ok_or(format!("the part `{part}` has no code of its own"))?;
+        let is_merged =
+            |name: &String| *name != own && copied.contains(name) && chunks[name].fits_into(main, constants);
+        let mut merged = vec![main];
+        merged.extend(names.extract_if(.., |name| is_merged(name)).map(|name| &chunks[&name]));
+        fs::write(path(&own), merge(&merged).finish())?;
     }
     Ok(parts)
 }
