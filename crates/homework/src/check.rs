@@ -4,7 +4,7 @@ use experiment::Experiment;
 use lessons::Lesson;
 use raft::Flaw;
 use scenario::{Instruction, QuizAnswer, QuizQuestion, Scenario, Statement};
-use sim::ServerAction;
+use sim::{Moment, ServerAction};
 
 use crate::caught::replay;
 use crate::code::{CATCH, UNFINISHED};
@@ -20,7 +20,7 @@ const MAX_EVENTS: u64 = 200_000;
 pub struct Checked {
     /// The lesson; [`Lesson::OWN`] for an own scenario, and for a text that catches flaws.
     pub lesson: &'static Lesson,
-    /// The text that the lesson had when the code was made.
+    /// The text that the lesson had when the code was made, perhaps in other words.
     pub text: String,
     /// The first answer to each question.
     pub replies: Vec<Reply>,
@@ -193,8 +193,7 @@ fn solves(mut scenario: Scenario, code: &Code) -> Result<bool, Problem> {
         if !is_replayable(*moment) {
             return Ok(false);
         }
-        while experiment.moment().events < moment.events && experiment.step() {}
-        experiment.rest_until(moment.at);
+        play_to(&mut experiment, *moment);
         let Ok(Some(Statement::Do(instruction))) = Statement::parse(action) else {
             return Err(Problem::Forged);
         };
@@ -211,6 +210,16 @@ fn solves(mut scenario: Scenario, code: &Code) -> Result<bool, Problem> {
     let last = experiment.moment().events + MAX_EVENTS;
     while !is_done(&experiment) && experiment.moment().events < last && experiment.step() {}
     Ok(is_done(&experiment))
+}
+
+fn play_to(experiment: &mut Experiment, moment: Moment) {
+    while experiment.moment().events < moment.events && experiment.step() {}
+    // A rest ends with each `wait` of the scenario, and several can lie between two events.
+    let mut rested = None;
+    while rested != Some(experiment.moment()) {
+        rested = Some(experiment.moment());
+        experiment.rest_until(moment.at);
+    }
 }
 
 #[cfg(test)]
