@@ -5,7 +5,7 @@ use raft::Flaw;
 use scenario::{Scenario, Statement};
 
 use crate::code::CATCH;
-use crate::digest::short_hash;
+use crate::hash::short_hash;
 use crate::packed::{pack, unpack};
 use crate::{Code, Number, Problem};
 

@@ -9,8 +9,8 @@ use raft::Time;
 use scenario::{Instruction, QuizAnswer, QuizLine, Statement};
 use sim::Moment;
 
-use crate::digest::{of_variant, short_hash};
-use crate::{Number, Task, Variant, own_name};
+use crate::hash::short_hash;
+use crate::{Number, Task, Variant, digest, own_name};
 
 /// A completion code.
 ///
@@ -30,7 +30,7 @@ pub struct Code {
     pub lesson: String,
     /// The student's number.
     pub number: Number,
-    /// The digest of the variant's text.
+    /// The digest of the variant.
     pub(crate) digest: u32,
     /// The first answer to each question; `None` for *Show answer*.
     pub(crate) answers: Vec<Option<String>>,
@@ -45,7 +45,7 @@ pub enum Problem {
     NotACode,
     /// Its checksum is wrong.
     Damaged,
-    /// It has another format, or its lesson had another text.
+    /// It has another format, or its lesson had other actions or questions.
     OtherVersion,
     /// There is no lesson with this name.
     UnknownLesson(String),
@@ -109,7 +109,7 @@ impl Code {
         Some(Code {
             lesson: name.to_owned(),
             number: number.clone(),
-            digest: of_variant(variant),
+            digest: digest::of_variant(name, number, variant),
             answers: questions.map(|line| Some(answer(line.number)?.to_string())).collect(),
             actions: actions.collect(),
         })
@@ -130,9 +130,9 @@ impl Code {
         let answers =
             variant.questions.iter().map(|question| Some(question.read(given.next()?)?.to_string()));
         Code {
+            digest: digest::of_variant(&name, number, &variant.text),
             lesson: name,
             number: number.clone(),
-            digest: of_variant(&variant.text),
             answers: answers.chain([Some(UNFINISHED.to_owned())]).collect(),
             actions: Vec::new(),
         }
@@ -159,8 +159,7 @@ impl Code {
     }
 
     pub(crate) fn is_for(&self, variant: &Variant) -> bool {
-        // `show timers` counted at first.
-        self.digest == of_variant(&variant.text) || self.digest == short_hash(&variant.text)
+        digest::fits(self.digest, &self.lesson, &self.number, &variant.text)
     }
 }
 

@@ -1,12 +1,37 @@
-//! The digests in completion codes.
+//! The digest in a completion code, which says what variant the student had.
 
-pub(crate) fn short_hash(text: &str) -> u32 {
-    let hash = lessons::hash(text);
-    (hash ^ hash >> 32) as u32
+use lessons::Lesson;
+
+use crate::hash::short_hash;
+use crate::{Number, Past, Variant, identity};
+
+/// The lessons of release `c4e93200`, without their annotations. Its checkers know a lesson only by its words, so each lesson makes
+/// the digest of these words for as long as it has their [`identity()`]. After that, the text moves to `past-lessons.txt`.
+const FIRST_WORDINGS: &str = include_str!("../first-wordings.txt");
+
+/// The digest of a student's variant of the lesson or the own scenario with this name.
+pub(crate) fn of_variant(name: &str, number: &Number, variant: &str) -> u32 {
+    if Lesson::named(name).is_none() {
+        return of_words(variant);
+    }
+    let today = identity(variant);
+    let first = Past::new(FIRST_WORDINGS).texts(name).next().map(|text| Variant::of_text(text, name, number));
+    match first {
+        Some(first) if identity(&first.text) == today => of_words(&first.text),
+        _ => today,
+    }
 }
 
-/// The digest of a variant. Its annotations don't count, so that a lesson can gain them and keep its codes.
-pub(crate) fn of_variant(text: &str) -> u32 {
+/// Whether any version has made this digest for the variant.
+pub(crate) fn fits(digest: u32, name: &str, number: &Number, variant: &str) -> bool {
+    // In the oldest codes, `show timers` counts. The last comparison plays the lesson, so the quick ones come first.
+    digest == of_words(variant)
+        || digest == short_hash(variant)
+        || digest == of_variant(name, number, variant)
+}
+
+/// The digest of a whole text, except for its annotations.
+pub(crate) fn of_words(text: &str) -> u32 {
     short_hash(&without_annotations(text))
 }
 

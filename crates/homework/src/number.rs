@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Display, Formatter};
 
-use crate::digest::short_hash;
+use crate::hash::short_hash;
 
 /// A student ID: 1 to 20 letters, digits or hyphens.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -8,7 +8,7 @@ pub(crate) const OWN: &str = "own";
 /// Editors and mail programs change line ends and trailing blanks, so these don't count.
 #[must_use]
 pub fn own_name(text: &str) -> String {
-    format!("{OWN}-{:08x}", crate::digest::short_hash(&normalized(text)))
+    format!("{OWN}-{:08x}", crate::hash::short_hash(&normalized(text)))
 }
 
 pub(crate) fn is_own(name: &str) -> bool {

@@ -1,6 +1,6 @@
 //! The texts that lessons had before.
 
-/// Earlier texts of lessons. A code contains the digest of its lesson's text, so codes from before a change are checked
+/// Earlier texts of lessons. Codes from before a change to a lesson's [`identity`](crate::identity()) are checked
 /// against the text that they were made with.
 #[derive(Clone, Copy, Default, Debug)]
 pub struct Past<'a>(&'a str);

@@ -14,6 +14,8 @@ const RANGES: [&str; 10] =
     [" to S", " through S", " bis S", "–S", "-S", " 到 S", "到S", " 至 S", "至S", "～S"];
 /// Students have codes of variants that were chosen with only this many of them.
 const FIRST_RANGES: usize = 5;
+/// The lessons whose servers keep their names, because they stand for the rows of Figure 7.
+const IN_ORDER: [&str; 2] = ["election-figure-7", "log-figure-7"];
 
 /// A variant of a lesson, in which everything happens as the text says.
 #[derive(Clone, Debug)]
@@ -40,40 +42,48 @@ impl Variant {
     /// The variant for a student, if the lesson with this name has this text.
     #[must_use]
     pub fn of_text(text: &str, name: &str, number: &Number) -> Variant {
-        Variant::with_ranges(text, name, number, &RANGES)
+        Variant::for_student(text, name, number, keeps_names(text, name))
     }
 
-    /// The variants that a student's code can be for: the current one, and one whose Chinese range was renamed.
+    /// The variants that a student's code can be for: today's, and that of a version in which other sentences kept the names.
     pub(crate) fn accepted(text: &str, name: &str, number: &Number) -> impl Iterator<Item = Variant> {
-        let earlier = has_range(text, &RANGES[FIRST_RANGES..]).then_some(&RANGES[..FIRST_RANGES]);
-        [&RANGES[..]]
+        let today = keeps_names(text, name);
+        let earlier = [has_range(text, &RANGES), has_range(text, &RANGES[..FIRST_RANGES])];
+        let other = earlier.into_iter().find(|earlier| *earlier != today);
+        [today]
             .into_iter()
-            .chain(earlier)
-            .map(|ranges| Variant::with_ranges(text, name, number, ranges))
+            .chain(other)
+            .map(|keeps_names| Variant::for_student(text, name, number, keeps_names))
     }
 
-    fn with_ranges(text: &str, name: &str, number: &Number, ranges: &[&str]) -> Variant {
+    fn for_student(text: &str, name: &str, number: &Number, keeps_names: bool) -> Variant {
         // With fewer bits, the seeds can't overflow.
         let round = lessons::hash(&format!("{name} {number}")) >> 24;
         if !is_own(name) {
-            return nth(text, round, ranges, works);
+            return nth(text, round, keeps_names, works);
         }
         let text = normalized(text);
         // The page runs own scenarios with warnings, too.
         let has_warning = outcome(&text).is_some_and(|outcome| outcome.has_misplaced_reply());
-        nth(&text, round, ranges, if has_warning { Outcome::is_success } else { works })
+        nth(&text, round, keeps_names, if has_warning { Outcome::is_success } else { works })
     }
 
     /// The variant with this number. If there is none, the lesson itself.
     #[must_use]
     pub fn nth(lesson: &Lesson, round: u64) -> Variant {
-        nth(lesson.text(), round, &RANGES, works)
+        nth(lesson.text(), round, IN_ORDER.contains(&lesson.name), works)
     }
 }
 
-fn nth(lesson: &str, round: u64, ranges: &[&str], works: fn(&Outcome) -> bool) -> Variant {
+/// Whether the servers have the same names in all variants. Only in an own scenario do the sentences decide that.
+fn keeps_names(text: &str, name: &str) -> bool {
+    if Lesson::named(name).is_some() { IN_ORDER.contains(&name) } else { has_range(text, &RANGES) }
+}
+
+fn nth(lesson: &str, round: u64, keeps_names: bool, works: fn(&Outcome) -> bool) -> Variant {
     let seeds = (0..MAX_SEEDS).map(|attempt| round.wrapping_mul(MAX_SEEDS).wrapping_add(attempt) + 1);
-    let others = seeds.clone().map(|seed| with_seed(&renamed(lesson, seed, ranges), seed));
+    let renamings = if keeps_names { 0 } else { MAX_SEEDS as usize };
+    let others = seeds.clone().take(renamings).map(|seed| with_seed(&renamed(lesson, seed), seed));
     // Some lessons need the servers in their order.
     let mut texts = others.chain(seeds.map(|seed| with_seed(lesson, seed)));
     let found = texts.find_map(|text| outcome(&text).filter(works).map(|outcome| (text, outcome)));
@@ -92,12 +102,9 @@ fn works(outcome: &Outcome) -> bool {
 }
 
 /// Every server gets the name of another one, in statements and sentences alike.
-fn renamed(text: &str, by: u64, ranges: &[&str]) -> String {
+fn renamed(text: &str, by: u64) -> String {
     let number = |line: &str| line.strip_prefix("servers ")?.trim().parse::<u64>().ok();
     let servers = text.lines().find_map(number).unwrap_or(5);
-    if has_range(text, ranges) {
-        return text.to_owned();
-    }
     let mut renamed = String::new();
     let mut chars = text.chars().peekable();
     while let Some(c) = chars.next() {
@@ -160,12 +167,13 @@ mod tests {
 
     #[test]
     fn annotations_change_neither_the_variant_of_a_lesson_nor_its_digest() {
-        use crate::digest::{of_variant, short_hash, without_annotations};
+        use crate::digest::{of_words, without_annotations};
+        use crate::hash::short_hash;
         let number = Number::read("4711").unwrap();
         for lesson in LESSONS {
             let before = Variant::of_text(&without_annotations(lesson.text()), lesson.name, &number);
             assert_eq!(
-                of_variant(&Variant::of(lesson, &number).text),
+                of_words(&Variant::of(lesson, &number).text),
                 short_hash(&before.text),
                 "{}",
                 lesson.name
@@ -207,11 +215,22 @@ mod tests {
     #[test]
     fn servers_are_renamed_in_sentences_and_answers_too() {
         let text = "servers 3\nelect S1\nsay S1's arc and C1\nreply S3: no";
-        assert_eq!(renamed(text, 2, &RANGES), "servers 3\nelect S2\nsay S2's arc and C1\nreply S1: no");
+        assert_eq!(renamed(text, 2), "servers 3\nelect S2\nsay S2's arc and C1\nreply S1: no");
         for range in
             ["servers 3\nsay S1 leads S2 to S3", "servers 3\nsay S1 领导 S2 到 S3", "servers 3\nsay S2至S3"]
         {
-            assert_eq!(renamed(range, 2, &RANGES), range);
+            assert!(Variant::of_own(range, &Number::read("4711").unwrap()).text.contains(range));
+        }
+    }
+
+    #[test]
+    fn no_lesson_has_a_range_of_servers_that_its_variants_would_make_false() {
+        for lesson in LESSONS.iter().filter(|lesson| !IN_ORDER.contains(&lesson.name)) {
+            assert!(
+                !has_range(lesson.text(), &RANGES),
+                "{}: write “S2, S3 and S4”, not “S2 to S4”",
+                lesson.name
+            );
         }
     }
 }

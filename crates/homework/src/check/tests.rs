@@ -144,7 +144,7 @@ fn a_forged_moment_far_in_the_future_does_no_harm() {
         let at = Time::from_micros(u64::MAX);
         actions.push((Moment { events: events + 2 + server, at }, format!("restart S{server}")));
     }
-    let digest = crate::digest::short_hash(&variant.text);
+    let digest = crate::hash::short_hash(&variant.text);
     let code = Code { lesson: lesson.name.to_owned(), number, digest, answers: Vec::new(), actions };
     assert!(!check(&code.to_string().parse().unwrap()).unwrap().is_solved);
 }

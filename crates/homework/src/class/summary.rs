@@ -9,7 +9,7 @@ use scenario::{QuizAnswer, QuizQuestion, Scenario, flaw_does};
 
 use super::students::students;
 use super::{ClassRow, quoted_choice};
-use crate::{Checked, Reply, Task, own_name};
+use crate::{Checked, Reply, Task, identity, own_name};
 
 /// How many codes are valid, and how many students chose each wrong answer.
 pub(super) fn of(rows: &[ClassRow]) -> String {
@@ -45,10 +45,10 @@ pub(super) fn of(rows: &[ClassRow]) -> String {
             .copied()
             .filter(|checked| checked.lesson == lesson && checked.caught.is_none())
             .collect();
-        // Earlier versions of a lesson have other lines, and perhaps other questions.
+        // Earlier versions of a lesson may have other questions.
         while let Some(text) = left.first().map(|first| &*first.text) {
             let (same, others): (Vec<&Checked>, Vec<&Checked>) =
-                left.iter().copied().partition(|checked| checked.text == text);
+                left.iter().copied().partition(|checked| is_same_lesson(checked, text));
             let (title, name) = match *lesson {
                 Lesson::OWN => (lessons::title(text).unwrap_or("Untitled"), own_name(text)),
                 _ => (lesson.title(), lesson.name.to_owned()),
@@ -79,6 +79,12 @@ pub(super) fn of(rows: &[ClassRow]) -> String {
         }));
     }
     lines.join("\n")
+}
+
+/// Whether a code is for the lesson with this text. Own scenarios in other words have other names, so they stay apart.
+fn is_same_lesson(checked: &Checked, text: &str) -> bool {
+    let is_built_in = *checked.lesson != Lesson::OWN;
+    checked.text == text || (is_built_in && identity(&checked.text) == identity(text))
 }
 
 /// A question as the lesson has it, with the answers to its variants.
