@@ -129,13 +129,26 @@ impl ViewContext<'_> {
     }
 }
 
-/// Whether two scenarios are the same, apart from line numbers and the solution.
+/// Whether two scenarios are the same, apart from their words, their line numbers and the solution.
 fn has_same_statements(one: &Scenario, other: &Scenario) -> bool {
-    let lines = |scenario: &Scenario| -> Vec<Statement> {
-        let statements = scenario.lines_without_annotations().map(|line| line.statement.clone());
-        statements.take_while(|statement| *statement != Statement::Solution).collect()
-    };
-    lines(one) == lines(other)
+    without_words(one).eq(without_words(other))
+}
+
+/// What counts of a line.
+#[derive(PartialEq)]
+enum Wordless<'a> {
+    Statement(&'a Statement),
+    Button(&'a [Statement]),
+}
+
+fn without_words(scenario: &Scenario) -> impl Iterator<Item = Wordless<'_>> {
+    use Statement::{Again, Button, DeadEnd, Hint, Quiz, Say};
+    scenario.lines[..scenario.solution()].iter().filter_map(|line| match &line.statement {
+        Button(_, actions) => Some(Wordless::Button(actions)),
+        // These need no control.
+        Say(_) | Hint(_) | Quiz(_) | DeadEnd(..) | Again(..) => None,
+        statement => (!statement.is_annotation()).then_some(Wordless::Statement(statement)),
+    })
 }
 
 /// The controls for the settings in which a setup differs from all known ones.

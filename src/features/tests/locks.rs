@@ -356,6 +356,14 @@ fn the_help_does_not_list_locked_controls() {
 }
 
 #[test]
+fn a_lesson_in_other_words_may_still_use_locked_controls_but_not_one_with_other_actions() {
+    let text = lessons::Lesson::named("election-leader-crash").unwrap().text();
+    let refuses = |text: String| is_refused(&mut with_leader("-crash"), lesson::Command::OpenText(text));
+    assert!(!refuses(text.replace("\nsay ", "\nsay Look: ").replace("\nask ", "\nask Think: ")));
+    assert!(refuses(format!("{text}crash all\n")));
+}
+
+#[test]
 fn lessons_and_the_host_page_may_use_locked_controls() {
     let mut page = with_leader("-crash");
     page.update(Command::Lesson(lesson::Command::Open("election-leader-crash")), &mut Vec::new());

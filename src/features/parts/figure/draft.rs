@@ -15,7 +15,8 @@ const MAX_OTHER_BYTES: usize = 50_000;
 
 /// What a draft has besides the figure.
 pub(super) struct Draft {
-    prefix: String,
+    /// How the lines of this scenario can begin. New lines get the first.
+    prefixes: Vec<String>,
     others: Vec<String>,
     /// The last step that was proposed, with its digest. Those up to it aren't proposed again.
     pub(super) proposed: Option<(Moment, u64)>,
@@ -24,13 +25,7 @@ pub(super) struct Draft {
 impl Draft {
     /// Reads the lines. The figure has those that apply to this run.
     pub(super) fn read(lines: &[String], recording: &mut Recording) -> (Draft, Figure) {
-        let source = recording
-            .source
-            .to_string()
-            .bytes()
-            .fold(0_u32, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()));
-        let mut draft =
-            Draft { prefix: format!("{FIGURE_LINE}{source} "), others: Vec::new(), proposed: None };
+        let mut draft = Draft { prefixes: prefixes(recording), others: Vec::new(), proposed: None };
         let (mut figure, mut bytes) = (Figure::default(), 0);
         for line in lines {
             if draft.apply(line, &mut figure, recording).is_none() {
@@ -42,7 +37,7 @@ impl Draft {
     }
 
     fn apply(&mut self, line: &str, figure: &mut Figure, recording: &mut Recording) -> Option<()> {
-        let mut words = line.strip_prefix(&self.prefix)?.splitn(7, ' ');
+        let mut words = self.prefixes.iter().find_map(|prefix| line.strip_prefix(prefix))?.splitn(7, ' ');
         let mut number = || words.next()?.parse::<u64>().ok();
         let (moment, digest) = (Moment { events: number()?, at: Time::from_micros(number()?) }, number()?);
         let world = recording.at(moment).world();
@@ -73,7 +68,7 @@ impl Draft {
         let line = |(Moment { events, at }, digest), head: &str, text: &str| {
             format!(
                 "{}{events} {} {digest} {head} {}",
-                self.prefix,
+                self.prefixes[0],
                 at.as_micros(),
                 text.replace('\n', BREAK)
             )
@@ -94,4 +89,13 @@ impl Draft {
         lines.extend_from_slice(&self.others);
         lines
     }
+}
+
+/// `SOURCE` is a hash of the scenario. A lesson can be reworded, so it also goes by its name, with the number of its stops, because
+/// `STOP` counts them.
+fn prefixes(recording: &Recording) -> Vec<String> {
+    let text = recording.source.to_string();
+    let hash = text.bytes().fold(0_u32, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()));
+    let by_name = recording.lesson.map(|name| format!("{FIGURE_LINE}{name}/{} ", recording.stops.len()));
+    by_name.into_iter().chain([format!("{FIGURE_LINE}{hash} ")]).collect()
 }

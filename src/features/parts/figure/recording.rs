@@ -26,6 +26,8 @@ pub(super) struct Recording {
     player: Player,
     /// The scenario that was played. That of free play has no lines.
     pub(super) source: Scenario,
+    /// The name of that scenario, if it is a lesson.
+    pub(super) lesson: Option<&'static str>,
     pub(super) source_end: Moment,
     pub(super) stops: Vec<Stop>,
     pub(super) deeds: Vec<Deed>,
@@ -76,13 +78,14 @@ impl Recording {
             return Err(TOO_LONG);
         }
         let source = run.scenario().clone();
+        let lesson = player.current_lesson().map(|lesson| lesson.name);
         let mut player = Player::new(source.setup.clone());
         player.begin(
             Experiment::new(Scenario::new(None, source.setup.clone(), names(&source)))
                 .map_err(|_| TOO_LONG)?,
         );
         let mut recording =
-            Recording { player, source, source_end, stops, deeds: Vec::new(), changes: Vec::new() };
+            Recording { player, source, lesson, source_end, stops, deeds: Vec::new(), changes: Vec::new() };
         recording.note_change();
         actions.into_iter().for_each(|timed| recording.repeat(timed));
         recording.play_to(run.moment());

@@ -153,6 +153,27 @@ fn edits_outlast_playing_on_a_reload_and_another_run_but_stay_out_of_other_links
 }
 
 #[test]
+fn the_draft_of_a_lesson_outlasts_its_rewording_and_one_with_a_hash_still_opens() {
+    let mut page = visit("scenario=election-one-vote");
+    update(&mut page, Do::Open);
+    update(&mut page, Do::Reword(0, "Mine".into()));
+    let edited = editor(&mut page).figure.clone();
+    let session = page.screen.own_session(&page.player).unwrap();
+    let lines: Vec<String> =
+        session.lines().filter_map(|line| Some(line[line.find("figure election-")?..].to_owned())).collect();
+    let mut recording = recording::Recording::of(&page.player).unwrap();
+
+    let text = recording.source.to_string();
+    let hash = text.bytes().fold(0_u32, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()));
+    let with_hash = |line: &String| format!("figure {hash} {}", line.splitn(3, ' ').last().unwrap());
+    let released: Vec<String> = lines.iter().map(with_hash).collect();
+    assert_eq!(draft::Draft::read(&released, &mut recording).1, edited);
+
+    recording.source = Scenario::parse(&text.replace("\nsay ", "\nsay Look: ")).unwrap();
+    assert_eq!(draft::Draft::read(&lines, &mut recording).1, edited);
+}
+
+#[test]
 fn removing_is_undone_and_no_key_reaches_the_hidden_cluster() {
     let mut page = lost_write(100);
     update(&mut page, Do::Reword(1, "Mine".into()));
