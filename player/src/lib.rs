@@ -112,7 +112,7 @@ pub use seek::{Pin, Place, StartPosition};
 pub use selection::{LogCell, Selected};
 pub use session::MAX_NOTE_LENGTH;
 pub use situation::{Remark, Situation, roles};
-pub use spotlight::{Cause, Highlight, Spotlight, Story, broken, broken_later, moment_of};
+pub use spotlight::{Cause, Collector, Highlight, Spotlight, Story, broken, broken_later, moment_of};
 
 /// Lets players find the reason for an answer, and the turning point of a replay. Only a program with the feature `split` has to
 /// call this.

@@ -24,17 +24,26 @@ pub enum Spotlight {
     #[default]
     Off,
     /// An event.
-    Story(Box<Story>),
+    Story(Box<Story>, Collector),
     /// The guarantee that breaks at this moment, once the cursor is there: the violation with this index, or the latest one.
-    Awaited(Moment, Option<usize>),
+    Awaited(Moment, Option<usize>, Collector),
     /// Why a guarantee is broken on this branch.
     Evidence(Box<Evidence>, BranchId, Highlight),
 }
 
+/// The code that collects an explanation. The value brings it along, so only the parts that explain have it.
+#[derive(Clone, Copy)]
+pub struct Collector(fn(&mut Spotlight, &Experiment));
+
 impl Spotlight {
+    /// The evidence of the guarantee that breaks at this moment, once the cursor is there.
+    pub fn awaiting(moment: Moment, index: Option<usize>) -> Spotlight {
+        Spotlight::Awaited(moment, index, Collector(Spotlight::collect))
+    }
+
     /// The event whose causes and effects are shown.
     pub fn story(&self) -> Option<&Story> {
-        if let Spotlight::Story(story) = self { Some(story) } else { None }
+        if let Spotlight::Story(story, _) = self { Some(story) } else { None }
     }
 
     /// The open evidence.
@@ -46,7 +55,7 @@ impl Spotlight {
     pub fn highlight(&self) -> &Highlight {
         static NOTHING: Highlight = Highlight::NOTHING;
         match self {
-            Spotlight::Story(story) => &story.highlight,
+            Spotlight::Story(story, _) => &story.highlight,
             Spotlight::Evidence(.., highlight) => highlight,
             Spotlight::Off | Spotlight::Awaited(..) => &NOTHING,
         }
@@ -54,12 +63,21 @@ impl Spotlight {
 
     /// Collects what is explained when the cursor has reached it, and goes off on another branch.
     pub(crate) fn sync(&mut self, run: &Experiment) {
+        match *self {
+            Spotlight::Story(_, Collector(collect)) | Spotlight::Awaited(.., Collector(collect)) => {
+                collect(self, run)
+            }
+            Spotlight::Evidence(_, branch, _) if branch != run.branch().id() => *self = Spotlight::Off,
+            Spotlight::Evidence(..) | Spotlight::Off => {}
+        }
+    }
+
+    fn collect(&mut self, run: &Experiment) {
         let here = run.branch().id();
         match self {
-            Spotlight::Story(story) if story.branch == here => story.visit(run),
-            Spotlight::Evidence(_, branch, _) if *branch == here => {}
-            Spotlight::Awaited(moment, _) if moment.events != run.moment().events => {}
-            Spotlight::Awaited(_, index) => {
+            Spotlight::Story(story, _) if story.branch == here => story.visit(run),
+            Spotlight::Awaited(moment, ..) if moment.events != run.moment().events => {}
+            Spotlight::Awaited(_, index, _) => {
                 let violations = run.judges().violations();
                 let verdict = index.map_or(violations.last(), |index| violations.get(index));
                 *self = verdict.map_or(Spotlight::Off, |verdict| {
@@ -77,7 +95,8 @@ impl Player {
     /// Shows the causes and effects of an event. The number is the one in the feed, if known. The effects are only known
     /// later, so this comes before going there.
     pub fn explain(&mut self, moment: Moment, number: Option<u64>) {
-        self.spotlight = Spotlight::Story(Box::new(Story::new(&self.run, moment, number)));
+        let story = Box::new(Story::new(&self.run, moment, number));
+        self.spotlight = Spotlight::Story(story, Collector(Spotlight::collect));
     }
 
     /// Goes to an event, and shows its causes and effects.

@@ -130,6 +130,7 @@ const OF_PARTS = [
   "raft_playground::platform::picture",
   "player::narrator::(choice|requests|words)",
   "player::replay::(compare|moves|words)",
+  "player::spotlight::story",
   "incident",
   "planner",
   "exam",

@@ -126,7 +126,7 @@ impl Display for Scenario {
 
 /// Writes a statement at this depth of blocks, and returns the depth of the next one.
 fn write_indented(statement: &Statement, depth: usize, f: &mut Formatter<'_>) -> Result<usize, fmt::Error> {
-    let depth = depth.saturating_sub(usize::from(*statement == Statement::End));
+    let depth = depth.saturating_sub(usize::from(matches!(statement, Statement::End)));
     write!(f, "{:width$}{statement}", "", width = 2 * depth)?;
     Ok(depth + usize::from(matches!(statement, Statement::Repeat(_))))
 }

@@ -25,7 +25,7 @@ impl Scenario {
     /// rest.
     #[must_use]
     pub fn solution(&self) -> usize {
-        let is_solution = |line: &Line| line.statement == Statement::Solution;
+        let is_solution = |line: &Line| matches!(line.statement, Statement::Solution);
         self.lines.iter().position(is_solution).unwrap_or(self.lines.len())
     }
 

@@ -5,6 +5,7 @@ use raft::Flaw;
 use sim::Setting;
 
 use super::State;
+use crate::features::evidence_card;
 use crate::features::prelude::*;
 
 const NOTHING_BROKEN: &str = translatable("No guarantee is broken on this branch");
@@ -34,13 +35,9 @@ commands! {
     }
 }
 
-/// Goes to where a guarantee breaks, and shows the evidence of the violation at this index, or of the latest one.
 fn show_evidence(broken: Option<(Moment, Option<usize>)>, player: &mut Player, screen: &mut Screen) {
     let Some((moment, index)) = broken else { return player.notify(translated(NOTHING_BROKEN).to_owned()) };
-    player.deselect();
-    player.spotlight = Spotlight::Awaited(moment, index);
-    player.go_to_moment(moment);
-    screen.focus(Focus::Evidence);
+    screen.then(evidence_card::Command::Show(moment, index));
 }
 
 impl CommandHandler<State> for Command {

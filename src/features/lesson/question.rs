@@ -75,7 +75,9 @@ fn values(player: &Player, question: &QuizQuestion) -> BTreeSet<i64> {
         let Operation::Set { value, .. } = Operation::from_bytes(&command.bytes)? else { return None };
         Some(value)
     };
-    let values: BTreeSet<i64> = entries.filter_map(value).collect();
+    // `collect` would add a sort to the download.
+    let mut values = BTreeSet::new();
+    values.extend(entries.filter_map(value));
     if values.len() <= MAX_VALUES { values } else { BTreeSet::new() }
 }
 

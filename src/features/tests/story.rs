@@ -3,7 +3,7 @@ use raft::Reason;
 
 use super::*;
 use crate::features::shared::options::Options;
-use crate::features::{time, why};
+use crate::features::{event_list, time};
 
 fn page() -> Page {
     let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
@@ -22,7 +22,7 @@ fn find(page: &Page, is_it: impl Fn(&Reason) -> bool) -> Item {
 fn a_sentence_leads_to_its_moment_with_causes_and_effects() {
     let mut page = page();
     let item = find(&page, |reason| matches!(reason, Reason::BecameLeader { .. }));
-    let tell = why::Command::Explain(item.moment(), Some(item.number));
+    let tell = event_list::Command::Explain(item.moment(), Some(item.number));
     page.update(tell, &mut Vec::new());
     assert_eq!((page.player.run.moment(), page.player.is_playing()), (item.moment(), false));
     let story = page.player.spotlight.story().cloned().unwrap();
@@ -42,7 +42,7 @@ fn a_message_in_flight_is_shown_as_such_and_later_with_its_effect() {
     while page.player.world().leader().is_none() {
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
-    let tell = why::Command::Explain(page.player.run.moment(), None);
+    let tell = event_list::Command::Explain(page.player.run.moment(), None);
     page.update(tell, &mut Vec::new());
     let story = page.player.spotlight.story().cloned().unwrap();
     let steps = story.consequences(&page.player.run);

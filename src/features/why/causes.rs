@@ -3,7 +3,7 @@
 use player::Cause;
 
 use crate::features::prelude::*;
-use crate::features::{look, time, why};
+use crate::features::{event_list, look, time, why};
 
 /// The list, if it is open.
 pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
@@ -45,7 +45,7 @@ pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
 
 /// Opens the causes and effects of an effect, or the card of a message in flight.
 fn follow(step: &Cause, on: &Callback<Command>) -> Option<Callback<MouseEvent>> {
-    let explain = step.moment.map(|moment| click(why::Command::Explain(moment, None), on));
+    let explain = step.moment.map(|moment| click(event_list::Command::Explain(moment, None), on));
     explain.or_else(|| Some(click(look::Command::SelectMessage(step.message?), on)))
 }
 

@@ -12,8 +12,6 @@ commands! {
         Routine = button("routine", "heartbeats", "Heartbeats").help("Show heartbeats and other routine events");
         /// Filter the list.
         Filter(Filter);
-        /// Go to the moment of an event, and show its causes and effects. The number is the one in the feed, if known.
-        Explain(Moment, Option<u64>) = NAVIGATION;
         /// Close the causes and effects.
         CloseCauses = button("end-story", "", "Close the causes").icon(icon::CLOSE).always();
     }
@@ -24,7 +22,6 @@ impl CommandHandler<State> for Command {
         match self {
             Command::Routine => screen.filter.routine = !screen.filter.routine,
             Command::Filter(filter) => screen.filter = filter,
-            Command::Explain(moment, number) => player.go_and_explain(moment, number),
             Command::CloseCauses => player.spotlight = Spotlight::Off,
         }
     }

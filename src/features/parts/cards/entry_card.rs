@@ -9,7 +9,7 @@ use scenario::Question;
 
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
-use crate::features::{Command as AnyCommand, logs, look, why};
+use crate::features::{Command as AnyCommand, event_list, logs, look};
 use crate::ui::{CardFact, facts, source};
 
 /// The entry card. It has no state: the player has the selection.
@@ -133,7 +133,7 @@ fn origin(
             _ => None,
         }
     })?;
-    let onclick = click(why::Command::Explain(item.moment(), Some(item.number)), on);
+    let onclick = click(event_list::Command::Explain(item.moment(), Some(item.number)), on);
     let at = text::seconds(item.moment().at);
     let how = match is_created {
         true => tr!("Created by the leader {leader} at {at} s. "),

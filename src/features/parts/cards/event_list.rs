@@ -27,7 +27,19 @@ pub struct State {
     drags: u32,
 }
 
-commands! {}
+commands! {
+    "look", "View" {
+        /// Go to the moment of an event, and show its causes and effects. The number is the one in the feed, if known.
+        Explain(Moment, Option<u64>) = NAVIGATION;
+    }
+}
+
+impl CommandHandler<State> for Command {
+    fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {
+        let Command::Explain(moment, number) = self;
+        player.go_and_explain(moment, number);
+    }
+}
 
 impl Feature for State {
     fn view(&self, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html {
@@ -330,7 +342,7 @@ fn entry(EntryProps { row, is_later, is_explained, is_focused, is_headline, on }
     );
     let (moment, number) = (row.item.moment(), row.item.number);
     let is_read = *is_explained || *is_focused || *is_headline;
-    let onclick = click(why::Command::Explain(moment, Some(number)), on);
+    let onclick = click(Command::Explain(moment, Some(number)), on);
     html! {
         <li {class} aria-current={is("true", *is_explained)} {onclick}>
             <time>{ text::seconds(moment.at) }</time>
@@ -496,7 +508,7 @@ mod tests {
         let items = view(&page.view_context().for_feature(), Extent::Whole).items.clone();
         let pair = items.windows(2).find(|pair| pair[0].item.moment() == pair[1].item.moment());
         for line in pair.expect("a vote and its term") {
-            let tell = why::Command::Explain(line.item.moment(), Some(line.item.number));
+            let tell = super::Command::Explain(line.item.moment(), Some(line.item.number));
             page.update(tell, &mut Vec::new());
             assert_eq!(page.player.headline(), text::sentence(&line.item).as_ref());
             assert_eq!(highlighted(&page).as_ref(), page.player.headline());

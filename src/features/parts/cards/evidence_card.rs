@@ -2,7 +2,7 @@
 
 use check::Property;
 use experiment::{Evidence, Witness};
-use player::{NO_FLAW, moment_of};
+use player::{NO_FLAW, Spotlight, moment_of};
 use scenario::narrate_verdict;
 
 use crate::features::prelude::*;
@@ -23,18 +23,32 @@ commands! {
         /// Replay the run without the flaws.
         WithoutFlaws = button("without-flaws", "Fix and replay", "Replay without the flaw")
             .help("Replay your actions on a new branch, with the flaw switched off").keys(&["Y"]);
+        /// Go to where a guarantee breaks, and show the evidence of the violation at this index, or of the latest one.
+        Show(Moment, Option<usize>) = one_of(&["broken", "look-into"]);
     }
 }
 
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
-        Availability::disabled_if(!cx.player.run.has_flaws() && !cx.player.run.has_surroundings(), NO_FLAW)
+        let has_flaws = cx.player.run.has_flaws() || cx.player.run.has_surroundings();
+        Availability::disabled_if(*self == Command::WithoutFlaws && !has_flaws, NO_FLAW)
     }
 
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
-        let plays =
-            player.is_free_play() && screen.panels.shows(Panel::Caption) && screen.allowed.allows("play");
-        player.begin_without_flaws(!screen.plays_by_hand(player), plays);
+        match self {
+            Command::WithoutFlaws => {
+                let plays = player.is_free_play()
+                    && screen.panels.shows(Panel::Caption)
+                    && screen.allowed.allows("play");
+                player.begin_without_flaws(!screen.plays_by_hand(player), plays);
+            }
+            Command::Show(moment, index) => {
+                player.deselect();
+                player.spotlight = Spotlight::awaiting(moment, index);
+                player.go_to_moment(moment);
+                screen.focus(Focus::Evidence);
+            }
+        }
     }
 }
 
