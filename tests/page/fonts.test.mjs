@@ -61,6 +61,7 @@ for (const path of ["playground/", "write/"]) {
     assert.deepEqual(asked, []);
     await held[0].continue();
     await ready(page);
+    if (path === "write/") await page.getByText("✕").first().waitFor();
     await idle(page);
     await hasFonts(page);
     await drawn(page);
@@ -69,6 +70,15 @@ for (const path of ["playground/", "write/"]) {
     assert.deepEqual(errors, []);
   });
 }
+
+test("Write Raft requests no font while the learner waits for the first result", async () => {
+  const { page, context, asked } = await visitor();
+  await context.route("**/write/judge.js", () => {});
+  await page.goto(`${site.url}write/`);
+  await ready(page);
+  await idle(page);
+  assert.deepEqual(asked, []);
+});
 
 test("no font is requested to save data, in Chinese, or on a host page", async () => {
   site.pages.set("/host.html", "<!doctype html><script type=module src=raft-playground.js></script><raft-playground></raft-playground>");

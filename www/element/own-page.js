@@ -52,7 +52,9 @@ export function loadFonts(run) {
   const { fonts } = run.context.settings;
   if (!fonts || window !== parent) return;
   useStoredFonts(fonts);
-  run.ready.then(() => inAdvance(run, () => downloadFonts(fonts))).catch(() => {});
+  Promise.all([run.ready, run.firstResult])
+    .then(() => inAdvance(run, () => downloadFonts(fonts)))
+    .catch(() => {});
 }
 
 /**

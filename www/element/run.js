@@ -18,6 +18,8 @@ export class Run {
   container = element("div", { className: "mount", dir: "ltr" });
   /** @type {Promise<unknown> | undefined} The scenario that a method is opening. Later calls wait for it. */
   opening;
+  /** @type {Promise<void> | undefined} What the visitor still waits for once the run is ready. */
+  firstResult;
 
   /** @param {RunContext} context */
   constructor(context) {

@@ -16,6 +16,11 @@ export class WriteRun extends Run {
   #task;
   /** @type {RaftPlaygroundElement | undefined} */
   #servers;
+  #onResult = () => {};
+  /** @type {Promise<void>} */
+  firstResult = new Promise((resolve) => {
+    this.#onResult = resolve;
+  });
 
   /** @param {RunContext} context @param {string} task the value of the setting `write` */
   constructor(context, task) {
@@ -69,6 +74,7 @@ export class WriteRun extends Run {
       language,
       programOf: playgroundOf,
       codeFor: async (task, number, text) => (await program.get()).written_code(task, number, text),
+      onResult: this.#onResult,
       onLoadError: () => void upgrade(this, true),
       transfer: async (file) => (await program.get()).transfer_progress(file),
       emit: (type, detail) => this.emit(type, detail),

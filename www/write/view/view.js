@@ -55,12 +55,12 @@ export const sheet = async () => new CSSStyleSheet().replace(await (await fetchA
  * Shows the view in `container`.
  *
  * @param {HTMLElement} container
- * @param {MountOptions & Pick<TaskContext, "student" | "page" | "codeFor" | "emit"> & Pick<PictureOptions, "tag" | "theme" | "language" | "programOf">} options
+ * @param {MountOptions & Pick<TaskContext, "student" | "page" | "codeFor" | "emit" | "onResult"> & Pick<PictureOptions, "tag" | "theme" | "language" | "programOf">} options
  * @returns the inner playground with the learner's servers, and a function that cleans up
  */
 export async function mount(
   container,
-  { requestedTask, ownsAddress, onLoadError, student, theme, page, tag, language, programOf, codeFor, transfer, emit },
+  { requestedTask, ownsAddress, onLoadError, student, theme, page, tag, language, programOf, codeFor, transfer, emit, onResult },
 ) {
   const store = storeOf(student);
   const sandbox = new Sandbox(framesIn(container), language, onLoadError);
@@ -161,6 +161,7 @@ export async function mount(
         language,
         emit,
         codeFor,
+        onResult,
         toggles: sides.toggles,
         onSolved: () => drawTaskList(name),
       },

@@ -43,6 +43,7 @@ const TYPING_PAUSE_MS = 900;
  * @property {(type: string, detail: object) => void} emit sends an event to the host page
  * @property {(name: string, student: string, text: string) => Promise<string | undefined>} codeFor makes a completion code
  * @property {() => void} onSolved
+ * @property {() => void} onResult is called when a check has something to show, or when no code runs
  * @property {Child[]} toggles the buttons that choose what is beside the code
  */
 
@@ -170,6 +171,7 @@ export class Workspace {
     picture.setChart(this.#task.chart?.((at) => picture.seek(at)));
     pane.reset(this.#task.dialect?.print);
     if (this.#mayRun) return void this.#run();
+    this.#context.onResult();
     picture.clear();
     const { isLinked, text } = this.#draft;
     const isFromFile = !isLinked && this.#context.store.isFromFile([text, ...this.#inheritedTexts]);
@@ -252,6 +254,7 @@ export class Workspace {
   /** @param {boolean} isRunning @param {string} message */
   #setRunning(isRunning, message) {
     this.#isRunning = isRunning;
+    if (!isRunning) this.#context.onResult();
     this.#runButton.textContent = isRunning ? tr("Stop") : tr("Run");
     this.#progress.textContent = message;
     this.#context.pane.result.classList.toggle("stale", isRunning);
@@ -279,6 +282,7 @@ export class Workspace {
     this.#setRunning(true, tr("Running …"));
     const onUpdate = (/** @type {JobUpdate} */ update) => {
       if (run !== this.#latestRun) return;
+      if (update.replay || update.failure) this.#context.onResult();
       if (update.replay) {
         picture.showDemo(update);
         pane.show(
