@@ -42,44 +42,17 @@ fn actions(lines: &[Line]) -> impl Iterator<Item = &Statement> {
 }
 
 #[cfg(test)]
-mod tests {
-    use experiment::News;
-    use lessons::Lesson;
+mod releases;
 
+#[cfg(test)]
+mod tests {
+    use super::releases::moments;
     use super::*;
 
     #[test]
     fn added_lines_share_a_number_and_removed_ones_leave_a_gap() {
         let text = "say A\nsay B\nwait 1ms\n# line 2\nshow logs\nsay C\nsay D\n# line 6\nsay E";
         assert_eq!([1, 2, 3, 5, 6, 7, 9].map(|line| released_number(text, line)), [1, 1, 1, 2, 2, 3, 6]);
-    }
-
-    /// The microsecond that a host page gets for each line number, up to the solution.
-    fn moments(text: &str) -> Vec<u64> {
-        let mut scenario = Scenario::parse(text).expect("a lesson");
-        scenario.lines.truncate(scenario.solution());
-        let mut moments = Vec::new();
-        let outcome = experiment::run(&scenario, &mut |_, item| {
-            if let News::Line(moment, line) = &item.news {
-                let number = released_number(text, line.number) as usize;
-                moments.resize(number.max(moments.len()), moment.at.as_micros());
-            }
-        });
-        outcome.expect("it runs");
-        moments
-    }
-
-    #[test]
-    fn each_released_line_of_a_lesson_keeps_its_moment() {
-        // The list is in the order of time, and the promise begins with this text.
-        let past = include_str!("../../crates/homework/past-lessons.txt");
-        let texts = past.split("\n=== ").filter_map(|text| text.split_once('\n'));
-        let moved = texts.skip_while(|(name, _)| *name != "read-you-answer").filter_map(|(name, text)| {
-            let (then, now) = (moments(text), moments(Lesson::named(name).expect(name).text()));
-            let line = (0..then.len()).find(|line| then.get(*line) != now.get(*line))?;
-            Some(format!("{name}, line {}", line + 1))
-        });
-        assert_eq!(moved.collect::<Vec<_>>(), [""; 0], "a comment `{NUMBER}N` gives a line its number back");
     }
 
     #[test]

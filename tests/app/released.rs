@@ -94,9 +94,7 @@ fn completion_codes_stay_valid_when_their_lesson_changes() {
     let past = Past::new(include_str!("../../crates/homework/past-lessons.txt"));
     for text in include_str!("../released/codes.txt").lines() {
         let code: Code = text.parse().expect(text);
-        let checked = homework::check_with(&code, past).unwrap_or_else(|problem| {
-            panic!("{text}: {problem}. Add the lesson's earlier text to crates/homework/past-lessons.txt")
-        });
+        let checked = homework::check_with(&code, past).expect(text);
         assert!(checked.is_solved, "{text}");
         let is_kept = |reply: &Reply| reply.is_right() != reply.given.is_none();
         assert!(checked.replies.iter().all(is_kept), "{text}: all answers were right, or Show answer");

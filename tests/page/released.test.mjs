@@ -8,7 +8,7 @@ import { promisify } from "node:util";
 import { inflateRawSync } from "node:zlib";
 import { reSigned } from "./sessions.mjs";
 import { test } from "./test.mjs";
-import { allThere, holds, newPage, start, state, until } from "./visit.mjs";
+import { allThere, holds, newPage, shows, start, state, until } from "./visit.mjs";
 
 const { browser, site, open, stop } = await start();
 after(stop);
@@ -34,6 +34,18 @@ test("links from a released version open at their time, from the address and as 
       await close();
     }
   }
+});
+
+test("the links of c4e93200 open at their moments, and its figure at its first caption", async () => {
+  for (const { name, link, now_us, digest } of JSON.parse(await released("links-c4e93200.json"))) {
+    const { page, close } = await open(`index.html${link}`);
+    await holds(page, (state, now_us) => state.now_us === now_us, now_us);
+    assert.equal((await state(page)).digest, digest, name);
+    await close();
+  }
+  const { link, caption } = JSON.parse(await released("figure-c4e93200.json"));
+  const { page } = await open(`index.html${link}`, { firstVisit: true });
+  await shows(page, (root, caption) => root.querySelector(".sentence")?.textContent.includes(caption), caption);
 });
 
 test("a link to a run that has changed opens at its time, with one notice", async () => {

@@ -1,0 +1,220 @@
+//! Records the lessons of a release for `cargo xtask record`, and tests today's lessons against all such records.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::{env, fs};
+
+use experiment::{Experiment, News};
+use homework::{Code, Number, Past, Variant, check_with, identity};
+use lessons::{LESSONS, Lesson};
+use scenario::Scenario;
+
+use super::{NUMBER, released_number};
+
+/// The commits that were recorded, the oldest first.
+const RELEASES: &str = "tests/released/releases.txt";
+const PAST_LESSONS: &str = "crates/homework/past-lessons.txt";
+const FIRST_WORDINGS: &str = "crates/homework/first-wordings.txt";
+
+/// A lesson as it was released: a line of `tests/released/lessons-COMMIT.tsv`.
+struct Record {
+    commit: String,
+    code: Code,
+    /// The points of that code, such as `2/2`.
+    points: String,
+    moments: Vec<u64>,
+}
+
+impl Record {
+    fn all() -> Vec<Record> {
+        let mut records = Vec::new();
+        for commit in read(RELEASES).lines() {
+            records
+                .extend(read(&file_of(commit)).lines().map(|line| Record::parse(commit, line).expect(line)));
+        }
+        records
+    }
+
+    fn parse(commit: &str, line: &str) -> Option<Record> {
+        let mut cells = line.split('\t');
+        Some(Record {
+            commit: commit.to_owned(),
+            code: cells.next()?.parse().ok()?,
+            points: cells.next()?.to_owned(),
+            moments: cells.next()?.split(' ').map(|micros| micros.parse().ok()).collect::<Option<_>>()?,
+        })
+    }
+
+    fn line_for(lesson: &Lesson) -> String {
+        let code = best_code(lesson.name, lesson.text());
+        let points = points(&code, "").expect("today's codes are valid");
+        let moments: Vec<String> = moments(lesson.text()).iter().map(u64::to_string).collect();
+        format!("{code}\t{points}\t{}\n", moments.join(" "))
+    }
+
+    fn released_text(&self) -> String {
+        let file = format!("{}:scenarios/{}.raft", self.commit, self.code.lesson);
+        let shown = Command::new("git").args(["show", &file]).output().expect("Git is installed");
+        assert!(shown.status.success(), "This clone lacks {file}; run `git fetch --unshallow`.");
+        String::from_utf8(shown.stdout).expect("a lesson is text")
+    }
+}
+
+fn file_of(commit: &str) -> String {
+    format!("tests/released/lessons-{commit}.tsv")
+}
+
+fn path(file: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(file)
+}
+
+fn read(file: &str) -> String {
+    fs::read_to_string(path(file)).expect(file)
+}
+
+/// The names and texts in a list of earlier lessons.
+fn texts_in(list: &str) -> impl Iterator<Item = (&str, &str)> {
+    list.split("=== ").filter_map(|entry| entry.split_once('\n'))
+}
+
+fn entry(name: &str, text: &str) -> String {
+    format!("=== {name}\n{text}")
+}
+
+fn todays_text(name: &str) -> &'static str {
+    Lesson::named(name).expect(name).text()
+}
+
+/// The microsecond that a host page gets for each line number, up to the solution.
+pub(super) fn moments(text: &str) -> Vec<u64> {
+    let mut moments = Vec::new();
+    let outcome = experiment::run(&without_solution(text), &mut |_, item| {
+        if let News::Line(moment, line) = &item.news {
+            let number = released_number(text, line.number) as usize;
+            moments.resize(number.max(moments.len()), moment.at.as_micros());
+        }
+    });
+    outcome.expect("it runs");
+    moments
+}
+
+fn without_solution(text: &str) -> Scenario {
+    let mut scenario = Scenario::parse(text).expect("a lesson");
+    scenario.lines.truncate(scenario.solution());
+    scenario
+}
+
+fn played(scenario: Scenario) -> Experiment {
+    let mut run = Experiment::new(scenario).expect("a lesson");
+    while !run.director().has_ended() && run.step() {}
+    run
+}
+
+/// The code of a student who gives the right answers, and does by hand what the solution does.
+fn best_code(name: &str, text: &str) -> Code {
+    let number = Number::read("4711").expect("a number");
+    let Variant { text, questions } = Variant::of_text(text, name, &number);
+    let actions = |run: &Experiment| run.history().actions(run.branch().id()).expect("it has this branch");
+    let solved = played(Scenario::parse(&text).expect(name));
+    let mut student = played(without_solution(&text));
+    for timed in actions(&solved).split_off(actions(&student).len()) {
+        while student.moment().events < timed.moment.events && student.step() {}
+        student.rest_until(timed.moment.at);
+        student.act(timed.action).expect(name);
+    }
+    while student.moment().events < solved.moment().events && student.step() {}
+    let answer = |line| questions.iter().find(|question| question.line == line)?.answer;
+    Code::of_named(name, &number, &text, &student, answer).expect(name)
+}
+
+/// What today's checker gives for a code, with these earlier texts. None if it refuses the code.
+fn points(code: &Code, past: &str) -> Option<String> {
+    let checked = check_with(code, Past::new(past)).ok()?;
+    Some(format!("{}/{}", checked.points(), checked.most_points()))
+}
+
+/// Adds the released text of each lesson whose code is refused to the earlier texts. Students no longer need its first wording.
+fn keep_released_texts(records: &[Record]) {
+    let mut past = read(PAST_LESSONS);
+    for record in records {
+        if points(&record.code, &past).is_none() {
+            let released = entry(&record.code.lesson, &record.released_text());
+            assert!(points(&record.code, &released).is_some(), "{} fails with its own text", record.code);
+            past += &released;
+        }
+    }
+    let wordings = read(FIRST_WORDINGS);
+    let in_use = texts_in(&wordings).filter(|(name, text)| identity(text) == identity(todays_text(name)));
+    let in_use: String = in_use.map(|(name, text)| entry(name, text)).collect();
+    for (file, text) in [(PAST_LESSONS, past), (FIRST_WORDINGS, in_use)] {
+        if text != read(file) {
+            fs::write(path(file), text).expect(file);
+        }
+    }
+}
+
+#[test]
+#[ignore = "`cargo xtask record` runs it"]
+fn by_hand_record_the_lessons() {
+    let file = file_of(&env::var("RELEASE").expect("RELEASE names the commit"));
+    fs::write(path(&file), LESSONS.iter().map(Record::line_for).collect::<String>()).expect(&file);
+}
+
+#[test]
+fn each_released_code_keeps_its_points() {
+    let records = Record::all();
+    assert!(records.len() >= 159);
+    if env::var_os("RENEW").is_some() {
+        keep_released_texts(&records);
+    }
+    let past = read(PAST_LESSONS);
+    let changed =
+        records.iter().filter(|record| points(&record.code, &past).as_ref() != Some(&record.points));
+    let changed: Vec<String> =
+        changed.map(|record| format!("{} of {}", record.code.lesson, record.commit)).collect();
+    assert_eq!(changed, [""; 0], "`RENEW=1 cargo test -p raft-player released` keeps their old texts");
+}
+
+#[test]
+fn a_student_who_does_what_the_solution_does_gets_all_points() {
+    for lesson in LESSONS {
+        let checked = homework::check(&best_code(lesson.name, lesson.text())).expect(lesson.name);
+        assert_eq!(checked.points(), checked.most_points(), "{}", lesson.name);
+    }
+}
+
+#[test]
+fn a_lesson_that_does_what_it_did_makes_the_code_that_it_made() {
+    for Record { code, .. } in Record::all() {
+        let is_unchanged = points(&code, "").is_some();
+        if is_unchanged {
+            assert_eq!(best_code(&code.lesson, todays_text(&code.lesson)), code);
+        }
+    }
+}
+
+#[test]
+fn in_each_lesson_a_code_from_before_a_change_of_its_actions_is_refused_unless_the_old_text_is_kept() {
+    for lesson in LESSONS {
+        // The checker has today's texts built in, so the changed text stands for the released one.
+        let released = format!("{}timers spread\n", lesson.text());
+        let code = best_code(lesson.name, &released);
+        assert_eq!(points(&code, ""), None, "{}", lesson.name);
+        assert!(points(&code, &entry(lesson.name, &released)).is_some(), "{}", lesson.name);
+    }
+}
+
+#[test]
+fn each_released_line_of_a_lesson_keeps_its_moment() {
+    let past = read(PAST_LESSONS);
+    // Earlier releases have no record. The list is in the order of time, and the promise begins with this text.
+    let unrecorded = texts_in(&past).skip_while(|(name, _)| *name != "read-you-answer");
+    let unrecorded = unrecorded.map(|(name, text)| (name.to_owned(), moments(text)));
+    let recorded = Record::all().into_iter().map(|record| (record.code.lesson, record.moments));
+    let moved = unrecorded.chain(recorded).filter_map(|(name, then)| {
+        let now = moments(todays_text(&name));
+        let line = (0..then.len()).find(|line| then.get(*line) != now.get(*line))?;
+        Some(format!("{name}, line {}", line + 1))
+    });
+    assert_eq!(moved.collect::<Vec<_>>(), [""; 0], "a comment `{NUMBER}N` gives a line its number back");
+}
