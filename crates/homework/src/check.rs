@@ -10,7 +10,7 @@ use crate::caught::replay;
 use crate::code::{CATCH, UNFINISHED};
 use crate::own::{OWN, is_own, normalized};
 use crate::task::{Task, has_goal, is_replayable};
-use crate::{Code, Past, Problem, Variant, own_name};
+use crate::{Code, Past, Problem, Variant, digest, own_name};
 
 /// How many events a goal may need after the last action.
 const MAX_EVENTS: u64 = 200_000;
@@ -131,7 +131,13 @@ pub fn check_with(code: &Code, past: Past<'_>) -> Result<Checked, Problem> {
     let mut versions = texts
         .into_iter()
         .flat_map(|text| Variant::accepted(text, name, &code.number).map(move |variant| (text, variant)));
-    let (text, variant) = versions.find(|(_, variant)| code.is_for(variant)).ok_or(Problem::OtherVersion)?;
+    let has_made_code = |(text, variant): &(&str, Variant)| {
+        // Only today's lesson goes by its first wording, which is dropped when the lesson changes.
+        let is_todays = *text == lesson.text();
+        digest::fits(code.digest, &variant.text)
+            || (is_todays && code.digest == digest::of_variant(name, &code.number, &variant.text))
+    };
+    let (text, variant) = versions.find(has_made_code).ok_or(Problem::OtherVersion)?;
     let is_finished = code.answers.last().is_none_or(|last| last.as_deref() != Some(UNFINISHED));
     if variant.questions.len() + usize::from(!is_finished) != code.answers.len() {
         return Err(Problem::Forged);

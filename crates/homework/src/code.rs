@@ -157,10 +157,6 @@ impl Code {
     fn has_text(&self) -> bool {
         self.lesson == CATCH || self.task() == Some("all")
     }
-
-    pub(crate) fn is_for(&self, variant: &Variant) -> bool {
-        digest::fits(self.digest, &self.lesson, &self.number, &variant.text)
-    }
 }
 
 impl Display for Code {

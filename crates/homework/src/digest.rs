@@ -22,12 +22,9 @@ pub(crate) fn of_variant(name: &str, number: &Number, variant: &str) -> u32 {
     }
 }
 
-/// Whether any version has made this digest for the variant.
-pub(crate) fn fits(digest: u32, name: &str, number: &Number, variant: &str) -> bool {
-    // In the oldest codes, `show timers` counts. The last comparison plays the lesson, so the quick ones come first.
-    digest == of_words(variant)
-        || digest == short_hash(variant)
-        || digest == of_variant(name, number, variant)
+/// Whether any version has made this digest from the text of this variant. In the oldest codes, `show timers` counts.
+pub(crate) fn fits(digest: u32, variant: &str) -> bool {
+    [of_words(variant), short_hash(variant), identity(variant)].contains(&digest)
 }
 
 /// The digest of a whole text, except for its annotations.
