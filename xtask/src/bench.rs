@@ -37,11 +37,16 @@ pub fn bench(tools: &mut Toolbox, is_brief: bool) -> Result<()> {
     let target = run::target_directory();
     let cargo = |args: &[&str]| {
         let mut cargo = tools.cargo();
-        cargo.args(["build", "--package", "raft-bench"]).args(args);
-        run::pass_through(if is_brief { setup::with_clippy(&mut cargo) } else { &mut cargo })
+        cargo.args(args).args(["--package", "raft-bench"]);
+        run::pass_through(if is_brief {
+            setup::with_clippy(&mut cargo).args(setup::quick_wasm_options())
+        } else {
+            &mut cargo
+        })
     };
     let wasm = |profile: &str, folder: &str| -> Result<PathBuf> {
-        cargo(&["--lib", "--target", WASM, "--profile", profile])?;
+        // In the manifest, this type would collide with the program: with MSVC, both write `raft_bench.pdb`.
+        cargo(&["rustc", "--lib", "--crate-type", "cdylib", "--target", WASM, "--profile", profile])?;
         Ok(target.join(WASM).join(folder).join("raft_bench.wasm"))
     };
     let bench = if is_brief {
@@ -49,7 +54,7 @@ pub fn bench(tools: &mut Toolbox, is_brief: bool) -> Result<()> {
         let wasm = wasm("dev", "debug")?;
         Bench { tools, native: target.join("debug"), wasms: [wasm.clone(), wasm], runs: 1, divisor: 100 }
     } else {
-        cargo(&["--bins", "--release"])?;
+        cargo(&["build", "--bins", "--release"])?;
         let wasms = [wasm("release", "release")?, wasm("page", "page")?];
         Bench { tools, native: target.join("release"), wasms, runs: 7, divisor: 1 }
     };

@@ -198,6 +198,14 @@ pub fn build_tests_command(tools: &Toolbox) -> Command {
     build
 }
 
+/// Cargo's options for a debug build in wasm. It runs only briefly, so it optimizes as little as `serve`. A profile of its own would
+/// compile all macros again.
+pub fn quick_wasm_options() -> Vec<String> {
+    let unoptimized =
+        include_str!("../../Cargo.toml").lines().filter(|line| line.ends_with(".opt-level = 0"));
+    unoptimized.map(|line| format!("--config=profile.dev.package.{}", line.replace(' ', ""))).collect()
+}
+
 /// The variable of [`with_clippy`], and its value.
 pub const CLIPPY: (&str, &str) = ("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
 

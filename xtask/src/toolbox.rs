@@ -1,5 +1,6 @@
 //! Starts programs, also those that xtask has installed outside the user's PATH.
 
+use std::collections::BTreeSet;
 use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -19,7 +20,7 @@ impl Toolbox {
     pub fn new() -> Toolbox {
         let mut path: Vec<PathBuf> = env::split_paths(&env::var_os("PATH").unwrap_or_default()).collect();
         path.extend(System::current().usual_folders(system::folder_in));
-        Toolbox { path, variables: Vec::new() }
+        Toolbox { path, variables: past_the_proxy() }
     }
 
     /// A copy of this toolbox that looks first in the installation at `root`.
@@ -60,13 +61,42 @@ impl Toolbox {
     }
 }
 
+/// The variables with which programs reach this machine directly. The runner of `wasm-pack test` would ask a proxy even for our driver.
+fn past_the_proxy() -> Vec<(&'static str, String)> {
+    let has_proxy = env::vars_os().any(|(name, _)| name.to_string_lossy().to_lowercase().ends_with("_proxy"));
+    if !has_proxy {
+        // With any such variable, pip would ignore the proxy in the system's settings.
+        return Vec::new();
+    }
+    let spellings = ["NO_PROXY", "no_proxy"];
+    let hosts = with_own_machine(spellings.map(|name| env::var(name).unwrap_or_default()));
+    spellings.map(|name| (name, hosts.clone())).into()
+}
+
+/// One list of the hosts that need no proxy: those in the user's lists, and this machine.
+fn with_own_machine(lists: [String; 2]) -> String {
+    let mut hosts = BTreeSet::from(["127.0.0.1", "localhost"]);
+    hosts
+        .extend(lists.iter().flat_map(|list| list.split(',')).map(str::trim).filter(|host| !host.is_empty()));
+    // curl knows the star only if it stands alone.
+    if hosts.contains("*") { "*".to_owned() } else { Vec::from_iter(hosts).join(",") }
+}
+
 fn reports_version(output: &str, version: &str) -> bool {
     output.split_whitespace().take(3).any(|word| word.trim_start_matches('v') == version)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::reports_version;
+    use super::{reports_version, with_own_machine};
+
+    #[test]
+    fn this_machine_is_reached_without_a_proxy_and_so_are_the_hosts_that_the_user_has_listed() {
+        let direct = |lists: [&str; 2]| with_own_machine(lists.map(String::from));
+        assert_eq!(direct(["", ""]), "127.0.0.1,localhost");
+        assert_eq!(direct(["a.example, localhost", "b.example"]), "127.0.0.1,a.example,b.example,localhost");
+        assert_eq!(direct(["", "*"]), "*");
+    }
 
     #[test]
     fn a_tool_must_have_exactly_the_required_version() {

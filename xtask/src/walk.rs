@@ -76,11 +76,12 @@ mod tests {
             (options.browser.as_str(), options.args),
             ("firefox", vec!["--minutes".to_owned(), "5".to_owned()])
         );
+        let no_file = format!("no file {}", Path::new(".").join("missing.walk").display());
         for (args, problem) in [
             (["--browser", "opera"], "chromium, firefox or webkit"),
             (["--seeds", "many"], "`--seeds` takes a whole number"),
             (["--seed", "4"], "no option `--seed`"),
-            (["missing.walk", ""], "no file ./missing.walk"),
+            (["missing.walk", ""], &no_file),
         ] {
             assert!(parse(&args).is_err_and(|error| error.contains(problem)), "{args:?}");
         }
