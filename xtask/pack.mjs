@@ -3,8 +3,7 @@
 //
 //     node xtask/pack.mjs DIRECTORY PARTS [URL]
 //
-// PARTS has the output of xtask/split, and what wasm-bindgen has made of the first file. It also gets the whole translations, for
-// src/bin/prerender.rs. URL is where the site is published.
+// PARTS has the output of xtask/split, and what wasm-bindgen has made of the first file. URL is where the site is published.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isFileOfViews } from "../www/element/views.js";
@@ -64,4 +63,3 @@ writeAll(dist, {
   "version.txt": `${version}\n`,
   [LAYOUT_FILE]: JSON.stringify(layout),
 });
-writeAll(split, wholeCatalogs);

@@ -13,9 +13,13 @@ import { entriesOf } from "./po.mjs";
  */
 export function piecesOf(language, first, parts, lessons) {
   const all = ofProgram(entriesOf(language));
+  const spellings = new Map(all.map((entry) => [entry, [entry.text, compile(entry)[0]].map((text) => Buffer.from(text))]));
   // The call graph decides which file has a text, so only the bytes can tell.
   /** @type {(entries: Entry[], wasm: Buffer) => Entry[]} */
-  const foundIn = (entries, wasm) => entries.filter((entry) => wasm.includes(entry.text) || wasm.includes(compile(entry)[0]));
+  const foundIn = (entries, wasm) => {
+    const isInFile = searchIn(wasm);
+    return entries.filter((entry) => spellings.get(entry)?.some(isInFile));
+  };
   const early = new Set(foundIn(all, Buffer.concat(first)));
   const later = all.filter((entry) => !early.has(entry));
   const ofParts = Object.entries(parts).map(([name, wasm]) => /** @type {const} */ ([name, foundIn(later, wasm)]));
@@ -30,5 +34,24 @@ export function piecesOf(language, first, parts, lessons) {
     ),
     parts: ofParts.filter(([, entries]) => entries.length).map(([name, entries]) => piece(name, entries)),
     lessons: lessons.map((name) => piece(name, ofLesson(name))),
+  };
+}
+
+const HASH_BITS = 22;
+
+/**
+ * A function that tells whether a file has a text. Most texts have a run of four bytes that the file lacks, and need no search.
+ *
+ * @param {Buffer} file
+ * @returns {(text: Buffer) => boolean}
+ */
+function searchIn(file) {
+  /** @type {(bytes: Buffer, at: number) => number} */
+  const hashAt = (bytes, at) => Math.imul(bytes.readInt32LE(at), 0x9e3779b1) >>> (32 - HASH_BITS);
+  const hasRun = new Uint8Array(2 ** HASH_BITS);
+  for (let at = 0; at + 4 <= file.length; at += 1) hasRun[hashAt(file, at)] = 1;
+  return (text) => {
+    for (let at = 0; at + 4 <= text.length; at += 1) if (!hasRun[hashAt(text, at)]) return false;
+    return file.includes(text);
   };
 }

@@ -1,4 +1,4 @@
-//! Builds the page for release and measures its size.
+//! Builds the page for release.
 //!
 //! 1. Cargo builds the program with the feature `split`, which marks where each part begins. Without that feature, as in
 //!    `cargo xtask serve` and the native tests, everything is in one file.
@@ -17,6 +17,7 @@ use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::thread;
 
 use crate::Result;
 use crate::lab;
@@ -46,6 +47,8 @@ pub struct Options {
     /// The address where the page will be hosted.
     url: Option<String>,
     npm: bool,
+    /// Whether the download of each part is printed. Compressing them takes a while.
+    sizes: bool,
     /// Whether each file gets compressed copies beside it.
     compress: bool,
     /// The lessons of the package for learning platforms; all if it is empty.
@@ -60,6 +63,7 @@ impl Options {
         while let Some(arg) = args.next() {
             match arg {
                 "--npm" => options.npm = true,
+                "--sizes" => options.sizes = true,
                 "--compress" => options.compress = true,
                 "--scorm" => {
                     let list = args.next_if(|arg| !arg.starts_with("--"));
@@ -68,7 +72,7 @@ impl Options {
                 "--url" => options.url = Some(folder_url(args.next())?),
                 other => {
                     return Err(format!(
-                        "`dist` has no option `{other}`; it takes --url URL, --compress, --npm and --scorm[=LESSON,…]."
+                        "`dist` has no option `{other}`; it takes --url URL, --sizes, --compress, --npm and --scorm[=LESSON,…]."
                     ));
                 }
             }
@@ -90,7 +94,7 @@ fn folder_url(url: Option<&str>) -> Result<String> {
     Ok(format!("{}/", url.trim_end_matches('/')))
 }
 
-/// Builds the page for release and prints its size.
+/// Builds the page for release, with all that the options ask for.
 pub fn dist(tools: &mut Toolbox, options: &Options) -> Result<()> {
     build(tools, None, options.url.as_deref())?;
     if options.npm {
@@ -105,7 +109,11 @@ pub fn dist(tools: &mut Toolbox, options: &Options) -> Result<()> {
     if options.compress {
         run::pass_through(tools.command("node").args(["xtask/compress.mjs", FOLDER]))?;
     }
-    measure(tools)
+    if options.sizes {
+        measure(tools)?;
+    }
+    run::print(&format!("The site is in {FOLDER}/, and the kit in {FOLDER}/raft-playground-kit.zip."));
+    Ok(())
 }
 
 /// What [`build_command`] does.
@@ -133,14 +141,20 @@ pub fn build(tools: &mut Toolbox, prerenderer: Option<&str>, url: Option<&str>) 
     // Much of the page's build uses only one core.
     let page = Running::start(&mut build_command(tools), COMPILING)?;
     needs::install(tools, &missing, Need::is_slow)?;
-    if prerenderer.is_none() {
-        run::step(&mut prerender_command(tools, "build"), "compiling the program that draws the pages")?;
-    }
     run::step(&mut splitter(tools, "build"), "compiling the splitter")?;
-    page.finish()?;
-    split(tools)?;
-    pack(tools, Path::new(FOLDER), url)?;
-    prerender(prerenderer.map_or_else(|| prerender_command(tools, "run"), |program| tools.command(program)))?;
+    let catalogs = run::target_directory().join("catalogs");
+    let _ = fs::remove_dir_all(&catalogs);
+    run::step(
+        tools.command("node").arg("xtask/while_compiling.mjs").arg(&catalogs),
+        "compiling the translations and Python's library",
+    )?;
+    thread::scope(|scope| {
+        let drawing = scope.spawn(|| prerender(tools, prerenderer, &catalogs));
+        page.finish()?;
+        split(tools)?;
+        pack(tools, Path::new(FOLDER), url)?;
+        drawing.join().expect("it returns its errors")
+    })?;
     write_pages(tools, Path::new(FOLDER), url)?;
     url.map_or(Ok(()), |url| {
         run::pass_through(tools.command("node").args(["xtask/publish.mjs", FOLDER, url]))
@@ -173,20 +187,23 @@ fn prerendered() -> PathBuf {
     run::target_directory().join("prerendered.json")
 }
 
-/// A cargo command for the program that draws the pages of the site. This profile compiles fastest.
-fn prerender_command(tools: &Toolbox, command: &str) -> Command {
-    let mut cargo = tools.cargo();
-    cargo.args([command, "--locked", "--profile", "serve", "--bin", "prerender"]);
-    cargo
-}
-
-/// Draws the pages of the site in each language. It reads the translations that packing has written.
-fn prerender(mut prerenderer: Command) -> Result<()> {
-    let files = fs::read_dir("po").map_err(|error| format!("can't read po/: {error}."))?.flatten();
-    // Editors leave files of their own there.
-    let languages = files.filter(|file| file.path().extension().is_some_and(|ending| ending == "po"));
-    let catalogs = languages.map(|po| parts().join(po.file_name()).with_extension("txt"));
-    run::step(prerenderer.arg(prerendered()).args(catalogs), "drawing the lessons")
+/// Draws the pages of the site in each language. That needs no wasm, so it runs while the page compiles.
+fn prerender(tools: &Toolbox, compiled: Option<&str>, catalogs: &Path) -> Result<()> {
+    let files =
+        fs::read_dir(catalogs).map_err(|error| format!("can't read {}: {error}.", catalogs.display()))?;
+    let mut prerenderer = match compiled {
+        Some(program) => tools.command(program),
+        None => {
+            let mut cargo = tools.cargo();
+            // This profile compiles fastest.
+            cargo.args(["run", "--locked", "--profile", "serve", "--bin", "prerender"]);
+            cargo
+        }
+    };
+    run::step(
+        prerenderer.arg(prerendered()).args(files.flatten().map(|file| file.path())),
+        "drawing the lessons",
+    )
 }
 
 /// Splits the page's program into the first file and the parts.
