@@ -3,10 +3,11 @@
 //     node tests/page/browsers.mjs [--brief] [firefox] [webkit]
 //
 // The main tests run in Chromium. These check that a visitor's first steps work in other browsers, too. The script
-// prints a summary, and exits with 1 if a test failed. --brief runs only the last test.
+// prints a summary, and exits with 1 if a test failed. --brief runs only the last two tests.
 import assert from "node:assert/strict";
 import { EXERCISES } from "../../www/write/tasks/exercises.js";
 import { changed } from "../judge/python/programs.mjs";
+import { assertNativeHistories } from "./histories.mjs";
 import { startHost } from "./host.mjs";
 import { serveDist } from "./serve.mjs";
 import { BROWSERS, open } from "./webdriver.mjs";
@@ -211,6 +212,12 @@ const JOURNEYS = {
     const undone = await browser.run(state);
     assert.equal(undone.servers[paused.leader - 1].running, true, "the leader runs as before");
   },
+
+  async "the shipped wasm gives the same histories as the native build"(browser, site) {
+    await browser.goTo(`${site.url}?seed=1&paused`);
+    await browser.until(state);
+    await assertNativeHistories((work, argument) => browser.run(work, argument));
+  },
 };
 
 const names = process.argv.slice(2).filter((word) => word !== "--brief");
@@ -237,7 +244,7 @@ async function goThrough(setting) {
   console.log(`\n${browser.name}`);
   try {
     await browser.resize(1280, 900);
-    for (const [sentence, journey] of Object.entries(JOURNEYS).slice(process.argv.includes("--brief") ? -1 : 0)) {
+    for (const [sentence, journey] of Object.entries(JOURNEYS).slice(process.argv.includes("--brief") ? -2 : 0)) {
       try {
         await journey(browser, site);
         passed += 1;
