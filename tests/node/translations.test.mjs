@@ -59,9 +59,8 @@ test("a translated page has the sections, the lessons and the numbers of its ori
 test("updating the file lists a changed text, and keeps its old translation to start from", (t) => {
   const cwd = mkdtempSync(join(tmpdir(), "translate-"));
   t.after(() => rmSync(cwd, { recursive: true }));
-  // Without `.cargo`, cargo would compile xtask/texts again, with another linker. On Windows, only a junction needs no privilege.
-  for (const name of [".cargo", "crates", "player", "scenarios", "src", "www", "xtask"])
-    symlinkSync(resolve(name), join(cwd, name), "junction");
+  // On Windows, only a junction needs no privilege.
+  for (const name of ["crates", "player", "scenarios", "src", "www", "xtask"]) symlinkSync(resolve(name), join(cwd, name), "junction");
   copyFileSync("index.html", join(cwd, "index.html"));
   mkdirSync(join(cwd, "po"));
   const file = join(cwd, "po/zh-Hans.po");

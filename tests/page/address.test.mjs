@@ -4,39 +4,34 @@ import { execFileSync } from "node:child_process";
 import { cp, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before } from "node:test";
+import { after } from "node:test";
 import { fileURLToPath } from "node:url";
 import { scripts } from "../../xtask/scripts/bundles.mjs";
 import { writeAll } from "../../xtask/site/html.mjs";
 import { LAYOUT_FILE, versionOf } from "../../xtask/version.mjs";
 import { LESSONS } from "../sweep.mjs";
-import { DIST, launch, serveDist, serveFolder } from "./serve.mjs";
+import { DIST, serveDist, serveFolder } from "./serve.mjs";
 import { test } from "./test.mjs";
-import { inShare, newPage, ready, shows } from "./visit.mjs";
+import { inShare, newPage, ready, shows, start } from "./visit.mjs";
 
 const REPOSITORY = fileURLToPath(new URL("../../", import.meta.url));
 const PRERENDERED = `${process.env.CARGO_TARGET_DIR ?? "target"}/prerendered.json`;
 const PUBLISHED = "https://raft.example/play/";
 
-let folder;
-let browser;
-
-before(async () => {
-  folder = await mkdtemp(join(tmpdir(), "address-"));
-  await cp(DIST, folder, { recursive: true, filter: (path) => !/\/(npm|learn|zh)$/.test(path) });
-  // As `cargo xtask dist --url` does.
-  const run = (script, ...options) => execFileSync("node", [`xtask/${script}.mjs`, folder, ...options], { cwd: REPOSITORY });
-  const layout = JSON.parse(await readFile(join(DIST, LAYOUT_FILE), "utf8"));
-  writeAll(folder, await scripts({ ...layout, version: versionOf(DIST), url: PUBLISHED }));
-  run("site", "--prerendered", PRERENDERED, "--url", PUBLISHED);
-  // Two lessons are enough: each takes a while to photograph.
-  for (const lesson of LESSONS.filter((name) => !/^log-figure-[78]$/.test(name)))
-    await rm(join(folder, "learn", lesson), { recursive: true });
-  run("publish", PUBLISHED);
-  browser = await launch();
-});
+const folder = await mkdtemp(join(tmpdir(), "address-"));
+await cp(DIST, folder, { recursive: true, filter: (path) => !/\/(npm|learn|zh)$/.test(path) });
+// As `cargo xtask dist --url` does.
+const run = (script, ...options) => execFileSync("node", [`xtask/${script}.mjs`, folder, ...options], { cwd: REPOSITORY });
+const layout = JSON.parse(await readFile(join(DIST, LAYOUT_FILE), "utf8"));
+writeAll(folder, await scripts({ ...layout, version: versionOf(DIST), url: PUBLISHED }));
+run("site", "--prerendered", PRERENDERED, "--url", PUBLISHED);
+// Two lessons are enough: each takes a while to photograph.
+for (const lesson of LESSONS.filter((name) => !/^log-figure-[78]$/.test(name)))
+  await rm(join(folder, "learn", lesson), { recursive: true });
+run("publish", PUBLISHED);
+const { browser, stop } = await start();
 after(async () => {
-  await browser?.close();
+  await stop();
   await rm(folder, { recursive: true });
 });
 

@@ -3,13 +3,12 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { IS_WHOLE, sampleOf } from "../sweep.mjs";
 import { startHost, versionsRun } from "./host.mjs";
-import { launch } from "./serve.mjs";
 import { cacheNames, lessonWorks, open, says, storeAll, update, visitor } from "./stored.mjs";
 import { test } from "./test.mjs";
-import { axeFindings, named, until } from "./visit.mjs";
+import { axeFindings, named, start, until } from "./visit.mjs";
 
-const browser = await launch();
-after(() => browser.close());
+const { browser, stop } = await start();
+after(stop);
 
 const BAD_ANSWERS = {
   "a page for signing in": (response) => response.writeHead(200, { "content-type": "text/html" }).end("<title>Sign in</title>"),

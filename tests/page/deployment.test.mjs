@@ -3,13 +3,12 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { sampleOf } from "../sweep.mjs";
 import { startHost, versionsRun } from "./host.mjs";
-import { launch } from "./serve.mjs";
 import { test } from "./test.mjs";
-import { allThere, holds, ready, until } from "./visit.mjs";
+import { allThere, holds, ready, start, until } from "./visit.mjs";
 import { learner, result } from "./writing.mjs";
 
-const browser = await launch();
-after(() => browser.close());
+const { browser, stop } = await start();
+after(stop);
 
 const hostPage = (body) => `<!doctype html><link rel=icon href="data:,"><script type=module src=raft-playground.js></script>${body}`;
 const LESSON = '<raft-playground scenario="election-first"></raft-playground>';

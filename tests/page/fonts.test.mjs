@@ -34,9 +34,13 @@ async function fontsOf({ page, context }, element) {
   await session.send("DOM.enable");
   await session.send("CSS.enable");
   await session.send("DOM.getDocument");
-  const { result } = await session.send("Runtime.evaluate", { expression: element });
-  const node = await session.send("DOM.requestNode", { objectId: result.objectId });
-  const { fonts } = await session.send("CSS.getPlatformFontsForNode", node);
+  let fonts = [];
+  // Chromium names none while the text waits for its layout, as when a download in advance has just arrived.
+  while (fonts.length === 0) {
+    const { result } = await session.send("Runtime.evaluate", { expression: element });
+    const node = await session.send("DOM.requestNode", { objectId: result.objectId });
+    ({ fonts } = await session.send("CSS.getPlatformFontsForNode", node));
+  }
   return String(fonts.filter(({ isCustomFont }) => isCustomFont).map(({ postScriptName }) => postScriptName));
 }
 const inPlayground = (selector) => `document.querySelector("raft-playground").shadowRoot.querySelector("${selector}")`;

@@ -7,14 +7,14 @@ import { versionOf } from "../../xtask/version.mjs";
 import { ADDRESSES, EDITS } from "../node/worker-hosts.mjs";
 import { IS_WHOLE, LESSONS, sampleOf } from "../sweep.mjs";
 import { versionsRun } from "./host.mjs";
-import { DIST, launch } from "./serve.mjs";
+import { DIST } from "./serve.mjs";
 import { cacheNames, lessonWorks, open, says, settle, storeAll, update, visitor } from "./stored.mjs";
 import { test } from "./test.mjs";
-import { axeFindings, elapse, holds, named, openPanel, ready, state, until } from "./visit.mjs";
+import { axeFindings, elapse, holds, named, openPanel, ready, start, state, until } from "./visit.mjs";
 import { result } from "./writing.mjs";
 
-const browser = await launch();
-after(() => browser.close());
+const { browser, stop } = await start();
+after(stop);
 
 test("what was opened once opens again without a network, with any query, and a reload keeps the run", async () => {
   const { host, page, context } = await visitor(browser);

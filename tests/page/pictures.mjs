@@ -11,6 +11,7 @@ import { FACES } from "../../www/site/font-faces.js";
 import { MARK } from "../../www/site/mark.js";
 import { EXERCISES } from "../../www/write/tasks/exercises.js";
 import { LOST_WRITE, makeFigure, savedBy } from "./figures.mjs";
+import { unveiled } from "./veil.mjs";
 import { appears, chooseFile, control, drawn, holds, named, newPage, openPanel, pass, ready, shows, start, state } from "./visit.mjs";
 import { learner, result, write } from "./writing.mjs";
 
@@ -162,7 +163,7 @@ async function sideBySide(pngs) {
   await page.setContent(
     `<body style="display: flex; gap: 18px; width: max-content; margin: 0; padding: 12px; background: #d9d7d0">${images}`,
   );
-  const png = await page.locator("body").screenshot();
+  const png = await unveiled(page, () => page.locator("body").screenshot());
   await close();
   return png;
 }

@@ -2,13 +2,12 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
-import { after, before } from "node:test";
+import { after } from "node:test";
 import { fileURLToPath } from "node:url";
 import { digestOf } from "../../xtask/site/html.mjs";
 import { sampleOf } from "../sweep.mjs";
-import { launch, serveDist } from "./serve.mjs";
 import { test } from "./test.mjs";
-import { aLeader, control, holds, inShare, look, newPage, openPanel, ready, saved, shows, state, until } from "./visit.mjs";
+import { aLeader, control, holds, inShare, look, newPage, openPanel, ready, saved, shows, start, state, until } from "./visit.mjs";
 
 const DIST = fileURLToPath(new URL("../../dist/", import.meta.url));
 /** The policy in the page's own <meta> element. Here the server also sends it as a header. */
@@ -16,17 +15,8 @@ const POLICY = (await readFile(`${DIST}index.html`, "utf8")).match(/Content-Secu
 /** The single-file page and the 404 page have their own policies and tests. Packages and the texts and pictures of lessons are not pages. */
 const ELSEWHERE = /shell-|^(npm\/|raft-playground\.html$|404\.html$|.*\/(text|picture)\.html$)/;
 
-let site;
-let browser;
-
-before(async () => {
-  site = await serveDist({ headers: { "content-security-policy": POLICY } });
-  browser = await launch();
-});
-after(async () => {
-  await browser?.close();
-  site?.close();
-});
+const { browser, site, stop } = await start({ headers: { "content-security-policy": POLICY } });
+after(stop);
 
 /** Opens a page, and records its policy violations and requests. */
 async function open(path) {

@@ -4,28 +4,21 @@ import { copyFile, mkdtemp, readFile, rm } from "node:fs/promises";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before } from "node:test";
+import { after } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { launch } from "./serve.mjs";
 import { test } from "./test.mjs";
-import { aLeader, holds, newPage, ready, shows, state } from "./visit.mjs";
+import { aLeader, holds, newPage, ready, shows, start, state } from "./visit.mjs";
 
 const DIST = fileURLToPath(new URL("../../dist/", import.meta.url));
 const NAME = "raft-playground.html";
 
-let folder;
-let address;
-let browser;
-
-before(async () => {
-  // In a folder without the other files.
-  folder = await mkdtemp(join(tmpdir(), "single-"));
-  await copyFile(join(DIST, NAME), join(folder, NAME));
-  address = pathToFileURL(join(folder, NAME)).href;
-  browser = await launch();
-});
+// In a folder without the other files.
+const folder = await mkdtemp(join(tmpdir(), "single-"));
+await copyFile(join(DIST, NAME), join(folder, NAME));
+const address = pathToFileURL(join(folder, NAME)).href;
+const { browser, stop } = await start();
 after(async () => {
-  await browser?.close();
+  await stop();
   await rm(folder, { recursive: true });
 });
 

@@ -3,7 +3,9 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { test as nodeTest } from "node:test";
 import { setTimeout as timer } from "node:timers/promises";
+import { pathToFileURL } from "node:url";
 import { IS_WHOLE } from "../sweep.mjs";
+import { unveiled } from "./veil.mjs";
 import { LIMIT_MS, visits } from "./visit.mjs";
 
 /** Longer than one wait, whose message says more. */
@@ -13,18 +15,34 @@ const EVIDENCE_LIMIT_MS = 10_000;
 /** `cargo xtask test` empties this folder when it begins. */
 const FAILURES = join(process.env.CARGO_TARGET_DIR ?? "target", "test-failures");
 
+/** The file that is declaring its tests. */
+let declaring = process.argv[1];
+/** The milliseconds that each file has taken. */
+export const times = new Map();
+
+/** Lets a further file declare its tests in this process. */
+export async function load(file) {
+  declaring = file;
+  const begun = performance.now();
+  await import(pathToFileURL(file));
+  times.set(file, performance.now() - begun);
+}
+
 /** As in `node:test`. */
 export function test(name, body, { limitMs = TEST_LIMIT_MS } = {}) {
+  const file = declaring;
   nodeTest(name, async (t) => {
+    const begun = performance.now();
     try {
       await within(limitMs, body(t));
     } catch (error) {
-      const folder = join(FAILURES, basename(process.argv[1], ".test.mjs"), name.replace(/\W+/g, "-").slice(0, 100));
+      const folder = join(FAILURES, basename(file, ".test.mjs"), name.replace(/\W+/g, "-").slice(0, 100));
       await keepEvidence(folder);
-      t.diagnostic(`The screenshot, the console and the state of each open page are in ${folder}`);
+      t.diagnostic(`This test is in ${file}. The screenshot, the console and the state of each open page are in ${folder}`);
       throw error;
     } finally {
       await Promise.all([...visits].map(({ close }) => close()));
+      times.set(file, (times.get(file) ?? 0) + performance.now() - begun);
     }
   });
 }
@@ -43,7 +61,7 @@ async function keepEvidence(folder) {
   const files = pages.flatMap(({ page, printed }, index) =>
     Object.entries({
       "console.txt": [page.url(), ...printed].join("\n"),
-      "screenshot.png": page.screenshot(),
+      "screenshot.png": unveiled(page, () => page.screenshot()),
       "state.json": page.locator("raft-playground").evaluateAll((all) =>
         JSON.stringify(
           all.map(({ state }) => state),

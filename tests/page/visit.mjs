@@ -5,6 +5,7 @@ import { installClock } from "./clock.mjs";
 import { borrowPage } from "./reuse.mjs";
 import { launch, serveDist } from "./serve.mjs";
 import { installTimers } from "./timers.mjs";
+import { installVeil, unveiled } from "./veil.mjs";
 
 /** By how much the processor is slowed down, to find tests that need a fast machine. */
 const SLOWDOWN = Number(process.env.SLOWDOWN ?? 1);
@@ -14,12 +15,19 @@ export const LIMIT_MS = Number(process.env.LIMIT_MS ?? 60_000 * SLOWDOWN);
 /** The visits that are open. test.mjs closes them after each test. */
 export const visits = new Set();
 
-/** A browser and a server for one file of tests. */
+/** The files of tests in one process share a browser (together.mjs), and the last to stop closes it. */
+let launched;
+let users = 0;
+
+/** A browser, and a server for one file of tests. */
 export async function start(how) {
   const site = await serveDist(how);
-  const browser = await launch();
+  if (users === 0) launched = launch();
+  users += 1;
+  const browser = await launched;
   const stop = async () => {
-    await browser.close();
+    users -= 1;
+    if (users === 0) await browser.close();
     site.close();
   };
   return {
@@ -42,6 +50,7 @@ export async function newPage(browser, { realFrames, firstVisit, prefetches, sto
   const standard = [
     installTimers,
     liftShield,
+    installVeil,
     !realFrames && installClock,
     !firstVisit && showAllTools,
     !prefetches && saveData,
@@ -67,6 +76,8 @@ export async function newPage(browser, { realFrames, firstVisit, prefetches, sto
     // A key can also leave the page.
     await settled(page).catch(() => {});
   };
+  const { screenshot } = page;
+  page.screenshot = (options) => unveiled(page, () => screenshot(options));
   const [errors, printed] = [[], []];
   page.on("pageerror", (error) => {
     errors.push(String(error));
@@ -319,7 +330,7 @@ export async function axeFindings(page, options = {}, part) {
   // Only the page has to be slow, not axe.
   await slowDown(page, 1);
   const where = part && { include: [{ fromShadowDom: ["raft-playground", part] }] };
-  const { violations } = await page.evaluate(([where, how]) => window.axe.run(where ?? document, how), [where, how]);
+  const { violations } = await unveiled(page, () => page.evaluate(([where, how]) => window.axe.run(where ?? document, how), [where, how]));
   await slowDown(page, SLOWDOWN);
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(" ")).join(", ")}`);
 }

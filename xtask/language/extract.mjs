@@ -34,13 +34,14 @@ const filesIn = (folder) =>
 /**
  * The marked texts in files of Rust, which xtask/texts finds.
  *
- * @param {string[]} files
+ * @param {string[]} files absolute, or from the root of the repository
  * @returns {Text[]}
  */
 export function textsInRust(files) {
-  const manifest = fileURLToPath(new URL("../texts/Cargo.toml", import.meta.url));
-  const input = files.join("\n");
-  const lines = execFileSync("cargo", ["run", "--quiet", "--locked", "--manifest-path", manifest], { input, encoding: "utf8" });
+  // In any other folder, cargo finds other settings, and compiles the program again.
+  const cwd = fileURLToPath(new URL("../..", import.meta.url));
+  const run = ["run", "--quiet", "--locked", "--manifest-path", "xtask/texts/Cargo.toml"];
+  const lines = execFileSync("cargo", run, { cwd, input: files.join("\n"), encoding: "utf8" });
   return [...lines.matchAll(/^(.*?)\t(.*?)\t(.*)$/gm)]
     .filter(([, file, marker]) => !(ENGLISH.test(file) && ["button", "help"].includes(marker)))
     .map(([, file, , text]) => ({ text: text.replaceAll("\\n", "\n"), context: "", file }));

@@ -40,8 +40,6 @@ export async function enter(site, screen, options, scripts = []) {
   const body = `<style>body { margin: 0 }</style><raft-playground ${attributes.join(" ")}></raft-playground>`;
   const visit = await (isEmbedded ? site.openPage(body, how) : site.open(`${folder}?${new URLSearchParams(options)}`, how));
   const { page } = visit;
-  // Painting takes a third of the time, and only a screenshot needs it.
-  if (!screen.isPainted) await page.evaluate(() => document.documentElement.style.setProperty("opacity", "0"));
   await ready(page);
   await shows(page, () => true);
   await page.evaluate(() => document.fonts.ready.then(() => {}));

@@ -1,0 +1,40 @@
+// Pages under test aren't painted (veil.mjs), but a test of what can be seen still sees it.
+import assert from "node:assert/strict";
+import { after } from "node:test";
+import { test } from "./test.mjs";
+import { axeFindings, newPage, ONLY_COLOURS, start, until } from "./visit.mjs";
+
+const { browser, site, stop } = await start();
+after(stop);
+
+site.pages.set("/faint.html", "<!doctype html><link rel=icon href=data:,><p style='color: #ddd'>Faint words</p>");
+const isVeiled = () => getComputedStyle(document.documentElement).opacity === "0";
+
+async function veiledPage() {
+  const { page } = await newPage(browser);
+  await page.goto(`${site.url}faint.html`);
+  await until(page, isVeiled);
+  return page;
+}
+
+test("a screenshot shows the page", async () => {
+  const page = await veiledPage();
+  const withWords = await page.screenshot();
+  await page.evaluate(() => document.body.replaceChildren());
+  assert.ok(!withWords.equals(await page.screenshot()));
+});
+
+test("axe finds faint words", async () => {
+  assert.deepEqual(await axeFindings(await veiledPage(), ONLY_COLOURS), ["color-contrast: p"]);
+});
+
+test("a check of visibility sees the page", async () => {
+  const page = await veiledPage();
+  assert.ok(await page.evaluate(() => document.querySelector("p").checkVisibility({ opacityProperty: true })));
+});
+
+test("print has no veil", async () => {
+  const page = await veiledPage();
+  await page.emulateMedia({ media: "print" });
+  assert.equal(await page.evaluate(isVeiled), false);
+});
