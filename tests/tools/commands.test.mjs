@@ -11,7 +11,7 @@ import { test } from "../page/test.mjs";
 import { aLeader, newPage } from "../page/visit.mjs";
 
 /** `cargo xtask test release` builds dist/, `serve` and `translate` have tests of their own, and `fmt` and `pictures` change files. */
-const NOT_RUN_HERE = ["test", "dist", "serve", "translate", "fmt", "pictures"];
+const NOT_RUN_HERE = ["test", "dist", "record", "serve", "translate", "fmt", "pictures"];
 
 /** What `-` reads. */
 const INPUT = "title Votes survive a crash\nservers 3\nelect S1\ncrash S2\nexpect S2 vote S1\n";
@@ -34,7 +34,7 @@ const COMMANDS = [
   ["catch -", /^caught +vote-twice /m],
   ["check-codes tests/released/codes.txt", /\tbasics-1-crash\tvalid\t/],
   ["measure --brief", /a picture of the cluster[^]*scenario: each second[^]*panning[^]*scrubbing[^]*opening it[^]*removed, wasm memory/],
-  ["browsers --brief", /^2 passed, 0 failed$/m],
+  ["browsers --brief", /^4 passed, 0 failed$/m],
   ["walk --seeds 1 --steps 5", /: 1 walks, \d+ steps, 0 failed/],
   ["bench --brief", /in an experiment +\d[^]*^ +16 +50 % +on [^]*^shipped +\d/m],
 ];
@@ -59,7 +59,7 @@ for (const [line, expected, status = 0] of COMMANDS) {
   });
 }
 
-test("cargo xtask dist can tell the size of each part, and how it has changed", () => {
+test("cargo xtask dist --sizes can tell the size of each part, and how it has changed", () => {
   const parts = `${process.env.CARGO_TARGET_DIR ?? "target"}/parts`;
   assert.match(
     String(execFileSync("node", ["xtask/size.mjs", "dist", parts])),

@@ -51,6 +51,7 @@ pub fn build_for_node(tools: &Toolbox, for_release: bool) -> Result<PathBuf> {
         "--target",
         WASM,
     ]);
+    cargo.args(setup::quick_wasm_options());
     let cargo = if for_release { cargo.arg("--profile=page") } else { setup::with_clippy(&mut cargo) };
     run::step(cargo, "compiling raft-lab for Node.js")?;
     let built = run::target_directory().join(WASM).join(if for_release { "page" } else { "debug" });

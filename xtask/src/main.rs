@@ -5,7 +5,7 @@
 //!
 //! | modules | purpose |
 //! | --- | --- |
-//! | `serve`, `test`, `dist`, `bench`, `walk`, `lab` | the commands |
+//! | `serve`, `test`, `dist`, `record`, `bench`, `walk`, `lab` | the commands |
 //! | `unpacked` | builds the page for `serve` and the first tests |
 //! | `lint`, `sources` | formatting, lints and types of JavaScript, CSS, Python and Go, and the files that they apply to |
 //! | `needs`, `setup`, `conda`, `package_manager`, `chromium`, `node`, `go`, `python`, `actionlint` | find and install tools |
@@ -26,6 +26,7 @@ mod node;
 mod package_manager;
 mod progress;
 mod python;
+mod record;
 mod run;
 mod running;
 mod serve;
@@ -82,12 +83,14 @@ Serve, test, measure and release Raft Playground
   cargo xtask test FILE…   run only these files of tests in JavaScript; after `shipped`, in the page as it ships
   cargo xtask fmt          format Rust, JavaScript, CSS, Python and Go
   cargo xtask translate    update po/ from the English texts, and list what is left to translate
-  cargo xtask dist [--url URL] [--compress] [--npm] [--scorm[=LESSON,…]]
-                           build the page for release into dist/ and print its size
+  cargo xtask dist [--url URL] [--sizes] [--compress] [--npm] [--scorm[=LESSON,…]]
+                           build the page for release into dist/
                              --url  the address where you will host it, for links and previews
+                             --sizes  print the download of each part
                              --compress  also write a .gz and a .br file beside each file
                              --npm  also build an npm package in dist/npm/
                              --scorm  also build a SCORM 1.2 package for Moodle and others, of all or these lessons
+  cargo xtask record [REV] record the latest commit, or REV, as a release that the tests keep working
   cargo xtask measure [--brief] [PART…]
                            measure the built page in Chromium: load, again, actions, frames, diagram, hour, share, embed
   cargo xtask pictures [NAME…]
@@ -125,16 +128,15 @@ fn main() -> ExitCode {
 /// folder from which the program was called.
 fn enter_repository() -> Result<PathBuf> {
     let caller = env::current_dir().map_err(|error| format!("can't find the current folder: {error}."))?;
-    let repository = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-    env::set_current_dir(&repository)
-        .map_err(|error| format!("can't open {}: {error}.", repository.display()))?;
+    env::set_current_dir(sources::ROOT).map_err(|error| format!("can't open {}: {error}.", sources::ROOT))?;
     Ok(caller)
 }
 
 fn dispatch(args: &[&str], caller: &Path) -> Result<ExitCode> {
     // The output of the other commands is a result, which may go into a file.
     if let [
-        "serve" | "test" | "dist" | "fmt" | "before-build" | "pictures" | "browsers" | "measure" | "walk",
+        "serve" | "test" | "dist" | "record" | "fmt" | "before-build" | "pictures" | "browsers" | "measure"
+        | "walk",
         ..,
     ] = args
     {
@@ -151,6 +153,8 @@ fn dispatch(args: &[&str], caller: &Path) -> Result<ExitCode> {
         ["fmt"] => exit_code(lint::format(&mut Toolbox::new())),
         ["translate"] => exit_code(translate(&mut Toolbox::new())),
         ["dist", options @ ..] => exit_code(dist::dist(&mut Toolbox::new(), &dist::Options::parse(options)?)),
+        ["record"] => exit_code(record::record(&Toolbox::new(), "HEAD")),
+        ["record", revision] => exit_code(record::record(&Toolbox::new(), revision)),
         ["measure", parts @ ..] => with_page(needs::TO_OPEN, "tests/page/measure.mjs", parts),
         ["pictures", names @ ..] => with_page(needs::TO_OPEN, "tests/page/pictures.mjs", names),
         ["browsers", options @ ..] => with_page(needs::OTHER_BROWSERS, "tests/page/browsers.mjs", options),

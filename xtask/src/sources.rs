@@ -8,6 +8,9 @@ use std::path::Path;
 
 use crate::Result;
 
+/// The root of the repository, also for tests, which run in the folder of this package.
+pub const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
+
 /// The file extensions of JavaScript and TypeScript.
 pub const JAVASCRIPT: &[&str] = &["js", "mjs", "cjs", "jsx", "ts", "mts", "cts", "tsx"];
 /// The file extension of style sheets.
@@ -38,7 +41,7 @@ pub fn is_test(file: &str) -> bool {
 
 /// Adds the files below a folder, whose path is empty or ends with a slash.
 fn collect(folder: &str, files: &mut Vec<String>) -> io::Result<()> {
-    for entry in fs::read_dir(Path::new(".").join(folder))? {
+    for entry in fs::read_dir(Path::new(ROOT).join(folder))? {
         let entry = entry?;
         let name = entry.file_name().to_string_lossy().into_owned();
         let (path, kind) = (format!("{folder}{name}"), entry.file_type()?);
@@ -56,5 +59,7 @@ fn is_generated(name: &str, path: &str) -> bool {
     name.starts_with('.')
         || ["target", "node_modules"].contains(&name)
         || path == "dist"
-        || ["CACHEDIR.TAG", "pyvenv.cfg"].iter().any(|marker| Path::new(path).join(marker).exists())
+        || ["CACHEDIR.TAG", "pyvenv.cfg"]
+            .iter()
+            .any(|marker| Path::new(ROOT).join(path).join(marker).exists())
 }

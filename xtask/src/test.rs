@@ -4,7 +4,7 @@
 //! | --- | --- |
 //! | `parts` | the three groups and their parts |
 //! | `suites`, `elsewhere` | what the parts run |
-//! | `changed` | which parts of `test full` a change can affect |
+//! | `changed`, `packages` | which parts of `test full` a change can affect |
 //! | `jobs`, `times` | run files of tests side by side, the slowest first |
 //!
 //! If a tool can't be installed, the run ends at once and names it, so that no test is skipped unnoticed.
@@ -12,6 +12,7 @@
 mod changed;
 mod elsewhere;
 mod jobs;
+mod packages;
 mod parts;
 mod suites;
 mod times;
@@ -125,7 +126,7 @@ fn choose(names: &[&str]) -> Result<Vec<&'static Part>> {
 }
 
 /// Installs the tools of these parts, and returns the builds that it has started meanwhile.
-fn prepare(parts: &[&Part], Runner { tools, times, .. }: &mut Runner) -> Result<Vec<Running>> {
+fn prepare(parts: &[&Part], Runner { tools, times, next_build, .. }: &mut Runner) -> Result<Vec<Running>> {
     // Clippy compiles the tests.
     let mut all_needs = [needs::TO_COMPILE, &[Need::Component("clippy", "clippy")]].concat();
     all_needs.extend(parts.iter().flat_map(|part| part.needs.concat()));
@@ -143,7 +144,7 @@ fn prepare(parts: &[&Part], Runner { tools, times, .. }: &mut Runner) -> Result<
     let mut builds = Vec::new();
     if has("clippy") && has("browser") {
         builds.push((setup::build_tests_command(tools), suites::COMPILING));
-        builds.push((suites::build_wasm_tests_command(tools), "compiling the tests for wasm"));
+        *next_build = Some(suites::build_wasm_tests_command(tools));
     }
     if needs_page && env::var_os(dist::BUILT_PAGE).is_none() {
         builds.push((dist::build_command(tools), dist::COMPILING));

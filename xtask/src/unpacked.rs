@@ -16,6 +16,7 @@ use crate::toolbox::Toolbox;
 pub fn compile_command(tools: &Toolbox, profile: &str) -> Command {
     let mut build = tools.cargo();
     build.args(["build", "--locked", "--target", WASM, "--bin", "playground", "--profile", profile]);
+    build.args(setup::quick_wasm_options());
     build
 }
 

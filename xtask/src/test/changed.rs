@@ -2,72 +2,95 @@
 
 use std::process::Command;
 
+use super::packages::Workspace;
 use super::parts::{Group, Part};
+use super::suites;
 use crate::Result;
 use crate::run::{self, print};
+use crate::sources;
 use crate::toolbox::Toolbox;
+use Input::{Code, NativeTests, Paths, ScriptTests};
 
-/// What every build depends on. In these lists, a path stands for all that begin with it, and one with `!` takes some back.
-const BUILD: &str = "Cargo.toml Cargo.lock rust-toolchain.toml .cargo/ xtask/src/test";
-/// What makes the page as it ships, and opens it.
-const PAGE: &str = "index.html package xtask/ !xtask/times.tsv tests/package tests/command.mjs tests/python.mjs tests/sweep.mjs \
-    tests/page/serve.mjs tests/page/visit.mjs tests/page/test.mjs tests/page/reuse.mjs tests/page/clock.mjs \
-    tests/page/timers.mjs";
-/// The crates that run and check a cluster.
-const ENGINE: &str = "crates/raft/ crates/sim/ crates/check/ crates/scenario/ crates/experiment/ crates/trace/ crates/formats/ \
-    crates/language/ crates/tr/";
+/// What a part depends on. A path stands for all that begin with it, and a package for the path of its manifest.
+#[derive(Clone, Copy)]
+enum Input {
+    /// These paths. One with `!` takes some back.
+    Paths(&'static str),
+    /// All that goes into these packages.
+    Code(&'static str),
+    /// All that goes into these packages and their tests.
+    NativeTests(&'static str),
+    /// These files of tests in JavaScript, with all helpers and data in `tests/`.
+    ScriptTests(&'static [&'static str]),
+}
 
-/// The files that each part of `test full` depends on, besides [`BUILD`].
-const INPUTS: [(&str, &[&str]); 12] = [
-    ("go", &["lab/adapters/go/ lab/examples/go/ tests/trace/loggers/ xtask/vet.sh"]),
-    ("doc", &["crates/ src/ player/ lab/src/ bench/"]),
-    ("adapters", &[ENGINE, "lab/ crates/guests/ crates/swarm/"]),
-    ("sweeps", &["crates/ src/ player/ scenarios/ !scenarios/regressions/"]),
-    (
-        "lessons",
-        &[
-            PAGE,
-            ENGINE,
-            "scenarios/ !scenarios/regressions/ crates/lessons/ src/ player/ po/ www/ !www/write/ !www/course/ \
-        tests/page/layout tests/page/saved_pictures. www/picture/ tests/page/poster tests/page/pseudo_language",
-        ],
-    ),
-    (
-        "site",
-        &[
-            PAGE,
-            "docs/ README.md CONTRIBUTING.md ARCHITECTURE.md src/ po/ www/ tests/page/pages. tests/page/policy. tests/page/walk \
-        tests/page/axe. tests/page/course. tests/page/worksheet. tests/page/incident. tests/page/deployment. tests/page/offline. tests/page/host. \
-        tests/page/phone. tests/page/plan. tests/page/bad_network. tests/page/stored. tests/node/worker",
-        ],
-    ),
-    (
-        "mutants",
-        &[
-            PAGE,
-            ENGINE,
-            "crates/guests/ crates/swarm/ src/features/parts/sandbox www/write/ tests/judge/ tests/page/writ \
-        lab/adapters/raft.py",
-        ],
-    ),
+const ALL_PACKAGES: &str = "";
+
+/// What every part depends on.
+const BUILD: Input =
+    Paths("Cargo.toml Cargo.lock rust-toolchain.toml .cargo/ vendor/ xtask/src/ xtask/cc xtask/Cargo.toml");
+/// The package of the page.
+const PROGRAM: Input = Code("Cargo.toml");
+/// What makes a page of that program.
+const SCRIPTS: Input =
+    Paths("index.html www/ po/ package .npmrc xtask/ !xtask/times.tsv lab/adapters/raft.py");
+const MANUAL: Input = Paths("docs/ README.md CONTRIBUTING.md ARCHITECTURE.md LICENSE- CITATION.cff");
+const LAB: Input = Code("lab/");
+/// The logs of real clusters, which the tests of the page open, too.
+const RECORDINGS: Input = Paths("crates/incident/tests/");
+
+/// What each part of `test full` depends on, besides [`BUILD`].
+const INPUTS: [(&str, &[Input]); 12] = [
+    ("go", &[Paths("lab/adapters/go/ lab/examples/go/ tests/trace/loggers/ xtask/vet.sh")]),
+    ("doc", &[Code(ALL_PACKAGES)]),
+    ("adapters", &[NativeTests("lab/"), Paths("package www/write/")]),
+    ("sweeps", &[NativeTests("Cargo.toml bench/ crates/ lab/ player/ tests/")]),
+    ("lessons", &[PROGRAM, SCRIPTS, ScriptTests(suites::LESSONS)]),
+    ("site", &[PROGRAM, SCRIPTS, MANUAL, LAB, RECORDINGS, ScriptTests(suites::SITE)]),
+    ("mutants", &[PROGRAM, SCRIPTS, LAB, ScriptTests(suites::MUTANTS)]),
     (
         "tools",
         &[
-            PAGE,
-            "www/ src/ player/ crates/ lab/ bench/ docs/trace.md tests/tools/ tests/trace/ tests/page/browsers.mjs \
-        tests/page/kit.mjs tests/page/measure.mjs tests/page/harness.mjs tests/page/walk tests/page/webdriver.mjs",
+            Code(ALL_PACKAGES),
+            SCRIPTS,
+            MANUAL,
+            RECORDINGS,
+            Paths("tests/trace/"),
+            ScriptTests(&["tests/tools/"]),
         ],
     ),
-    ("systems", &["xtask/src/ lab/src/ lab/tests/ lab/Cargo.toml"]),
-    ("oldest-node", &[PAGE, "tests/node/ www/service-worker/"]),
-    ("public-items", &["crates/"]),
+    ("systems", &[Code(ALL_PACKAGES), NativeTests("lab/"), Paths("clippy.toml tests/Cargo.toml")]),
+    (
+        "oldest-node",
+        &[PROGRAM, SCRIPTS, MANUAL, Paths("biome.jsonc tsconfig.json"), ScriptTests(suites::FIRST_GROUP)],
+    ),
+    ("public-items", &[Code("crates/"), Paths("tests/released/releases.txt")]),
     (
         "clone",
         &[
-            ".gitattributes Trunk.toml index.html webdriver.json build.rs package xtask/src/ xtask/unpacked.mjs tests/clone/",
+            NativeTests("Cargo.toml tests/"),
+            SCRIPTS,
+            Paths(".gitattributes .gitignore Trunk.toml webdriver.json"),
+            ScriptTests(&["tests/clone/"]),
         ],
     ),
 ];
+
+impl Input {
+    fn has(self, file: &str, workspace: &Workspace) -> bool {
+        match self {
+            Paths(list) => {
+                let last =
+                    list.split_whitespace().rfind(|path| file.starts_with(path.trim_start_matches('!')));
+                last.is_some_and(|path| !path.starts_with('!'))
+            }
+            Code(list) => workspace.packages(list).any(|package| workspace.builds_with(package, file)),
+            NativeTests(list) => workspace.packages(list).any(|package| workspace.tests_with(package, file)),
+            ScriptTests(own) if file.ends_with(".test.mjs") => own.iter().any(|path| file.starts_with(path)),
+            ScriptTests(_) => file.starts_with("tests/") && !sources::has_extension(file, &["rs"]),
+        }
+    }
+}
 
 /// The parts that the changes since a revision can affect, also those that aren't committed. Prints which and why. Without
 /// a revision, it takes the branch that this one follows.
@@ -80,10 +103,17 @@ pub fn choose(revision: Option<&str>, tools: &mut Toolbox) -> Result<Vec<&'stati
     ))?;
     let new = git(&["ls-files", "--others", "--exclude-standard"]).unwrap_or_default();
     let files: Vec<&str> = changed.lines().chain(new.lines()).collect();
+    if files.is_empty() {
+        print(&format!(
+            "Nothing has changed since {revision}. If you have committed your change there, name the commit before it."
+        ));
+        return Ok(Vec::new());
+    }
+    let workspace = Workspace::read()?;
     print(&format!("Files that have changed since {revision}: {}", files.len()));
     let mut parts = Vec::new();
     for part in Group::Full.parts() {
-        let reasons = affecting(part.name, &files);
+        let reasons = affecting(part.name, &files, &workspace);
         let more = if reasons.len() > 3 { format!(" and {} more", reasons.len() - 3) } else { String::new() };
         if reasons.is_empty() {
             print(&format!("  skip {:<12} nothing that it depends on", part.name));
@@ -92,7 +122,7 @@ pub fn choose(revision: Option<&str>, tools: &mut Toolbox) -> Result<Vec<&'stati
         print(&format!("  run  {:<12} {}{more}", part.name, reasons[..reasons.len().min(3)].join(", ")));
         parts.push(part);
     }
-    if let Some(lessons) = only_lessons(&affecting("lessons", &files)) {
+    if let Some(lessons) = only_lessons(&affecting("lessons", &files, &workspace)) {
         print(&format!("Of the lessons, only: {}", lessons.join(", ")));
         tools.set("LESSONS", format!("^({})$", lessons.join("|")));
     }
@@ -100,20 +130,16 @@ pub fn choose(revision: Option<&str>, tools: &mut Toolbox) -> Result<Vec<&'stati
 }
 
 /// Those of the files that a part depends on.
-fn affecting<'a>(part: &str, files: &[&'a str]) -> Vec<&'a str> {
-    let own = INPUTS.iter().filter(|(name, _)| *name == part).flat_map(|(_, lists)| *lists);
-    let lists: Vec<&&str> = own.chain([&BUILD]).collect();
-    files.iter().copied().filter(|file| lists.iter().any(|list| has(list, file))).collect()
-}
-
-fn has(list: &str, file: &str) -> bool {
-    let last = list.split_whitespace().rfind(|path| file.starts_with(path.trim_start_matches('!')));
-    last.is_some_and(|path| !path.starts_with('!'))
+fn affecting<'a>(part: &str, files: &[&'a str], workspace: &Workspace) -> Vec<&'a str> {
+    let own = INPUTS.iter().filter(|(name, _)| *name == part).flat_map(|(_, inputs)| *inputs);
+    let inputs: Vec<&Input> = own.chain([&BUILD]).collect();
+    files.iter().copied().filter(|file| inputs.iter().any(|input| input.has(file, workspace))).collect()
 }
 
 /// The names of the lessons, if these files are all lessons.
 fn only_lessons<'a>(files: &[&'a str]) -> Option<Vec<&'a str>> {
-    let names = files.iter().map(|file| file.strip_prefix("scenarios/")?.strip_suffix(".raft"));
+    let lessons = files.iter().filter(|file| !file.starts_with("scenarios/regressions/"));
+    let names = lessons.map(|file| file.strip_prefix("scenarios/")?.strip_suffix(".raft"));
     names.collect::<Option<Vec<_>>>().filter(|names| !names.is_empty())
 }
 
@@ -122,28 +148,32 @@ mod tests {
     use std::fs;
     use std::path::Path;
 
-    use super::{BUILD, Group, INPUTS, affecting, only_lessons};
-
-    fn parts_for(file: &str) -> Vec<&str> {
-        Group::Full
-            .parts()
-            .map(|part| part.name)
-            .filter(|part| !affecting(part, &[file]).is_empty())
-            .collect()
-    }
+    use super::*;
 
     #[test]
     fn a_change_runs_the_parts_that_depend_on_it() {
-        assert_eq!(parts_for("scenarios/log-figure-8.raft"), ["sweeps", "lessons"]);
-        assert_eq!(parts_for("www/styles/panels.css"), ["lessons", "site", "tools"]);
-        assert_eq!(parts_for("www/write/judge/rules.js"), ["site", "mutants", "tools"]);
-        assert_eq!(parts_for("lab/examples/go/go.mod"), ["go", "adapters", "tools"]);
-        assert_eq!(
-            parts_for("crates/raft/src/lib.rs"),
-            ["doc", "adapters", "sweeps", "lessons", "mutants", "tools", "public-items"]
-        );
-        assert_eq!(parts_for("Cargo.lock").len(), Group::Full.parts().count());
-        assert_eq!(parts_for("tests/page/crash.test.mjs"), [""; 0]);
+        let workspace = Workspace::read().unwrap();
+        let parts_for = |file: &str| {
+            let parts = Group::Full.parts().map(|part| part.name);
+            Vec::from_iter(parts.filter(|part| !affecting(part, &[file], &workspace).is_empty())).join(" ")
+        };
+        let all_but_go =
+            "doc adapters sweeps lessons site mutants tools systems oldest-node public-items clone";
+        for (file, parts) in [
+            ("crates/raft/src/lib.rs", all_but_go),
+            ("scenarios/log-figure-8.raft", all_but_go),
+            ("player/src/lib.rs", "doc sweeps lessons site mutants tools systems oldest-node clone"),
+            ("lab/adapters/rust/src/rules.rs", "doc adapters sweeps site mutants tools systems"),
+            ("tests/language/completion.rs", "sweeps clone"),
+            ("crates/exam/tests/reachable.rs", "sweeps"),
+            ("tests/page/clock.mjs", "lessons site mutants tools oldest-node clone"),
+            ("tests/page/layout.test.mjs", "lessons"),
+            ("tests/page/crash.test.mjs", ""),
+            ("docs/hosting.md", "site tools oldest-node"),
+            ("Cargo.lock", &format!("go {all_but_go}")),
+        ] {
+            assert_eq!(parts_for(file), parts, "{file}");
+        }
     }
 
     #[test]
@@ -155,8 +185,12 @@ mod tests {
     #[test]
     fn every_part_has_its_inputs_and_they_exist() {
         assert!(Group::Full.parts().map(|part| part.name).eq(INPUTS.map(|(name, _)| name)));
-        let lists = INPUTS.iter().flat_map(|(_, lists)| *lists).chain([&BUILD]);
-        for path in lists.flat_map(|list| list.split_whitespace()) {
+        let inputs = INPUTS.iter().flat_map(|(_, inputs)| *inputs).chain([&BUILD]);
+        let paths = inputs.flat_map(|input| match input {
+            Paths(list) | Code(list) | NativeTests(list) => list.split_whitespace().collect(),
+            ScriptTests(paths) => paths.to_vec(),
+        });
+        for path in paths {
             let path = format!("../{}", path.trim_start_matches('!'));
             let (folder, start) = path.rsplit_once('/').unwrap();
             let mut entries = fs::read_dir(Path::new(folder)).expect(&path).flatten();

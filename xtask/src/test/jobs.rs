@@ -20,20 +20,25 @@ const BUDGETS: [Duration; 2] = [Duration::from_secs(60), Duration::from_secs(600
 /// A file that takes so many times its budget hangs, and is stopped. A native test has no limit of its own.
 const HANGS_AFTER: u32 = 10;
 
-/// A file of tests.
+/// Files of tests that run in one process.
 pub struct Job {
-    /// Its path.
-    pub name: String,
-    /// Runs it, and prints how many tests passed and failed.
+    /// Their paths.
+    pub files: Vec<String>,
+    /// Runs them, and prints how many tests passed and failed.
     pub command: Command,
 }
 
 struct Running {
-    name: String,
+    files: Vec<String>,
     child: Child,
     start: Instant,
     /// Has what it prints, so that the outputs of two files don't mix.
     log: PathBuf,
+}
+
+/// How many jobs run side by side: one more than there are cores, because a browser often waits for its next frame.
+pub fn side_by_side() -> usize {
+    thread::available_parallelism().map_or(1, usize::from) + 1
 }
 
 /// Runs the files, prints the output of each that fails, and records their times. `is_whole` tells a whole sweep from a sample.
@@ -44,47 +49,74 @@ pub fn run_all(mut jobs: Vec<Job>, is_whole: bool, times: &mut Times) -> Result<
         );
     }
     let budget = BUDGETS[usize::from(is_whole)];
-    jobs.iter_mut().for_each(|job| job.name += if is_whole { " (whole)" } else { "" });
+    jobs.iter_mut()
+        .flat_map(|job| &mut job.files)
+        .for_each(|file| *file += if is_whole { " (whole)" } else { "" });
     // A new file may be slow.
-    jobs.sort_by_key(|job| Reverse(times.of(&job.name).unwrap_or(budget)));
-    let cores = thread::available_parallelism().map_or(1, usize::from);
-    let (activity, count) = (Activity::begin("running the tests"), jobs.len());
+    jobs.sort_by_key(|job| {
+        Reverse(job.files.iter().map(|file| times.of(file).unwrap_or(budget)).sum::<Duration>())
+    });
+    let activity = Activity::begin("running the tests");
+    let count: usize = jobs.iter().map(|job| job.files.len()).sum();
+    let places = side_by_side();
+    let mut finished = 0;
     let (mut waiting, mut running, mut tally) = (jobs.into_iter(), Vec::new(), Tally::default());
     loop {
-        // One more than there are cores, because a browser often waits for its next frame.
-        for job in waiting.by_ref().take(cores + 1 - running.len()) {
+        for job in waiting.by_ref().take(places - running.len()) {
             running.push(start(job).map_err(|error| format!("can't start a file of tests: {error}."))?);
         }
         if running.is_empty() {
             return Ok(tally);
         }
-        let names = Vec::from_iter(running.iter().map(|job| job.name.trim_start_matches("tests/")));
-        activity.update(&format!(
-            "{} of {count} files, now {}",
-            count - waiting.len() - running.len(),
-            names.join(", ")
-        ));
+        let names = Vec::from_iter(running.iter().map(|job| name_of(&job.files).replacen("tests/", "", 1)));
+        activity.update(&format!("{finished} of {count} files, now {}", names.join(", ")));
         thread::sleep(Duration::from_millis(20));
         running.retain_mut(|job| {
-            let Some((output, result)) = job.result(HANGS_AFTER * budget) else { return true };
+            let further_files = job.files.len() as u32 - 1;
+            let Some((output, result)) = job.result((HANGS_AFTER + further_files) * budget) else {
+                return true;
+            };
             let time = job.start.elapsed();
             if result.failed > 0 {
-                print(&format!("\n-- {}: {:.1} s\n{}", job.name, time.as_secs_f64(), output.trim()));
+                print(&format!(
+                    "\n-- {}: {:.1} s\n{}",
+                    job.files.join(" "),
+                    time.as_secs_f64(),
+                    output.trim()
+                ));
             }
-            times.record_file(&job.name, time, budget);
+            for file in &job.files {
+                times.record_file(file, printed_time(&output, file).unwrap_or(time), budget);
+            }
+            finished += job.files.len();
             tally = tally + result;
             false
         });
     }
 }
 
-fn start(Job { name, mut command }: Job) -> io::Result<Running> {
+fn name_of(files: &[String]) -> String {
+    match files.len() - 1 {
+        0 => files[0].clone(),
+        more => format!("{} and {more} more", files[0]),
+    }
+}
+
+/// The time of one of several files, which `tests/page/together.mjs` prints as `took 1200 ms: FILE`.
+fn printed_time(output: &str, file: &str) -> Option<Duration> {
+    let millis = output
+        .lines()
+        .find_map(|line| line.strip_prefix("took ")?.strip_suffix(file)?.strip_suffix(" ms: "))?;
+    millis.parse().ok().map(Duration::from_millis)
+}
+
+fn start(Job { files, mut command }: Job) -> io::Result<Running> {
     let folder = run::target_directory().join("test-output");
     fs::create_dir_all(&folder)?;
-    let log = folder.join(name.replace('/', "-") + ".txt");
+    let log = folder.join(name_of(&files).replace('/', "-") + ".txt");
     let file = File::create(&log)?;
     let child = command.stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file).spawn()?;
-    Ok(Running { name, child, start: Instant::now(), log })
+    Ok(Running { files, child, start: Instant::now(), log })
 }
 
 impl Running {
@@ -111,7 +143,7 @@ mod tests {
     fn tally_of(name: &str, script: &str, limit: Duration) -> Tally {
         let mut command = Command::new("node");
         command.args(["-e", script]);
-        let mut job = start(Job { name: name.to_owned(), command }).unwrap();
+        let mut job = start(Job { files: vec![name.to_owned()], command }).unwrap();
         std::iter::repeat_with(|| job.result(limit)).flatten().next().unwrap().1
     }
 

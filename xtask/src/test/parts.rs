@@ -199,21 +199,21 @@ pub static PARTS: [Part; 27] = [
         name: "lessons",
         about: "every lesson on every screen, from its first picture, and in the pseudo-language",
         needs: FOR_SHIPPED,
-        run: suites::lessons,
+        run: |runner| runner.run_shipped(suites::LESSONS),
     },
     Part {
         group: Group::Full,
         name: "site",
         about: "every kind of page under the security policy, offline and after a deployment, axe on all screens and the whole manual, and random walks",
         needs: FOR_SHIPPED,
-        run: suites::site,
+        run: |runner| runner.run_shipped(suites::SITE),
     },
     Part {
         group: Group::Full,
         name: "mutants",
         about: "the judge of Write Raft with all mutants and all typical mistakes",
         needs: FOR_SHIPPED,
-        run: suites::mutants,
+        run: |runner| runner.run_shipped(suites::MUTANTS),
     },
     Part {
         group: Group::Full,
@@ -231,7 +231,7 @@ pub static PARTS: [Part; 27] = [
     Part {
         group: Group::Full,
         name: "systems",
-        about: "lints of xtask and raft-lab for Windows and macOS",
+        about: "lints of xtask and raft-lab for Windows and macOS, and cargo's warnings for MSVC",
         needs: &[&[Need::Target(TARGETS[0]), Need::Target(TARGETS[1])]],
         run: elsewhere::systems,
     },

@@ -17,6 +17,7 @@ use crate::dist::{self, BUILT_PAGE};
 use crate::lab;
 use crate::lint;
 use crate::run::{self, check, count};
+use crate::running::Running;
 use crate::setup::{self, WASM};
 use crate::sources;
 use crate::system::System;
@@ -27,6 +28,9 @@ use crate::unpacked;
 /// What [`setup::build_tests_command`] does.
 pub const COMPILING: &str = "compiling the native tests";
 
+/// Fewer browsers would save more starts, but leave cores idle at the end.
+const BROWSERS_PER_PLACE: usize = 4;
+
 /// What the parts of a run share.
 pub struct Runner {
     /// The installed tools.
@@ -35,6 +39,8 @@ pub struct Runner {
     pub times: Times,
     /// Whether sweeps run whole, and not as a sample (`tests/sweep.mjs`).
     pub is_whole: bool,
+    /// The build of the tests for wasm. It would lock out the native build, so it runs beside the native tests.
+    pub next_build: Option<Command>,
     /// The files on the command line, which replace a part's own.
     files: Vec<String>,
     has_shipped_page: bool,
@@ -44,7 +50,7 @@ impl Runner {
     /// A runner without tools.
     pub fn new(files: Vec<String>, times: Times) -> Runner {
         let has_shipped_page = env::var_os(BUILT_PAGE).is_some();
-        Runner { tools: Toolbox::new(), times, is_whole: false, files, has_shipped_page }
+        Runner { tools: Toolbox::new(), times, is_whole: false, next_build: None, files, has_shipped_page }
     }
 
     /// Runs the tests in JavaScript whose paths begin like one of these.
@@ -56,17 +62,19 @@ impl Runner {
                 file.ends_with(".test.mjs") && paths.iter().any(|path| file.starts_with(path))
             });
         }
-        let job = |file: String| {
+        let job = |files: Vec<String>| {
             let mut node = self.tools.command("node");
-            node.args(["--test-reporter=spec", &file])
-                .env("SWEEP", if self.is_whole { "whole" } else { "sample" });
-            Job { name: file, command: node }
+            node.arg("--test-reporter=spec").args((files.len() > 1).then_some("tests/page/together.mjs"));
+            node.args(&files).env("SWEEP", if self.is_whole { "whole" } else { "sample" });
+            Job { files, command: node }
         };
-        self.run_jobs(files.into_iter().map(job).collect())
+        // A whole sweep is long enough for a browser of its own.
+        let browsers = if self.is_whole { files.len() } else { BROWSERS_PER_PLACE * jobs::side_by_side() };
+        self.run_jobs(in_processes(files, browsers).into_iter().map(job).collect())
     }
 
     /// Runs those with the page as it ships.
-    fn run_shipped(&mut self, paths: &[&str]) -> Result<Tally> {
+    pub fn run_shipped(&mut self, paths: &[&str]) -> Result<Tally> {
         self.build_shipped()?;
         self.run_node(paths)
     }
@@ -98,14 +106,31 @@ impl Runner {
             command.env_remove("CARGO_PKG_NAME");
             command.arg("--quiet").args(options).current_dir(Path::new(&manifest).parent()?);
             let suffix = if options.is_empty() || self.is_whole { "" } else { " (slow)" };
-            is_chosen(&name).then(|| Job { name: name + suffix, command })
+            is_chosen(&name).then(|| Job { files: vec![name + suffix], command })
         };
-        self.run_jobs(messages.lines().filter_map(test_program).filter_map(job).collect())
+        let jobs = messages.lines().filter_map(test_program).filter_map(job).collect();
+        let build = self
+            .next_build
+            .take()
+            .map(|mut build| Running::start(&mut build, "compiling the tests for wasm"));
+        let tally = self.run_jobs(jobs);
+        // The part `clippy-wasm` reports its errors.
+        build.transpose()?.map(Running::wait);
+        tally
     }
 
     fn run_jobs(&mut self, jobs: Vec<Job>) -> Result<Tally> {
         jobs::run_all(jobs, self.is_whole, &mut self.times)
     }
+}
+
+/// Deals the page tests to this many processes. Each other file gets its own.
+fn in_processes(files: Vec<String>, browsers: usize) -> Vec<Vec<String>> {
+    let (of_pages, others): (Vec<String>, Vec<String>) =
+        files.into_iter().partition(|file| file.starts_with("tests/page/"));
+    let dealt = (0..browsers.min(of_pages.len()))
+        .map(|first| of_pages[first..].iter().step_by(browsers).cloned().collect());
+    dealt.chain(others.into_iter().map(|file| vec![file])).collect()
 }
 
 /// The program, its manifest and its source file, if this message of cargo is about a test program.
@@ -154,7 +179,9 @@ pub fn clippy_wasm(runner: &mut Runner) -> Result<Tally> {
 /// The build that wasm-pack begins with.
 pub fn build_wasm_tests_command(tools: &Toolbox) -> Command {
     let mut build = tools.cargo();
-    setup::with_clippy(&mut build).args(["build", "--tests", "--target", WASM]);
+    setup::with_clippy(&mut build)
+        .args(["build", "--tests", "--target", WASM])
+        .args(setup::quick_wasm_options());
     build
 }
 
@@ -214,6 +241,7 @@ pub fn swarm(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
 pub fn browser(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
     let mut wasm_pack = tools.command("wasm-pack");
     wasm_pack.args(["test", "--headless", "--chrome", "--chromedriver"]).args(tools.find("node"));
+    wasm_pack.arg(".").args(setup::quick_wasm_options());
     count(setup::with_clippy(&mut wasm_pack).env("CHROMEDRIVER_ARGS", "tests/page/chromedriver.mjs"))
 }
 
@@ -233,44 +261,38 @@ pub fn shipped(runner: &mut Runner) -> Result<Tally> {
         + runner.run_shipped(&["tests/page/", "tests/judge/"])?)
 }
 
-/// Runs the sweeps over the lessons.
-pub fn lessons(runner: &mut Runner) -> Result<Tally> {
-    runner.run_shipped(&[
-        "tests/page/layout.",
-        "tests/page/poster.",
-        "tests/page/pseudo_language.",
-        "tests/page/saved_pictures.",
-    ])
-}
+/// The files of `cargo xtask test`.
+pub const FIRST_GROUP: &[&str] = &["tests/node/", "tests/page/main_job"];
 
-/// Runs the sweeps over the pages of the site.
-pub fn site(runner: &mut Runner) -> Result<Tally> {
-    runner.run_shipped(&[
-        "tests/page/axe.",
-        "tests/node/worker.",
-        "tests/page/bad_network.",
-        "tests/page/course.",
-        "tests/page/worksheet.",
-        "tests/page/deployment.",
-        "tests/page/incident.",
-        "tests/page/offline.",
-        "tests/page/pages.",
-        "tests/page/phone.",
-        "tests/page/plan.",
-        "tests/page/policy.",
-        "tests/page/walk.",
-    ])
-}
+/// The files with sweeps over the lessons.
+pub const LESSONS: &[&str] = &[
+    "tests/page/histories.",
+    "tests/page/layout.",
+    "tests/page/poster.",
+    "tests/page/pseudo_language.",
+    "tests/page/saved_pictures.",
+];
 
-/// Runs the sweeps over wrong programs.
-pub fn mutants(runner: &mut Runner) -> Result<Tally> {
-    runner.run_shipped(&[
-        "tests/judge/",
-        "tests/page/write.",
-        "tests/page/write_beyond.",
-        "tests/page/write_python.",
-    ])
-}
+/// The files with sweeps over the pages of the site.
+pub const SITE: &[&str] = &[
+    "tests/page/axe.",
+    "tests/node/worker.",
+    "tests/page/bad_network.",
+    "tests/page/course.",
+    "tests/page/worksheet.",
+    "tests/page/deployment.",
+    "tests/page/incident.",
+    "tests/page/offline.",
+    "tests/page/pages.",
+    "tests/page/phone.",
+    "tests/page/plan.",
+    "tests/page/policy.",
+    "tests/page/walk.",
+];
+
+/// The files with sweeps over wrong programs.
+pub const MUTANTS: &[&str] =
+    &["tests/judge/", "tests/page/write.", "tests/page/write_beyond.", "tests/page/write_python."];
 
 /// Runs the tests that need other people's tools.
 pub fn tools(runner: &mut Runner) -> Result<Tally> {
@@ -281,7 +303,15 @@ pub fn tools(runner: &mut Runner) -> Result<Tally> {
 
 #[cfg(test)]
 mod tests {
-    use super::test_program;
+    use super::{in_processes, test_program};
+
+    #[test]
+    fn each_file_runs_once_and_only_page_tests_share_a_process() {
+        let files @ [a, b, c, judge] = ["tests/page/a", "tests/page/b", "tests/page/c", "tests/judge/a"];
+        let dealt = |browsers| in_processes(files.map(String::from).into(), browsers);
+        assert_eq!(dealt(2), [vec![a, c], vec![b], vec![judge]]);
+        assert_eq!(dealt(9), [[a], [b], [c], [judge]]);
+    }
 
     #[test]
     fn only_a_program_that_was_built_as_a_test_is_run() {
