@@ -26,7 +26,7 @@ const spare = new Set();
 export async function borrowPage(browser, { scripts, timeout, isNew, ...options }) {
   const kind = JSON.stringify([scripts, { ...options, viewport: null }]);
   let isReusable = !isNew && Object.keys(options).every((name) => PLAIN_OPTIONS.includes(name));
-  let tab = isReusable && [...spare].find((tab) => tab.browser === browser && tab.kind === kind);
+  let tab = isReusable && [...spare].findLast((tab) => tab.browser === browser && tab.kind === kind);
   if (spare.delete(tab)) await tab.page.setViewportSize(options.viewport);
   else tab = { browser, kind, ...(await openTab(browser, scripts, options)) };
   tab.context.setDefaultTimeout(timeout);

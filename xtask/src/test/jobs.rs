@@ -68,7 +68,9 @@ pub fn run_all(mut jobs: Vec<Job>, is_whole: bool, times: &mut Times) -> Result<
         if running.is_empty() {
             return Ok(tally);
         }
-        let names = Vec::from_iter(running.iter().map(|job| name_of(&job.files).replacen("tests/", "", 1)));
+        let names = Vec::from_iter(
+            running.iter().map(|job| name_of(&job.files).trim_start_matches("tests/").to_owned()),
+        );
         activity.update(&format!("{finished} of {count} files, now {}", names.join(", ")));
         thread::sleep(Duration::from_millis(20));
         running.retain_mut(|job| {
