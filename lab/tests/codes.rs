@@ -63,15 +63,23 @@ fn a_table_is_checked_however_the_spreadsheet_saved_it() {
         format!("\"{}", table.replace(';', "\";\"").replace("\r\n", "\"\r\n\"")),
         format!("Time;{table}").replace("\r\n4", "\r\n2026-01-09 10:15;4"),
     ];
+    let reply = Lesson::named(LESSON)
+        .unwrap()
+        .text()
+        .lines()
+        .find_map(|line| line.strip_prefix("reply 5: "))
+        .unwrap();
+    // The student's variant names other servers, and the results below have no commas.
+    let start_of_reply = reply.split(['S', ',']).next().unwrap();
     for table in spellings {
         let (status, results, summary) = check(&table);
         let results: Vec<String> = results.iter().map(|row| row.replace([',', '\t'], ";")).collect();
         assert_eq!((status, results.len()), (0, 2), "{table}\n{results:?}");
         assert_eq!(results[0], expected[0], "{table}");
         assert!(results[1].starts_with(&expected[1]), "{table}\n{results:?}");
-        assert!(results[1].contains("5: Three servers have entry 5"), "{results:?}");
+        assert!(results[1].contains(&format!("5: {start_of_reply}")), "{results:?}");
         assert!(summary.starts_with("2 codes, 2 valid\n"), "{summary}");
-        assert!(summary.contains("    1 right\n      1 answered 5: Three servers have entry 5"), "{summary}");
+        assert!(summary.contains(&format!("    1 right\n      1 answered 5: {reply}")), "{summary}");
     }
 }
 

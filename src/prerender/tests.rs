@@ -53,7 +53,8 @@ fn the_answer_comes_with_the_rule_of_the_paper_and_a_picture() {
 #[test]
 fn a_question_about_timers_has_the_picture_of_its_own_moment() {
     let text = place(Route::Lesson(lessons::Lesson::named("basics-3-leader").unwrap())).unwrap().text;
-    let (_, rest) = text.split_once("The ring around each server").unwrap();
+    let step = crate::features::tests::words_of("basics-3-leader", "say", 1);
+    let (_, rest) = text.split_once(step).unwrap();
     assert!(rest.split_once("class=\"question").unwrap().0.contains("class=\"figure"));
 }
 

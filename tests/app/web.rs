@@ -111,7 +111,9 @@ async fn a_lesson_can_be_embedded_and_answered() {
     page.until_drawn("the answer is shown", ".graded .right").await;
     let text = |selector| page.all(selector)[0].text_content().unwrap_or_default();
     assert_eq!(text(".graded .right"), "✓ That x is 7");
-    assert!(text(".said-reply").contains("S1 didn't answer until another server had saved x = 7"));
+    let lesson = lessons::Lesson::named("basics-1-crash").unwrap().text();
+    let reply = lesson.lines().find_map(|line| line.strip_prefix("reply B: ")).unwrap();
+    assert!(text(".said-reply").contains(reply));
     page.close().await;
 }
 

@@ -4,7 +4,9 @@ import { readFileSync } from "node:fs";
 import { after } from "node:test";
 import { pathToFileURL } from "node:url";
 import { ALL_OF_RAFT } from "../../www/write/tasks/all-of-raft.js";
+import { translatorFor } from "../../xtask/language/po.mjs";
 import { installRuler } from "./layout.mjs";
+import { assertWords, wordsOf } from "./lesson_words.mjs";
 import { DIST } from "./serve.mjs";
 import { test } from "./test.mjs";
 import { allThere, axeFindings, control, look, newPage, ready, shows, start, state, unfoldWorld, until } from "./visit.mjs";
@@ -13,10 +15,15 @@ const { site, browser, open, openPage, stop } = await start();
 after(stop);
 
 const FIRST = { firstVisit: true };
+const inChinese = (words) => translatorFor("zh-Hans")(words, "lesson");
 const pathOf = (page) => page.url().slice(site.url.length);
 const sentence = (page) => look(page, (root) => root.querySelector(".sentence").textContent);
 const says = (page, words) =>
-  until(page, (words) => document.querySelector("raft-playground")?.shadowRoot?.querySelector(".app")?.textContent.includes(words), words);
+  until(
+    page,
+    (words) => document.querySelector("raft-playground")?.shadowRoot?.querySelector(".app")?.textContent.replace(/\s/g, "").includes(words),
+    words.replace(/\s/g, ""),
+  );
 
 async function switchTo(page, language) {
   await Promise.all([page.waitForEvent("load"), page.getByRole("link", { name: language }).press("Enter")]);
@@ -27,10 +34,11 @@ test("choosing a language keeps the place and the step, and is remembered", asyn
   const { page, errors } = await open("learn/basics-4-vote/", FIRST);
   await page.evaluate(installRuler, {});
   await page.evaluate(() => window.ruler.open("log-figure-8").then(window.ruler.step));
-  await says(page, "S5 is down");
+  const step = wordsOf("log-figure-8", "say", 1);
+  await says(page, step);
   const { now_us, servers } = await state(page);
   await switchTo(page, "中文");
-  await says(page, "S5 已崩溃");
+  await says(page, inChinese(step));
   assert.equal(pathOf(page), "zh/learn/log-figure-8/");
   assert.deepEqual([(await state(page)).now_us, (await state(page)).servers], [now_us, servers]);
   assert.match(await page.title(), /^图\s8/);
@@ -110,8 +118,9 @@ test("two languages share a host page, and an element changes its language witho
   await allThere(page);
   const apps = page.locator("raft-playground .app");
   assert.deepEqual(await apps.evaluateAll((apps) => apps.map(({ lang }) => lang)), ["en", "zh-Hans"]);
-  assert.match(await apps.nth(0).innerText(), /S1 wants to be the leader/);
-  assert.match(await apps.nth(1).innerText(), /S1 想/);
+  const step = wordsOf("basics-4-vote", "say");
+  assertWords(await apps.nth(0).innerText(), step);
+  assertWords(await apps.nth(1).innerText(), inChinese(step));
   await page.evaluate(() => document.querySelector("raft-playground").run("crash S3"));
   await page.evaluate(() => document.querySelector("raft-playground").setAttribute("lang", "zh"));
   await shows(page, (root) => root.querySelector(".app")?.lang === "zh-Hans");

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { after } from "node:test";
 import { zip } from "../../xtask/scorm.mjs";
+import { assertWords, wordsOf } from "./lesson_words.mjs";
 import { test } from "./test.mjs";
 import { axeFindings, look, newPage, shows, start } from "./visit.mjs";
 
@@ -52,7 +53,10 @@ test("a student answers, copies the completion code, and it is valid", async () 
   assert.deepEqual(await axeFindings(page), []);
   await page.getByText("First answers count").waitFor();
   await page.getByText("Points: 0 of 1").waitFor();
-  assert.match(await check(page, "4711"), /^1,4711,4711,log-three-of-five,valid,1,0,"5: Three servers have entry 5/);
+  const result = await check(page, "4711");
+  assert.match(result, /^1,4711,4711,log-three-of-five,valid,1,0,"?5: /);
+  // The student's variant names other servers.
+  assertWords(result.replace(/S\d/g, ""), wordsOf("log-three-of-five", "reply 5:").replace(/S\d/g, ""));
   assert.deepEqual(errors, []);
 });
 
@@ -91,7 +95,7 @@ test("lecturers paste a table into a page, and get the results and the wrong ans
   const results = await page.locator("#each tr").evaluateAll((rows) => rows.map((row) => row.cells[4].textContent));
   assert.deepEqual(results.slice(0, 3), ["result", "valid", "made for another student's number"]);
   assert.match(results[3], /damaged/);
-  assert.match(await page.locator("#summary").innerText(), /1 answered 5: Three servers have entry 5/);
+  assertWords(await page.locator("#summary").innerText(), `1 answered 5: ${wordsOf("log-three-of-five", "reply 5:")}`);
   assert.deepEqual(await axeFindings(page), []);
   await page.locator("#file").setInputFiles({ name: "a.csv", mimeType: "text/csv", buffer: Buffer.from("\n") });
   await page.getByRole("status").filter({ hasText: "There are no codes in a.csv." }).waitFor();

@@ -5,6 +5,7 @@ import { after } from "node:test";
 import { inflateSync } from "node:zlib";
 import { LESSONS, sampleOf } from "../sweep.mjs";
 import { LOST_WRITE, makeFigure, savedBy } from "./figures.mjs";
+import { assertWords, wordsOf } from "./lesson_words.mjs";
 import { test } from "./test.mjs";
 import { control, inShare, notice, openPanel, saved, start } from "./visit.mjs";
 
@@ -142,7 +143,7 @@ test("Share saves Figure 7 with its logs and its sentence", async () => {
   await page.keyboard.press("s");
   await page.locator("dialog").waitFor();
   const lines = await checked(await saved(page, async () => (await inShare(page, "save-svg")).click()));
-  assert.match(lines.join(" "), /S7 1 1 1 2 2 2 3 3 3 3 3 S1 leads term 8/);
+  assertWords(lines.join(" "), `S7 1 1 1 2 2 2 3 3 3 3 3 ${wordsOf("log-figure-7", "say")}`);
 });
 
 test("drawn logs are saved even if they can't occur", async () => {

@@ -116,11 +116,14 @@ mod tests {
 
     #[test]
     fn a_task_counts_the_actions_of_its_solution_but_not_its_words() {
-        let task = Stop::Lesson(Lesson::named("basics-8-your-turn").unwrap());
+        let lesson = Lesson::named("basics-8-your-turn").unwrap();
+        let task = Stop::Lesson(lesson);
         assert_eq!((task.effort().questions, task.effort().actions), (1, 3));
-        assert!(
-            task.texts().concat().contains("seven servers")
-                && !task.texts().concat().contains("One more server")
-        );
+        let (before, solution) = lesson.text().split_once("\nsolution\n").unwrap();
+        let is_counted = |text: &str| {
+            let step = text.lines().find_map(|line| line.strip_prefix("say ")).unwrap();
+            task.texts().concat().contains(step)
+        };
+        assert!(is_counted(before) && !is_counted(solution));
     }
 }

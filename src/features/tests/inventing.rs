@@ -5,8 +5,8 @@ mod fair_tasks;
 use lessons::{LESSONS, Lesson, Path};
 use scenario::{QuizAnswer, Scenario, Statement};
 
-use super::last_seat::{at_task, enabled, offer, people, press, shown, wait};
-use super::{update, visit};
+use super::last_seat::{at_task, enabled, has_sentence, offer, people, press, shown, wait};
+use super::{update, visit, words_of};
 use crate::features::lesson::Command::{Answer, Back, Next, StartOver};
 use crate::features::prelude::*;
 use crate::features::{Page, lesson};
@@ -57,7 +57,10 @@ fn a_wrong_vote_really_loses_the_ticket_and_then_the_question_returns() {
     tap(&mut page, Next);
     assert!(page.player.waits_for_answer() && page.player.world().digest() == before);
     tap(&mut page, Answer(B));
-    assert!(shown(&page).contains("Right.") && shown(&page).contains("S2 would replace it"));
+    assert!(
+        shown(&page).contains("Right.")
+            && has_sentence(&page, words_of("safety-you-vote", "reply right:", 0))
+    );
 }
 
 #[test]
@@ -97,9 +100,10 @@ fn the_readers_own_moves_fail_with_the_rule_on() {
 #[test]
 fn a_failed_try_says_what_happened_and_one_tap_starts_again() {
     let mut page = at_task("safety-lost-ticket");
-    assert!(!shown(&page).contains("S2 has won"));
+    let dead_end = words_of("safety-lost-ticket", "never S2 leads:", 0);
+    assert!(!has_sentence(&page, dead_end));
     press(&mut page, &["S2 asks for votes"]);
-    assert!(shown(&page).contains("S2 has won, but it has Ana's entry"));
+    assert!(has_sentence(&page, dead_end));
     tap(&mut page, StartOver);
     assert!(page.player.is_at_task() && !page.player.has_diverged());
 }
@@ -135,7 +139,7 @@ fn a_reader_who_is_halfway_stays_in_a_lesson_whose_words_have_changed() {
     let view = vec!["lesson safety-four-copies".to_owned()];
     let text = page.player.run.scenario().to_string();
     for (old, new, stays) in
-        [("Ana her ticket", "Ana a ticket", true), ("Power outage", "Outage", true), ("50ms", "51ms", false)]
+        [("\nsay ", "\nsay Look: ", true), ("Power outage", "Outage", true), ("50ms", "51ms", false)]
     {
         assert!(text.contains(old), "{text}");
         let run = Experiment::at_first_step(Scenario::parse(&text.replace(old, new)).unwrap()).unwrap();

@@ -3,7 +3,7 @@
 use lessons::{LESSONS, Lesson};
 use scenario::{Instruction, Statement, Who};
 
-use super::{texts, update, visit};
+use super::{texts, update, visit, words_of};
 use crate::features::prelude::*;
 use crate::features::{Page, lesson, look, server, stage, time};
 use crate::layout::{Drawings, layout};
@@ -62,6 +62,12 @@ fn story() -> impl Iterator<Item = &'static Lesson> {
     LESSONS.iter().filter(|lesson| lesson.is_story())
 }
 
+/// Whether the page shows a whole sentence. Links to the glossary divide it into several texts.
+pub(super) fn has_sentence(page: &Page, sentence: &str) -> bool {
+    let letters = |text: &str| text.replace(char::is_whitespace, "");
+    letters(&shown(page)).contains(&letters(sentence))
+}
+
 #[test]
 fn the_first_task_has_one_button_and_the_sale_stays_on_the_disk_until_it_is_wiped() {
     let mut page = at_task("story-1-one-server");
@@ -111,11 +117,12 @@ fn a_seat_that_is_sold_twice_shows_two_tickets_and_no_technical_words() {
 #[test]
 fn a_dead_end_says_what_to_do_differently_and_ticks_what_was_reached() {
     let mut page = at_task("story-2-sold-twice");
-    assert!(!shown(&page).contains("Cut off S1 first"));
+    let (_, advice) = words_of("story-2-sold-twice", "never", 0).split_once(": ").unwrap();
+    assert!(!has_sentence(&page, advice));
     press(&mut page, &["Ana buys"]);
     assert_eq!(page.player.task_lines()[0].state, player::TaskState::Reached, "Ana has her ticket");
     let shown = shown(&page);
-    assert!(shown.contains("Cut off S1 first") && !shown.contains("\nBen buys\n"), "{shown}");
+    assert!(has_sentence(&page, advice) && !shown.contains("\nBen buys\n"), "{shown}");
     update(&mut page, lesson::Command::StartOver);
     wait(&mut page, 1);
     press(&mut page, &["Cut off S1", "Ana buys", "Ben buys"]);

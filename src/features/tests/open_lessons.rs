@@ -141,12 +141,12 @@ fn every_lesson_can_be_read_step_by_step_and_back() {
 fn two_steps_at_the_same_moment_are_shown_one_after_the_other() {
     let mut page = page("scenario=election-first");
     let begin = page.player.run.moment();
-    assert!(sentence(&page).starts_with("Five servers have just started"));
+    assert!(sentence(&page).starts_with(words_of("election-first", "say", 0)));
     act(&mut page, lesson::Command::Next);
-    assert!(sentence(&page).starts_with("Each one waits"));
+    assert!(sentence(&page).starts_with(words_of("election-first", "say", 1)));
     assert_eq!((page.player.run.moment(), page.player.is_playing()), (begin, false));
     act(&mut page, lesson::Command::Back);
-    assert!(sentence(&page).starts_with("Five servers have just started"));
+    assert!(sentence(&page).starts_with(words_of("election-first", "say", 0)));
 }
 
 #[test]
@@ -157,12 +157,12 @@ fn pressing_next_twice_skips_to_the_next_step() {
     assert!(page.player.is_playing());
     frames(&mut page, 1);
     assert!(
-        page.player.is_playing() && sentence(&page).starts_with("Each one waits"),
+        page.player.is_playing() && sentence(&page).starts_with(words_of("election-first", "say", 1)),
         "it takes minutes at this speed"
     );
     act(&mut page, lesson::Command::Next);
     assert!(!page.player.is_moving());
-    assert!(sentence(&page).starts_with("One timer runs out first"));
+    assert!(sentence(&page).starts_with(words_of("election-first", "say", 2)));
     let there = page.player.run.moment();
     act(&mut page, lesson::Command::Next);
     frames(&mut page, 1);
@@ -713,7 +713,7 @@ fn the_answer_about_crashes_comes_after_the_crashes() {
         (quiz.given, quiz.question.answer),
         (Some(QuizAnswer::Number(3)), Some(QuizAnswer::Number(2)))
     );
-    assert!(sentence(&page).starts_with("Two servers have crashed"));
+    assert!(sentence(&page).starts_with(words_of("basics-2-majority", "say", 1)));
     act(&mut page, lesson::Command::Back);
     assert_eq!((crashed(&page), page.player.quiz().map(|quiz| quiz.stage)), (0, Some(QuizStage::Answered)));
 }
@@ -778,7 +778,7 @@ fn a_trial_is_over_with_its_lesson() {
         frames(&mut page, 5);
         answer(&mut page, lesson::Command::TryIt);
         let session = page.session().expect("it can be told");
-        assert!(session.contains("S3 has taken over"), "a reload leads to the lesson");
+        assert!(session.contains(words_of("basics-1-crash", "say", 2)), "a reload leads to the lesson");
         way(&mut page);
         assert!(!page.player.is_trying());
         let lines = &page.player.run.scenario().lines;

@@ -144,5 +144,9 @@ fn a_word_that_is_planted_too_early_is_found_wherever_it_stands() {
     for start in ["\nhint ", "\nbutton ", "\nlabel ", "\nname C2 ", "\nnever cuts 3: "] {
         assert!(is_found(start, &format!("{start}election timeout ")), "{start}");
     }
-    assert!(is_found("called its election timeout", "short"), "only the moral has it");
+    let teaches = |line: &&str| line.starts_with("say") && line.contains("election timeout");
+    assert!(
+        is_found(silence.text().lines().find(teaches).unwrap(), "say It is short."),
+        "only the moral has it"
+    );
 }

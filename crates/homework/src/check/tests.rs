@@ -186,10 +186,14 @@ fn the_lecturer_reads_the_words_of_an_answer_with_the_servers_of_the_lesson_and_
     let code = code("log-you-sell", &["B", "B"], 0).unwrap();
     let class = crate::Class::check(format!("4711,{code}").as_bytes());
     let summary = class.summary();
-    assert!(summary.contains("1 right: “After copying”"), "{summary}");
-    assert!(summary.contains("1 answered “Wait for S3”: You don't need every server."), "{summary}");
-    let seen = check(&code).unwrap().replies[1].question.choices[1].1.to_string();
-    assert_ne!(seen, "Wait for S3");
+    let checked = check(&code).unwrap();
+    let written: Vec<QuizQuestion> = Scenario::parse(&checked.text).unwrap().questions().collect();
+    let with_reply =
+        |question: &QuizQuestion| format!("“{}”: {}", question.choices[1].1, question.replies[0].2);
+    assert!(summary.contains(&format!("1 right: “{}”", written[0].choices[1].1)), "{summary}");
+    assert!(summary.contains(&format!("1 answered {}", with_reply(&written[1]))), "{summary}");
+    let seen = with_reply(&checked.replies[1].question);
+    assert_ne!(seen, with_reply(&written[1]));
     let replies = &class.results().nth(1).unwrap()[7];
-    assert!(replies.starts_with(&format!("B: “{seen}”: You don't")), "{replies}");
+    assert!(replies.starts_with(&format!("B: {seen}")), "{replies}");
 }

@@ -248,11 +248,12 @@ fn each_step(name: &str, mut check: impl FnMut(&mut Page, &str)) {
     }
 }
 
-/// The picture at the first step whose sentence begins so.
-fn at_step(name: &str, beginning: &str) -> PictureView {
+/// The picture at a lesson's `say` with this index.
+fn at_step(name: &str, say: usize) -> PictureView {
+    let sentence = crate::features::tests::words_of(name, "say", say);
     let mut found = None;
     each_step(name, |page, _| {
-        if found.is_none() && crate::features::lesson::step::said(&page.player).starts_with(beginning) {
+        if found.is_none() && crate::features::lesson::step::said(&page.player).starts_with(sentence) {
             found = Some(view(page));
         }
     });
@@ -265,14 +266,14 @@ fn words(view: &PictureView) -> Vec<&str> {
 
 #[test]
 fn messages_say_what_they_are() {
-    assert_eq!(words(&at_step("log-replication", "S1 adds the command")), ["x←7"; 2]);
-    assert_eq!(words(&at_step("log-replication", "Both have stored it")), ["Stored"; 2]);
-    assert!(words(&at_step("election-first", "A majority voted")).contains(&"Heartbeat"));
+    assert_eq!(words(&at_step("log-replication", 1)), ["x←7"; 2]);
+    assert_eq!(words(&at_step("log-replication", 3)), ["Stored"; 2]);
+    assert!(words(&at_step("election-first", 3)).contains(&"Heartbeat"));
 }
 
 #[test]
 fn only_the_messages_of_the_servers_that_a_step_names_have_words() {
-    let view = at_step("log-heartbeat-check", "S3 still has");
+    let view = at_step("log-heartbeat-check", 0);
     assert_eq!(view.background.focus.involved, [1, 3].map(ServerId::new).into_iter().collect());
     for (message, _) in &view.messages {
         let is_for_s3 = message.flight.packet.to() == sim::Endpoint::Server(ServerId::new(3));
@@ -282,13 +283,13 @@ fn only_the_messages_of_the_servers_that_a_step_names_have_words() {
 
 #[test]
 fn a_new_leader_keeps_the_votes_that_it_got_as_gray_lines() {
-    let texts = crate::features::tests::texts(at_step("election-first", "A majority voted").replies);
+    let texts = crate::features::tests::texts(at_step("election-first", 3).replies);
     assert!(texts.contains(&"voted Yes".to_owned()), "{texts:?}");
 }
 
 #[test]
 fn a_timer_is_drawn_once_the_lesson_says_so_and_labeled_until_the_reader_has_met_it() {
-    assert!(at_step("log-replication", "S1 adds the command").timers.is_empty());
+    assert!(at_step("log-replication", 1).timers.is_empty());
     let mut page = page("servers=3");
     assert!(view(&page).background.taught.is_some());
     let mut effects = Vec::new();
@@ -332,12 +333,12 @@ fn in_free_play_heartbeats_are_dots_and_an_entry_is_a_cell_with_its_term() {
 
 #[test]
 fn a_step_draws_the_lost_answer_the_requests_for_votes_and_the_refusals_that_it_speaks_of() {
-    let losses = at_step("client-retry", "A client asked S1").losses;
+    let losses = at_step("client-retry", 0).losses;
     assert_eq!(crate::features::tests::texts(losses::draw_losses(&losses, false)), ["✕ answer lost"]);
-    for (name, beginning, words) in
-        [("election-first", "One timer", "Vote for me?"), ("election-missing-entry", "S3 asks", "said No")]
+    for (name, say, words) in
+        [("election-first", 2, "Vote for me?"), ("election-missing-entry", 1, "said No")]
     {
-        let texts = crate::features::tests::texts(at_step(name, beginning).replies);
+        let texts = crate::features::tests::texts(at_step(name, say).replies);
         assert!(texts.contains(&words.to_owned()), "{name}: {texts:?}");
     }
 }
