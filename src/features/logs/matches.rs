@@ -34,9 +34,9 @@ pub(super) fn matches(player: &Player, columns: &[Column]) -> Option<Matches> {
     };
     let agrees = |host: &Host| columns.iter().all(|column| !cell(host, column).1);
     let followers = world.hosts().iter().filter(|host| host.id() != leader.id());
-    let follower = followers.min_by_key(|host| {
-        (player.you() != Some(host.id()), agrees(host), !player.named().servers.contains(host.id()))
-    })?;
+    let named = player.named().servers;
+    let follower = followers
+        .min_by_key(|host| (player.you() != Some(host.id()), agrees(host), !named.contains(host.id())))?;
     Some(Matches {
         follower: follower.id(),
         cells: columns.iter().map(|column| cell(follower, column)).collect(),

@@ -52,7 +52,7 @@ pub(crate) fn reason(player: &Player) -> Option<Reason> {
         () if player.shows(Symbol::Disks) => disks(player.world()),
         () if player.shows(Symbol::Majorities) => majorities(player)?,
         () if player.shows(Symbol::Serials) => serials(player)?,
-        () => return None,
+        () => backup(player)?,
     };
     Some(Reason(rows))
 }
@@ -131,6 +131,19 @@ fn serials(player: &Player) -> Option<Vec<Vec<Fact>>> {
     let name = names.client(client).unwrap_or_else(|| tr!("Client {}", client.0));
     let numbers = world.hosts().iter().map(|host| latest(host, client));
     Some(vec![servers(world, 1), row(tr!("latest from {}", name), numbers)])
+}
+
+/// The backup of a scenario, until it is restored. No server has it, so no log shows it.
+fn backup(player: &Player) -> Option<Vec<Vec<Fact>>> {
+    let world = player.world();
+    if !player.has_scenario() || world.has_new_cluster() || player.waits_for_answer() {
+        return None;
+    }
+    let backup = world.backup()?;
+    let entries = fact(tr!("up to entry {}", backup.meta.last_included_index), false);
+    let state = sim::KeyValue::from_bytes(&backup.data)?;
+    let value = state.iter().last().map(|(key, value)| fact(format!("{key}={value}"), false));
+    Some(vec![row(tr!("backup"), [entries].into_iter().chain(value))])
 }
 
 impl Reason {

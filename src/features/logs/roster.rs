@@ -100,6 +100,12 @@ impl Roster {
         })
     }
 
+    /// For the description of a saved picture.
+    pub(super) fn in_words(&self) -> String {
+        let lines = [self.title.join(" ")].into_iter().chain(self.lists.iter().map(List::in_words));
+        lines.map(|line| tr!("{}.", line)).collect::<Vec<_>>().join(language::gap())
+    }
+
     pub(super) fn draw(&self) -> Html {
         html! {
             <div class={classes!("roster", term_class(self.term))}>
@@ -127,6 +133,14 @@ fn rival_lists(world: &World) -> Option<[ServerSet; 2]> {
 }
 
 impl List {
+    fn in_words(&self) -> String {
+        let voters = tr!("{}: {}", self.name, text::servers(self.voters));
+        let Some(some) = self.counted.map(ServerSet::len) else { return voters };
+        let all = self.voters.len();
+        let majority = raft::majority(self.voters);
+        voters + translated("; ") + &tr!("{some} of {all}, needs {majority}")
+    }
+
     /// Those that count come first, so that they reach the bar if they are a majority.
     fn draw(&self, has_verdict: bool) -> Html {
         let counted = self.counted.unwrap_or(ServerSet::EMPTY);
@@ -138,17 +152,12 @@ impl List {
             );
             html! { <i {class}>{ voter.to_string() }</i> }
         };
-        let mut label = tr!("{}: {}", self.name, text::servers(self.voters));
-        if let Some(some) = self.counted.map(ServerSet::len) {
-            let all = self.voters.len();
-            label = label + translated("; ") + &tr!("{some} of {all}, needs {majority}");
-        }
         let sign = self.counted.filter(|_| has_verdict).map(|counted| match counted.len() >= majority {
             true => html! { <b class="safe">{ "✓" }</b> },
             false => html! { <b class="broken">{ "✕" }</b> },
         });
         html! {
-            <p role="img" aria-label={label}>
+            <p role="img" aria-label={self.in_words()}>
                 <span>{ &self.name }</span>
                 { for (1..).zip(counted.iter().chain(self.voters.difference(counted).iter())).map(seat) }
                 { sign }

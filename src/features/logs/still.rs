@@ -136,7 +136,9 @@ impl StillLogs {
                     }
                 </div>
             };
-            (html! { <>{ table }{ step.roster.as_ref().map(Roster::draw) }</> }, in_words(rows, &columns))
+            let members = step.roster.as_ref().map(Roster::in_words);
+            let words: Vec<String> = [in_words(rows, &columns)].into_iter().chain(members).collect();
+            (html! { <>{ table }{ step.roster.as_ref().map(Roster::draw) }</> }, words.join(language::gap()))
         };
         StillTables { steps: steps.iter().zip(&tables).map(draw).collect(), sizes }
     }
@@ -251,6 +253,7 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
     let (now, before) = (steps[step], steps[step.saturating_sub(1)]);
     let has_letters = !now.has_line(is_alone);
     let struck = |log: &Log| log.deleted(before.logs.iter().find(|old| old.host.id() == log.host.id())?);
+    let has_struck_column = now.logs.iter().any(|log| struck(log).is_some());
     let row = |log: &Log| {
         let Log { host, base, .. } = log;
         let cell = |column: &Column| Some(Cell { terms: column.terms(host), ..log.cell(column.to)?.clone() });
@@ -258,7 +261,7 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
             cells: columns.iter().map(cell).collect(),
             machine: Some(log.machine.clone()),
             struck: struck(log),
-            has_struck_column: now.logs.iter().any(|log| struck(log).is_some()),
+            has_struck_column,
             progress: log.progress,
             is_plain: now.is_plain,
             side: if has_letters { now.side(log).map(|side| char::from(b'A' + side as u8)) } else { None },
