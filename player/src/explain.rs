@@ -9,6 +9,7 @@
 //! | [`harm`] | which answers the run has proven wrong |
 //! | `situation` | how the cluster stands |
 //! | `narrator`, `claims` | what has come of the visitor's latest action, and why |
+//! | [`outline`] | the outcomes of a whole run, their causes, and what the caption of a figure's step says |
 //! | `caption` | what has just happened |
 //! | `spotlight` | what has caused an event, or broken a guarantee |
 
@@ -20,6 +21,7 @@ pub mod harm;
 pub mod knowledge;
 pub mod marks;
 pub mod narrator;
+pub mod outline;
 #[cfg(test)]
 mod random_runs;
 pub(crate) mod situation;

@@ -94,7 +94,7 @@ pub use explain::situation::{Remark, Situation, roles};
 pub use explain::spotlight::{
     Cause, Collector, Highlight, Spotlight, Story, broken, broken_later, moment_of,
 };
-pub use explain::{belief, decision, harm, knowledge, marks, narrator, variables};
+pub use explain::{belief, decision, harm, knowledge, marks, narrator, outline, variables};
 pub use host_requests::{HostRequest, StatementError, read_statement};
 pub use lesson::parse_lesson_or_text;
 pub use notices::{Notice, Notices};

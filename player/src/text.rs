@@ -20,12 +20,12 @@ pub fn short(text: &str) -> String {
 pub fn file_stem(title: &str) -> String {
     const MAX_LENGTH: usize = 48;
     let title = title.to_ascii_lowercase().replace(['\'', '’'], "");
-    let mut name = "raft".to_owned();
-    for word in
-        title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !["", "raft"].contains(word))
-    {
+    let words: Vec<&str> =
+        title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    let mut name = if words.contains(&"raft") { String::new() } else { "raft".to_owned() };
+    for word in words {
         if name.chars().count() < MAX_LENGTH {
-            name.push('-');
+            name.extend((!name.is_empty()).then_some('-'));
             name.extend(word.chars().take(MAX_LENGTH / 2));
         }
     }

@@ -70,6 +70,14 @@ impl Player {
 }
 
 impl Marks<'_> {
+    /// The marks of a figure's step, whose step before was at this moment.
+    pub fn since(run: &Experiment, step_before: Moment) -> Marks<'_> {
+        // The votes of an election that is over would hide the message of a later decision.
+        let is_win = run.chronicle().elections().win.is_some_and(|(won, ..)| won == run.moment());
+        let votes = if is_win { Votes::New } else { Votes::None };
+        Marks { run, first_event: step_before.events + 1, is_told: true, votes }
+    }
+
     /// Whether something that has happened at a moment is marked.
     pub fn is_news(self, moment: Moment) -> bool {
         moment.events >= self.first_event

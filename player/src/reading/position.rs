@@ -139,6 +139,11 @@ impl Player {
                 .any(|statement| matches!(statement, scenario::Statement::At { event: Some(_), .. }))
     }
 
+    /// The server whose knowledge the current step of a figure shows.
+    pub fn viewpoint(&self) -> Option<ServerId> {
+        self.you().filter(|_| self.is_figure() && self.is_at_step() && !self.is_at_question())
+    }
+
     /// Whether the reader is where a scenario without a description opens.
     pub(crate) fn is_at_opening_step(&self) -> bool {
         self.current_stop() == Some(0)
@@ -268,7 +273,7 @@ impl Player {
 
     /// Whether the reader is a server in some step of the open scenario.
     pub fn has_decisions(&self) -> bool {
-        self.has_statement(|statement| matches!(statement, Statement::You(Some(_))))
+        self.has_statement(|statement| matches!(statement, Statement::You(Some(_)))) && !self.is_figure()
     }
 
     /// The lines that solve the task of the open scenario, if it has one.

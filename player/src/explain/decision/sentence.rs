@@ -20,7 +20,7 @@ impl Decision {
     }
 
     /// Whether a leader has become a follower.
-    pub(super) fn has_stepped_down(&self) -> bool {
+    pub(crate) fn has_stepped_down(&self) -> bool {
         self.changes.iter().any(|change| change.old == Value::Role(Status::Leader))
     }
 

@@ -1,5 +1,6 @@
 //! The law of free play: whatever the visitor does, no sentence, fate or tick is false.
 
+mod captions;
 mod witness;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,6 +1,7 @@
 //! What is true, without the chronicle: from the servers' states after each step, and from what happens once all is repaired. No two
 //! writes have the same value.
 
+mod captions;
 mod rules;
 
 use experiment::{Asked, End, Experiment, Fate, Feat, Receipt};
@@ -91,7 +92,7 @@ impl Witness {
         covered.chain(self.entries.iter().filter(is_witnessed)).copied().chain(written(host)).collect()
     }
 
-    fn look(&mut self, run: &Experiment) {
+    pub(super) fn look(&mut self, run: &Experiment) {
         let world = run.world();
         for event in run.happened() {
             match event.kind {
