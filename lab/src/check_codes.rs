@@ -5,7 +5,7 @@ use std::fs::{self, File};
 use std::io::Read;
 
 use clap::Args;
-use homework::{Class, Past};
+use homework::{Assignment, Class, Past};
 
 use crate::terminal::{Terminal, sanitize};
 
@@ -50,6 +50,9 @@ pub(crate) struct Options {
     /// Print a row for each student, with `right/questions` in each lesson, `missing` or `invalid`.
     #[arg(long)]
     table: bool,
+    /// The link that the students have got, in quotes. The points then count what was set, and your own scenarios need no files.
+    #[arg(long, value_name = "LINK", value_parser = Assignment::of_link)]
+    homework: Option<Assignment>,
 }
 
 impl Options {
@@ -74,7 +77,10 @@ impl Options {
 pub(crate) fn run(options: &Options, input: &mut dyn Read, terminal: &mut Terminal<'_>) -> bool {
     match read(options, input) {
         Ok((table, texts)) => {
-            let class = Class::check_with(&table, Past::new(&texts));
+            let mut class = Class::check_with(&table, Past::new(&texts));
+            if let Some(assignment) = &options.homework {
+                class.set_assignment(assignment.clone());
+            }
             if options.grades {
                 class.grade_lines().for_each(|line| terminal.print(&line));
             } else if options.table {
@@ -83,6 +89,11 @@ pub(crate) fn run(options: &Options, input: &mut dyn Read, terminal: &mut Termin
                 class.lines().for_each(|line| terminal.print(&line));
             }
             terminal.print_error(&class.summary());
+            if options.homework.is_some() {
+                terminal.print_error(&class.completeness());
+            } else if options.grades || options.table {
+                terminal.print_error(&(class.completeness() + " Give the link with --homework."));
+            }
             class.is_valid()
         }
         Err(problem) => {
@@ -105,6 +116,7 @@ fn read(options: &Options, input: &mut dyn Read) -> Result<(Vec<u8>, String), St
     size.map_err(|why| unreadable(table_file, &why))?;
     let table = homework::table_of(table).map_err(|why| unreadable(table_file, &why))?;
     let mut texts = PAST_LESSONS.to_owned();
+    texts.extend(options.homework.as_ref().map(Assignment::own_texts));
     for file in scenarios {
         let text = fs::read_to_string(file).map_err(|why| unreadable(file, &why))?;
         texts += &format!("=== own\n{text}\n");

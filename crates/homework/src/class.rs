@@ -14,7 +14,7 @@ use scenario::{QuizAnswer, QuizQuestion};
 
 use crate::number::NumberMatch;
 use crate::written::checked_after_run;
-use crate::{Checked, Code, Number, Past, Problem, Reply, RunVerdict, Task};
+use crate::{Assignment, Checked, Code, Number, Past, Problem, Reply, RunVerdict, Task};
 use table::ClassTable;
 
 const VALID: &str = "valid";
@@ -42,6 +42,7 @@ struct ClassRow {
 pub struct Class {
     table: ClassTable,
     rows: Vec<ClassRow>,
+    assignment: Option<Assignment>,
 }
 
 impl Class {
@@ -60,7 +61,24 @@ impl Class {
     pub fn check_with(table: &[u8], past: Past<'_>) -> Class {
         let table = ClassTable::read(table);
         let rows = read::rows(&table.rows, past);
-        Class { table, rows }
+        Class { table, rows, assignment: None }
+    }
+
+    /// From now on, the points count the lessons that were set, whether or not they were handed in.
+    pub fn set_assignment(&mut self, assignment: Assignment) {
+        self.assignment = Some(assignment);
+    }
+
+    /// What the totals count. With an assignment, a line follows for each student who lacks a lesson.
+    #[must_use]
+    pub fn completeness(&self) -> String {
+        points::completeness(self)
+    }
+
+    /// The total of each student, and how many points there can be.
+    #[must_use]
+    pub fn totals(&self) -> (Vec<usize>, usize) {
+        points::totals(self)
     }
 
     /// The tasks and texts of the codes from *Write Raft* that haven't been run.
@@ -94,14 +112,14 @@ impl Class {
     /// has several codes for a lesson, the first valid one counts.
     #[must_use]
     pub fn points(&self) -> Vec<Vec<String>> {
-        points::of(&self.rows)
+        points::of(self)
     }
 
     /// The table for a gradebook: the points as numbers, their total, and a note about what has none. The column names
     /// say how many points there can be.
     #[must_use]
     pub fn grades(&self) -> Vec<Vec<String>> {
-        points::grades(&self.rows)
+        points::grades(self)
     }
 
     /// The grades in the format of the table that was read.

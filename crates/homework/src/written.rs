@@ -7,7 +7,7 @@ use crate::caught::text_in;
 use crate::{Checked, Code, Number, Problem, Task};
 
 /// Stands before the task, where other codes have a lesson.
-const WRITE: &str = "write-";
+pub(crate) const WRITE: &str = "write-";
 
 /// What the sandbox says about a student's text.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -3,12 +3,13 @@
 use lessons::LESSONS;
 
 use super::students::students;
-use super::{ClassRow, MISSING, OUTDATED, UNFINISHED};
+use super::{Class, ClassRow, MISSING, OUTDATED, UNFINISHED};
 use crate::{Checked, Problem, Task};
 
 /// A table with a row for each student, and `right/questions` for each lesson.
-pub(super) fn of(rows: &[ClassRow]) -> Vec<Vec<String>> {
-    let lessons = lessons(rows);
+pub(super) fn of(class: &Class) -> Vec<Vec<String>> {
+    let rows = &class.rows;
+    let lessons: Vec<&str> = counted(class).into_iter().map(|(name, _)| name).collect();
     let titles = ["student"].iter().chain(&lessons).map(|&name| name.to_owned()).collect();
     let row = |student: Vec<&ClassRow>| {
         let points = lessons.iter().map(|name| {
@@ -21,19 +22,15 @@ pub(super) fn of(rows: &[ClassRow]) -> Vec<Vec<String>> {
 }
 
 /// A table with a row for each student, and points that a spreadsheet can add up.
-pub(super) fn grades(rows: &[ClassRow]) -> Vec<Vec<String>> {
-    let (lessons, students) = (lessons(rows), students(rows));
-    let max_points = |name: &&str| {
-        let results = students.iter().filter_map(|student| result(student, name).ok());
-        results.map(Checked::most_points).max().unwrap_or(0)
-    };
+pub(super) fn grades(class: &Class) -> Vec<Vec<String>> {
+    let lessons = counted(class);
+    let students = students(&class.rows);
     let mut titles = vec!["student".to_owned()];
-    titles.extend(lessons.iter().map(|name| format!("{name} (of {})", max_points(name))));
-    titles
-        .extend([format!("total (of {})", lessons.iter().map(max_points).sum::<usize>()), "note".to_owned()]);
+    titles.extend(lessons.iter().map(|(name, most)| format!("{name} (of {most})")));
+    titles.extend([format!("total (of {})", most_points(&lessons)), "note".to_owned()]);
     let row = |student: &Vec<&ClassRow>| {
         let (mut cells, mut total, mut notes) = (vec![student[0].label()], 0, Vec::new());
-        for name in &lessons {
+        for (name, _) in &lessons {
             let (points, note) = match result(student, name) {
                 Ok(done) if !done.is_finished => (done.points(), Some(UNFINISHED)),
                 Ok(done) if is_outdated(student, done) => (done.points(), Some(OUTDATED)),
@@ -44,10 +41,68 @@ pub(super) fn grades(rows: &[ClassRow]) -> Vec<Vec<String>> {
             cells.push(points.to_string());
             notes.extend(note.map(|note| format!("{name}: {note}")));
         }
+        let handed_in = student.iter().flat_map(|row| &row.code).map(|code| &*code.lesson);
+        let others = handed_in.filter(|name| lessons.iter().all(|(set, _)| set != name));
+        notes.extend(others.map(|name| format!("{name}: not in this homework")));
         cells.extend([total.to_string(), notes.join("; ")]);
         cells
     };
     [titles].into_iter().chain(students.iter().map(row)).collect()
+}
+
+pub(super) fn totals(class: &Class) -> (Vec<usize>, usize) {
+    let lessons = counted(class);
+    (students(&class.rows).iter().map(|student| total(student, &lessons)).collect(), most_points(&lessons))
+}
+
+pub(super) fn completeness(class: &Class) -> String {
+    if class.assignment.is_none() {
+        return "Without the homework's link, the checker knows only what was handed in. A lesson that no student has done isn't in the total.".to_owned();
+    }
+    let lessons = counted(class);
+    let most = most_points(&lessons);
+    let mut lines = vec!["The total counts all lessons of the homework's link.".to_owned()];
+    for student in students(&class.rows) {
+        let missing: Vec<&str> = lessons
+            .iter()
+            .map(|(name, _)| *name)
+            .filter(|name| result(&student, name).err() == Some(MISSING))
+            .collect();
+        if !missing.is_empty() {
+            let label = student[0].label().replace(char::is_control, " ");
+            lines.push(format!(
+                "  {label}: {} of {most} points. Missing: {}",
+                total(&student, &lessons),
+                missing.join(", ")
+            ));
+        }
+    }
+    lines.join("\n")
+}
+
+fn total(student: &[&ClassRow], lessons: &[(&str, usize)]) -> usize {
+    lessons.iter().filter_map(|(name, _)| result(student, name).ok()).map(Checked::points).sum()
+}
+
+fn most_points(lessons: &[(&str, usize)]) -> usize {
+    lessons.iter().map(|(_, most)| most).sum()
+}
+
+/// The lessons that were set, or else those that were handed in, each with its points.
+fn counted(class: &Class) -> Vec<(&str, usize)> {
+    let students = students(&class.rows);
+    // The class may have done an earlier edition, with other questions.
+    let in_codes = |name| {
+        students.iter().filter_map(|student| result(student, name).ok()).map(Checked::most_points).max()
+    };
+    match &class.assignment {
+        Some(set) => set
+            .lessons
+            .iter()
+            .map(|(name, most)| (name.as_str(), in_codes(name.as_str()).unwrap_or(*most)))
+            .collect(),
+        None => lessons(&class.rows).into_iter().map(|name| (name, in_codes(name).unwrap_or(0))).collect(),
+    }
 }
 
 /// The names of the lessons that there are codes for, in the order of learning.
