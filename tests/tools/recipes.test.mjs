@@ -132,6 +132,18 @@ test("an MkDocs site in a folder of its server, also with the block from Embed i
   }
 });
 
+test("a Sphinx site in a folder of its server", async () => {
+  const notes = await folder();
+  await writeAll(notes, "sphinx");
+  await write(notes, "index.rst", "Consensus\n=========\n\n.. toctree::\n\n   raft/elections\n");
+  unzipKit(join(notes, "_static"));
+  await run("sphinx-build", ["-W", ".", "public/course"], { cwd: notes });
+  const { page, errors, close } = await open(join(notes, "public"), "course/raft/elections.html");
+  await actsAsPrinted(page);
+  assert.deepEqual(errors, []);
+  await close();
+});
+
 test("an mdBook", async () => {
   const book = await folder();
   await write(book, "book.toml", '[book]\ntitle = "Consensus"\n');

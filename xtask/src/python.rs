@@ -17,7 +17,7 @@ const PYTHON: &str = "PYTHON";
 /// Programs that are installed together, each with a version that conda-forge and PyPI both have.
 pub type Programs = &'static [(&'static str, &'static str)];
 pub const LINTERS: Programs = &[("ruff", "0.16.9"), ("mypy", "2.3.0")];
-pub const MKDOCS: Programs = &[("mkdocs", "1.6.1")];
+pub const SITE_BUILDERS: Programs = &[("mkdocs", "1.6.1"), ("sphinx-build", "7.4.7")];
 
 /// Looks for Python, and sets PYTHON for the tests.
 pub fn find(tools: &mut Toolbox) -> bool {
@@ -42,7 +42,10 @@ pub fn find_programs(tools: &mut Toolbox, programs: Programs) -> Result<bool> {
 /// Installs them from conda-forge, or else from PyPI into a virtual environment.
 pub fn install_programs(tools: &Toolbox, programs: Programs, what: &str) -> Result<()> {
     let (root, log) = (root(programs)?, setup::log("python")?);
-    let pinned = Vec::from_iter(programs.iter().map(|(name, version)| format!("{name}=={version}")));
+    // The package of sphinx-build is sphinx.
+    let pinned = Vec::from_iter(
+        programs.iter().map(|(name, version)| format!("{}=={version}", name.trim_end_matches("-build"))),
+    );
     if let Some(mut install) = conda::install(tools, &pinned[0], &root) {
         return run::logged(install.args(&pinned[1..]), what, &log);
     }

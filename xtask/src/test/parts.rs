@@ -224,7 +224,7 @@ pub static PARTS: [Part; 27] = [
             TO_BUILD,
             OTHER_BROWSERS,
             &[Need::Packages(Packages::Tools), Need::Go, JAVA, PYTHON],
-            &[Need::RecentNode, Need::Tool(setup::MDBOOK), Need::System(Package::Hugo), Need::MkDocs],
+            &[Need::RecentNode, Need::Tool(setup::MDBOOK), Need::System(Package::Hugo), Need::SiteBuilders],
         ],
         run: suites::tools,
     },
