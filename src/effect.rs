@@ -21,8 +21,8 @@ pub enum SideEffect {
     Save(Download),
     /// Complete a file and save it with this function, which reports a failure as a sentence. A part brings it.
     SaveWith(fn(&HtmlElement, &Download, Callback<&'static str>), Download),
-    /// Save a picture.
-    SavePicture(PictureSaver),
+    /// Run code of a part, such as saving a picture.
+    OfPart(PartEffect),
     /// Make a link for a session.
     Pack(String),
     /// Unpack the session of a link.
@@ -124,11 +124,17 @@ pub struct Picture {
     pub form: PictureFormat,
 }
 
-/// Saves a picture of the playground with this root, and reports a failure as a sentence. A part brings it.
+/// A side effect that a part brings. It gets the root of the playground, and reports a failure as a sentence.
 #[derive(Clone, PartialEq, Debug)]
-pub struct PictureSaver(pub(crate) Callback<(HtmlElement, Callback<&'static str>)>);
+pub struct PartEffect(pub(crate) Callback<(HtmlElement, Callback<&'static str>)>);
 
-impl Eq for PictureSaver {}
+impl Eq for PartEffect {}
+
+impl SideEffect {
+    pub(crate) fn of_part(run: impl Fn(HtmlElement, Callback<&'static str>) + 'static) -> SideEffect {
+        SideEffect::OfPart(PartEffect(Callback::from(move |(root, notify)| run(root, notify))))
+    }
+}
 
 /// The format of a picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

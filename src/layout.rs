@@ -43,6 +43,9 @@ pub(crate) fn layout(page: &Page, drawings: &Drawings, on: &Callback<Command>) -
             }
             { notices::notices(cx.player.notices.list(), on) }
             { content }
+            if cx.screen.tools.printing.is_some() && cx.player.scene == Scene::Frame {
+                { cx.feature_view_if_loaded(LazyFeature::Figure, on) }
+            }
             { overlay(&cx.for_feature(), on) }
             { loading::banner(&cx.for_feature(), on) }
             for dialog in [LazyFeature::Help, LazyFeature::Share, LazyFeature::Embed, LazyFeature::Files] {

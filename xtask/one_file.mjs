@@ -2,7 +2,7 @@
 import { gzipSync } from "node:zlib";
 import { bundle } from "./esbuild.mjs";
 import { LANGUAGE_TAGS } from "./language/po.mjs";
-import { addressesModule, FRAME, WITHOUT_PARSER_LOG, writeFolderOf } from "./scripts/bundles.mjs";
+import { addressesModule, FRAME, glueModule, WITHOUT_PARSER_LOG, writeFolderOf } from "./scripts/bundles.mjs";
 import { moduleOf, translatedModule } from "./scripts/generated.mjs";
 import { startPage } from "./site/places.mjs";
 import { inlineSources, render } from "./site/template.mjs";
@@ -30,7 +30,7 @@ export async function oneFile({ layout, glue, program, panels, others }) {
       "language/translated.js": translatedModule(),
       "element/program/addresses.js": addressesModule({ ...layout, program: {} }, (path) => `./${path}`),
       "element/program/load.js": 'export * from "./load-inline.js";',
-      "element/program/glue.js": `export const createProgram = () => { ${glue}; return program; };`,
+      "element/program/glue.js": glueModule(glue),
       ...Object.fromEntries(writeUrls),
       // Python is larger than all the rest of the file.
       "write/python/dialect.js": "",

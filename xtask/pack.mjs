@@ -29,7 +29,11 @@ const wasm = { "playground_bg.wasm": first, ...parts };
 const early = [...sandbox, ...Object.keys(parts).filter((name) => isFileOfViews(name))].map((name) => wasm[name]);
 const pieces = TRANSLATED.map((language) => piecesOf(language, early, parts, LESSONS));
 
-const programScripts = { "sandbox.js": glue.forSandbox, "playground.js": glue.forPages, "standalone.js": await standaloneScript() };
+const programScripts = {
+  "sandbox.js": glue.forSandbox,
+  "playground.js": glue.forPages,
+  "standalone.js": await standaloneScript(glue.inline),
+};
 /** The files of the program, by the names that the scripts know. */
 const program = {
   ...wasm,

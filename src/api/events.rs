@@ -73,7 +73,7 @@ events! {
         "code: string, right: number, questions: number, task: string | null";
     Result = "result", "the learner's code was run, if the setting `write` is used; `result` is `passed`, `wrong`, `error` or `stopped`",
         "exercise: string, result: string, message: string, code: string";
-    Next = "next", "a presenter goes on after the last step of a lesson; see `present`",
+    Next = "next", "a presenter goes on after the last step of a lesson (see `present`), or a student does while `play-lesson` and `copy-code` are locked",
         "scenario: string | null";
     Error = "error", "something fails, such as a setting, a statement or a file",
         "message: string";
@@ -93,8 +93,8 @@ pub struct HostSnapshot {
     answers: usize,
     /// The completion code.
     code: Option<String>,
-    /// How often a presenter has gone on after the last step.
-    presented: u64,
+    /// How often a presenter or a student has gone on after the last step.
+    gone_on: u64,
     /// The number of notices so far.
     notice_count: u64,
 }
@@ -124,7 +124,7 @@ impl HostSnapshot {
         self.diff_violations(page, &mut events);
         self.diff_answers(page, &mut events);
         self.diff_completion(page, &mut events);
-        self.diff_presenter(page, &mut events);
+        self.diff_next(page, &mut events);
         self.diff_notices(page, &mut events);
         self.diff_shown(page, &mut events);
         events
@@ -216,9 +216,9 @@ impl HostSnapshot {
         }
     }
 
-    fn diff_presenter(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
-        let presented = page.features.lesson.presented;
-        if std::mem::replace(&mut self.presented, presented) < presented {
+    fn diff_next(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
+        let gone_on = page.features.lesson.gone_on;
+        if std::mem::replace(&mut self.gone_on, gone_on) < gone_on {
             events.push((HostEvent::Next, json(object! { scenario: scenario_name(page) })));
         }
     }

@@ -23,8 +23,8 @@ pub struct State {
     votes: Votes,
     /// Whether the class was asked for its answer.
     is_asked: bool,
-    /// How often a presenter has gone on after the last step.
-    pub(crate) presented: u64,
+    /// How often a presenter or a student has gone on after the last step.
+    pub(crate) gone_on: u64,
     /// The run that the visit began with.
     first_run: Option<u64>,
 }
@@ -42,7 +42,7 @@ struct Votes {
 impl Feature for State {
     fn on_event(&mut self, event: &PlayerEvent, player: &mut Player, screen: &mut Screen) {
         if let PlayerEvent::Opened(_) | PlayerEvent::Reopened(..) = event {
-            *self = State { presented: self.presented, first_run: self.first_run, ..State::default() };
+            *self = State { gone_on: self.gone_on, first_run: self.first_run, ..State::default() };
             record_lesson(player, screen);
         }
     }

@@ -19,10 +19,8 @@ pub struct State {
     pub(super) failure: Option<DownloadFailure>,
     /// Whether the visitor has tried again, and so needs to see that it has failed again.
     pub(super) has_retried: bool,
-    /// Whether a question has started the download for its answer. If that fails, the answer tries again.
-    pub(super) has_fetched_early: bool,
-    /// Whether the download of a server's card has been started in advance.
-    pub(super) has_fetched_card: bool,
+    /// The downloads that were started in advance. If one fails, its first use tries again.
+    pub(super) fetched_early: Vec<Need>,
 }
 
 /// Who has sent a command.

@@ -22,6 +22,7 @@ pub(crate) mod context;
 pub mod controls;
 pub mod dial;
 pub(crate) mod draw;
+pub(crate) mod earlier_figures;
 pub(crate) mod editor;
 pub(crate) mod feature;
 pub mod filter;

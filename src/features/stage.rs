@@ -34,7 +34,7 @@ pub(crate) use picture::PANE;
 pub(crate) use servers::arc::{Left, arc, timeout};
 pub(crate) use servers::menu::beside_server;
 pub(crate) use servers::{plain, timers};
-pub(crate) use still::still_cluster;
+pub(crate) use still::{StillStep, still_cluster};
 
 /// The state of the stage: the tool, the chosen link and the recent traffic.
 #[derive(Default)]

@@ -7,7 +7,7 @@ use web_sys::{CustomEvent, CustomEventInit, Element, HtmlElement};
 use yew::{Callback, Html};
 
 use super::{create, find};
-use crate::effect::{Picture, PictureFormat, PictureSaver, SideEffect};
+use crate::effect::{Picture, PictureFormat, SideEffect};
 use language::translatable;
 
 /// `www/element/playground-run.js` listens for it.
@@ -19,7 +19,7 @@ const NOT_SAVED: &str =
 
 /// The side effect that saves a picture as the page shows it.
 pub(crate) fn save_picture(Picture { selector, name, form }: Picture) -> SideEffect {
-    effect(move |root, notify| match find(&root, selector) {
+    SideEffect::of_part(move |root, notify| match find(&root, selector) {
         Some(shown) => save(&root, &shown, &name, form, notify, || ()),
         None => notify.emit(NOT_THERE),
     })
@@ -27,7 +27,7 @@ pub(crate) fn save_picture(Picture { selector, name, form }: Picture) -> SideEff
 
 /// The side effect that saves an *offprint*: a picture that is drawn only for its file, out of sight and on white.
 pub(crate) fn save_offprint(content: Html, name: String, form: PictureFormat) -> SideEffect {
-    effect(move |root, notify| {
+    SideEffect::of_part(move |root, notify| {
         // Outside the frame, whose styles depend on the screen.
         let Some(place) =
             create::<Element>("div").filter(|place| root.get_root_node().append_child(place).is_ok())
@@ -47,10 +47,6 @@ pub(crate) fn save_offprint(content: Html, name: String, form: PictureFormat) ->
 #[yew::component]
 fn Offprint(props: &yew::html::ChildrenProps) -> Html {
     props.children.clone()
-}
-
-fn effect(save: impl Fn(HtmlElement, Callback<&'static str>) + 'static) -> SideEffect {
-    SideEffect::SavePicture(PictureSaver(Callback::from(move |(root, notify)| save(root, notify))))
 }
 
 fn save(

@@ -1,6 +1,7 @@
 // Make a figure, as its author and its reader use it. Its laws run natively.
 import assert from "node:assert/strict";
 import { after } from "node:test";
+import { savedBy } from "./figures.mjs";
 import { test } from "./test.mjs";
 import { appears, axeFindings, control, look, named, ready, shows, start } from "./visit.mjs";
 
@@ -19,6 +20,12 @@ wait 200ms`;
 const captions = (page) => page.locator(".figure-steps textarea").evaluateAll((all) => all.map((one) => one.value));
 const opened = (page) => appears(page, page.locator(".figure-steps"));
 
+async function readUntil(reader, goal) {
+  await reader.locator(".app").focus();
+  for (let presses = 0; presses < 30 && !(await goal.isVisible()); presses += 1) await reader.keyboard.press("PageDown");
+  await appears(reader, goal);
+}
+
 async function edit(how) {
   const { page } = await site.open("playground/?seed=7", { firstVisit: true, ...how });
   await ready(page);
@@ -33,11 +40,11 @@ test("a figure survives a reload, and its link asks the question and opens for e
   const page = await edit({ viewport: { width: 1366, height: 650 } });
   await page.getByLabel("Caption of step (a)").click();
   await page.keyboard.insertText(CAPTION);
-  await page.locator(".figure-question summary").nth(2).click();
+  await page.locator(".figure-question", { hasText: "Answer: Overwritten" }).locator("summary").click();
   await page.getByRole("button", { name: "What becomes of x←8?" }).click();
   const written = await captions(page);
   assert.equal(written[0], CAPTION, "typing replaces the narrator's words");
-  await page.getByText("Pictures have no questions").waitFor();
+
   assert.deepEqual(await axeFindings(page), []);
   await page.reload();
   await opened(page);
@@ -48,9 +55,9 @@ test("a figure survives a reload, and its link asks the question and opens for e
   const { page: reader } = await site.open(new URL(await page.locator("dialog input").inputValue()).hash, { firstVisit: true });
   await appears(reader, reader.locator("#sentence", { hasText: CAPTION }));
   assert.equal(await reader.locator(".notice, .drawer").count(), 0);
-  await reader.locator(".app").focus();
-  for (let presses = 0; presses < 5; presses += 1) await reader.keyboard.press("PageDown");
-  await named(reader, "Overwritten").waitFor();
+
+  await readUntil(reader, named(reader, "Overwritten"));
+  assert.equal(await reader.locator(".taught").count(), 0, "it has no hint of free play");
   assert.doesNotMatch(await reader.locator(".top").textContent(), /overwritten/i, "the title has no answer");
   assert.equal(await reader.locator("td.veiled").count(), 0, "committed entries still look committed");
   await named(reader, "Overwritten").click();
@@ -66,7 +73,7 @@ test("on a phone the steps stack, and keys remove one, bring it back and add a m
   const proposed = await captions(page);
   assert.equal(await look(page, (root) => root.querySelector(".figure-editor").scrollWidth), 390);
   await named(page, "Remove step (b)").press("Enter");
-  assert.equal((await captions(page)).length, 3);
+  assert.equal((await captions(page)).length, proposed.length - 1);
   await page.keyboard.press("Enter");
   assert.deepEqual(await captions(page), proposed);
   await page.getByRole("slider").press("Home");
@@ -74,4 +81,50 @@ test("on a phone the steps stack, and keys remove one, bring it back and add a m
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   assert.equal((await captions(page))[0], "The servers have just started, without a leader.");
+});
+
+test("an own question is handed over as a file, which starts under Canvas's policy, and prints all steps", async () => {
+  const page = await edit({ viewport: { width: 1366, height: 650 } });
+  const steps = (await captions(page)).length;
+  await page.locator(".figure-question summary").nth(1).click();
+  await page.getByRole("button", { name: "Your own question" }).click();
+  await page.keyboard.insertText("Why does x←8 wait?");
+  for (const [index, answer] of ["Too old", CAPTION, "Too large", "No leader"].entries())
+    await page.getByLabel(`Answer ${"ABCD"[index]}`, { exact: true }).fill(answer);
+  await page.getByLabel("Answer B is right").check();
+  await page.getByLabel("Why is that right?").fill("Two of five are too few.");
+  assert.deepEqual(await axeFindings(page), []);
+  const { bytes } = await savedBy(page, "figure-file");
+
+  const headers = { "content-type": "text/html", "content-security-policy": "script-src 'self' 'unsafe-eval' 'unsafe-inline'" };
+  await page.route("**/upload.html", (route) => route.fulfill({ headers, body: bytes }));
+  await page.goto(`${site.site.url}upload.html`);
+  await ready(page);
+  await readUntil(page, named(page, CAPTION));
+  await named(page, CAPTION).click();
+  await appears(page, page.locator("#sentence", { hasText: "Right. Two of five are too few." }));
+
+  await page.emulateMedia({ media: "print" });
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  assert.equal(await page.locator(".printed-steps figure:visible").count(), steps);
+  const [sheet, host] = await Promise.all([".printed-steps", "raft-playground"].map((one) => page.locator(one).boundingBox()));
+  assert.ok(sheet.height <= host.height, "the element grows with its steps");
+  await page.evaluate(() => dispatchEvent(new Event("afterprint")));
+  assert.equal(await page.locator(".printed-steps").count(), 0);
+});
+
+test("Back closes the editor, and an edited figure is offered again, also in a later visit", async () => {
+  const page = await edit();
+  await page.getByLabel("Caption of step (a)").fill("Mine");
+  await page.goBack();
+  await appears(page, page.locator(".narrator", { hasText: "overwritten" }));
+  await control(page, "make-figure").click();
+  await opened(page);
+  assert.equal((await captions(page))[0], "Mine");
+
+  await page.goto(`${site.site.url}teach/`);
+  await page.getByText("Your earlier figures (1)").click();
+  await control(page, "figure-reopen").click();
+  await opened(page);
+  assert.equal((await captions(page))[0], "Mine");
 });

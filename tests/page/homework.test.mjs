@@ -133,7 +133,7 @@ test("lecturers choose an Excel workbook, and download the points of each studen
   await page.getByRole("button", { name: "Check" }).click();
   await page.getByRole("status").filter({ hasText: "a.xlsx: 2 codes, 2 valid" }).waitFor();
   await page.locator("#file").setInputFiles({ name: "a.xlsx", mimeType: "application/octet-stream", buffer: buffer.subarray(0, 99) });
-  await page.getByRole("status").filter({ hasText: "Can't read a.xlsx: the workbook is damaged. Save it again" }).waitFor();
+  await page.getByRole("status").filter({ hasText: "Can't check a.xlsx: the workbook is damaged. Save it again" }).waitFor();
   assert.deepEqual(errors, []);
 });
 

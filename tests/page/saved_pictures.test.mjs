@@ -24,13 +24,19 @@ async function view(bytes) {
 function misplacedTexts() {
   const whole = document.documentElement.getBoundingClientRect();
   const all = [...document.querySelectorAll("text")].map((text) => ({ text, box: text.getBoundingClientRect() }));
-  const traced = all.filter(({ text }) => text.ownerSVGElement === document.documentElement);
+  const traced = all.filter(({ text }) => !text.closest("g[transform]"));
   const isBefore = (one, other) => one.right <= other.left + 1.5 || one.bottom <= other.top + 4;
   const outside = all.filter(({ box }) => box.left < 0 || box.top < 0 || whole.right < box.right || whole.bottom < box.bottom);
   const covered = traced.filter(({ box }) =>
     traced.some(({ box: other }) => other !== box && !isBefore(box, other) && !isBefore(other, box)),
   );
   return [...outside, ...covered].map(({ text }) => text.textContent);
+}
+
+/** In the viewer: the size of the smallest text in points, if the picture is 16 cm wide. */
+function smallestTextAt16cm() {
+  const sizes = [...document.querySelectorAll("text")].map((text) => Number.parseFloat(getComputedStyle(text).fontSize) * text.getCTM().d);
+  return (Math.min(...sizes) / document.documentElement.width.baseVal.value) * (16 / 2.54) * 72;
 }
 
 /** The largest difference in color between an SVG and a PNG, in squares of the size of a letter, because programs smooth edges differently. */
@@ -66,7 +72,11 @@ async function checked({ name, bytes }) {
   assert.doesNotMatch(String(bytes), /<(foreignObject|script|style|image)| (class|style|tabindex|textLength)=|var\(|NaN/, name);
   assert.match(String(bytes), /^<svg[^>]*role="img"[^>]*><title>[^<]+<\/title><desc>[^<]+<\/desc><rect[^>]*fill="#ffffff"/, name);
   assert.doesNotMatch(String(bytes), / opacity="0/, `nothing in ${name} is caught while it fades in`);
+  const ids = String(bytes).match(/ id="[^"]*"/g) ?? [];
+  assert.deepEqual([String(bytes).split("<svg").length, new Set(ids).size], [2, ids.length], `${name} is one SVG, with unique ids`);
   const lines = await view(bytes);
+  const points = await viewer.evaluate(smallestTextAt16cm);
+  assert.ok(points >= 7, `${name} has text of ${points} pt`);
   assert.deepEqual(await viewer.evaluate(misplacedTexts), [], name);
   const found = await difference(bytes, byRsvg(bytes));
   assert.ok(found < MAX_DIFFERENCE, `${name} differs by ${found} in rsvg-convert`);
@@ -178,8 +188,10 @@ for (const scenario of [CROWDED, ...sampleOf(LESSONS, 100)]) {
   test(`${scenario.split("\n")[0]}: its sheets can be read, and look the same in rsvg-convert`, async () => {
     const { page, errors } = await figure(scenario);
     await checked(await savedBy(page, "figure-svg"));
-    await control(page, "figure-logs").click();
-    await checked(await savedBy(page, "figure-svg"));
+    for (const kind of ["figure-logs", "figure-messages"]) {
+      await control(page, kind).click();
+      await checked(await savedBy(page, "figure-svg"));
+    }
     assert.deepEqual(errors, []);
   });
 }

@@ -12,13 +12,16 @@ after(stop);
 
 const OWN = "title Mine\nservers 3\nelect S2\nask Does S2 lead?\ndecide S2 leads term 1\nsay That was it.\n";
 
+/** The main button at the end of a lesson. */
+const onward = (page) => page.locator(".forward").getByRole("button", { name: "Continue" });
+
 /** Goes to the next question, or to the end of the lesson. */
 async function readOn(page) {
   const hasStopped = () => !document.querySelector("raft-playground").state?.playing;
   for (let step = 0; step < 40; step += 1) {
     await until(page, () => document.querySelector("raft-playground")?.state);
     if (await control(page, "show-answer").isVisible()) return "question";
-    if (await page.locator("#next").isVisible()) return "end";
+    if (await onward(page).isVisible()) return "end";
     await page.locator('[data-control="next-sentence"]:visible').first().click();
     await until(page, hasStopped);
   }
@@ -56,7 +59,7 @@ test("a lecturer makes one link, and a student hands in one code for all lessons
   await page.reload();
   await page.getByText("Number 0099887: lesson 1 of 2").waitFor();
   await finish(page);
-  await page.getByRole("button", { name: "Next lesson" }).click();
+  await onward(page).click();
   await page.getByText("lesson 2 of 2").waitFor();
 
   // The student goes on at another computer.
@@ -68,7 +71,7 @@ test("a lecturer makes one link, and a student hands in one code for all lessons
   await other.page.goto(onward);
   await other.page.getByText("Number 0099887: lesson 2 of 2").waitFor();
   await finish(other.page);
-  await other.page.getByRole("button", { name: "Show my code" }).click();
+  await onward(other.page).click();
   const code = await other.page.getByLabel("Hand in this code").inputValue();
   assert.match(code, /^raft1\.basics-1-crash\.0099887\.\S+\+raft1\.own-[0-9a-f]{8}\.0099887\.\S+$/);
   const [program, ...words] = process.env.BUILT_LAB ? [process.env.BUILT_LAB] : ["cargo", "xtask"];
@@ -168,7 +171,16 @@ test("two tabs share their work, and first answers stay whichever tab gave them"
     /^raft1\.own-\w+\.maximiliane-872d14e4\.\w+\.no\.shown\.unfinished\./,
   );
 
-  await page.getByText("You got 0 of 2 points in the lessons that you have begun.").waitFor();
+  await page.getByText("You got 0 of 3 points.").waitFor();
+  const checker = await page.context().newPage();
+  await checker.goto(`${site.url}check.html`);
+  await checker.getByLabel("Students and codes").fill(await page.getByLabel("Hand in this code").inputValue());
+  await checker.getByRole("button", { name: "Check", exact: true }).click();
+  await checker.getByText("knows only what was handed in").waitFor();
+  await checker.getByLabel("The homework’s link").fill(address);
+  await checker.keyboard.press("Enter");
+  await checker.getByText("0 of 3 points. Missing: basics-1-crash").waitFor();
+  await checker.close();
 
   await answer(page, "No");
   await finish(page);
@@ -177,7 +189,7 @@ test("two tabs share their work, and first answers stay whichever tab gave them"
   await second.bringToFront();
   await finish(second);
   // The first tab still waits after lesson 1.
-  await page.getByRole("button", { name: "Next lesson" }).click();
+  await onward(page).click();
   assert.match(await page.getByLabel("Hand in this code").inputValue(), /^raft1\.own-\S+\.no\.no\.\w+\+raft1\.basics-1-crash\./);
   await page.getByText("You got 1 of 3 points.").waitFor();
   assert.deepEqual(errors, []);
@@ -202,7 +214,7 @@ test("on a phone, the cluster stays visible after each answer", async () => {
       assert.equal(await look(page, hidden), 0, lesson);
     }
     assert.equal(await look(page, hidden), 0, `the end of ${lesson}`);
-    await page.locator("#next").click();
+    await onward(page).click();
   }
 });
 

@@ -228,7 +228,9 @@ class Controller {
   async #prepareForPrint(signal) {
     const { loader, settings } = this.#context;
     const program = await loader.whenLoaded(settings.language);
-    if (!signal.aborted) await Promise.all(firstViews(settings).map(program.prepare_views));
+    if (signal.aborted) return;
+    const isFigure = /^\s*at\s+\S+\s+event\s/m.test(settings.scenarioText ?? "");
+    await Promise.all([...firstViews(settings).map(program.prepare_views), isFigure && program.prepare_print()]);
   }
 
   // ── Runs ──

@@ -58,5 +58,8 @@ export function withoutWriteRaftScreen(language) {
 const screen = (lang, title, children) =>
   element("div", { className: "screen", role: "alert", dir: "ltr", lang }, [element("h2", {}, [title]), ...children]);
 
-/** The message of an error, which isn't translated. @param {string} textContent */
-const errorText = (textContent) => element("pre", { textContent, lang: "en" });
+const MAX_ERROR_LENGTH = 600;
+
+/** The message of an error, which isn't translated. It can quote a whole script. @param {string} message */
+const errorText = (message) =>
+  element("pre", { textContent: message.length > MAX_ERROR_LENGTH ? `${message.slice(0, MAX_ERROR_LENGTH)} …` : message, lang: "en" });

@@ -19,12 +19,13 @@ export interface Program {
   ): Playground;
   prepare(query: string, text: string | undefined, forGuests: boolean): Promise<void>;
   prepare_views(name: string): Promise<void>;
+  prepare_print(): Promise<void>;
   settings(): string[];
   locked(query: string): string[];
   lessons(): string[];
   course(): Promise<string>;
   review(text: string): Promise<string>;
-  check_codes(file: Uint8Array, past: string, passes: Uint8Array, separator: string): Promise<string>;
+  check_codes(file: Uint8Array, past: string, passes: Uint8Array, separator: string, link: string): Promise<string>;
   unfinished_code(lesson: string, number: string, answers: string): Promise<string | undefined>;
   written_code(task: string, number: string, text: string): Promise<string | undefined>;
   transfer_progress(file?: string): Promise<string>;
@@ -48,6 +49,7 @@ export interface Playground {
   open(fragment: string): Promise<unknown>;
   go(path: string): void;
   share(): void;
+  set_printing(isPrinting: boolean, isInFrame: boolean): void;
   show_guests(
     log: string,
     servers: number[],

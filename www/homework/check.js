@@ -35,22 +35,25 @@ async function check(table) {
     await new Promise((resolve) => setTimeout(resolve, 20));
     /** @type {(verdicts: number[]) => Promise<CheckedCodes>} */
     const checkWith = async (verdicts) =>
-      JSON.parse(await check_codes(bytes, pastLessons + ownScenarios, Uint8Array.from(verdicts), SEPARATOR));
+      JSON.parse(await check_codes(bytes, pastLessons + ownScenarios, Uint8Array.from(verdicts), SEPARATOR, byId("link").value));
     // The first pass finds the solutions for Write Raft. If there are any, a second pass counts their verdicts.
     const firstPass = await checkWith([]);
     const solutions = firstPass[3];
-    const [summary, grades, results, , csvLines] = solutions.length ? await checkWith(await runSolutions(solutions, table)) : firstPass;
+    const [summary, grades, results, , csvLines, completeness] = solutions.length
+      ? await checkWith(await runSolutions(solutions, table))
+      : firstPass;
     if (latestTable !== table) return;
     byId("summary").replaceChildren(...summary.split("\n").filter(Boolean).map(summaryLine));
     fillTable("points", grades);
+    byId("completeness").textContent = completeness;
     fillTable("each", results);
     byId("download").href = URL.createObjectURL(new Blob([BYTE_ORDER_MARK, csvLines.join("\r\n")], { type: "text/csv" }));
     byId("results").hidden = !results[1];
     if (results[1]) showStatus(`${file ? `${file}: ` : ""}${summary.split("\n")[0]}`);
     else showError(`There are no codes in ${file ?? "this text"}.`);
   } catch (error) {
-    // The program rejects an unreadable file with a string.
-    if (typeof error === "string") showError(`Can't read ${file}: ${error}.`);
+    // The program rejects an unreadable file or link with a string.
+    if (typeof error === "string") showError(`Can't check ${file ?? "the codes"}: ${error}.`);
     else showError(`Can't check the codes: ${/** @type {Error} */ (error).message}. Reload the page and try again.`);
   }
 }
@@ -104,6 +107,8 @@ document.querySelector("form")?.addEventListener("submit", (event) => {
   else if (latestTable?.file) check(latestTable);
   else showError("Paste a table, or choose its file.");
 });
+
+byId("link").addEventListener("change", () => latestTable && check({ ...latestTable }));
 
 const fileInput = byId("file");
 fileInput.addEventListener("change", async () => {

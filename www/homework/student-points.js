@@ -11,13 +11,14 @@ const PASSES = 1;
  *
  * @param {string[]} codes
  * @param {string[]} ownScenarios the texts of the lecturer's own scenarios
+ * @param {string} link that of the homework, to count all its lessons; or empty
  */
-export async function pointsOf(codes, ownScenarios) {
+export async function pointsOf(codes, ownScenarios, link) {
   const [{ check_codes }, pastLessons] = await loadChecker();
   const table = new TextEncoder().encode(codes.join("+"));
   const verdicts = new Uint8Array(codes.length).fill(PASSES);
   /** @type {CheckedCodes} */
-  const [, [titles, cells]] = JSON.parse(await check_codes(table, pastLessons + ownScenarios.map(asPastLesson).join(""), verdicts, ","));
-  // The last columns are “total (of 6)” and “note”.
-  return `${cells.at(-2)} of ${counted(Number(titles.at(-2)?.replace(/\D/g, "")), "point")}`;
+  const checked = JSON.parse(await check_codes(table, pastLessons + ownScenarios.map(asPastLesson).join(""), verdicts, ",", link));
+  const [[total], most] = checked[6];
+  return `${total} of ${counted(most, "point")}`;
 }

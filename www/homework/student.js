@@ -3,7 +3,7 @@ import { load as loadProgram } from "../element/program/load.js";
 import { unpack } from "../write/storage/packed.js";
 import { storeOf } from "../write/storage/saved-code.js";
 import { byId } from "./by-id.js";
-import { MAX_TEXT_LENGTH, OWN_PREFIX, unpackScenario, WRITE_PREFIX } from "./homework-link.js";
+import { linkWith, MAX_TEXT_LENGTH, OWN_PREFIX, unpackScenario, WRITE_PREFIX } from "./homework-link.js";
 import { copy, formIn, playgroundFor, show, showError } from "./homework-view.js";
 import { isStudentNumber, NUMBER_RULE, numberIn, patternOf } from "./student-number.js";
 import { pointsOf } from "./student-points.js";
@@ -31,10 +31,7 @@ export async function startHomework(homework, packedCode) {
     event.preventDefault();
     submitNumber(homework);
   });
-  byId("next").addEventListener("click", () => {
-    showWork(homework);
-    byId("state").focus();
-  });
+  byId("next").addEventListener("click", () => goOn(homework));
   byId("early").addEventListener("click", () => {
     handInEarly(homework).catch(({ message }) => showError("state", `Can't make the code: ${message}. Reload the page.`));
   });
@@ -48,6 +45,12 @@ export async function startHomework(homework, packedCode) {
   for (const type of ["storage", "visibilitychange"]) addEventListener(type, () => syncWithOtherTabs(homework));
   if (homework.number) showWork(homework, notice);
   else askForNumber(homework);
+}
+
+/** @param {Homework} homework */
+function goOn(homework) {
+  showWork(homework);
+  byId("state").focus();
 }
 
 /** @param {Homework} homework */
@@ -132,9 +135,12 @@ async function showWork(homework, notice = "") {
     const done = new Text(`${status} is done.`);
     byId("state").replaceChildren(done);
     describePoints(homework, [detail.code]).then((points) => done.appendData(` ${points}`));
+    show("done", false);
+    playground.addEventListener("next", () => goOn(homework));
+    // A lesson goes on with its own main button.
+    if (!playground.hasAttribute("write")) return;
     byId("next").textContent = codes.length + 1 < lessons.length ? "Next lesson" : "Show my code";
     show("next");
-    show("done", false);
     byId("next").scrollIntoView({ block: "nearest" });
   });
   byId("place").replaceChildren(playground);
@@ -162,25 +168,25 @@ async function handInEarly(homework) {
   // A task of Write Raft has no code until it is solved.
   const partialCodes = name?.startsWith(WRITE_PREFIX) ? [] : [(await unfinished_code(name ?? text, homework.number ?? "", answers)) ?? ""];
   if (codes.length + partialCodes.length === 0) return showError("state", "There is nothing to hand in yet: solve this exercise first.");
-  showCodes(homework, [...codes, ...partialCodes], " in the lessons that you have begun");
+  showCodes(homework, [...codes, ...partialCodes]);
   byId("code").focus();
 }
 
 /** Shows what to hand in, and its points. @param {Homework} homework @param {string[]} codes */
-async function showCodes(homework, codes, scope = "") {
+async function showCodes(homework, codes) {
   // If other codes are shown in the meantime, this text is no longer on the page.
   const score = new Text("Counting your points …");
   byId("score").replaceChildren(score);
   byId("code").value = codes.join("+");
   show("done");
-  score.data = await describePoints(homework, codes, scope);
+  score.data = await describePoints(homework, codes, linkWith(homework.lessons.map((lesson) => ["do", lesson])));
 }
 
 /** @param {Homework} homework @param {string[]} codes */
-async function describePoints({ lessons }, codes, scope = "") {
+async function describePoints({ lessons }, codes, link = "") {
   try {
     const ownScenarios = (await Promise.all(lessons.map(readLesson))).flatMap(({ text }) => text ?? []);
-    return `You got ${await pointsOf(codes, ownScenarios)}${scope}.`;
+    return `You got ${await pointsOf(codes, ownScenarios, link)}.`;
   } catch {
     return "Can't count your points now. Your code has them all the same.";
   }

@@ -6,6 +6,7 @@ interface SpecialElements {
   code: HTMLTextAreaElement;
   codes: HTMLTextAreaElement;
   file: HTMLInputElement;
+  link: HTMLInputElement;
   preview: HTMLDialogElement;
   download: HTMLAnchorElement;
 }
@@ -34,6 +35,8 @@ export type CheckedCodes = [
   results: string[][],
   solutionsToRun: [task: string, code: string][],
   csvLines: string[],
+  completeness: string,
+  totals: [ofStudents: number[], most: number],
 ];
 
 /** What `course` in src/element.rs returns, as JSON. `path` has the minutes of the shortest path with the lesson. */

@@ -1,9 +1,8 @@
 // Traces HTML into SVG as the browser has laid it out, because only browsers draw a <foreignObject>. It knows the CSS that the logs use.
 import { escaped, isHidden, paint, rounded, tag } from "./markup.js";
-import { copyOf } from "./shapes.js";
-/** @import { Attributes } from "./markup.js" */
+import { groupOf } from "./shapes.js";
+/** @import { Attributes, Box } from "./markup.js" */
 
-/** @typedef {{ x: number, y: number, width: number, height: number }} Box */
 /** @typedef {(onScreen: DOMRect) => Box} Locate */
 
 const COLOR = /(rgba?|color)\([^)]*\)/;
@@ -36,7 +35,7 @@ export function replacePseudoElements(root) {
 export function trace(element, locate) {
   const [style, box] = [getComputedStyle(element), locate(element.getBoundingClientRect())];
   if (isHidden(style)) return "";
-  if (element instanceof SVGElement) return copyOf(element, { ...box, overflow: style.overflowX });
+  if (element instanceof SVGSVGElement) return groupOf(element, box);
   element.normalize();
   const children = [...element.childNodes].map((child) => (child instanceof Element ? trace(child, locate) : words(child, style, locate)));
   const content =

@@ -1,6 +1,7 @@
 // SVG as text. A host page's security policy would refuse a <style> that is made as an element.
 
 /** @typedef {Record<string, string | number | undefined>} Attributes */
+/** @typedef {{ x: number, y: number, width: number, height: number }} Box */
 
 /** XML forbids most control characters, so they become spaces. @param {string} text */
 export const escaped = (text) =>

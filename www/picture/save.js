@@ -36,8 +36,8 @@ function ofOffprint(picture) {
     width: box.width * scale,
     height: box.height * scale,
   }));
-  const described = [...picture.querySelectorAll("div[role=img]")].map((one) =>
-    [one.nextElementSibling?.textContent, one.getAttribute("aria-label")].join(" ").trim(),
+  const described = [...picture.querySelectorAll("figure, :not(figure):has(> div[role=img])")].map((one) =>
+    [one.querySelector("figcaption")?.textContent, one.querySelector("div[role=img]")?.getAttribute("aria-label")].join(" ").trim(),
   );
   const title = picture.firstElementChild?.getAttribute("title") ?? "";
   return drawing(picture, turns + content, { width, height, title, description: described.join("\n") });

@@ -1,6 +1,6 @@
 // Copies an SVG of the page with its computed styles as attributes, so that it needs no style sheet.
 import { escaped, isHidden, paint, rounded, tag } from "./markup.js";
-/** @import { Attributes } from "./markup.js" */
+/** @import { Attributes, Box } from "./markup.js" */
 
 /** These are written where they change. */
 const INHERITED = [
@@ -17,6 +17,29 @@ const INHERITED = [
 const NOT_INHERITED = ["opacity", "transform", "dominant-baseline", "clip-path", "mask", "marker-start", "marker-end", "filter", "rx"];
 const PAGE_ONLY = /^(class|style|tabindex|role|xmlns|textLength|lengthAdjust|aria-.*|data-.*)$/;
 const SHAPES = "rect, circle, ellipse, line, path, polygon, polyline";
+
+const OF_VIEWPORT = { viewBox: undefined, preserveAspectRatio: undefined, width: undefined, height: undefined };
+
+/**
+ * An SVG as a group in a box, because programs for slides misplace a nested one. Its ids get a prefix, because a sheet has several.
+ *
+ * @param {SVGSVGElement} svg
+ * @param {Box} box
+ */
+export function groupOf(svg, box) {
+  const view = svg.hasAttribute("viewBox") ? svg.viewBox.baseVal : { ...box, x: 0, y: 0 };
+  const stretched = [box.width / view.width, box.height / view.height];
+  const [across, down] = svg.getAttribute("preserveAspectRatio") === "none" ? stretched : stretched.fill(Math.min(...stretched));
+  const x = box.x + box.width / 2 - across * (view.x + view.width / 2);
+  const y = box.y + box.height / 2 - down * (view.y + view.height / 2);
+  const transform = `matrix(${across.toFixed(4)} 0 0 ${down.toFixed(4)} ${rounded(x)} ${rounded(y)})`;
+  const number = [...(svg.closest(".offprint")?.querySelectorAll("svg") ?? [])].indexOf(svg);
+  // Quotes in texts are escaped, so only attributes match.
+  return copyOf(svg, { ...OF_VIEWPORT, transform })
+    .replace(/^<svg/, "<g")
+    .replace(/svg>$/, "g>")
+    .replace(/ id="|="url\(#/g, `$&p${number}-`);
+}
 
 /**
  * @param {Element} element

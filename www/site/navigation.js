@@ -96,6 +96,8 @@ export function followRoutes(app, site) {
   const left = new Map();
   let here = history.state?.entry ?? 0;
   let path = app.dataset.path ?? "";
+  /** The editor of figures has an entry of its own, at the address of its run. */
+  let isEditing = "editing" in app.dataset;
   /** Whether the address has changed the place, which has its entry then. */
   let isLed = false;
 
@@ -121,16 +123,19 @@ export function followRoutes(app, site) {
   };
   const observer = new MutationObserver(() => {
     const earlier = path;
+    const wasEditing = isEditing;
     path = app.dataset.path ?? "";
+    isEditing = "editing" in app.dataset;
     show();
-    if (isLed || path === earlier) return;
-    if (PLAYGROUND.test(earlier) && PLAYGROUND.test(path)) return history.replaceState(history.state, "", addressOf(path));
+    const isSameView = isEditing === wasEditing;
+    if (isLed || (isSameView && path === earlier)) return;
+    if (isSameView && PLAYGROUND.test(earlier) && PLAYGROUND.test(path)) return history.replaceState(history.state, "", addressOf(path));
     left.delete(here);
     history.replaceState({ entry: here, path: earlier, session: before() }, "");
     here = Date.now() + Math.random();
-    history.pushState({ entry: here, path, session: now() }, "", addressOf(path));
+    history.pushState({ entry: here, path, session: now() }, "", path === earlier ? location.href : addressOf(path));
   });
-  observer.observe(app, { attributeFilter: ["data-path", "data-presenting"] });
+  observer.observe(app, { attributeFilter: ["data-path", "data-editing", "data-presenting"] });
   // Where the header lies over the playground, it gives way to a card.
   const giveWay = () => header()?.classList.toggle("gives-way", "inspecting" in app.dataset);
   new MutationObserver(giveWay).observe(app, { attributeFilter: ["data-inspecting"] });

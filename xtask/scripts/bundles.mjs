@@ -99,12 +99,19 @@ export async function scripts(layout, options) {
   return Object.fromEntries(await Promise.all(bundled));
 }
 
-/** The element for a saved page, which contains the program (www/element/downloads.js). */
-export function standaloneScript() {
+/** The module for glue.js. @param {string} glue a classic script that puts the exports of the program into the variable `program` */
+export const glueModule = (glue) => `export const createProgram = () => { ${glue}; return program; };`;
+
+/**
+ * The element for a saved page, which contains the program (www/element/downloads.js).
+ *
+ * @param {string} [glue] without it, the page imports a `data:` address, which the policies of course platforms forbid
+ */
+export function standaloneScript(glue) {
   const modules = {
     "language/translated.js": translatedModule({ hasWriteRaft: false }),
     "element/program/load.js": 'export * from "./load-inline.js";',
-    "element/program/glue.js": 'export * from "./glue-inline.js";',
+    "element/program/glue.js": glue ? glueModule(glue) : 'export * from "./glue-inline.js";',
   };
   return bundle("element/raft-playground.js", { modules });
 }

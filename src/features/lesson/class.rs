@@ -28,7 +28,7 @@ impl State {
         } else if player.has_next_step() || player.replay_offer().is_some() {
             player.next_step();
         } else {
-            self.presented += 1;
+            self.gone_on += 1;
             let next = player.current_lesson().and_then(lessons::Lesson::next);
             let open = next.map(|lesson| Command::Lesson(lesson::Command::Open(lesson.name)));
             // If the host page has locked this, it opens the next one itself.
@@ -209,6 +209,6 @@ mod tests {
             press(&mut page, "PageDown");
         }
         assert_eq!(page.player.lesson(), Some("basics-1-crash"));
-        assert!(0 < page.features.lesson.presented);
+        assert!(0 < page.features.lesson.gone_on);
     }
 }

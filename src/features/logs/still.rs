@@ -6,12 +6,14 @@ use scenario::Symbol;
 use sim::Status;
 
 use super::cells::{indexes, label, log_row};
-use super::columns::{Column, MarkedLog, Wanted, columns};
+use super::columns::{Column, MarkedLog, Wanted, columns, width_of};
 use super::copies::copies;
 use super::roster::Roster;
+use super::sight::KnownLog;
 use super::struck::Struck;
 use super::table::{self, Cell, FollowerProgress, MAX_UNFOLDED, MIN_COLUMNS, Row};
 use crate::features::prelude::*;
+use crate::features::shared::sight::Sight;
 use crate::ui::style;
 use crate::words;
 
@@ -23,6 +25,8 @@ const ROOM: u64 = 16;
 /// A longer state machine is left out.
 const MAX_STATE_LETTERS: usize = 14;
 const MAX_STRUCK_LETTERS: usize = 10;
+/// The room for matchIndex and nextIndex, or for the name of a compared cell.
+const SIGHT_LETTERS: usize = 9;
 
 /// The logs at one moment.
 pub(crate) struct StillLogs {
@@ -33,6 +37,8 @@ pub(crate) struct StillLogs {
     /// The indexes that the step of a lesson names.
     named: Vec<u64>,
     roster: Option<Roster>,
+    /// What one server knows, if the step shows only that.
+    sight: Option<Rc<Sight>>,
     is_lesson: bool,
     is_plain: bool,
 }
@@ -56,10 +62,11 @@ pub(crate) struct StillTables {
 }
 
 impl Log {
-    fn of(host: &Host, player: &Player) -> Log {
+    fn of(host: &Host, sight: Option<&Sight>, player: &Player) -> Log {
         let world = player.world();
         let progress = table::progress(world, host.id()).filter(|_| player.shows(Symbol::Indexes));
-        let MarkedLog { base, marks, .. } = table::marked(host, progress, player, false);
+        let MarkedLog { base, mut marks, .. } = table::marked(host, progress, player, false);
+        marks.extend(sight.and_then(|sight| Some(sight.knowledge.follower(host.id())?.match_index.0)));
         let cell = |index| Cell::new(host, Column::single(index), player, false);
         let cells = (base + 1..=host.log().last_index().0).map_while(cell).collect();
         let has_state = player.lesson().is_some() && !player.is_for_beginners() && !player.hides_commits();
@@ -91,16 +98,27 @@ impl Log {
 }
 
 impl StillLogs {
-    pub(crate) fn of(player: &Player, is_torn: bool) -> StillLogs {
+    pub(crate) fn of(player: &Player, is_torn: bool, sight: Option<Rc<Sight>>) -> StillLogs {
+        let compared = sight.iter().flat_map(|sight| &sight.cells).map(|cell| cell.index.0);
         StillLogs {
             is_torn,
-            logs: player.world().hosts().iter().map(|host| Log::of(host, player)).collect(),
+            logs: player.world().hosts().iter().map(|host| Log::of(host, sight.as_deref(), player)).collect(),
             sides: sides(player.world()),
-            named: player.named().entries.into_iter().map(|(_, index)| index).collect(),
-            roster: Roster::of(copies(player, &Screen::default()).as_ref(), player),
+            named: player.named().entries.into_iter().map(|(_, index)| index).chain(compared).collect(),
+            roster: if sight.is_some() {
+                None
+            } else {
+                Roster::of(copies(player, &Screen::default()).as_ref(), player)
+            },
             is_lesson: player.lesson().is_some(),
             is_plain: player.is_for_beginners(),
+            sight,
         }
+    }
+
+    /// The term and the index at which each log ends.
+    pub(crate) fn ends(&self) -> impl Iterator<Item = (Term, raft::LogIndex)> {
+        self.logs.iter().map(|log| log.host.log().end())
     }
 
     /// Draws the steps. Without a cluster beside them, they have to show the sides of a partition themselves.
@@ -112,8 +130,10 @@ impl StillLogs {
             all().flat_map(|row| row.cells.iter().zip(columns.iter())).filter(|(_, column)| column.is_wide);
         let command =
             commands.filter_map(|(cell, _)| Some(language::width(&cell.as_ref()?.label))).fold(3, usize::max);
-        let letters =
-            all().filter_map(|row| Some(language::width(row.machine.as_ref()?))).fold(0, usize::max);
+        let least_letters = if steps.iter().any(|step| step.sight.is_some()) { SIGHT_LETTERS } else { 0 };
+        let letters = all()
+            .filter_map(|row| Some(language::width(row.machine.as_ref()?)))
+            .fold(least_letters, usize::max);
         let struck = all().filter_map(|row| Some(row.struck.as_ref()?.letters())).fold(0, usize::max);
         let wide = columns.iter().filter(|column| column.is_wide).count();
         let folded = columns.iter().filter(|column| column.is_fold()).count();
@@ -126,13 +146,13 @@ impl StillLogs {
         let draw = |(step, rows): (&&StillLogs, &Vec<Rc<Row>>)| {
             let cuts = if is_alone { step.cuts() } else { Vec::new() };
             let table = html! {
-                <div class="logs">
+                <div class={classes!("logs", step.sight.is_some().then_some("as-known"))}>
                     <table>
                         { indexes(&columns, rows.first(), true, None) }
                         <tbody>{ for rows.iter().map(|row| log_row(&(row.clone(), columns.clone()))) }</tbody>
                     </table>
                     for below in cuts {
-                        <div class="still-cut" ~style={style(format!("--below:{below}"))}>{ zigzag(12 * columns.len() + 24) }</div>
+                        <div class="still-cut" ~style={style(format!("--below:{below}"))}>{ zigzag(3 * width_of(&columns) as usize + 4) }</div>
                     }
                 </div>
             };
@@ -187,6 +207,9 @@ impl StillLogs {
                     <li><i class="tick next" />{ translated("next to send") }</li>
                     <li><i class="tick match" />{ translated("matching") }</li>
                 }
+                if steps[shown.clone()].iter().any(|step| step.sight.is_some()) {
+                    <li><i class="swatch unknown" />{ translated("unknown to the server that decides") }</li>
+                }
                 for status in signed {
                     <li><b>{ text::sign(status) }</b>{ translated(status.name()) }</li>
                 }
@@ -238,7 +261,10 @@ fn shared_columns(steps: &[&StillLogs]) -> Vec<Column> {
     let labelled = || (start..=last).rev().filter(has_label);
     let news = labelled().filter(|index| is_news(index) && !is_contested(index));
     let most = if is_unfolded { MAX_WIDE_UNFOLDED } else { MAX_WIDE };
-    let focus = labelled().filter(is_contested).chain(news).take(most).collect();
+    // The only contested entry is the subject, with or without a command.
+    let contested: Vec<u64> = (start..=last).rev().filter(is_contested).collect();
+    let subjects = contested.iter().copied().filter(|index| contested.len() == 1 || has_label(index));
+    let focus = subjects.chain(news).take(most).collect();
     let narrow = if is_unfolded {
         (start..=last).collect()
     } else {
@@ -252,13 +278,36 @@ fn shared_columns(steps: &[&StillLogs]) -> Vec<Column> {
 fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -> Vec<Rc<Row>> {
     let (now, before) = (steps[step], steps[step.saturating_sub(1)]);
     let has_letters = !now.has_line(is_alone);
-    let struck = |log: &Log| log.deleted(before.logs.iter().find(|old| old.host.id() == log.host.id())?);
+    let sight = now.sight.as_deref();
+    let viewer = sight.and_then(|sight| now.logs.iter().find(|log| log.host.id() == sight.knowledge.server));
+    let struck = |log: &Log| {
+        let old = before.logs.iter().find(|old| old.host.id() == log.host.id())?;
+        let is_known = viewer.is_none_or(|viewer| viewer.host.id() == log.host.id());
+        if is_known { log.deleted(old) } else { None }
+    };
     let has_struck_column = now.logs.iter().any(|log| struck(log).is_some());
     let row = |log: &Log| {
         let Log { host, base, .. } = log;
-        let cell = |column: &Column| Some(Cell { terms: column.terms(host), ..log.cell(column.to)?.clone() });
+        let known = sight.map(|sight| KnownLog::of(host.id(), sight));
+        let cell = |column: &Column| {
+            // A leader takes a follower's log for its own, up to matchIndex.
+            let source = match (viewer, &known) {
+                (Some(viewer), Some(known))
+                    if column.to <= known.clear_to && viewer.term(column.to) != log.term(column.to) =>
+                {
+                    viewer
+                }
+                _ => log,
+            };
+            Some(Cell { terms: column.terms(&source.host), ..source.cell(column.to)?.clone() })
+        };
         Rc::new(Row {
             cells: columns.iter().map(cell).collect(),
+            known,
+            status: match sight.and_then(|sight| sight.knowledge.peer(host.id())) {
+                Some(peer) => peer.role.unwrap_or(Status::Follower),
+                None => host.status(),
+            },
             machine: Some(log.machine.clone()),
             struck: struck(log),
             has_struck_column,
@@ -295,7 +344,7 @@ fn in_words(rows: &[Rc<Row>], columns: &[Column]) -> String {
     groups.into_iter().map(sentence).collect::<Vec<_>>().join(language::gap())
 }
 
-/// The line of a split. It is cut off at the end of its box.
+/// The line of a split. It is stretched to the width of its box.
 fn zigzag(teeth: usize) -> Html {
-    html! { <svg><path class="tear" d={format!("M1 5{}", "l5-4 5 4".repeat(teeth))} /></svg> }
+    html! { <svg viewBox={format!("0 0 {} 6", 10 * teeth + 2)} preserveAspectRatio="none"><path class="tear" d={format!("M1 5{}", "l5-4 5 4".repeat(teeth))} /></svg> }
 }

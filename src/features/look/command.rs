@@ -8,6 +8,7 @@ use super::State;
 use crate::control::{Control, button};
 use crate::features::prelude::*;
 use crate::features::shared::options::Options;
+use crate::features::shared::screen::Paper;
 use crate::features::{files, lesson, loading, server, stage};
 
 commands! {
@@ -59,6 +60,8 @@ commands! {
         Adapt(String, Box<(Options, Option<String>)>);
         /// The visitor's preference for reduced motion has changed.
         ReduceMotion(bool) = IDLE;
+        /// The browser begins to print, with this room for a figure, or has ended.
+        Print(Option<Paper>) = IDLE;
     }
 }
 
@@ -245,6 +248,7 @@ impl CommandHandler<State> for Command {
             }
             Command::Adapt(name, settings) => apply_setting(&name, *settings, player, screen),
             Command::ReduceMotion(reduce) => screen.reduced_motion = reduce,
+            Command::Print(paper) => screen.tools.printing = paper,
         }
     }
 }

@@ -38,19 +38,20 @@ impl Page {
             true => self.reason_need(),
             false => (self.player.can_undo() && self.player.tells_replay()).then_some(Need::REASONS),
         };
-        let early = soon.filter(|need| !self.features.loading.has_fetched_early && need.is_missing());
         // A host page prefetches nothing, but a visitor who has begun to play will soon tap a server.
         let is_playing = self.player.can_undo() && self.screen.plays_by_hand(&self.player);
-        let card = Some(Need::Part(Part::Inside))
-            .filter(|need| is_playing && !self.features.loading.has_fetched_card && need.is_missing());
+        let card = is_playing.then_some(Need::Part(Part::Inside));
+        // Print can't wait for a download.
+        let print = self.player.is_figure().then_some(Need::Part(Part::Figure));
         let loading = &mut self.features.loading;
-        loading.has_fetched_early |= early.is_some();
-        loading.has_fetched_card |= card.is_some();
+        let mut early: Vec<Need> = [soon, card, print].into_iter().flatten().collect();
+        early.retain(|need| need.is_missing() && !loading.fetched_early.contains(need));
+        loading.fetched_early.extend(&early);
         let wanted = loading
             .missing
             .iter()
             .copied()
-            .chain(early.into_iter().chain(card).filter(|need| !loading.missing.contains(need)));
+            .chain(early.into_iter().filter(|need| !loading.missing.contains(need)));
         let is_new = |need: &Need| loading.failure.is_none() && !loading.requested.contains(need);
         let new: Vec<Need> = wanted.filter(is_new).collect();
         loading.requested.extend(&new);
@@ -187,6 +188,7 @@ impl Page {
             card,
             (self.player.selected_server().is_some() && screen.looks_inside(&self.player))
                 .then_some(LazyFeature::Inside),
+            self.player.viewpoint().map(|_| LazyFeature::Inside),
             LazyFeature::of_cell(&self.player).filter(|_| has_logs),
             self.player.shows_trace().then_some(LazyFeature::Traces),
         ];

@@ -4,21 +4,24 @@
 //!
 //! - The editor works on a `recording`, so the visitor's run stays as it is.
 //! - A figure leaves as an ordinary scenario (`script`), so its readers need nothing of this part.
-//! - Each edit goes into the `draft` at once. The editor itself lasts only while it is shown.
+//! - Each edit goes into the `draft` at once, and on the site also into the browser's storage. The editor itself lasts only while it is shown.
 
 mod captions;
 mod command;
 mod draft;
 mod editor;
 mod model;
+mod outputs;
+mod own_question;
 mod pictures;
-mod proposal;
 mod questions;
 mod recording;
 mod script;
+mod sheet;
 mod view;
 
 use crate::features::prelude::*;
+use crate::features::shared::screen::Paper;
 use editor::Editor;
 
 pub use command::Command;
@@ -28,20 +31,27 @@ pub use command::Command;
 pub struct State {
     /// While it is shown: the editor, or why there is none.
     editor: Option<Result<Editor, &'static str>>,
-    show: pictures::Show,
-    /// The step to save as a picture; `None` for all.
-    chosen: Option<usize>,
+    outputs: outputs::Outputs,
+    /// The diagram of messages, while that kind of picture is chosen. It takes a replay, so it is kept.
+    messages: Option<Html>,
+    /// All steps of the figure that the visitor reads, while the browser prints.
+    printed: Option<Html>,
     /// Whether the run plays on afterwards.
     was_playing: bool,
 }
 
 impl Feature for State {
     fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
-        view::view(&cx.for_feature(), on)
+        match cx.player.scene {
+            Scene::Figure => view::view(&cx.for_feature(), on),
+            _ => self.printed.clone().unwrap_or_default(),
+        }
     }
 
     fn begin_run(&mut self) {
-        (self.editor, self.chosen) = (None, None);
+        self.editor = None;
+        self.messages = None;
+        self.outputs.chosen = outputs::Chosen::All;
     }
 
     fn sync(&mut self, player: &Player, screen: &mut Screen) {
@@ -52,7 +62,23 @@ impl Feature for State {
         } else if self.editor.is_none() {
             self.editor = Some(Editor::open(player, &screen.tools.figure_draft));
         }
+        if let (Some(Ok(editor)), None) = (&mut self.editor, &self.messages) {
+            self.messages = self.outputs.messages(editor);
+        }
+        let printed = self.printed.take();
+        self.printed = screen.tools.printing.and_then(|paper| printed.or_else(|| for_print(player, paper)));
     }
+}
+
+/// All steps of the open figure. In homework, the later ones would give the answers away.
+fn for_print(player: &Player, paper: Paper) -> Option<Html> {
+    if !player.is_figure() || player.student().is_some() {
+        return None;
+    }
+    let mut reader = Player::new(sim::Setup::default());
+    reader.begin(Experiment::new(player.run.scenario().clone()).ok()?);
+    let sheet = outputs::Outputs { paper, ..Default::default() }.sheet(&mut Editor::open(&reader, &[]).ok()?);
+    Some(html! { <div class="printed-steps"><h2>{ &sheet.title }</h2>{ sheet.draw() }</div> })
 }
 
 #[cfg(all(test, not(target_arch = "wasm32")))]

@@ -1,6 +1,6 @@
 //! What `homework.js`, `check.js` and *Write Raft* ask about lessons and completion codes.
 
-use homework::{Class, Code, Number, Past, Review, RunVerdict};
+use homework::{Assignment, Class, Code, Number, Past, Review, RunVerdict};
 use lessons::{LESSONS, Lesson, Path, Stop};
 use player::ANSWER_SEPARATOR;
 
@@ -15,7 +15,7 @@ pub(crate) struct HomeworkCode {
     pub(crate) written_code: fn(&str, &str, &str) -> Option<String>,
 }
 
-type CheckCodes = fn(Vec<u8>, &str, &[u8], char) -> Result<String, String>;
+type CheckCodes = fn(Vec<u8>, &str, &[u8], char, &str) -> Result<String, String>;
 
 entry! {
     pub(crate) fn functions() -> &'static HomeworkCode, in homework {
@@ -23,8 +23,19 @@ entry! {
     }
 }
 
-fn check_codes(file: Vec<u8>, past: &str, passes: &[u8], separator: char) -> Result<String, String> {
-    let mut class = Class::check_with(&homework::table_of(file)?, Past::new(past));
+fn check_codes(
+    file: Vec<u8>,
+    past: &str,
+    passes: &[u8],
+    separator: char,
+    link: &str,
+) -> Result<String, String> {
+    let assignment = (!link.trim().is_empty()).then(|| Assignment::of_link(link)).transpose()?;
+    let texts = [past, assignment.as_ref().map_or("", Assignment::own_texts)].concat();
+    let mut class = Class::check_with(&homework::table_of(file)?, Past::new(&texts));
+    if let Some(assignment) = assignment {
+        class.set_assignment(assignment);
+    }
     // As in `www/write/sandbox/grading.js`.
     class.take_verdicts(passes.iter().map(|verdict| match verdict {
         0 => RunVerdict::Fails,
@@ -34,7 +45,16 @@ fn check_codes(file: Vec<u8>, past: &str, passes: &[u8], separator: char) -> Res
     let to_run: Vec<Vec<String>> = class.to_run().map(|(task, text)| vec![task.to_owned(), text]).collect();
     let results: Vec<Vec<String>> = class.results().map(Vec::from).collect();
     let lines: Vec<String> = class.grade_lines_with(separator).collect();
-    Ok(serde_json::to_string(&(class.summary(), class.grades(), results, to_run, lines)).unwrap_or_default())
+    Ok(serde_json::to_string(&(
+        class.summary(),
+        class.grades(),
+        results,
+        to_run,
+        lines,
+        class.completeness(),
+        class.totals(),
+    ))
+    .unwrap_or_default())
 }
 
 fn course() -> String {

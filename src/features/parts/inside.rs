@@ -12,6 +12,7 @@ use player::decision::Decision;
 use crate::features::prelude::*;
 use crate::features::{Command as AnyCommand, time};
 pub use command::Command;
+pub(crate) use sight::of as sight_of;
 
 /// The open card.
 #[derive(Default)]
@@ -47,7 +48,7 @@ impl Feature for State {
     fn sync(&mut self, player: &Player, screen: &mut Screen) {
         let Some(host) = player.selected_host().filter(|_| screen.looks_inside(player)) else {
             *self = State::default();
-            screen.tools.sight = None;
+            screen.tools.sight = sight::of_figure(player, screen.tools.sight.take());
             return;
         };
         // The moments on the way to the next decision mean nothing.

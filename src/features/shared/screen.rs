@@ -82,6 +82,16 @@ pub enum Detail {
     Tools,
 }
 
+/// What the sheet of a figure is made for.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum Paper {
+    /// It has a fixed width, and grows downward.
+    #[default]
+    Page,
+    /// It is wider than high.
+    Slide,
+}
+
 /// The line of a session whose drawer is closed. Other scenes have no drawer, and lines of their own.
 pub(crate) const WITHOUT_TOOLS: &str = "scene simple";
 
@@ -117,6 +127,8 @@ pub(crate) struct ToolFacts {
     pub(crate) has_drawn_logs: bool,
     /// What the visitor has edited in *Make a figure*, as lines of a session.
     pub(crate) figure_draft: Vec<String>,
+    /// The room for a figure, while the browser prints.
+    pub(crate) printing: Option<Paper>,
     /// The time that the space–time diagram shows, while it is open.
     pub(crate) window: Option<[Time; 2]>,
     /// The chances at earlier moments of this branch, if they were asked for.
@@ -224,6 +236,15 @@ impl Screen {
             && !player.has_guests()
             && player.world().setup().trace.is_none()
             && self.allowed.allows("make-figure")
+    }
+
+    /// Whether a student has finished a lesson on a page that collects the codes, and opens the next lesson itself.
+    pub(crate) fn hands_over(&self, player: &Player) -> bool {
+        let is_led = !self.allowed.allows("play-lesson") && !self.allowed.allows("copy-code");
+        is_led
+            && player.completion_code().is_some()
+            && !player.has_next_step()
+            && player.replay_offer().is_none()
     }
 
     /// Lets a request reach its log during a pause, unless the session could then not be opened again under the page's locks.

@@ -98,7 +98,7 @@ pub(super) fn with_clients(needs: Needs, inputs: StageInputs<'_>) -> Needs {
         clients,
         has_column: has_task || 0 < clients.len(),
         has_receipts: inputs.has_receipts,
-        keeps_clients: !inputs.player.is_free(),
+        keeps_clients: !inputs.player.is_free() || inputs.is_figure_step,
         ..needs
     }
 }
@@ -197,7 +197,13 @@ pub(super) fn wires(layout: Layout, inputs: StageInputs<'_>) -> (Vec<Trajectory>
             .receipts()
             .rfind(|receipt| receipt.client == client)
             .is_none_or(|receipt| receipt.fate == Fate::Waiting);
-        if !waits || !layout.has(Endpoint::Client(client)) || ends.contains(&(figure_of(client), host.id())) {
+        // In a figure, the receipt says where another request waits.
+        let is_aside = inputs.has_receipts && inputs.decider().is_some_and(|decider| decider != host.id());
+        if !waits
+            || is_aside
+            || !layout.has(Endpoint::Client(client))
+            || ends.contains(&(figure_of(client), host.id()))
+        {
             return None;
         }
         ends.push((figure_of(client), host.id()));

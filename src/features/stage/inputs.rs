@@ -46,6 +46,10 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) alone: Option<ServerId>,
     /// What the selected server knows. The rest is quiet.
     pub(crate) sight: Option<&'a Sight>,
+    /// Whether this is a step of a figure, which shows a decision with its messages, and no others.
+    pub(crate) is_figure_step: bool,
+    /// The step before, where the run has no sentences to say that.
+    pub(crate) step_before: Option<Moment>,
     /// While the inspector is open, how many pixels it covers at the left.
     pub(crate) inspector: Option<u32>,
     /// The sides that decide the seats, unless those are the current ones.
@@ -153,6 +157,8 @@ impl<'a> StageInputs<'a> {
             alone: player.deciding_alone(),
             sight: None,
             inspector: None,
+            is_figure_step: player.is_figure() && player.is_at_step(),
+            step_before: None,
             seated_by: None,
             glides: false,
             contents: Contents::Term,
@@ -250,7 +256,8 @@ impl<'a> StageInputs<'a> {
             has_timers: has_timers(player, screen) || sight.is_some(),
             explains_timers: state.timers_seen_us < super::TIMER_LABEL_US
                 && !has_inspector
-                && sight.is_none(),
+                && sight.is_none()
+                && !player.is_figure(),
             has_delays: screen.draws(Symbol::Delays, player),
             sites: &screen.tools.sites,
             size: state.size,
@@ -273,7 +280,17 @@ impl<'a> StageInputs<'a> {
 
     /// What has happened since the step before. No single server knows that.
     pub(super) fn marks(self) -> Option<Marks<'a>> {
-        self.player.marks(self.run).filter(|_| self.sight.is_none() && self.traffic.is_none())
+        match self.step_before {
+            _ if self.sight.is_some() || self.traffic.is_some() => None,
+            Some(step) => Some(Marks::since(self.run, step)),
+            None => self.player.marks(self.run),
+        }
+    }
+
+    /// The server whose decision this step of a figure is.
+    pub(super) fn decider(self) -> Option<ServerId> {
+        let (moment, server) = self.run.last_decision()?;
+        (self.is_figure_step && moment == self.run.moment()).then_some(server)
     }
 
     pub(super) fn cuts(self) -> bool {
@@ -299,6 +316,19 @@ fn is_out_of_sight(flight: &Flight, inputs: StageInputs<'_>) -> bool {
     inputs.player.shows_decision() || flight.packet.from() != own && flight.packet.to() != own
 }
 
+/// Beside a figure's decision, only what it has sent matters, and the requests of rivals in its election.
+fn is_stray(flight: &Flight, inputs: StageInputs<'_>) -> bool {
+    let Some(decider) = inputs.decider() else { return false };
+    let world = inputs.run.world();
+    let stands = |server| world.host(server).is_some_and(|host| host.status() == sim::Status::Candidate);
+    match &flight.packet {
+        sim::Packet::Raft(raft::Message { from, body: raft::Body::RequestVote(_), .. }) => {
+            !stands(decider) || !stands(*from)
+        }
+        packet => packet.from() != sim::Endpoint::Server(decider) || flight.sent < world.now(),
+    }
+}
+
 /// The visible messages in the order of sending: all of them, or at high speeds only those that do not move.
 pub(super) fn visible(inputs: StageInputs<'_>) -> Vec<(MessageId, &Flight)> {
     // A beginner's first picture has no messages of a leader: they are left from setting the lesson up.
@@ -314,7 +344,7 @@ pub(super) fn visible(inputs: StageInputs<'_>) -> Vec<(MessageId, &Flight)> {
         let flight = world.logged_flight(id).unwrap_or(flight);
         let is_shown = if let Some(you) = inputs.alone {
             flight.packet.to() == sim::Endpoint::Server(you)
-        } else if is_out_of_sight(flight, inputs) {
+        } else if is_out_of_sight(flight, inputs) || is_stray(flight, inputs) {
             false
         } else if flight.waits {
             visible.iter().filter(|(_, other)| row(other) == row(flight)).count() < MAX_ROW_LENGTH

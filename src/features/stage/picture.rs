@@ -79,9 +79,9 @@ pub(crate) struct PictureView {
 }
 
 impl PictureView {
-    /// Without what only makes sense in motion: the dots, and lost messages unless a lesson tells of them.
+    /// Without what only makes sense in motion: the gray dots, and lost messages unless a lesson tells of them.
     pub(super) fn without_noise(mut self, is_told: bool) -> PictureView {
-        self.messages.retain(|(message, _)| !message.is_quiet && (is_told || message.plate.is_some()));
+        self.messages.retain(|(message, _)| !message.is_quiet);
         if !is_told {
             self.losses.clear();
         }

@@ -2,7 +2,7 @@
 
 use lessons::{Lesson, Stop};
 
-use crate::features::lesson::task;
+use crate::features::lesson::{self, task};
 use crate::features::practice;
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
@@ -86,6 +86,9 @@ fn after(cx: &ViewContext, lesson: &'static Lesson) -> Option<(&'static str, Sto
 
 /// The way to the next lesson or question, if there is one.
 pub(super) fn onward(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
+    if cx.screen.hands_over(cx.player) {
+        return Some(labeled_button(lesson::Command::Next, translatable("Continue"), on));
+    }
     if cx.player.reviews_left() != 0 {
         return Some(cx.button(practice::Command::Review, on));
     }

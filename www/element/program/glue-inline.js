@@ -1,4 +1,5 @@
-// The glue code of a saved page (../downloads.js). The build puts this in the place of glue.js.
+// The glue code of a page that is saved from `cargo xtask serve` (../downloads.js). That build puts this in the place of glue.js,
+// because its scripts don't wait for the compiler.
 import { importFrom } from "./import.js";
 
 let instances = 0;
@@ -8,8 +9,6 @@ export async function createProgram(textOfFile) {
   instances += 1;
   // Another address gives another instance. Not all browsers import a blob in a page without an origin.
   const program = await importFrom(`data:text/javascript,/*${instances}*/${encodeURIComponent(await textOfFile("playground.js"))}`);
-  if (program.start) return program;
-  // `cargo xtask serve` builds the program in one file.
   const sheet = await new CSSStyleSheet().replace(await textOfFile("tools.css"));
   return { ...program, start: (first) => program.default({ module_or_path: first }), toolSheet: () => sheet };
 }

@@ -1,4 +1,4 @@
-// What wasm-bindgen has generated, in a page that contains the program: from xtask/one_file.mjs, or glue-inline.js.
+// What wasm-bindgen has generated, in a page that contains the program: from xtask/scripts/bundles.mjs, or glue-inline.js.
 import type { Program } from "../types.js";
 
 /** Each call gives another instance. */

@@ -1,5 +1,6 @@
 // Loads the program from a web server. The single file has load-inline.js instead.
 
+import { isPrinting } from "../printing.js";
 import { isFileOfViews } from "../views.js";
 import { ADDRESSES, HAS_SITE } from "./addresses.js";
 import { importFrom } from "./import.js";
@@ -16,9 +17,6 @@ export const fileNames = () => Object.keys(ADDRESSES);
 
 /** @param {string} name a file of the program */
 export const fetchFile = (name) => fetch(ADDRESSES[name]);
-
-let isPrinting = false;
-for (const type of ["beforeprint", "afterprint"]) globalThis.addEventListener?.(type, () => (isPrinting = type === "beforeprint"));
 
 /** A short text, before the browser lays out the page for print. It doesn't wait for `fetch`. @param {URL} address */
 async function fetchAtOnce(address) {
@@ -78,7 +76,7 @@ function takePreloaded(address) {
 }
 
 /** @param {URL} address */
-const fetchLesson = (address) => takePreloaded(address) ?? (isPrinting ? fetchAtOnce(address) : fetch(address));
+const fetchLesson = (address) => takePreloaded(address) ?? (isPrinting() ? fetchAtOnce(address) : fetch(address));
 
 /** @param {string} name */
 const fetchPart = (name) => takePreloaded(ADDRESSES[name]) ?? fetchFile(name);

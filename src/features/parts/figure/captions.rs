@@ -1,102 +1,156 @@
-//! The narrator's sentences for a reader who has done nothing, so without *you* and *your*.
+//! The proposed caption of a step: what was done since the step before, and then the claims of `player::outline` about its picture.
 
-use player::Situation;
-use player::narrator::{Headline, Narration};
-use player::servers::is_any_cut;
-use sim::{Action, ClusterAction, LinkAction, Operation, ServerAction};
+use experiment::Feat;
+use player::decision::Decision;
+use player::outline::Claim;
+use player::servers::{is_any_cut, sides};
+use sim::{Action, ClusterAction, EventKind, Interception, LinkAction, Operation, ServerAction, TimedAction};
 
 use crate::features::prelude::*;
 
-/// The action that has just been done in a run. `None` for what the buttons of free play do besides.
-pub(super) fn of_action(action: &Action, run: &Experiment) -> Option<String> {
-    Some(match *action {
-        Action::Message(_, sim::MessageAction::Deliver) | Action::Cluster(ClusterAction::GiveUp(_)) => {
-            return None;
-        }
-        Action::Message(..) if run.chronicle().last_action() != Some(run.moment()) => return None,
-        Action::Cluster(ClusterAction::Request { operation, via, .. }) => match via {
-            Some(server) => tr!("A client sends {} to {server}.", name(operation)),
-            None => tr!("A client sends {}.", name(operation)),
-        },
-        Action::Cluster(ClusterAction::Partition(_)) if is_any_cut(run.world()) => tr!("The network splits."),
-        Action::Links(_, LinkAction::Heal) if !is_any_cut(run.world()) => tr!("The network heals."),
-        Action::Server(server, ServerAction::Crash | ServerAction::CrashSynced) => tr!("{server} crashes."),
-        _ => tr!("{}.", scenario::narrate(run.happened().first()?)?.headline),
-    })
+/// Something that has happened between two steps. Neighbors of one kind share a sentence.
+#[derive(Clone, Debug)]
+pub(super) enum Told {
+    Crash(ServerSet),
+    Restart(ServerSet),
+    TimeOut(ServerSet),
+    Requests { operations: Vec<Operation>, via: Option<ServerId> },
+    Other(String),
 }
 
-/// What has come of the latest action. After `deeds`, which are told first, it doesn't repeat them. It names a leader that was
-/// elected after the moment `since`.
-pub(super) fn of_outcome(player: &Player, mut deeds: Vec<String>, since: Option<Moment>) -> String {
-    let (world, Narration(headline, why)) = (player.world(), player.narration().0);
-    let headline = match headline {
-        Headline::RuleOff | Headline::Healed => Headline::Stands(Situation::of(world)),
-        Headline::Crashed(_)
-        | Headline::AfterCrash(..)
-        | Headline::Back(_)
-        | Headline::AfterRestart(..)
-        | Headline::Paused(_)
-            if !deeds.is_empty() =>
-        {
-            Headline::Stands(Situation::of(world))
-        }
-        headline => headline,
-    };
-    let of_request = of_request(headline);
-    if of_request.is_some()
-        && let Some((won, leader, term)) = player.run.chronicle().elections().win
-        && since.is_some_and(|since| since < won)
-    {
-        deeds.push(tr!("{leader} wins term {term}."));
+impl Told {
+    /// The action that has just been done in a run. `None` for what the picture or the decision says better, and for what a
+    /// button or a statement does besides its job.
+    pub(super) fn of(timed: &TimedAction, run: &Experiment) -> Option<Told> {
+        let only = |server| ServerSet::from_iter([server]);
+        let sides = sides(run.world());
+        let sentence = match timed.action {
+            Action::Message(_, sim::MessageAction::Deliver)
+            | Action::Cluster(ClusterAction::GiveUp(_))
+            | Action::Server(_, ServerAction::SetState(_) | ServerAction::Campaign) => return None,
+            Action::Message(..)
+                if timed.was_wanted || run.chronicle().last_action() != Some(run.moment()) =>
+            {
+                return None;
+            }
+            Action::Message(..)
+                if let Some(EventKind::Lost { packet, .. }) =
+                    run.happened().last().map(|event| &event.kind) =>
+            {
+                tr!(
+                    "A message from {} to {} is lost.",
+                    text::endpoint(packet.from()),
+                    text::endpoint(packet.to())
+                )
+            }
+            Action::Cluster(ClusterAction::Intercept(_, Interception::Drop)) => {
+                tr!("Some messages get lost.")
+            }
+            Action::Cluster(ClusterAction::Intercept(..)) => tr!("Some messages are held up."),
+            Action::Cluster(ClusterAction::StopIntercepting(_)) => tr!("Messages get through again."),
+            Action::Links(_, LinkAction::SetLatency(span)) => {
+                tr!("Some links now take {}.", text::millis(span.max))
+            }
+            Action::Server(server, ServerAction::TimeOut) => return Some(Told::TimeOut(only(server))),
+            Action::Server(server, ServerAction::Crash | ServerAction::CrashSynced) => {
+                return Some(Told::Crash(only(server)));
+            }
+            Action::Server(server, ServerAction::Restart) => return Some(Told::Restart(only(server))),
+            Action::Cluster(ClusterAction::Request { operation, via, .. }) => {
+                let is_repeated = run
+                    .chronicle()
+                    .receipts()
+                    .any(|receipt| receipt.asked == run.moment() && !receipt.entries.is_empty());
+                if !is_repeated {
+                    return Some(Told::Requests { operations: vec![operation], via });
+                }
+                tr!("The client has got no answer, and sends {} again.", name(operation))
+            }
+            Action::Cluster(ClusterAction::Partition(_)) if let [one, other] = sides[..] => {
+                let smaller = if other.len() < one.len() { other } else { one };
+                tr!("The network splits, and cuts off {}.", text::servers(smaller))
+            }
+            Action::Cluster(ClusterAction::Partition(_)) if sides.len() > 2 => {
+                tr!("The network splits into {} sides.", sides.len())
+            }
+            Action::Links(_, LinkAction::Heal) if !is_any_cut(run.world()) => tr!("The network heals."),
+            _ => tr!("{}.", scenario::narrate(run.happened().first()?)?.headline),
+        };
+        Some(Told::Other(sentence))
     }
-    deeds.push(of_request.unwrap_or_else(|| Narration(headline, why).words(false, player).0));
-    deeds.join(language::gap())
+
+    fn words(&self) -> String {
+        match self {
+            Told::Crash(servers) if servers.len() == 1 => tr!("{} crashes.", text::servers(*servers)),
+            Told::Crash(servers) => tr!("{} crash.", text::servers(*servers)),
+            Told::Restart(servers) if servers.len() == 1 => tr!("{} restarts.", text::servers(*servers)),
+            Told::Restart(servers) => tr!("{} restart.", text::servers(*servers)),
+            Told::TimeOut(servers) if servers.len() == 1 => tr!("{} times out.", text::servers(*servers)),
+            Told::TimeOut(servers) => tr!("{} time out.", text::servers(*servers)),
+            Told::Requests { operations, via } => {
+                let what = match operations[..] {
+                    [one] => name(one),
+                    [one, other] => tr!("{} and {}", name(one), name(other)),
+                    _ => tr!("{} requests", operations.len()),
+                };
+                match via {
+                    Some(server) => tr!("A client sends {} to {server}.", what),
+                    None => tr!("A client sends {}.", what),
+                }
+            }
+            Told::Other(sentence) => sentence.clone(),
+        }
+    }
 }
 
-/// How the cluster stands, for the step that sets the scene.
-pub(super) fn of_situation(world: &World) -> String {
-    let (hosts, stands) = (world.hosts(), tr!("{}.", Situation::of(world).headline()));
-    let are_equal = 1 < hosts.len() && hosts.iter().all(|host| host.log().end() == hosts[0].log().end());
-    if are_equal && !hosts[0].log().is_empty() {
-        stands + language::gap() + &tr!("All servers have the same log.")
-    } else {
-        stands
+/// The sentences for what has happened, in order.
+pub(super) fn sentences(happened: impl IntoIterator<Item = Told>) -> Vec<String> {
+    let mut joined: Vec<Told> = Vec::new();
+    for told in happened {
+        match (joined.last_mut(), told) {
+            (Some(Told::Crash(all)), Told::Crash(more))
+            | (Some(Told::Restart(all)), Told::Restart(more))
+            | (Some(Told::TimeOut(all)), Told::TimeOut(more)) => *all = all.union(more),
+            (Some(Told::Requests { operations, via }), Told::Requests { operations: more, via: same })
+                if *via == same =>
+            {
+                operations.extend(more)
+            }
+            (_, told) => joined.push(told),
+        }
     }
+    let mut sentences: Vec<String> = joined.iter().map(Told::words).collect();
+    sentences.dedup();
+    sentences
+}
+
+/// A caption with the latest of what has happened, and with claims about the cursor of a run.
+pub(super) fn caption(
+    mut happened: Vec<String>,
+    claims: &[Claim],
+    run: &Experiment,
+    decision: Option<&Decision>,
+) -> String {
+    const MAX_TOLD: usize = 6;
+    if happened.len() > MAX_TOLD {
+        happened.splice(..happened.len() - MAX_TOLD, ["…".to_owned()]);
+    }
+    happened.extend(claims.iter().map(|claim| claim.words(run, decision)));
+    happened.join(language::gap())
 }
 
 /// A title for a run that has come this far. It stands above each question, so it must not give an answer away.
-pub(super) fn title(player: &Player) -> String {
-    match player.narration().0.0 {
-        Headline::Overwritten(..)
-        | Headline::LostMajority(_)
-        | Headline::Lost(_)
-        | Headline::Committed(..) => tr!("The fate of a write"),
-        Headline::Won(..) => tr!("A leader is elected"),
+pub(super) fn title(run: &Experiment) -> String {
+    // The hardest thing that has succeeded comes last.
+    match run.chronicle().feats().iter().last() {
+        Some(Feat::Commit | Feat::Overwritten | Feat::RunsTwice | Feat::FigureEight | Feat::LostWrite) => {
+            tr!("The fate of a write")
+        }
+        Some(Feat::NewLeader | Feat::SplitVote | Feat::CannotWin | Feat::TwoLeaders | Feat::Deposed) => {
+            tr!("Who will lead?")
+        }
         _ => tr!("A run of Raft"),
     }
-}
-
-fn of_request(headline: Headline) -> Option<String> {
-    Some(match headline {
-        Headline::Sent(request, _) => tr!("A client has sent {}.", name(request)),
-        Headline::Waits(request, server, _) => tr!("At {server}, {} has to wait.", name(request)),
-        Headline::Committed(write, _) => tr!("{} is committed.", name(write)),
-        Headline::CommittedBeside(write, other, server) => {
-            tr!("{} is committed, while {} still waits at {server}.", name(write), name(other))
-        }
-        Headline::Read(read, server, Some(value)) => {
-            tr!("{server} answers a read: {} = {value}.", read.key())
-        }
-        Headline::Read(read, server, None) => tr!("{server} answers a read: {} has no value.", read.key()),
-        Headline::Refused(request, server) => tr!("{server} has refused {}.", name(request)),
-        Headline::NoAnswer(request) => tr!("No answer will come for {}.", name(request)),
-        Headline::Untold(write) => tr!("{} is committed, but its client wasn't told.", name(write)),
-        Headline::Overwritten(write, _) => tr!("{} was never committed, and is overwritten.", name(write)),
-        Headline::LostMajority(write) => tr!("A majority had {}, yet a leader has replaced it.", name(write)),
-        Headline::Lost(write) => tr!("The client was told that {} was done. Now it is lost.", name(write)),
-        Headline::Repeated(write, count) => tr!("{} has run {count} times.", name(write)),
-        _ => return None,
-    })
 }
 
 fn name(operation: Operation) -> String {

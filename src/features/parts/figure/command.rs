@@ -1,14 +1,43 @@
 //! Editing a figure, and taking it elsewhere.
 
+use player::SessionSource;
+use player::outline::Claim;
+
 use super::editor::Editor;
-use super::pictures::{self, Output, Show, Still, letter};
+use super::model::Step;
+use super::outputs::{Chosen, Outputs};
+use super::pictures::{Show, Still, letter};
+use super::sheet::{self, Sheet};
 use super::{State, captions, script};
 use crate::effect::PictureFormat;
 use crate::features::prelude::*;
-use crate::features::{embed, share};
+use crate::features::shared::screen::Paper;
+use crate::features::{embed, sessions, share};
+use crate::platform::figures;
 
 /// The most characters in a caption or a title.
 pub(super) const MAX_CAPTION: usize = 2_000;
+
+/// A change to one step.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Edit {
+    /// Change its caption.
+    Caption(String),
+    /// Show only what the deciding server knows, or all again.
+    ToggleKnown,
+    /// Ask the question with this key, or no longer.
+    Ask(String),
+    /// Ask no question.
+    AskNothing,
+    /// Change the words of its question.
+    Question(String),
+    /// Change an answer of the author's own question.
+    Answer(usize, String),
+    /// Make this answer the right one.
+    MarkRight(usize),
+    /// Say why it is right.
+    Reason(String),
+}
 
 commands! {
     "share", "Sharing" {
@@ -18,10 +47,10 @@ commands! {
         Close;
         /// Change the title.
         Title(String);
-        /// Change the caption of a step.
-        Reword(usize, String);
-        /// Let a step ask the question with this key, or no longer.
-        Ask(usize, String);
+        /// Go on with the stored figure that has this session.
+        Reopen(String);
+        /// Change a step.
+        Edit(usize, Edit);
         /// Remove a step.
         Remove(usize);
         /// Bring back the step that was removed last.
@@ -30,10 +59,16 @@ commands! {
         Point(usize);
         /// Make the moment on the timeline a step.
         Add;
+        /// Make this change a step.
+        AddAt(usize);
         /// Choose what the pictures show.
         Show(Show);
-        /// Choose the step to save; `None` for all.
-        Choose(Option<usize>);
+        /// Make the sheet fit a page or a slide.
+        Fit(Paper);
+        /// Choose the steps to save.
+        Choose(Chosen);
+        /// Leave the questions out of the pictures, or put them in.
+        ToggleQuestions;
         /// Show the link to the figure, and perhaps copy it.
         Link(bool) = one_of(&["copy-link"]);
         /// Show the code that embeds the figure.
@@ -41,7 +76,9 @@ commands! {
         /// Save the figure as one HTML file.
         SaveFile = one_of(&["save-session"]);
         /// Save a picture of the figure.
-        Save(Output);
+        Save(PictureFormat);
+        /// Save an SVG that shows the steps in turn.
+        SaveAnimation;
         /// Save a picture of the current moment, without the editor.
         SaveMoment(PictureFormat);
     }
@@ -57,17 +94,16 @@ impl CommandHandler<State> for Command {
                 editor.obstacle().map_or(Availability::Enabled, |why| Availability::Disabled(why.into()))
             }
             (Command::Remove(_), Some(Ok(editor))) => Availability::visible_if(1 < editor.facts.len()),
-            (Command::Undo, Some(Ok(editor))) => Availability::visible_if(!editor.removed.is_empty()),
+            (Command::Undo, Some(Ok(editor))) => Availability::visible_if(!editor.figure.removed.is_empty()),
+            (Command::SaveAnimation, _) => Availability::visible_if(cx.state.messages.is_none()),
             _ => Availability::Enabled,
         }
     }
 
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
         let format = match *self {
-            Command::Save(Output::Sheet(format) | Output::Step(_, format)) | Command::SaveMoment(format) => {
-                format
-            }
-            Command::Save(Output::Animation) => PictureFormat::Svg,
+            Command::Save(format) | Command::SaveMoment(format) => format,
+            Command::SaveAnimation => PictureFormat::Svg,
             _ => return None,
         };
         let like =
@@ -76,6 +112,7 @@ impl CommandHandler<State> for Command {
     }
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
+        let outputs = state.outputs;
         match self {
             Command::Open => {
                 screen.close_dialog(player);
@@ -89,77 +126,103 @@ impl CommandHandler<State> for Command {
                 player.set_playing(state.was_playing);
                 screen.focus(Focus::Root);
             }
-            Command::Show(show) => state.show = show,
-            Command::Choose(step) => state.chosen = step,
-            Command::SaveMoment(format) => screen.effects.push(save_moment(format, player)),
+            Command::Reopen(session) => {
+                // The session brings its own draft. That of the current figure is stored, too.
+                screen.tools.figure_draft.clear();
+                screen.then(sessions::Command::OpenText(SessionSource::Reload, Ok(session)));
+            }
+            Command::Show(show) => state.outputs.show = Some(show),
+            Command::Fit(paper) => state.outputs.paper = paper,
+            Command::Choose(chosen) => state.outputs.chosen = chosen,
+            Command::ToggleQuestions => state.outputs.hides_questions ^= true,
+            Command::SaveMoment(format) => screen.effects.push(sheet_of_moment(player).save(format)),
             command => {
-                if let Some(Ok(editor)) = &mut state.editor {
-                    let count = editor.facts.len();
-                    command.run_in(editor, state.show, player, screen);
-                    state.chosen.take_if(|_| count != editor.facts.len());
+                let Some(Ok(editor)) = &mut state.editor else { return };
+                let count = editor.facts.len();
+                command.run_in(editor, outputs, player, screen);
+                if count != editor.facts.len() {
+                    state.outputs.chosen = Chosen::All;
+                    state.messages = None;
                 }
             }
+        }
+        if state.outputs != outputs {
+            state.messages = None;
         }
     }
 }
 
 impl Command {
-    fn run_in(self, editor: &mut Editor, show: Show, player: &mut Player, screen: &mut Screen) {
+    fn run_in(self, editor: &mut Editor, outputs: Outputs, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Point(change) => editor.point_at(change),
+            Command::Link(_)
+            | Command::Embed
+            | Command::SaveFile
+            | Command::Save(_)
+            | Command::SaveAnimation
+                if let Some((index, lack)) = editor.unfinished() =>
+            {
+                player.notify(lack);
+                editor.asking = Some(index);
+                screen.focus(Focus::Control("figure-question-text"));
+            }
             Command::Link(copies) => match script::session(editor.scenario()) {
                 Ok(session) => screen.then(share::Command::OpenFigure(session, copies)),
                 Err(error) => player.notify(error.to_string()),
             },
             Command::Embed => screen.then(embed::Command::OpenFigure(editor.scenario().to_string())),
             Command::SaveFile => screen.then(embed::Command::SaveFigure(editor.scenario().to_string())),
-            Command::Save(output) => {
-                let steps = editor.steps().map(|(step, facts)| pictures::Step {
-                    still: facts.still.clone(),
-                    caption: step.caption(facts).to_owned(),
-                });
-                screen.effects.push(pictures::save(
-                    editor.figure.title(&editor.facts),
-                    &Vec::from_iter(steps),
-                    show,
-                    output,
-                ));
-            }
+            Command::Save(format) => screen.effects.push(outputs.sheet(editor).save(format)),
+            Command::SaveAnimation => screen
+                .effects
+                .push(Sheet { is_animated: true, ..outputs.sheet(editor) }.save(PictureFormat::Svg)),
             edit => {
                 edit.edit(editor, player, screen);
-                screen.tools.figure_draft = editor.draft();
+                keep(editor, player, screen);
             }
         }
     }
 
     fn edit(self, editor: &mut Editor, player: &mut Player, screen: &mut Screen) {
-        let asked: Vec<Moment> = editor
-            .steps()
-            .filter(|(step, facts)| step.question(facts).is_some())
-            .map(|(step, _)| step.moment)
-            .collect();
         match self {
             Command::Title(title) => editor.figure.title = Some(typed(&title, player)),
-            Command::Reword(index, caption) if let Some(step) = editor.figure.steps.get_mut(index) => {
-                step.caption = Some(typed(&caption, player))
-            }
-            Command::Ask(index, key) if let Some(step) = editor.figure.steps.get_mut(index) => {
-                step.question = (step.question.as_ref() != Some(&key)).then_some(key);
-            }
-            Command::Remove(index) => {
-                editor.remove(index);
-                screen.focus(Focus::Control("figure-undo"));
-            }
-            Command::Undo | Command::Add => {
-                if self == Command::Add {
-                    editor.add()
-                } else {
-                    editor.undo_removal()
+            Command::Edit(index, edit) if let Some(step) = editor.figure.steps.get_mut(index) => {
+                edit.apply(step, player);
+                match edit {
+                    Edit::ToggleKnown => editor.refresh(),
+                    Edit::Ask(_) if step.question.is_some() => {
+                        editor.asking = Some(index);
+                        screen.focus(Focus::Control("figure-question-text"));
+                    }
+                    _ => {}
                 }
-                screen.focus(Focus::Control("figure-current"));
             }
-            _ => {}
+            _ => self.change_steps(editor, player, screen),
         }
+    }
+
+    fn change_steps(self, editor: &mut Editor, player: &mut Player, screen: &mut Screen) {
+        let asking = editor.steps().filter(|(step, facts)| step.ready_question(facts).is_some());
+        let asked: Vec<Moment> = asking.map(|(step, _)| step.moment).collect();
+        match self {
+            Command::Remove(index) => editor.remove(index),
+            Command::Undo => editor.undo_removal(),
+            Command::Add => editor.add(),
+            Command::AddAt(change) => {
+                editor.point_at(change);
+                match editor.obstacle() {
+                    Some(why) => return player.notify(translated(why).to_owned()),
+                    None => editor.add(),
+                }
+            }
+            _ => return,
+        }
+        screen.focus(Focus::Control(if matches!(self, Command::Remove(_)) {
+            "figure-undo"
+        } else {
+            "figure-current"
+        }));
         let lost = editor.steps().position(|(step, facts)| {
             asked.contains(&step.moment) && step.question.is_some() && step.question(facts).is_none()
         });
@@ -170,6 +233,36 @@ impl Command {
             ));
         }
     }
+}
+
+impl Edit {
+    fn apply(&self, step: &mut Step, player: &mut Player) {
+        match self {
+            Edit::Caption(caption) => step.caption = Some(typed(caption, player)),
+            Edit::ToggleKnown => step.is_as_known ^= true,
+            Edit::Ask(key) => step.question = (step.question.as_ref() != Some(key)).then(|| key.clone()),
+            Edit::AskNothing => step.question = None,
+            Edit::Question(words) => {
+                if let Some(key) = step.question.clone() {
+                    step.reword_question(&key, typed(words, player));
+                }
+            }
+            Edit::Answer(index, words) => step.own.set_answer(*index, typed(words, player)),
+            Edit::MarkRight(index) => step.own.right = Some(*index),
+            Edit::Reason(reason) => step.own.reason = typed(reason, player),
+        }
+    }
+}
+
+/// Puts the edits into the session. The site also stores the figure with its run, which the next run would take away.
+fn keep(editor: &mut Editor, player: &Player, screen: &mut Screen) {
+    screen.tools.figure_draft = editor.draft.write(&editor.figure, &mut editor.recording);
+    if screen.location.site.is_some()
+        && let (Some(id), Ok(session)) = (editor.draft.id, screen.own_session(player))
+    {
+        screen.effects.push(figures::store(id, editor.figure.title(&editor.facts), &session));
+    }
+    screen.tools.figure_draft.extend_from_slice(&editor.draft.others);
 }
 
 /// A text without control characters other than line breaks.
@@ -183,18 +276,20 @@ fn typed(text: &str, player: &mut Player) -> String {
         .collect()
 }
 
-fn save_moment(format: PictureFormat, player: &Player) -> SideEffect {
+/// What the visitor sees, with the answers of an open question.
+fn sheet_of_moment(player: &Player) -> Sheet {
     let caption = match player.current_line().and_then(|line| line.statement.prose()) {
         Some(text) if player.is_at_step() => lesson_line(text.as_str()),
-        _ if player.is_free_play() => captions::of_outcome(player, Vec::new(), None),
+        _ if player.is_free_play() => {
+            let since = player.last_action().unwrap_or(player.beginning());
+            let claims = [Claim::of_flaws(player.world()), Claim::at(&player.run, since, None)].concat();
+            captions::caption(Vec::new(), &claims, &player.run, None)
+        }
         _ => player::roles(player.world()),
     };
+    let choices = player.open_question().map(|question| question.choices).unwrap_or_default();
+    let question = sheet::lettered(choices.iter().map(|(_, words)| lesson_line(words.as_str()))).collect();
     let title =
         player.run.scenario().title.as_ref().map_or_else(String::new, |title| lesson_line(title.as_str()));
-    pictures::save(
-        &title,
-        &[pictures::Step { still: Still::of(player), caption }],
-        Show::default(),
-        Output::Sheet(format),
-    )
+    Sheet::new(title, vec![sheet::Step { still: Still::of(player, None), caption, question }])
 }

@@ -2,8 +2,10 @@
 //!
 //! A line is `figure SOURCE EVENTS MICROSECONDS DIGEST KIND STOP QUESTION TEXT`. It applies to every run of that scenario that has this
 //! digest at this moment. So it survives playing on, and waits while another branch or run is shown.
+//! `docs/sessions.md` lists the kinds.
 
-use super::model::{Facts, Figure, Step};
+use super::model::{Figure, Step};
+use super::own_question::OWN;
 use super::recording::Recording;
 use crate::features::prelude::*;
 use crate::features::shared::screen::FIGURE_LINE;
@@ -17,85 +19,156 @@ const MAX_OTHER_BYTES: usize = 50_000;
 pub(super) struct Draft {
     /// How the lines of this scenario can begin. New lines get the first.
     prefixes: Vec<String>,
-    others: Vec<String>,
-    /// The last step that was proposed, with its digest. Those up to it aren't proposed again.
-    pub(super) proposed: Option<(Moment, u64)>,
+    /// The lines of other runs.
+    pub(super) others: Vec<String>,
+    /// Steps have been proposed up to here, and aren't proposed again.
+    pub(super) proposed: Option<Moment>,
+    /// The figure's name in the browser's storage, from its first edit on.
+    pub(super) id: Option<u32>,
 }
+
+/// A line that applies to the run.
+struct Line<'a> {
+    moment: Moment,
+    kind: &'a str,
+    stop: Option<usize>,
+    key: &'a str,
+    text: String,
+}
+
+/// Stands for no stop or no question.
+const NONE: &str = "-";
 
 impl Draft {
     /// Reads the lines. The figure has those that apply to this run.
     pub(super) fn read(lines: &[String], recording: &mut Recording) -> (Draft, Figure) {
-        let mut draft = Draft { prefixes: prefixes(recording), others: Vec::new(), proposed: None };
-        let (mut figure, mut bytes) = (Figure::default(), 0);
+        let mut draft = Draft { prefixes: prefixes(recording), others: Vec::new(), proposed: None, id: None };
+        let mut figure = Figure::default();
+        let mut bytes = 0;
         for line in lines {
-            if draft.apply(line, &mut figure, recording).is_none() {
+            if draft.parse(line, recording).and_then(|line| draft.apply(line, &mut figure)).is_none() {
                 bytes += line.len();
                 draft.others.extend((bytes <= MAX_OTHER_BYTES).then(|| line.clone()));
             }
         }
+        figure.steps.sort_by_key(|step| step.moment);
         (draft, figure)
     }
 
-    fn apply(&mut self, line: &str, figure: &mut Figure, recording: &mut Recording) -> Option<()> {
+    fn parse<'a>(&self, line: &'a str, recording: &mut Recording) -> Option<Line<'a>> {
         let mut words = self.prefixes.iter().find_map(|prefix| line.strip_prefix(prefix))?.splitn(7, ' ');
         let mut number = || words.next()?.parse::<u64>().ok();
-        let (moment, digest) = (Moment { events: number()?, at: Time::from_micros(number()?) }, number()?);
-        let world = recording.at(moment).world();
-        if (Moment::of(world), world.digest()) != (moment, digest) {
+        let moment = Moment { events: number()?, at: Time::from_micros(number()?) };
+        if recording.digest_at(moment)? != number()? {
             return None;
         }
-        let (kind, stop, question) = (words.next()?, words.next()?.parse().ok(), words.next()?);
-        let text = words.next().unwrap_or_default().replace(BREAK, "\n");
+        Some(Line {
+            moment,
+            kind: words.next()?,
+            stop: words.next()?.parse().ok(),
+            key: words.next()?,
+            text: words.next().unwrap_or_default().replace(BREAK, "\n"),
+        })
+    }
+
+    /// The lines after that of a step add to that step.
+    fn apply(&mut self, Line { moment, kind, stop, key, text }: Line, figure: &mut Figure) -> Option<()> {
+        let latest = figure.steps.last_mut().filter(|step| step.moment == moment);
         match kind {
             "title" => _ = figure.title.get_or_insert(text),
-            "proposed" => self.proposed = self.proposed.max(Some((moment, digest))),
-            "step" | "reworded" => {
-                let step = Step {
-                    moment,
-                    stop,
-                    caption: (kind == "reworded").then_some(text),
-                    question: (question != "-").then(|| question.to_owned()),
-                };
-                figure.steps.insert(figure.steps.partition_point(|other| other.moment <= moment), step);
+            "proposed" => self.proposed = self.proposed.max(Some(moment)),
+            "id" => self.id = self.id.or(key.parse().ok()),
+            "step" | "reworded" => figure.steps.push(Step {
+                stop,
+                caption: (kind == "reworded").then_some(text),
+                question: (key != NONE).then(|| key.to_owned()),
+                ..Step::at(moment)
+            }),
+            "known" => latest?.is_as_known = true,
+            "asks" => latest?.reword_question(key, text),
+            "answer" => latest?.own.set_answer(key.parse().ok()?, text),
+            "right" => latest?.own.right = key.parse().ok(),
+            "why" => latest?.own.reason = text,
+            "removed" => {
+                figure.removed.push((key.parse().ok()?, figure.steps.pop_if(|step| step.moment == moment)?))
             }
             _ => return None,
         }
         Some(())
     }
 
-    /// The lines for a figure, and then those of other runs.
-    pub(super) fn write(&self, figure: &Figure, facts: &[Facts]) -> Vec<String> {
-        let line = |(Moment { events, at }, digest), head: &str, text: &str| {
+    /// The lines for a figure, which has at least one step.
+    pub(super) fn write(&mut self, figure: &Figure, recording: &mut Recording) -> Vec<String> {
+        let mut print = |Line { moment, kind, stop, key, text }: Line| {
+            let digest = recording.digest_at(moment).unwrap_or_default();
+            let stop = stop.map_or(NONE.to_owned(), |stop| stop.to_string());
             format!(
-                "{}{events} {} {digest} {head} {}",
+                "{}{} {} {digest} {kind} {stop} {key} {}",
                 self.prefixes[0],
-                at.as_micros(),
+                moment.events,
+                moment.at.as_micros(),
                 text.replace('\n', BREAK)
             )
         };
-        let mut lines = Vec::from_iter(self.proposed.map(|place| line(place, "proposed - -", "")));
+        let bare = |moment, kind| Line { moment, kind, stop: None, key: NONE, text: String::new() };
+        let mut lines = Vec::from_iter(self.proposed.map(|moment| print(bare(moment, "proposed"))));
         lines.extend(
-            figure
-                .title
-                .as_ref()
-                .map(|title| line((figure.steps[0].moment, facts[0].digest), "title - -", title)),
+            figure.title.clone().map(|text| print(Line { text, ..bare(figure.steps[0].moment, "title") })),
         );
-        for (Step { moment, caption, stop, question }, facts) in figure.steps.iter().zip(facts) {
-            let kind = if caption.is_some() { "reworded" } else { "step" };
-            let stop = stop.map_or("-".to_owned(), |stop| stop.to_string());
-            let head = [kind, &stop, question.as_deref().unwrap_or("-")].join(" ");
-            lines.push(line((*moment, facts.digest), &head, caption.as_deref().unwrap_or_default()));
+        let removed = figure.removed.iter().map(|(index, step)| (Some(index), step));
+        for (index, step) in figure.steps.iter().map(|step| (None, step)).chain(removed) {
+            let mut add = |kind: &str, key: &str, text: &str| {
+                lines.push(print(Line {
+                    moment: step.moment,
+                    kind,
+                    stop: step.stop,
+                    key,
+                    text: text.to_owned(),
+                }))
+            };
+            write_step(step, &mut add);
+            if let Some(index) = index {
+                add("removed", &index.to_string(), "");
+            }
         }
-        lines.extend_from_slice(&self.others);
+        // It hangs on the last step, so that the figure of another branch gets its own.
+        let id = self.id.get_or_insert_with(|| hash(&lines.concat())).to_string();
+        lines.extend(figure.steps.last().map(|last| print(Line { key: &id, ..bare(last.moment, "id") })));
         lines
     }
+}
+
+/// Calls `add` with the kind, the key and the text of each line.
+fn write_step(step: &Step, add: &mut dyn FnMut(&str, &str, &str)) {
+    let question = step.question.as_deref().unwrap_or(NONE);
+    match &step.caption {
+        Some(caption) => add("reworded", question, caption),
+        None => add("step", question, ""),
+    }
+    if step.is_as_known {
+        add("known", NONE, "");
+    }
+    for (key, words) in &step.wordings {
+        add("asks", key, words);
+    }
+    if step.own != Default::default() {
+        add("asks", OWN, &step.own.text);
+        for (index, answer) in step.own.answers.iter().enumerate() {
+            add("answer", &index.to_string(), answer);
+        }
+        add("right", &step.own.right.map_or(NONE.to_owned(), |index| index.to_string()), "");
+        add("why", NONE, &step.own.reason);
+    }
+}
+
+fn hash(text: &str) -> u32 {
+    text.bytes().fold(0, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()))
 }
 
 /// `SOURCE` is a hash of the scenario. A lesson can be reworded, so it also goes by its name, with the number of its stops, because
 /// `STOP` counts them.
 fn prefixes(recording: &Recording) -> Vec<String> {
-    let text = recording.source.to_string();
-    let hash = text.bytes().fold(0_u32, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()));
+    let hash = hash(&recording.source.to_string());
     let by_name = recording.lesson.map(|name| format!("{FIGURE_LINE}{name}/{} ", recording.stops.len()));
     by_name.into_iter().chain([format!("{FIGURE_LINE}{hash} ")]).collect()
 }

@@ -1,28 +1,32 @@
 //! A figure while it is edited.
 
+use player::outline::Outcome;
+
 use super::draft::Draft;
 use super::model::{Facts, Figure, Step};
-use super::proposal::propose;
+use super::pictures::{Still, letter};
 use super::recording::Recording;
 use super::script;
 use crate::features::prelude::*;
 
 /// One for each letter.
 const MAX_STEPS: usize = 26;
+/// Two pages of four.
+pub(super) const MAX_PROPOSED: usize = 8;
 
 /// The figure, which has at least one step, with its run.
 pub(super) struct Editor {
     pub(super) recording: Recording,
     pub(super) figure: Figure,
-    /// Those of each step.
+    /// The facts of each step.
     pub(super) facts: Vec<Facts>,
-    /// The steps that were removed, each with its index, the latest last.
-    pub(super) removed: Vec<(usize, Step)>,
     /// The change that the timeline points at.
     pub(super) cursor: usize,
     /// What a step there would show.
     pub(super) preview: Option<Facts>,
-    draft: Draft,
+    /// The step whose question the author has chosen last.
+    pub(super) asking: Option<usize>,
+    pub(super) draft: Draft,
 }
 
 impl Editor {
@@ -33,34 +37,59 @@ impl Editor {
         if figure.steps.is_empty() {
             (figure, draft.proposed) = (script::read(&mut recording), None);
         }
-        let is_written =
-            !recording.stops.is_empty() && recording.deeds.iter().all(|deed| deed.timed.was_wanted);
-        if !is_written || figure.steps.is_empty() {
-            let known =
-                draft.proposed.map(|(moment, _)| moment).max(figure.steps.last().map(|step| step.moment));
-            for moment in propose(&mut recording) {
-                if known.is_none_or(|known| recording.change_at(known) < recording.change_at(moment)) {
-                    figure.steps.push(Step::at(moment));
-                    draft.proposed = Some((moment, recording.at(moment).world().digest()));
-                }
+        if !recording.is_written() || figure.steps.is_empty() {
+            if figure.steps.is_empty() {
+                figure.steps.push(Step::at(recording.opening));
             }
+            let known = figure
+                .steps
+                .iter()
+                .map(|step| step.moment)
+                .chain(draft.proposed)
+                .max()
+                .unwrap_or(recording.opening);
+            let room = (MAX_PROPOSED - 1).min(MAX_STEPS.saturating_sub(figure.steps.len()));
+            let proposed = recording.outline.steps_after(known, room);
+            draft.proposed = recording.changes.last().map(|last| last.moment);
+            figure.steps.extend(proposed.into_iter().map(Step::at));
         }
-        let cursor = recording.changes.len() - 1;
-        let mut editor = Editor {
-            recording,
-            figure,
-            facts: Vec::new(),
-            removed: Vec::new(),
-            cursor,
-            preview: None,
-            draft,
-        };
+        let cursor = recording.change_at(player.run.moment());
+        let mut editor =
+            Editor { recording, figure, facts: Vec::new(), cursor, preview: None, asking: None, draft };
         editor.refresh();
         Ok(editor)
     }
 
-    pub(super) fn draft(&self) -> Vec<String> {
-        self.draft.write(&self.figure, &self.facts)
+    /// The outcomes that have no step, unless the author has removed it, or has written the steps.
+    pub(super) fn left_out(&self) -> Vec<&Outcome> {
+        if self.recording.is_written() {
+            return Vec::new();
+        }
+        let steps = || self.figure.steps.iter().chain(self.figure.removed.iter().map(|(_, step)| step));
+        let outcomes = self.recording.outline.outcomes_after(self.recording.opening).iter();
+        let mut left_out: Vec<&Outcome> =
+            outcomes.filter(|outcome| steps().all(|step| step.moment != outcome.moment)).collect();
+        left_out.dedup_by_key(|outcome| outcome.moment);
+        left_out
+    }
+
+    /// What keeps the figure from leaving: the first question that lacks something, with the index of its step.
+    pub(super) fn unfinished(&self) -> Option<(usize, String)> {
+        self.figure.steps.iter().enumerate().find_map(|(index, step)| {
+            let lack = step.own_question()?.complete().err()?;
+            Some((
+                index,
+                tr!(
+                    "The question of step ({}) isn't finished. {}, or choose “No question”",
+                    letter(index),
+                    translated(lack)
+                ),
+            ))
+        })
+    }
+
+    pub(super) fn stills(&self) -> Vec<Still> {
+        self.facts.iter().map(|facts| facts.still.clone()).collect()
     }
 
     pub(super) fn scenario(&mut self) -> scenario::Scenario {
@@ -75,12 +104,12 @@ impl Editor {
         self.cursor = change.min(self.recording.changes.len() - 1);
         let moment = self.recording.changes[self.cursor].moment;
         let previous = self.figure.steps.iter().map(|step| step.moment).rfind(|other| *other < moment);
-        self.preview = Some(Facts::of(previous, moment, None, &mut self.recording));
+        self.preview = Some(Facts::of(previous, &Step::at(moment), None, &mut self.recording));
     }
 
     /// Why the moment at the cursor can't become a step, if so.
     pub(super) fn obstacle(&self) -> Option<&'static str> {
-        if self.figure.steps.iter().any(|step| self.recording.change_at(step.moment) == self.cursor) {
+        if self.figure.steps.iter().any(|step| step.moment == self.recording.changes[self.cursor].moment) {
             Some(translatable("This moment is a step already. Drag the timeline to another one"))
         } else {
             (MAX_STEPS <= self.figure.steps.len())
@@ -90,22 +119,25 @@ impl Editor {
 
     /// Makes the moment at the cursor a step. One that was removed there returns with its caption.
     pub(super) fn add(&mut self) {
-        let removed =
-            self.removed.iter().rposition(|(_, step)| self.recording.change_at(step.moment) == self.cursor);
+        let removed = self
+            .figure
+            .removed
+            .iter()
+            .rposition(|(_, step)| self.recording.change_at(step.moment) == self.cursor);
         let new = (0, Step::at(self.recording.changes[self.cursor].moment));
-        let (index, step) = removed.map_or(new, |at| self.removed.remove(at));
+        let (index, step) = removed.map_or(new, |at| self.figure.removed.remove(at));
         self.insert(index, step);
     }
 
     pub(super) fn remove(&mut self, index: usize) {
         if index < self.figure.steps.len() && 1 < self.figure.steps.len() {
-            self.removed.push((index, self.figure.steps.remove(index)));
+            self.figure.removed.push((index, self.figure.steps.remove(index)));
             self.refresh();
         }
     }
 
     pub(super) fn undo_removal(&mut self) {
-        if let Some((index, step)) = self.removed.pop() {
+        if let Some((index, step)) = self.figure.removed.pop() {
             self.insert(index, step);
         }
     }
@@ -119,7 +151,7 @@ impl Editor {
         self.refresh();
     }
 
-    fn refresh(&mut self) {
+    pub(super) fn refresh(&mut self) {
         self.facts = self.figure.facts(&mut self.recording);
         self.point_at(self.cursor);
     }

@@ -1,12 +1,15 @@
 //! A figure: what its author has chosen, and what follows from that in the run.
 
-use sim::{Action, ClusterAction};
+use player::decision::Decision;
+use player::outline::Claim;
 
-use super::captions;
+use super::captions::{self, Told};
+use super::own_question::{OWN, OwnQuestion};
 use super::pictures::Still;
 use super::questions::{self, Question};
-use super::recording::{Deed, Recording};
+use super::recording::Recording;
 use crate::features::prelude::*;
+use crate::features::{StillStep, sight_of};
 
 /// What the author has chosen.
 #[derive(Clone, PartialEq, Default, Debug)]
@@ -15,25 +18,33 @@ pub(super) struct Figure {
     pub(super) title: Option<String>,
     /// In the order of time.
     pub(super) steps: Vec<Step>,
+    /// The steps that were removed, each with the index that it had, the latest last.
+    pub(super) removed: Vec<(usize, Step)>,
 }
 
 /// A moment of the run that the figure shows.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Step {
     pub(super) moment: Moment,
-    /// `None` leaves it to the narrator, who also tells what was done since the step before.
+    /// `None` leaves it to the run.
     pub(super) caption: Option<String>,
     /// The index of the recording's stop that it comes from.
     pub(super) stop: Option<usize>,
-    /// The key of its question.
+    /// The key of its question. What was typed for the others stays, in case the author returns to one.
     pub(super) question: Option<String>,
+    /// The author's words for ready questions, each with its key.
+    pub(super) wordings: Vec<(String, String)>,
+    pub(super) own: OwnQuestion,
+    /// Whether the picture shows only what the deciding server knows.
+    pub(super) is_as_known: bool,
 }
 
 /// What the run says about a step.
 pub(super) struct Facts {
     pub(super) still: Still,
-    pub(super) digest: u64,
     pub(super) caption: String,
+    /// The server that has just decided.
+    pub(super) decider: Option<ServerId>,
     /// The title of a figure that ends here.
     pub(super) title: String,
     /// What is done before the next step. The reader needs that to answer.
@@ -43,16 +54,54 @@ pub(super) struct Facts {
 
 impl Step {
     pub(super) fn at(moment: Moment) -> Step {
-        Step { moment, caption: None, stop: None, question: None }
+        Step {
+            moment,
+            caption: None,
+            stop: None,
+            question: None,
+            wordings: Vec::new(),
+            own: OwnQuestion::default(),
+            is_as_known: false,
+        }
     }
 
     pub(super) fn caption<'a>(&'a self, facts: &'a Facts) -> &'a str {
         self.caption.as_ref().unwrap_or(&facts.caption)
     }
 
-    /// Its question, if the next step answers it.
-    pub(super) fn question<'a>(&self, facts: &'a Facts) -> Option<&'a Question> {
+    /// The author's own question, if that is the chosen one.
+    pub(super) fn own_question(&self) -> Option<&OwnQuestion> {
+        (self.question.as_deref() == Some(OWN)).then_some(&self.own)
+    }
+
+    /// The chosen ready question, if the next step answers it.
+    pub(super) fn ready_question<'a>(&self, facts: &'a Facts) -> Option<&'a Question> {
         facts.questions.iter().find(|question| Some(&question.key) == self.question.as_ref())
+    }
+
+    /// The author's words for the chosen ready question.
+    pub(super) fn wording(&self) -> Option<&String> {
+        self.wordings.iter().find(|(key, _)| Some(key) == self.question.as_ref()).map(|(_, words)| words)
+    }
+
+    /// Changes the words of the question with a key.
+    pub(super) fn reword_question(&mut self, key: &str, words: String) {
+        if key == OWN {
+            self.own.text = words;
+        } else {
+            self.wordings.retain(|(other, _)| other != key);
+            self.wordings.push((key.to_owned(), words));
+        }
+    }
+
+    /// The question as the reader gets it.
+    pub(super) fn question(&self, facts: &Facts) -> Option<Question> {
+        if let Some(own) = self.own_question() {
+            return own.complete().ok();
+        }
+        let ready = self.ready_question(facts)?;
+        let wording = self.wording().filter(|words| !words.trim().is_empty()).cloned();
+        Some(Question { text: wording.unwrap_or_else(|| facts.with_premise(ready)), ..ready.clone() })
     }
 }
 
@@ -66,10 +115,7 @@ impl Figure {
     pub(super) fn facts(&self, recording: &mut Recording) -> Vec<Facts> {
         let moment = |index: usize| self.steps.get(index).map(|step| step.moment);
         let of = |(index, step): (usize, &Step)| {
-            let facts =
-                Facts::of(index.checked_sub(1).and_then(moment), step.moment, moment(index + 1), recording);
-            let own = step.stop.and_then(|stop| recording.stops.get(stop)?.still.clone());
-            Facts { still: own.unwrap_or(facts.still), ..facts }
+            Facts::of(index.checked_sub(1).and_then(moment), step, moment(index + 1), recording)
         };
         self.steps.iter().enumerate().map(of).collect()
     }
@@ -78,39 +124,38 @@ impl Figure {
 impl Facts {
     pub(super) fn of(
         previous: Option<Moment>,
-        moment: Moment,
+        step: &Step,
         next: Option<Moment>,
         recording: &mut Recording,
     ) -> Facts {
-        /// A caption names only the latest faults, and the outcome names its request.
-        const MAX_TOLD: usize = 3;
-        /// With more actions before the next step, a question would be a guess.
+        /// With more sentences before the next step, a question would be a guess.
         const MAX_PREMISES: usize = 6;
-        let sentence = |deed: &Deed| deed.sentence.clone();
-        let is_told =
-            |deed: &&Deed| !matches!(deed.timed.action, Action::Cluster(ClusterAction::Request { .. }));
-        let mut done: Vec<_> = recording
-            .deeds_between(previous.unwrap_or(moment), moment)
-            .iter()
-            .filter(is_told)
-            .filter_map(sentence)
-            .collect();
-        done.drain(..done.len().saturating_sub(MAX_TOLD));
-        let coming: Vec<_> =
-            recording.deeds_between(moment, next.unwrap_or(moment)).iter().filter_map(sentence).collect();
-        let sets_scene = previous.is_none() && recording.deeds.iter().any(|deed| deed.timed.moment == moment);
+        let moment = step.moment;
+        let deeds = recording.deeds_between(moment, next.unwrap_or(moment));
+        let coming = captions::sentences(deeds.iter().filter_map(|deed| deed.told.clone()));
+        let sets_scene = previous.is_none() && moment == recording.opening;
+        let decision = if sets_scene { None } else { recording.decision_at(moment) };
+        let since = previous.unwrap_or(Moment { events: moment.events.saturating_sub(1), ..moment });
+        let mut caption = proposed_caption(previous, moment, decision.as_ref(), recording);
+        let of_lesson = step.stop.and_then(|stop| recording.stops.get(stop)?.still.clone());
+        let has_clients = recording.has_clients();
 
         let player = recording.at(moment);
         let world = player.world().clone();
+        let decider = decision.as_ref().map(|decision| decision.server);
+        let viewer = if step.is_as_known { decider.and_then(|server| world.host(server)) } else { None };
+        if let Some(host) = viewer {
+            caption = caption + language::gap() + &tr!("The picture shows what {} knows.", host.id());
+        }
+        let sight = viewer.map(|host| Rc::new(sight_of(host, decision.as_ref(), moment, player)));
         Facts {
-            still: Still::of(player),
-            digest: world.digest(),
-            caption: if sets_scene {
-                captions::of_situation(&world)
-            } else {
-                captions::of_outcome(player, done, previous)
+            still: match of_lesson {
+                Some(still) if sight.is_none() => still,
+                _ => Still::of(player, Some(StillStep { since, sight, has_clients })),
             },
-            title: captions::title(player),
+            caption,
+            decider,
+            title: captions::title(&player.run),
             premise: if coming.is_empty() {
                 tr!("Time passes.")
             } else {
@@ -124,4 +169,48 @@ impl Facts {
             },
         }
     }
+
+    /// The usual words of a ready question.
+    pub(super) fn with_premise(&self, question: &Question) -> String {
+        [&self.premise, language::gap(), &question.text].concat()
+    }
+}
+
+fn proposed_caption(
+    previous: Option<Moment>,
+    moment: Moment,
+    decision: Option<&Decision>,
+    recording: &mut Recording,
+) -> String {
+    let happened = match previous {
+        Some(previous) => captions::sentences(between(previous, moment, recording)),
+        None => recording.rules_off.clone(),
+    };
+    let since = previous.unwrap_or(moment);
+    let is_outcome = recording.outline.outcomes_after(since).iter().any(|outcome| outcome.moment == moment);
+    let sums_up = !is_outcome && recording.change_at(moment) == recording.changes.len() - 1;
+    let run = &recording.at(moment).run;
+    let mut claims = Claim::at(run, since, decision);
+    if sums_up {
+        let mut situation = Claim::of_situation(run);
+        situation.retain(|claim| !claims.contains(claim));
+        claims.extend(situation);
+    }
+    captions::caption(happened, &claims, run, decision)
+}
+
+/// The actions between two steps, and among them the lasting outcomes that have no step of their own.
+fn between(previous: Moment, moment: Moment, recording: &Recording) -> impl Iterator<Item = Told> {
+    let outcomes =
+        recording.outline.outcomes_after(previous).iter().take_while(|outcome| outcome.moment < moment);
+    let skipped = outcomes
+        .filter(|outcome| outcome.is_lasting())
+        .map(|outcome| (outcome.moment, Told::Other(outcome.sentence())));
+    let deeds = recording
+        .deeds_between(previous, moment)
+        .iter()
+        .filter_map(|deed| Some((deed.timed.moment, deed.told.clone()?)));
+    let mut all: Vec<_> = skipped.chain(deeds).collect();
+    all.sort_by_key(|(moment, _)| *moment);
+    all.into_iter().map(|(_, told)| told)
 }

@@ -35,7 +35,10 @@ impl Question {
 /// The questions about what happens from one world to the cursor of a run, the most telling first.
 pub(super) fn between(before: &World, run: &Experiment) -> Vec<Question> {
     const MAX_WRITES: usize = 2;
-    let is_news = |receipt: &&Receipt| Moment::of(before) < receipt.changed;
+    // At the very commit, the client has no answer yet.
+    let is_news = |receipt: &&Receipt| {
+        receipt.changed > Moment::of(before) || receipt.entries.iter().any(|entry| entry.is_committed)
+    };
     let receipts = run.chronicle().receipts().rev().filter(is_news);
     let (overwritten, others): (Vec<_>, Vec<_>) =
         receipts.partition(|receipt| receipt.fate == Fate::Overwritten);

@@ -2,11 +2,11 @@
 
 use experiment::{Landmark, Session, SessionError};
 use scenario::{Claim, Condition, Fact, QuizLine, Scenario, Statement, Text};
-use sim::{Action, Setting};
 
 use super::model::{Facts, Figure, Step};
+use super::own_question::{OWN, OwnQuestion};
 use super::pictures::letter;
-use super::recording::{Deed, Recording, Stop, names};
+use super::recording::{Recording, Stop, names};
 use crate::features::prelude::*;
 use crate::features::shared::screen::WITHOUT_TOOLS;
 
@@ -14,10 +14,6 @@ use crate::features::shared::screen::WITHOUT_TOOLS;
 pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording) -> Scenario {
     let (setup, mut lines) = (recording.source.setup.clone(), names(&recording.source));
     let (mut now, mut decision) = (recording.changes[0].moment, None);
-    let end = figure.steps.last().map_or(now, |step| step.moment);
-    let is_flaw = |deed: &Deed| matches!(deed.timed.action, Action::Set(Setting::Flaw(_, true)));
-    let has_all_rules =
-        setup.flaws().iter().next().is_none() && !recording.deeds_between(now, end).iter().any(is_flaw);
     for (index, (step, facts)) in figure.steps.iter().zip(facts).enumerate() {
         let deeds = recording.deeds_between(now, step.moment).iter();
         let done: Vec<_> = deeds
@@ -29,18 +25,25 @@ pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording)
         now = step.moment;
 
         lines.extend(decision.take().map(QuizLine::Decide).map(Statement::Quiz));
+        let viewer = if step.is_as_known { facts.decider } else { None };
+        lines.extend(viewer.map(|server| Statement::You(Some(server))));
         lines.extend(Text::new(step.caption(facts)).or_else(|| Text::new(&blank(index))).map(Statement::Say));
+        lines.extend(viewer.map(|_| Statement::You(None)));
         if let Some(question) = step.question(facts) {
-            let ask =
-                Text::new(&[&facts.premise, language::gap(), &question.text].concat()).map(QuizLine::Ask);
+            let ask = Text::new(&question.text).map(QuizLine::Ask);
             let choices = question.choices.iter().filter_map(|(condition, words)| {
                 Some(QuizLine::Choice(condition.clone(), Text::new(words)?))
             });
-            let reason = Text::new(&question.reason).filter(|_| has_all_rules).map(QuizLine::Reason);
+            let decided = figure.steps.get(index + 1).unwrap_or(step).moment;
+            let is_reason_true =
+                question.key == OWN || recording.flawed_since.is_none_or(|flawed| flawed > decided);
+            let reason =
+                if is_reason_true { Text::new(&question.reason).map(QuizLine::Reason) } else { None };
             lines.extend(ask.into_iter().chain(choices).chain(reason).map(Statement::Quiz));
             decision = Some(question.decision.clone());
         }
     }
+    lines.extend(decision.map(QuizLine::Decide).map(Statement::Quiz));
     // Otherwise a figure about a missing rule would end as a scenario that has failed.
     let violations = recording.at(now).run.judges().violations();
     for (index, _) in player::broken(violations) {
@@ -52,21 +55,29 @@ pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording)
     Scenario::new(Text::new(figure.title(facts)), setup, lines)
 }
 
-/// The steps of the scenario that was played. It keeps the questions that a figure can ask.
+/// The steps of the scenario that was played. A lesson keeps only its ready questions, because the run decides all its answers.
 pub(super) fn read(recording: &mut Recording) -> Figure {
-    let Recording { source, stops, .. } = &*recording;
+    let Recording { source, stops, questions, .. } = &*recording;
     let mut figure =
-        Figure { title: source.title.as_ref().map(|title| lesson_line(title.as_str())), steps: Vec::new() };
+        Figure { title: source.title.as_ref().map(|title| lesson_line(title.as_str())), ..Figure::default() };
     let mut asked = Vec::new();
-    for (index, Stop { moment, line, .. }) in stops.iter().enumerate() {
-        let question =
-            source.questions().find(|question| [question.line, question.decision.0].contains(&line.number));
+    for (index, Stop { moment, line, is_as_known, .. }) in stops.iter().enumerate() {
+        let question = questions
+            .iter()
+            .find(|question| [question.line, question.decision.0].contains(&line.number))
+            .cloned();
         let has_sentence = stops
             .iter()
             .any(|other| other.moment == *moment && matches!(other.line.statement, Statement::Say(_)));
         let text = match &line.statement {
             Statement::Say(text) => Some(text.clone()),
             Statement::Quiz(QuizLine::Ask(_)) => {
+                // A step has one question, about its own picture.
+                let has_step = figure.steps.last().is_some_and(|step| step.moment == *moment)
+                    && asked.last().is_none_or(|(step, _)| step + 1 < figure.steps.len());
+                if !has_step && recording.lesson.is_none() {
+                    figure.steps.push(Step { stop: Some(index), ..Step::at(*moment) });
+                }
                 asked.extend(figure.steps.len().checked_sub(1).zip(question));
                 continue;
             }
@@ -79,20 +90,42 @@ pub(super) fn read(recording: &mut Recording) -> Figure {
             }
             question_before(index, &text, recording).unwrap_or_default() + &lesson_line(text.as_str())
         };
-        figure.steps.push(Step { caption: text.map(words), stop: Some(index), ..Step::at(*moment) });
+        figure.steps.push(Step {
+            caption: text.map(words),
+            stop: Some(index),
+            is_as_known: *is_as_known,
+            ..Step::at(*moment)
+        });
+    }
+    // A lesson's page names the flaw beside the text.
+    if let (Some(_), Some(Step { caption: Some(first), .. })) = (recording.lesson, figure.steps.first_mut()) {
+        *first = [recording.rules_off.as_slice(), std::slice::from_ref(first)].concat().join(language::gap());
     }
     // The solution of a task may have no sentence.
     let end = recording.source_end;
-    if figure.steps.last().is_some_and(|last| recording.change_at(last.moment) < recording.change_at(end)) {
+    if figure
+        .steps
+        .last()
+        .is_some_and(|last| last.moment < end && recording.outline.changes_after(last.moment))
+    {
         figure.steps.push(Step::at(end));
     }
     let facts = figure.facts(recording);
     for (index, asked) in asked {
-        figure.steps[index].question = facts[index]
-            .questions
-            .iter()
-            .find(|question| question.is(&asked))
-            .map(|question| question.key.clone());
+        let step = &mut figure.steps[index];
+        let ready = facts[index].questions.iter().find(|question| question.is(&asked));
+        step.question = ready.map(|question| question.key.clone());
+        match (ready, OwnQuestion::of(&asked)) {
+            _ if recording.lesson.is_some() => {}
+            (Some(ready), _) if facts[index].with_premise(ready) != asked.text.as_str() => {
+                step.reword_question(&ready.key, asked.text.as_str().to_owned())
+            }
+            (None, Some(own)) => {
+                step.question = Some(OWN.to_owned());
+                step.own = own;
+            }
+            _ => {}
+        }
     }
     figure
 }

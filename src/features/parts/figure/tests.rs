@@ -1,10 +1,14 @@
 //! A figure shows its author's run, and nothing that they have written is lost.
 
+mod asking;
+mod points;
+
 use player::SessionSource;
 use raft::{Dice, Flaw};
 use scenario::{QuizAnswer, Scenario, Statement};
 use sim::{Action, Operation, ServerAction, Setting};
 
+use super::command::Edit;
 use super::{Command as Do, *};
 use crate::features::tests::{update, visit};
 use crate::features::{Page, lesson, sessions, stage, time};
@@ -45,6 +49,22 @@ fn captions(page: &mut Page) -> Vec<String> {
     editor(page).steps().map(|(step, facts)| step.caption(facts).to_owned()).collect()
 }
 
+fn reword(step: usize, caption: &str) -> Do {
+    Do::Edit(step, Edit::Caption(caption.to_owned()))
+}
+
+fn ask(step: usize, key: &str) -> Do {
+    Do::Edit(step, Edit::Ask(key.to_owned()))
+}
+
+/// The editor of a scenario.
+fn figure_of(text: &str) -> Page {
+    let mut page = visit("");
+    update(&mut page, lesson::Command::OpenText(text.to_owned()));
+    update(&mut page, Do::Open);
+    page
+}
+
 fn arrive(page: &mut Page) {
     while page.player.is_opening() || page.player.is_under_way() {
         update(page, time::Command::Pass(0));
@@ -67,29 +87,6 @@ fn follow_link(page: &mut Page) -> Page {
 }
 
 #[test]
-fn a_lost_write_becomes_four_steps_and_a_question() {
-    let mut page = lost_write(100);
-    let all = captions(&mut page);
-    let ends = [
-        "have the same log.",
-        "x←8 has to wait.",
-        "x←8 still waits at",
-        "heals. x←8 was never committed, and is overwritten.",
-    ];
-    assert!(all.len() == 4 && all.iter().zip(ends).all(|(caption, end)| caption.contains(end)), "{all:?}");
-    let facts = &editor(&mut page).facts;
-    let question = &facts[2].questions[0];
-    assert_eq!(
-        [&facts[2].premise, &question.text, &question.answer],
-        ["Coming up: The network heals.", "What becomes of x←8?", "Overwritten"]
-    );
-    assert_eq!(facts[3].questions, []);
-    let ask = Do::Ask(2, question.key.clone());
-    update(&mut page, ask);
-    assert!(editor(&mut page).scenario().to_string().contains("right: It was never committed"));
-}
-
-#[test]
 fn link_and_text_open_at_the_first_step_without_tools_or_notice_and_stop_at_the_end() {
     for calm_ms in [100, 70_000] {
         let (mut page, mut host) = (lost_write(calm_ms), visit(""));
@@ -105,7 +102,8 @@ fn link_and_text_open_at_the_first_step_without_tools_or_notice_and_stop_at_the_
             assert!(reader.player.notices.list().is_empty() && !reader.player.has_previous_step());
             update(&mut reader, lesson::Command::StartAutoPlay);
             (0..600).for_each(|_| _ = update(&mut reader, time::Command::Pass(250_000)));
-            assert_eq!(reader.player.world().digest(), editor(&mut page).facts[3].digest);
+            let last = editor(&mut page).figure.steps.last().unwrap().moment;
+            assert_eq!(Some(reader.player.world().digest()), editor(&mut page).recording.digest_at(last));
         }
     }
 }
@@ -126,8 +124,7 @@ fn the_recorded_run_of_a_host_page_has_no_notice_and_stops_at_its_end() {
 fn edits_outlast_playing_on_a_reload_and_another_run_but_stay_out_of_other_links() {
     let mut page = lost_write(100);
     let key = editor(&mut page).facts[1].questions[0].key.clone();
-    for command in [Do::Title("Mine".into()), Do::Reword(1, "Secret".into()), Do::Ask(1, key), Do::Remove(3)]
-    {
+    for command in [Do::Title("Mine".into()), reword(1, "Secret"), ask(1, &key), Do::Remove(3)] {
         update(&mut page, command);
     }
     let edited = editor(&mut page).figure.clone();
@@ -136,7 +133,7 @@ fn edits_outlast_playing_on_a_reload_and_another_run_but_stay_out_of_other_links
 
     update(&mut page, Do::Close);
     page.change(Player::start_again);
-    for command in [Do::Open, Do::Reword(0, "Other".into()), Do::Close] {
+    for command in [Do::Open, reword(0, "Other"), Do::Close] {
         update(&mut page, command);
     }
     update(&mut page, time::Command::Undo);
@@ -146,17 +143,21 @@ fn edits_outlast_playing_on_a_reload_and_another_run_but_stay_out_of_other_links
     update(&mut page, Do::Open);
     let figure = editor(&mut page).figure.clone();
     assert_eq!(
-        (&figure.title, &figure.steps[figure.steps.len() - 4..][..3]),
+        (
+            &figure.title,
+            &figure.steps[figure.steps.iter().position(|step| *step == edited.steps[0]).unwrap()..]
+                [..edited.steps.len()]
+        ),
         (&edited.title, &edited.steps[..])
     );
-    assert!(captions(&mut page).last().unwrap().ends_with("x←10 is committed."));
+    assert!(captions(&mut page).concat().contains("commits x←10."));
 }
 
 #[test]
 fn the_draft_of_a_lesson_outlasts_its_rewording_and_one_with_a_hash_still_opens() {
     let mut page = visit("scenario=election-one-vote");
     update(&mut page, Do::Open);
-    update(&mut page, Do::Reword(0, "Mine".into()));
+    update(&mut page, reword(0, "Mine"));
     let edited = editor(&mut page).figure.clone();
     let session = page.screen.own_session(&page.player).unwrap();
     let lines: Vec<String> =
@@ -174,14 +175,15 @@ fn the_draft_of_a_lesson_outlasts_its_rewording_and_one_with_a_hash_still_opens(
 }
 
 #[test]
-fn removing_is_undone_and_no_key_reaches_the_hidden_cluster() {
+fn removing_is_undone_even_after_a_reload_and_no_key_reaches_the_hidden_cluster() {
     let mut page = lost_write(100);
-    update(&mut page, Do::Reword(1, "Mine".into()));
+    update(&mut page, reword(1, "Mine"));
     let before = captions(&mut page);
-    [1, 2, 0, 0].into_iter().for_each(|index| _ = update(&mut page, Do::Remove(index)));
+    [1, 2, 0, 0, 0, 0, 0, 0].into_iter().for_each(|index| _ = update(&mut page, Do::Remove(index)));
     assert_eq!((captions(&mut page).len(), page.key(" ")), (1, None));
     let undo = page.key("Ctrl+z").unwrap();
-    (0..4).for_each(|_| _ = update(&mut page, &undo));
+    let mut page = reload(&page);
+    (0..8).for_each(|_| _ = update(&mut page, &undo));
     assert_eq!(captions(&mut page), before);
 }
 
@@ -189,13 +191,13 @@ fn removing_is_undone_and_no_key_reaches_the_hidden_cluster() {
 fn captions_stay_text() {
     let (mut page, long) = (lost_write(100), "长".repeat(command::MAX_CAPTION));
     for caption in ["</script> & <!--", "# a #1", "one\ncrash S1\n[view]", "领导者", "", &long] {
-        update(&mut page, Do::Reword(1, caption.to_owned()));
+        update(&mut page, reword(1, caption));
         assert_eq!(captions(&mut reload(&page))[1], caption);
         let mut reader = follow_link(&mut page);
         update(&mut reader, Do::Open);
         assert_eq!(captions(&mut reader)[1], caption.replace('\n', " "));
     }
-    update(&mut page, Do::Reword(1, long + "!"));
+    update(&mut page, reword(1, &(long + "!")));
     assert!(page.player.notices.list()[0].text.contains("was cut"));
 }
 
@@ -220,12 +222,9 @@ fn check_figure(page: &mut Page, mut original: Experiment) -> usize {
             assert!(!run.director().has_ended() && run.step(), "{:?} in\n{text}", run.failures());
         }
         original.seek(step.moment);
-        assert_eq!(
-            (run.moment(), run.world().digest(), original.world().digest()),
-            (step.moment, facts.digest, facts.digest),
-            "{text}"
-        );
-        assert!(!facts.caption.to_lowercase().contains("you"), "{}", facts.caption);
+        assert_eq!((run.moment(), run.world().digest()), (step.moment, original.world().digest()), "{text}");
+        let unquoted: String = facts.caption.split(['“', '”']).step_by(2).collect();
+        assert!(!unquoted.to_lowercase().contains("you") && !unquoted.contains('?'), "{}", facts.caption);
     }
     assert!(run.director().has_ended() && run.failures().is_empty(), "{:?} in\n{text}", run.failures());
     let answers = run.director().questions().map(|question| match question.answer.unwrap() {
@@ -263,7 +262,7 @@ fn check_random_runs(seeds: std::ops::Range<u64>) {
             wait(&mut page, [0, 15, 120, 500][dice.below(4) as usize]);
         }
         update(&mut page, Do::Open);
-        assert!(captions(&mut page).len() <= proposal::MAX_PROPOSED);
+        assert!(captions(&mut page).len() <= editor::MAX_PROPOSED);
         let mut below = |count: usize| dice.below(count.max(1) as u64) as usize;
         for command in
             [Do::Remove(below(9)), Do::Point(below(editor(&mut page).recording.changes.len())), Do::Add]
@@ -272,10 +271,12 @@ fn check_random_runs(seeds: std::ops::Range<u64>) {
         }
         for index in 0..captions(&mut page).len() {
             let offered = editor(&mut page).facts[index].questions.clone();
-            offered
-                .get(below(offered.len()))
-                .map(|question| update(&mut page, Do::Ask(index, question.key.clone())));
+            offered.get(below(offered.len())).map(|question| update(&mut page, ask(index, &question.key)));
         }
+        let count = captions(&mut page).len();
+        asking::ask_own(&mut page, below(count), &["One", "Two", "Three"], below(3));
+        update(&mut page, Do::Edit(below(count), Edit::Question("In other words?".to_owned())));
+        update(&mut page, Do::Edit(below(count), Edit::ToggleKnown));
         let original = page.player.run.clone();
         questions += check_figure(&mut page, original);
         assert_eq!(editor(&mut reload(&page)).figure, editor(&mut page).figure, "seed {seed}");

@@ -1,22 +1,27 @@
 //! The editor: a card for each step, the timeline, and the ways to take the figure elsewhere.
 
+mod controls;
+mod outputs;
+mod question;
+
 use web_sys::HtmlTextAreaElement;
 
+use super::Command as Do;
+use super::command::Edit;
 use super::editor::Editor;
 use super::model::{Facts, Step};
-use super::pictures::{self, Output, Show, Still, letter};
-use super::{Command as Do, State};
+use super::pictures::{self, letter};
 use crate::control::icon;
-use crate::effect::PictureFormat::{Pdf, Png, Svg};
 use crate::features::prelude::*;
-use crate::features::shared::draw::{self, icon};
+use crate::features::shared::draw::icon;
+use crate::features::shared::earlier_figures::EarlierFigures;
 use crate::ui::{input_value, menu, style};
 use crate::words::term_class;
+use controls::{Cx, action, checkbox, typed};
+use outputs::outputs;
 
 /// About six lines on a phone.
 const LONG_CAPTION: usize = 240;
-
-type Cx<'a> = FeatureContext<'a, State>;
 
 pub(super) fn view(cx: &Cx, on: &Callback<Command>) -> Html {
     let back = if cx.player.has_scenario() { translated("Go back") } else { translated("Back to playing") };
@@ -33,6 +38,10 @@ pub(super) fn view(cx: &Cx, on: &Callback<Command>) -> Html {
                 <h2 tabindex="-1" data-control="figure-heading">{ translated("Make a figure") }</h2>
                 if let Some(Ok(editor)) = &cx.state.editor {
                     <p>{ tr!("Your run in {}. Click a caption to write your own.", text::steps(editor.facts.len() as u64)) }</p>
+                    { left_out(editor, on) }
+                    if cx.screen.location.site.is_some() {
+                        <EarlierFigures except={editor.draft.id} on_open={on.reform(|session| Do::Reopen(session).into())} />
+                    }
                     { action(cx, Do::Undo, "figure-undo", icon::UNDO, translated("Undo removal"), on) }
                 }
                 { action(cx, Do::Close, "figure-close", icon::BACK, back, on) }
@@ -42,79 +51,78 @@ pub(super) fn view(cx: &Cx, on: &Callback<Command>) -> Html {
     }
 }
 
-/// A button, unless its command is hidden. The labels aren't in `commands!`, which would put them into the first file.
-fn action(
-    cx: &Cx,
-    command: Do,
-    id: &'static str,
-    path: &'static str,
-    label: &str,
-    on: &Callback<Command>,
-) -> Html {
-    let is_pressed =
-        if let Do::Show(show) = command { Some((show == cx.state.show).to_string()) } else { None };
-    let Some((command, refusal)) = cx.view.checked_if_visible(command) else { return Html::default() };
+/// What the run has and the figure lacks: outcomes, each of which a click adds, and the questions of a scenario.
+fn left_out(editor: &Editor, on: &Callback<Command>) -> Html {
+    const MAX_LISTED: usize = 100;
+    let outcomes = editor.left_out();
+    let item = |outcome: &&player::outline::Outcome| {
+        let add = Do::AddAt(editor.recording.change_at(outcome.moment));
+        html! {
+            <button type="button" data-control="figure-add-outcome" onclick={click(add, on)}>
+                <span>{ outcome.sentence() }</span>{ " " }<small>{ format!("{} s", text::seconds(outcome.moment.at)) }</small>
+            </button>
+        }
+    };
+    let asked = editor.figure.steps.iter().filter(|step| step.question.is_some()).count();
+    let questions = editor.recording.questions.len().saturating_sub(asked);
+    let name = html! { <>{ tr!("Left out: {}", outcomes.len()) }{ icon(icon::DOWN) }</> };
+    let items = html! { <><p>{ translated("These outcomes have no step. Choose one to add it.") }</p>{ for outcomes.iter().take(MAX_LISTED).map(item) }</> };
     html! {
-        <button type="button" data-control={id} aria-pressed={is_pressed} aria-disabled={refusal.map(|_| "true")} onclick={click(command, on)}>
-            { icon(path) }<span>{ label }</span>
-        </button>
+        <>
+            if questions > 0 {
+                <small>{ tr!("Not in the figure: {} of the scenario.", text::questions(questions as u64)) }</small>
+            }
+            if !outcomes.is_empty() {
+                { menu(classes!("figure-left-out"), name, items) }
+            }
+        </>
     }
 }
 
 fn cards(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
-    let stills: Vec<Still> = editor.facts.iter().map(|facts| facts.still.clone()).collect();
+    let pictures = match cx.state.messages {
+        Some(_) => vec![Html::default(); editor.facts.len()],
+        None => pictures::draw(&editor.stills(), cx.state.outputs.show(editor)),
+    };
     let card = |(index, ((step, facts), picture)): (usize, ((&Step, &Facts), Html))| {
         let (letter, caption) = (letter(index), step.caption(facts).to_owned());
-        let is_long = LONG_CAPTION < language::width(&caption);
+        let is_long = language::width(&caption) > LONG_CAPTION.max(language::width(&facts.caption));
+        let viewer = if cx.state.messages.is_none() { facts.decider } else { None };
         let current = (editor.recording.change_at(step.moment) == editor.cursor).then_some("figure-current");
-        let oninput = on.reform(move |event: InputEvent| {
-            Do::Reword(index, event.target_unchecked_into::<HtmlTextAreaElement>().value()).into()
-        });
+        let oninput = on.reform(move |event| Do::Edit(index, Edit::Caption(typed(event))).into());
+        let (questions, fields) = question::question(index, step, facts, editor.asking == Some(index), on);
         // Typing replaces the narrator's words, but never the author's.
         let onfocus = step.caption.is_none().then(|| {
             Callback::from(|event: FocusEvent| event.target_unchecked_into::<HtmlTextAreaElement>().select())
         });
         html! {
             <li tabindex="-1" data-control={current}>
-                <h3>{ format!("({letter})") }</h3>
-                { action(cx, Do::Remove(index), "figure-remove", icon::CLOSE, &tr!("Remove step ({letter})"), on) }
+                <div class="figure-step-head">
+                    <h3>{ format!("({letter})") }</h3>
+                    { questions }
+                    { action(cx, Do::Remove(index), "figure-remove", icon::CLOSE, &tr!("Remove step ({letter})"), on) }
+                </div>
                 { picture }
                 <textarea rows="3" aria-label={tr!("Caption of step ({letter})")} placeholder={translated("No caption")} value={caption} {oninput} {onfocus} />
                 if is_long {
                     <small>{ translated("On a phone, a caption this long crowds out the cluster.") }</small>
                 }
-                { questions(index, step, facts, on) }
+                if let Some(server) = viewer {
+                    { checkbox("figure-known", tr!("Only what {server} knows"), step.is_as_known, Do::Edit(index, Edit::ToggleKnown), on) }
+                }
+                { fields }
             </li>
         }
     };
-    html! { <ol class="figure-steps">{ for editor.steps().zip(pictures::draw(&stills, cx.state.show)).enumerate().map(card) }</ol> }
-}
-
-fn questions(index: usize, step: &Step, facts: &Facts, on: &Callback<Command>) -> Html {
-    if facts.questions.is_empty() {
-        return Html::default();
+    html! {
+        <div class="figure-work">
+            { cx.state.messages.clone() }
+            <ol class="figure-steps">{ for editor.steps().zip(pictures).enumerate().map(card) }</ol>
+        </div>
     }
-    let asked = step.question(facts);
-    let name = asked.map_or_else(|| tr!("Make it a question"), |question| tr!("Ask: {}", question.text));
-    let choices = html! {
-        <>
-            <p>{ &facts.premise }</p>
-            for question in &facts.questions {
-                <button type="button" data-control="figure-ask" aria-pressed={(asked == Some(question)).to_string()}
-                    onclick={click(Do::Ask(index, question.key.clone()), on)}>
-                    <span>{ &question.text }</span>{ " " }<small>{ tr!("Answer: {}", question.answer) }</small>
-                </button>
-            }
-        </>
-    };
-    menu(
-        classes!("figure-question", asked.map(|_| "asks")),
-        html! { <>{ name }{ icon(icon::DOWN) }</> },
-        choices,
-    )
 }
 
-/// Each change of the picture gets the same room, so that a long calm doesn't crowd out an election.
+/// Each action and decision gets the same room, so that a long calm doesn't crowd out an election.
 fn timeline(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
     let (changes, cursor) = (&editor.recording.changes, editor.cursor);
     let Some(preview) = &editor.preview else { return Html::default() };
@@ -138,51 +146,11 @@ fn timeline(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
                     <b aria-hidden="true" ~style={at(editor.recording.change_at(step.moment))}>{ letter(index) }</b>
                 }
                 <div class="figure-preview" aria-hidden="true" ~style={at(cursor)}>
-                    { for pictures::draw(std::slice::from_ref(&preview.still), cx.state.show) }
+                    { for pictures::draw(std::slice::from_ref(&preview.still), cx.state.outputs.show(editor)) }
                 </div>
             </div>
             { action(cx, Do::Add, "figure-add", "M8 3v10M3 8h10", translated("Add this moment"), on) }
             <p>{ editor.obstacle().map_or_else(|| preview.caption.clone(), |why| tr!("{}.", translated(why))) }</p>
-        </div>
-    }
-}
-
-fn outputs(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
-    let output = |command, id, label| action(cx, command, id, "", label, on);
-    let save =
-        |format| Do::Save(cx.state.chosen.map_or(Output::Sheet(format), |index| Output::Step(index, format)));
-    let mut steps = vec![(tr!("All steps on one sheet"), Do::Choose(None).into())];
-    steps.extend(
-        (0..editor.facts.len())
-            .map(|index| (tr!("Only step ({})", letter(index)), Do::Choose(Some(index)).into())),
-    );
-    let title = editor.figure.title(&editor.facts).to_owned();
-    html! {
-        <div class="figure-outputs">
-            <label>
-                <b>{ translated("Title") }</b>
-                <input value={editor.figure.title.clone().unwrap_or_else(|| title.clone())} placeholder={title} autocomplete="off"
-                    oninput={on.reform(|event| Do::Title(input_value(event)).into())} />
-            </label>
-            <section>
-                <h3>{ translated("To step through") }</h3>
-                { output(Do::Link(true), "figure-link", translated("Copy link")) }
-                { output(Do::Embed, "figure-embed", translated("Embed in your page")) }
-                { output(Do::SaveFile, "figure-file", translated("Save as one HTML file")) }
-            </section>
-            <section>
-                <h3>{ translated("Pictures") }</h3>
-                <p class="figure-show">
-                    { output(Do::Show(Show::ClusterAndLogs), "figure-both", translated("cluster and logs")) }
-                    { output(Do::Show(Show::Logs), "figure-logs", translated("logs only")) }
-                </p>
-                { draw::menu("figure-which", translatable("Steps to save"), steps, Do::Choose(cx.state.chosen), on) }
-                <p>{ output(save(Svg), "figure-svg", "SVG") }{ output(save(Png), "figure-png", "PNG") }{ output(save(Pdf), "figure-pdf", "PDF") }</p>
-                { output(Do::Save(Output::Animation), "figure-animation", translated("Animated SVG")) }
-                if editor.steps().any(|(step, facts)| step.question(facts).is_some()) {
-                    <small>{ translated("Pictures have no questions. To show one, type it into its caption.") }</small>
-                }
-            </section>
         </div>
     }
 }

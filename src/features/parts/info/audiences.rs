@@ -2,9 +2,11 @@
 
 use player::Audience;
 
+use crate::features::figure;
 use crate::features::prelude::*;
 use crate::features::shared::art;
 use crate::features::shared::draw::labeled_button;
+use crate::features::shared::earlier_figures::EarlierFigures;
 use crate::features::shared::route::page_href;
 use crate::features::{Command as AnyCommand, embed, incidents, opening};
 
@@ -27,6 +29,8 @@ type AudienceEntry = (&'static str, &'static str, Target);
 enum Target {
     /// To a place of the site.
     Place(Route),
+    /// To free play, or to a figure that the visitor has edited.
+    Figures,
     /// To a command of the playground.
     Runs(AnyCommand),
     /// To another page of the same site.
@@ -37,7 +41,7 @@ enum Target {
     Terminal(&'static str),
 }
 
-use Target::{Link, Place, Runs, Terminal, WriteRaft};
+use Target::{Figures, Link, Place, Runs, Terminal, WriteRaft};
 
 /// `docs/teaching.md` has the minutes for each part.
 const LECTURE: &str = "homework.html#present=1&do=story-1-one-server&do=story-2-sold-twice\
@@ -102,7 +106,7 @@ fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<Audience
                 ("Any lesson", "Open it and choose Present. At a question, you can type in the votes of the class.", Place(Route::Library(LibraryPage::Map))),
             ]),
             ("For slides and notes", vec![
-                ("Make a figure", "Play a run, and choose Make a figure beside the timeline. You get its steps with captions, as pictures, as a tag for your page, or as one HTML file.", Place(Route::Playground)),
+                ("Make a figure", "Play a run, and choose Make a figure beside the timeline. You get its steps with captions, as pictures, as a tag for your page, or as one HTML file.", Figures),
                 ("A worksheet to print", "Eight exercises for free play, with answers for you.", Link("course/worksheet.html")),
                 ("Draw your own logs", "For an exam: see whether your logs can occur and who can win, and save them as a picture.", Place(Route::Scene(Scene::Exam))),
             ]),
@@ -153,6 +157,13 @@ fn entry((name, about, target): AudienceEntry, cx: &ViewContext, on: &Callback<A
     let folder = &address[..address.rfind('/').map_or(0, |last| last + 1)];
     let (name, more) = match target {
         Place(route) => (cx.link(route, name, on), None),
+        Figures => {
+            let on_open = on.reform(|session| figure::Command::Reopen(session).into());
+            (
+                cx.link(Route::Playground, name, on),
+                Some(html! { <EarlierFigures except={None::<u32>} {on_open} /> }),
+            )
+        }
         Runs(command) => (labeled_button(command, name, on), None),
         // The playground in a single file has no other pages.
         Link(_) if folder.starts_with("file:") => (

@@ -10,7 +10,7 @@ use raft::{LogIndex, Reason};
 use crate::features::prelude::*;
 use crate::features::shared::sight::{ComparedCell, Count, Sight};
 
-pub(super) fn of(host: &Host, decision: Option<&Decision>, opened: Moment, player: &Player) -> Sight {
+pub(crate) fn of(host: &Host, decision: Option<&Decision>, opened: Moment, player: &Player) -> Sight {
     let mut knowledge = Knowledge::of(host, &player.run);
     let Some(decision) = decision else {
         let detail = Grounds::of(host, &knowledge).words(host);
@@ -48,6 +48,17 @@ pub(super) fn of(host: &Host, decision: Option<&Decision>, opened: Moment, playe
         cells: cells(decision),
         changes: decision.changes.clone(),
     }
+}
+
+/// The sight of a figure's step, if its author has chosen one. It takes a replay, so the `earlier` one stays for its moment.
+pub(super) fn of_figure(player: &Player, earlier: Option<Rc<Sight>>) -> Option<Rc<Sight>> {
+    let host = player.world().host(player.viewpoint()?)?;
+    let now = player.run.moment();
+    let kept = earlier.filter(|sight| sight.opened == now && sight.knowledge.server == host.id());
+    kept.or_else(|| {
+        let decision = Decision::latest(&player.run).filter(|decision| decision.server == host.id());
+        Some(Rc::new(of(host, decision.as_ref(), now, player)))
+    })
 }
 
 fn count(copies: &Comparison, leader: &Host) -> Option<Count> {

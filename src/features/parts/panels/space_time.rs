@@ -5,6 +5,8 @@ mod diagram;
 mod drawing;
 pub(crate) mod panel;
 mod state;
+mod still;
+mod strip;
 mod words;
 
 use crate::features::prelude::*;
@@ -12,6 +14,7 @@ use crate::features::shared::pane::Drawing;
 
 pub use command::Command;
 pub use state::{Pixel, State};
+pub(crate) use still::still_messages;
 
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "space-time",

@@ -10,7 +10,7 @@ use super::recipes::{DONE, NEW_LEADER, recipe};
 use crate::features::prelude::*;
 use crate::features::tests::last_seat::shown;
 use crate::features::tests::{update, visit};
-use crate::features::{Page, cluster, evidence_card, lesson, stage, time, tries};
+use crate::features::{Page, cluster, evidence_card, figure, lesson, stage, time, tries};
 
 const FRAME_US: u64 = 100_000;
 /// Three minutes.
@@ -408,4 +408,49 @@ fn a_server_that_restarts_while_it_is_cut_off_is_not_promised_its_entries() {
     let mut page = free_play(7);
     press(&mut page, &[Pause, CutOff(First(1)), Crash(First(1)), Play, Send, DONE, Restart(First(1))]);
     assert!(said(&page).starts_with("The leader S3 is cut off from S4."));
+}
+
+#[test]
+fn the_figure_of_each_thing_to_try_has_its_point_in_a_step() {
+    let points = |feat| -> &[&str] {
+        match feat {
+            Feat::Commit => &["appends x←8", "commits x←8"],
+            Feat::NewLeader => &["starts an election", "It has the votes of"],
+            Feat::TwoLeaders => &["and still leads term"],
+            Feat::Overwritten => &["hasn't committed x←8", "commits x←9", "x←8 was never committed"],
+            Feat::SplitVote => &["The vote has split"],
+            Feat::CannotWin => &["but is shorter", "no majority among the running servers"],
+            Feat::CrashAll => &["No server is running", "has every committed entry"],
+            Feat::Deposed => &["can get no answer", "and steps down"],
+            Feat::RunsTwice => &["sends x←8 again", "has now run 2 times"],
+            Feat::FigureEight => &[
+                "hasn't committed x←9",
+                "counts copies only for its own term",
+                "A majority had x←8, but it was never committed",
+            ],
+            Feat::LostWrite => &["switches a rule of Raft off", "so it is lost"],
+            _ => &["switches a rule of Raft off", "That is out of date"],
+        }
+    };
+    for &feat in Feat::ALL {
+        for mut page in seeds().take(4) {
+            press(&mut page, recipe(feat));
+            until(&mut page, |page| page.player.feats().contains(feat));
+            page.change(|player| {
+                player.run.run_until(player.world().now() + Duration::from_millis(600), u64::MAX)
+            });
+            update(&mut page, figure::Command::Open);
+            let editor = crate::prerender::render(
+                page.view_context().feature_view(LazyFeature::Figure, &Callback::noop()),
+            );
+            let captions: Vec<&str> =
+                editor.split("<textarea").skip(1).filter_map(|rest| rest.split(['>', '<']).nth(1)).collect();
+            for point in points(feat) {
+                assert!(
+                    captions.iter().any(|caption| caption.contains(point)),
+                    "{feat:?}: no “{point}” in {captions:#?}"
+                );
+            }
+        }
+    }
 }

@@ -5,13 +5,13 @@ use player::names::Names;
 use raft::ClientId;
 
 use crate::features::prelude::*;
-use crate::features::stage::geometry::{Plate, Space};
+use crate::features::stage::geometry::{Plate, Space, figure_of};
 use crate::features::stage::inputs::StageInputs;
 use crate::ui::point::{Rect, vector};
 
 /// What is wrong with a client's latest request.
 pub(super) fn of(client: ClientId, run: &Experiment) -> Option<Harm> {
-    Harm::of(run.chronicle().receipts().rfind(|receipt| receipt.client == client)?, run)
+    Harm::of(run.chronicle().receipts().rfind(|receipt| figure_of(receipt.client) == client)?, run)
 }
 
 fn lines(harm: Harm, run: &Experiment) -> Vec<String> {

@@ -58,7 +58,7 @@ impl ReceiptsView {
             let gone = shown.remove((0..shown.len() - 1).min_by_key(rank)?);
             more += usize::from(gone.fate == Fate::Waiting);
         }
-        let are_own = player.is_free_play();
+        let are_own = player.is_free_play() && inputs.visitor.is_some();
         let again = shown.iter().filter(|receipt| are_own && player.can_ask_again(receipt));
         // The narrator invites the visitor to repeat a write that is committed.
         let again = again

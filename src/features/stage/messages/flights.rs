@@ -181,7 +181,9 @@ pub(crate) fn place(
     let (world, layout, bare) = (inputs.run.world(), space.layout, Space::new(space.layout));
     // At a step of a lesson, messages make room for each other. Otherwise they keep their course, so that nothing jumps,
     // not even when time stops.
-    let is_arranged = inputs.reduced_motion || inputs.player.is_at_step() && !inputs.player.is_free();
+    let is_arranged = inputs.reduced_motion
+        || inputs.is_figure_step
+        || inputs.player.is_at_step() && !inputs.player.is_free();
     let (mut placed, mut glides, mut worded) = (Vec::new(), Vec::<Glide<'_>>::new(), 0);
     for (id, flight, wording) in by_rank(focus, is_arranged, inputs) {
         let (from, to) = (flight.packet.from(), flight.packet.to());

@@ -4,12 +4,12 @@ use experiment::{News, Response};
 use player::marks::Marks;
 use player::traffic::is_heartbeat;
 use raft::{Body, Reason, Refusal, Term};
-use sim::{Endpoint, Status};
+use sim::{Endpoint, EventKind, Packet, Status};
 
 use super::flights::Placement;
 use super::message::MessageView;
 use super::trails::arrow;
-use super::wording::{forms_of, forms_of_no};
+use super::wording::{self, forms_of, forms_of_no};
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::features::shared::refusal::because;
@@ -34,6 +34,8 @@ pub(crate) struct Reply {
 enum Kind {
     No,
     Vote(Term),
+    /// The message of a decision, unless it is a No or a vote.
+    Deciding,
     Other,
 }
 
@@ -62,7 +64,8 @@ pub(crate) fn arrived(tagged: ServerSet, focus: &StepFocus, inputs: StageInputs<
         hosts().filter_map(|host| Some(other(marks.snapshot_from(host)?, host.id(), tr!("Snapshot")))),
     );
     all.extend(hosts().filter_map(vote));
-    if inputs.player.is_at_step() || inputs.player.turning_point().is_some() {
+    all.extend(deciding_message(inputs));
+    if inputs.is_figure_step || inputs.player.is_at_step() || inputs.player.turning_point().is_some() {
         // A candidate's requests wait for its disk.
         let requests =
             hosts().flat_map(Host::unsent).filter(|message| matches!(message.body, Body::RequestVote(_)));
@@ -84,6 +87,22 @@ pub(crate) fn arrived(tagged: ServerSet, focus: &StepFocus, inputs: StageInputs<
     replies
 }
 
+/// The message on which the server of a figure's step has decided.
+fn deciding_message(inputs: StageInputs<'_>) -> Option<Reply> {
+    let decider = inputs.decider()?;
+    let (packet, message) = inputs.run.happened().iter().find_map(|event| match &event.kind {
+        EventKind::Arrived { packet: packet @ Packet::Raft(message), .. } if message.to == decider => {
+            Some((packet, message))
+        }
+        _ => None,
+    })?;
+    let wording = wording::of(packet, inputs.run, false);
+    let kind = if wording.kind == wording::Kind::No { Kind::No } else { Kind::Deciding };
+    let shorter = wording.short.or(wording.entry.map(|(label, _)| label));
+    let forms = [wording.words].into_iter().chain(shorter).map(|words| vec![words]).collect();
+    Some(Reply { from: message.from, to: decider, kind, forms })
+}
+
 fn refusal(
     response: Response,
     host: &Host,
@@ -96,6 +115,14 @@ fn refusal(
     let is_over = matches!(response.reason, Reason::RefusedVote { term, because: Refusal::LogBehind { .. }, .. } if term < host.term());
     // Most elections and all repairs have refusals that a step isn't about.
     let is_in_focus = match response.reason {
+        // A figure's decision has only the refusals of the same request beside it.
+        _ if inputs.decider().is_some() => {
+            let latest =
+                inputs.run.recent().responses().last().filter(|latest| latest.moment == inputs.run.moment());
+            let is_counted = inputs.decider() == Some(response.asker)
+                && matches!(response.reason, Reason::RefusedVote { term, .. } if term == host.term());
+            is_counted || latest.is_some_and(|latest| latest.asker == response.asker)
+        }
         _ if is_over => is_named(response.asker) && (is_named(response.server) || focus.named.len() == 1),
         _ if is_named(response.server) => true,
         Reason::RefusedMismatch { .. } => false,
@@ -168,7 +195,7 @@ pub(crate) fn draw(replies: &[Reply], messages: &[(MessageView, Placement)], spa
         let class = match reply.kind {
             Kind::No => classes!("past", "refuses"),
             Kind::Vote(term) => classes!("past", "vote", term_class(term)),
-            Kind::Other => classes!("past"),
+            Kind::Deciding | Kind::Other => classes!("past"),
         };
         (arrow(class, space.layout.lane(reply.from, reply.to)), label(reply, space).unwrap_or_default())
     };
@@ -176,12 +203,13 @@ pub(crate) fn draw(replies: &[Reply], messages: &[(MessageView, Placement)], spa
     [arrows, labels].map(Html::from_iter)
 }
 
-/// A No would rather stand beside its server than lose its reason.
+/// A No, and the message of a decision, would rather stand beside their sender than lose their words.
 fn label(reply: &Reply, space: &mut Space) -> Option<Html> {
     let way = space.layout.lane(reply.from, reply.to);
     let is_no = reply.kind == Kind::No;
+    let is_needed = is_no || reply.kind == Kind::Deciding;
     let (whole, short) = reply.forms.split_at(reply.forms.len().min(2));
-    for (forms, is_beside) in [(whole, false), (whole, is_no), (short, false), (short, is_no)] {
+    for (forms, is_beside) in [(whole, false), (whole, is_needed), (short, false), (short, is_needed)] {
         for lines in forms {
             let plate = Plate::new(lines.clone(), space.layout);
             let place = if is_beside {

@@ -58,11 +58,13 @@ pub(crate) fn view(
     {
         return heard(peer, knowledge.server, layout);
     }
-    let is_silent =
-        knowledge.is_some_and(|knowledge| knowledge.silent.contains(id)) && !inputs.player.shows_decision();
+    let is_silent = knowledge.is_some_and(|knowledge| knowledge.silent.contains(id))
+        && !inputs.player.shows_decision()
+        && !inputs.is_figure_step;
     let membership = membership_for(host, world);
     let is_selected = inputs.selection == Some(Selected::Server(id));
-    let is_you = inputs.player.you() == Some(id);
+    let is_you = inputs.player.you() == Some(id) && !inputs.is_figure_step;
+    let is_viewer = inputs.is_figure_step && inputs.sight.is_some_and(|sight| sight.knowledge.server == id);
     let is_outside = !membership.all().contains(id);
     let class = classes!(
         "server",
@@ -85,6 +87,8 @@ pub(crate) fn view(
         labels::tag(host, tr!("silent"), space)
     } else if is_you {
         labels::tag(host, tr!("You"), space)
+    } else if is_viewer {
+        labels::tag(host, tr!("its view"), space)
     } else if is_spare {
         None
     } else {
@@ -179,7 +183,11 @@ fn sketch(Peer { id, term, role }: Peer, words: Words, label: String, layout: La
 fn role_on_tag(standing: Standing, is_inside: bool, inputs: StageInputs<'_>) -> Option<String> {
     match standing {
         // Its tally says the same.
-        Standing::Usual(Status::Candidate) | Standing::PreCandidate if is_inside || inputs.has_counts => None,
+        Standing::Usual(Status::Candidate) | Standing::PreCandidate
+            if is_inside || inputs.has_counts && !inputs.is_figure_step =>
+        {
+            None
+        }
         Standing::Usual(Status::Candidate) if inputs.is_plain => Some(tr!("wants votes")),
         Standing::Usual(Status::Leader | Status::Follower | Status::Crashed)
         | Standing::DiskEmpty

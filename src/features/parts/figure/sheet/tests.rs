@@ -3,7 +3,7 @@ use raft::LogIndex;
 use super::*;
 use crate::prerender::render;
 
-const ALL: Output = Output::Sheet(PictureFormat::Svg);
+const ALL: Option<usize> = None;
 const CALM: &str = "servers 5\noption no-op off\nelect S5\nrequest C1 S5 set x 7\nuntil all commit 1";
 const SPLIT: &str = "partition S4 S5\nrequest C11 S5 set x 8\nuntil S4 log 2";
 const HEALED: &str = "elect S2\nrequest C12 S2 set x 9\nuntil S2 commit 2\nheal\nuntil all commit 2";
@@ -24,9 +24,18 @@ fn played(pieces: &[&str]) -> Vec<Player> {
     (1..=pieces.len()).map(play).collect()
 }
 
-fn drawn(pieces: &[&str], show: Show, output: Output) -> String {
-    let step = |player: &Player| Step { still: Still::of(player), caption: String::new() };
-    render(sheet("", &played(pieces).iter().map(step).collect::<Vec<_>>(), show, output))
+fn sheet_of(pieces: &[&str], show: Show, only: Option<usize>) -> Sheet {
+    let step = |player: &Player| Step {
+        still: Still::of(player, None),
+        caption: String::new(),
+        question: Vec::new(),
+    };
+    let shown = only.map_or(0..pieces.len(), |index| index..index + 1);
+    Sheet { show, shown, ..Sheet::new(String::new(), played(pieces).iter().map(step).collect()) }
+}
+
+fn drawn(pieces: &[&str], show: Show, only: Option<usize>) -> String {
+    render(sheet_of(pieces, show, only).draw())
 }
 
 /// The pieces of a text that stand between two marks.
@@ -41,7 +50,7 @@ fn the_key_lists_only_what_occurs() {
         let sheet = drawn(&[CALM, SPLIT, HEALED], Show::ClusterAndLogs, output);
         WORDS.into_iter().filter(|word| between(&sheet, "<ul", "</ul>")[0].contains(word)).collect::<Vec<_>>()
     };
-    assert_eq!(key(Output::Step(0, PictureFormat::Svg)), ["committed", "leader"]);
+    assert_eq!(key(Some(0)), ["committed", "leader"]);
     assert_eq!(key(ALL), ["stored", "committed", "deleted", "leader", "split"]);
 }
 
@@ -78,10 +87,13 @@ fn all_steps_have_the_same_columns_and_no_cell_says_anything_false_about_an_entr
             "compact S2\ncrash S3\nwait 100ms",
             "heal\nrestart S3\nwait 700ms",
         ]);
-        let pictures: Vec<String> = draw(&players.iter().map(Still::of).collect::<Vec<_>>(), Show::Logs)
-            .into_iter()
-            .map(render)
-            .collect();
+        let pictures: Vec<String> = pictures::draw(
+            &players.iter().map(|player| Still::of(player, None)).collect::<Vec<_>>(),
+            Show::Logs,
+        )
+        .into_iter()
+        .map(render)
+        .collect();
         for (player, picture) in players.iter().zip(&pictures) {
             assert_eq!(
                 between(picture, "aria-colindex", "</th>"),
@@ -110,10 +122,17 @@ fn all_steps_have_the_same_columns_and_no_cell_says_anything_false_about_an_entr
 
 #[test]
 fn a_file_is_named_after_its_title_and_what_it_shows() {
-    assert_eq!(file_name("Raft: S1's log (Figure 7)", Show::Logs, ALL), "raft-s1s-log-figure-7-logs");
-    assert_eq!(
-        file_name("../网络分区。", Show::default(), Output::Step(26, PictureFormat::Png)),
-        "raft-网络分区-aa"
-    );
-    assert!(file_name(&"long ".repeat(99), Show::default(), Output::Animation).len() < 100);
+    let name = |title: &str, show, only| {
+        Sheet { title: title.to_owned(), ..sheet_of(&[CALM, SPLIT], show, only) }.file_name()
+    };
+    assert_eq!(name("Raft: S1's log (Figure 7)", Show::Logs, ALL), "raft-s1s-log-figure-7-logs");
+    assert_eq!(name("A run of Raft", Show::ClusterAndLogs, ALL), "a-run-of-raft");
+    assert_eq!(name("../网络分区。", Show::Cluster, Some(1)), "raft-网络分区-cluster-b");
+    assert!(name(&"long ".repeat(99), Show::Logs, ALL).len() < 100);
+    assert_eq!(letter(26), "aa");
+}
+
+#[test]
+fn a_slide_has_no_row_with_a_single_step() {
+    assert_eq!([2, 3, 4, 5, 6, 7, 8].map(|count| across_a_slide(count, true)), [2, 3, 4, 3, 3, 4, 4]);
 }

@@ -95,7 +95,7 @@ pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
     // On the page, names and cursor are separate elements. A saved picture includes them here.
     let cursor = (!cx.player.is_playing()).then(|| px(layout.x(cx.player.world().now(), from)));
     let picture = html! {
-        <svg class="drawing" aria-hidden="true" width={width.clone()} height={height.clone()}>
+        <svg class="drawing" aria-hidden="true" aria-label={translated("Space–time diagram")} width={width.clone()} height={height.clone()}>
             <defs>
                 <pattern id="strip-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
                     <line class="hatch-line" y2="6" />
@@ -276,8 +276,14 @@ fn bars(layout: Layout, diagram: &SpaceTime, from: Time, until: Time) -> Vec<Lan
 }
 
 fn draw_bar(layout: Layout, LaneBar { x, width, lane, stretch }: &LaneBar) -> Html {
+    draw_stretch(*x..x + width, layout.y(*lane), stretch)
+}
+
+/// A part of a lane.
+pub(super) fn draw_stretch(part: std::ops::Range<f64>, y: f64, stretch: &Stretch) -> Html {
     let half = if stretch.status == Status::Leader { 6.5 } else { 3.5 };
-    let (x, width, y) = (px(*x), px(*width), layout.y(*lane));
+    let x = px(part.start);
+    let width = px(part.end - part.start);
     if stretch.status == Status::Crashed {
         return html! { <path class="life crashed" d={format!("M{x} {}h{width}", px(y))} /> };
     }
@@ -288,7 +294,7 @@ fn draw_bar(layout: Layout, LaneBar { x, width, lane, stretch }: &LaneBar) -> Ht
         <>
             <rect {class} x={x.clone()} y={y.clone()} width={width.clone()} height={height.clone()} />
             if is_paused {
-                <rect {x} {y} {width} {height} fill="url(#strip-hatch)" />
+                <rect {x} {y} {width} {height} fill="url(#strip-hatch) none" />
             }
         </>
     }
@@ -375,7 +381,7 @@ pub(super) fn in_flight(cx: &FeatureContext<State>) -> [String; 2] {
     [traveled, remaining]
 }
 
-fn cross(path: &mut String, Vector { x, y }: Vector) {
+pub(super) fn cross(path: &mut String, Vector { x, y }: Vector) {
     const ARM: f64 = 4.0;
     draw_arrow(path, [Vector { x: x - ARM, y: y - ARM }, Vector { x: x + ARM, y: y + ARM }], None);
     draw_arrow(path, [Vector { x: x - ARM, y: y + ARM }, Vector { x: x + ARM, y: y - ARM }], None);

@@ -104,7 +104,7 @@ fn describe_mark(mark: &SpaceTimeMark) -> String {
 }
 
 /// A message in words: *S3 → S2: 1 entry, term 3; it arrives at 12.412 s*.
-fn describe_message(message: &Passage) -> String {
+pub(super) fn describe_message(message: &Passage) -> String {
     let (from, to) = (text::endpoint(message.from), text::endpoint(message.to));
     let what = what(message);
     let what = if message.term == raft::Term::ZERO { what } else { tr!("{what}, term {}", message.term) };

@@ -1,0 +1,106 @@
+//! A question with the author's own answers.
+//!
+//! The language has no line for an answer, and released kits must read a figure. So the right choice gets a condition that always
+//! holds, and each other one a condition that never does.
+
+use scenario::{Condition, Decision, QuizAnswer, QuizQuestion};
+
+use super::questions::Question;
+use crate::features::prelude::*;
+
+/// Its key among the questions of a step.
+pub(super) const OWN: &str = "own";
+pub(super) const ALWAYS: &str = "cuts >= 0";
+const NEVER: &str = "not cuts >= 0";
+const MIN_ANSWERS: usize = 2;
+/// The language has the choices A to H.
+const MAX_ANSWERS: usize = 8;
+
+/// What the author has typed so far.
+#[derive(Clone, PartialEq, Default, Debug)]
+pub(super) struct OwnQuestion {
+    pub(super) text: String,
+    /// Empty ones don't count.
+    pub(super) answers: Vec<String>,
+    pub(super) right: Option<usize>,
+    pub(super) reason: String,
+}
+
+/// The name of an answer, as readers see it.
+pub(super) fn answer_letter(index: usize) -> char {
+    char::from(b'A' + index as u8)
+}
+
+impl OwnQuestion {
+    /// A decided question of a scenario, if it has answers to choose from.
+    pub(super) fn of(asked: &QuizQuestion) -> Option<OwnQuestion> {
+        let (answers, right) = match asked.answer? {
+            QuizAnswer::Choice(right) => (
+                asked.choices.iter().map(|(_, words)| words.as_str().to_owned()).collect(),
+                usize::from(right),
+            ),
+            answer @ (QuizAnswer::Yes | QuizAnswer::No) => {
+                (vec![tr!("Yes"), tr!("No")], usize::from(answer == QuizAnswer::No))
+            }
+            _ => return None,
+        };
+        let reason = asked.reason.as_ref().map(|reason| reason.as_str().to_owned());
+        let reason = reason.filter(|reason| *reason != bare_reason(&answers[right])).unwrap_or_default();
+        Some(OwnQuestion { text: asked.text.as_str().to_owned(), answers, right: Some(right), reason })
+    }
+
+    /// How many fields the form has: always one for a further answer.
+    pub(super) fn fields(&self) -> usize {
+        let used = self.answers.iter().rposition(|answer| !answer.is_empty()).map_or(0, |last| last + 1);
+        (used + 1).clamp(MIN_ANSWERS, MAX_ANSWERS)
+    }
+
+    pub(super) fn set_answer(&mut self, index: usize, words: String) {
+        if index < MAX_ANSWERS {
+            self.answers.resize(self.answers.len().max(index + 1), String::new());
+            self.answers[index] = words;
+        }
+    }
+
+    /// The question, or what it still lacks.
+    pub(super) fn complete(&self) -> Result<Question, &'static str> {
+        let answers: Vec<(usize, &str)> = self
+            .answers
+            .iter()
+            .map(|answer| answer.trim())
+            .enumerate()
+            .filter(|(_, answer)| !answer.is_empty())
+            .collect();
+        if self.text.trim().is_empty() {
+            return Err(translatable("Type the question"));
+        }
+        if answers.len() < MIN_ANSWERS {
+            return Err(translatable("Type at least two answers"));
+        }
+        let (right, answer) = *answers
+            .iter()
+            .find(|(index, _)| self.right == Some(*index))
+            .ok_or(translatable("Mark the right answer"))?;
+        if answers.iter().any(|(index, other)| *index != right && *other == answer) {
+            return Err(translatable("Change the wrong answer that is the same as the right one"));
+        }
+        let choice = |(index, words): &(usize, &str)| {
+            let condition =
+                Condition::parse(if *index == right { ALWAYS } else { NEVER }).expect("it is a condition");
+            (condition, (*words).to_owned())
+        };
+        Ok(Question {
+            key: OWN.to_owned(),
+            text: self.text.clone(),
+            choices: answers.iter().map(choice).collect(),
+            decision: Decision::Choice,
+            answer: answer.to_owned(),
+            reason: if self.reason.trim().is_empty() { bare_reason(answer) } else { self.reason.clone() },
+        })
+    }
+}
+
+/// Without any reason, the reader's page would explain the conditions.
+fn bare_reason(answer: &str) -> String {
+    tr!("The answer is “{answer}”.")
+}

@@ -1,0 +1,38 @@
+//! The figures that the visitor has edited on this site, as a menu.
+
+use crate::control::icon;
+use crate::features::prelude::*;
+use crate::features::shared::draw::icon;
+use crate::platform::figures::{self, StoredFigure};
+use crate::ui::menu;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    /// The id of the figure that is open.
+    pub(crate) except: Option<u32>,
+    /// Gets the session of the chosen figure.
+    pub(crate) on_open: Callback<String>,
+}
+
+/// It is empty if there is no such figure.
+#[component]
+pub(crate) fn EarlierFigures(Props { except, on_open }: &Props) -> Html {
+    let stored = use_state(Vec::new);
+    let setter = stored.setter();
+    // A page that is rendered without a browser runs no effects.
+    use_effect_with(*except, move |_| setter.set(figures::all()));
+    let item = |figure: &StoredFigure| {
+        let session = figure.session.clone();
+        html! {
+            <button type="button" data-control="figure-reopen" onclick={on_open.reform(move |_| session.clone())}>
+                <span>{ text::short(&figure.title) }</span>{ " " }<small>{ figure.date() }</small>
+            </button>
+        }
+    };
+    let items: Vec<Html> = stored.iter().filter(|figure| Some(figure.id) != *except).map(item).collect();
+    if items.is_empty() {
+        return Html::default();
+    }
+    let name = html! { <>{ tr!("Your earlier figures ({})", items.len()) }{ icon(icon::DOWN) }</> };
+    menu(classes!("earlier-figures"), name, items.into_iter().collect())
+}
