@@ -89,9 +89,13 @@ test("an own question is handed over as a file, which starts under Canvas's poli
   await page.locator(".figure-question summary").nth(1).click();
   await page.getByRole("button", { name: "Your own question" }).click();
   await page.keyboard.insertText("Why does x←8 wait?");
-  for (const [index, answer] of ["Too old", CAPTION, "Too large", "No leader"].entries())
-    await page.getByLabel(`Answer ${"ABCD"[index]}`, { exact: true }).fill(answer);
-  await page.getByLabel("Answer B is right").check();
+  for (const answer of ["Too old", CAPTION, "Too large", "No leader"]) {
+    await page.keyboard.press("Tab");
+    await page.keyboard.type(answer);
+    await page.keyboard.press("Tab");
+    if (["Too old", CAPTION].includes(answer)) await page.keyboard.press("Space");
+  }
+  assert.equal(await page.getByRole("radio", { checked: true }).getAttribute("aria-label"), "Answer B is right");
   await page.getByLabel("Why is that right?").fill("Two of five are too few.");
   assert.deepEqual(await axeFindings(page), []);
   const { bytes } = await savedBy(page, "figure-file");
@@ -102,7 +106,7 @@ test("an own question is handed over as a file, which starts under Canvas's poli
   await ready(page);
   await readUntil(page, named(page, CAPTION));
   await named(page, CAPTION).click();
-  await appears(page, page.locator("#sentence", { hasText: "Right. Two of five are too few." }));
+  await appears(page, page.locator("#sentence", { hasText: /Right\..*Two of five are too few/s }));
 
   await page.emulateMedia({ media: "print" });
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));

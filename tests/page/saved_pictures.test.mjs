@@ -95,7 +95,7 @@ test("a sheet is the same on any screen, in any theme, and as SVG, PNG and PDF",
   assert.equal(svg.name, "raft-a-cut-off-leader-loses-a-write.svg");
   const lines = await checked(svg);
   for (const words of ["(d)", "entry 2", "x←9", "network split"]) assert.ok(lines.includes(words), words);
-  const withoutWord = String(svg.bytes).replace(">x←9<", "><");
+  const withoutWord = String(svg.bytes).replaceAll(">x←9<", "><");
   assert.ok(MAX_DIFFERENCE < (await difference(svg.bytes, byRsvg(withoutWord))), "a missing word would be found");
 
   const { bytes: png } = await savedBy(page, "figure-png");

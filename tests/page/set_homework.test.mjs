@@ -66,9 +66,9 @@ test("a lecturer makes one link, and a student hands in one code for all lessons
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.locator("#elsewhere").click();
   await page.getByText("Copied").waitFor();
-  const onward = await page.evaluate(() => navigator.clipboard.readText());
+  const link = await page.evaluate(() => navigator.clipboard.readText());
   const other = await newPage(browser);
-  await other.page.goto(onward);
+  await other.page.goto(link);
   await other.page.getByText("Number 0099887: lesson 2 of 2").waitFor();
   await finish(other.page);
   await onward(other.page).click();

@@ -55,6 +55,7 @@ impl Player {
         let step_before = self.step_before(run);
         let first_event = match step_before {
             Some(step) if is_told => step.events + 1,
+            None if self.is_figure() => run.moment().events,
             // What comes before a scenario's last action has only set the scene.
             _ => run.recent().last_action().map_or(0, |action| action.events),
         };

@@ -51,6 +51,8 @@ struct Log {
     cells: Vec<Cell>,
     machine: String,
     progress: Option<FollowerProgress>,
+    /// What the page marks as deleted, for a picture that has no step before it.
+    marked: Option<Struck>,
 }
 
 /// The logs of all steps, drawn.
@@ -74,7 +76,15 @@ impl Log {
         if !has_state || host.server().is_none() || MAX_STATE_LETTERS < language::width(&machine) {
             machine.clear();
         }
-        Log { host: host.clone(), base, marks, cells, machine, progress }
+        Log {
+            host: host.clone(),
+            base,
+            marks,
+            cells,
+            machine,
+            progress,
+            marked: Struck::marked(host, player, MAX_STRUCK_LETTERS),
+        }
     }
 
     fn cell(&self, index: u64) -> Option<&Cell> {
@@ -281,6 +291,9 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
     let sight = now.sight.as_deref();
     let viewer = sight.and_then(|sight| now.logs.iter().find(|log| log.host.id() == sight.knowledge.server));
     let struck = |log: &Log| {
+        if steps.len() == 1 {
+            return log.marked.clone();
+        }
         let old = before.logs.iter().find(|old| old.host.id() == log.host.id())?;
         let is_known = viewer.is_none_or(|viewer| viewer.host.id() == log.host.id());
         if is_known { log.deleted(old) } else { None }

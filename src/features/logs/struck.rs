@@ -2,6 +2,8 @@
 
 use std::ops::RangeInclusive;
 
+use player::marks::Deleted;
+use player::names::label;
 use raft::Term;
 
 use crate::features::prelude::*;
@@ -22,6 +24,13 @@ const MORE: usize = 3;
 const TERM: usize = 5;
 
 impl Struck {
+    /// What a server has lost since the step before, in about `room` letters.
+    pub(super) fn marked(host: &Host, player: &Player, room: usize) -> Option<Struck> {
+        let Deleted { from, entries } = player.marks(&player.run)?.deleted(host)?;
+        let labels = entries.iter().map(|entry| (entry.term, label(entry, None, player.names())));
+        Some(Struck::new(from.0..=entries.last()?.index.0, labels.collect(), room))
+    }
+
     /// For entries with these terms and labels, in about `room` letters. Those without a short label go by their terms.
     pub(super) fn new(indexes: RangeInclusive<u64>, entries: Vec<(Term, String)>, room: usize) -> Struck {
         let describe = |(term, label): &(Term, String)| {

@@ -1,7 +1,7 @@
 //! The content of the table of logs: a row for each server, with a cell in each of the `columns`.
 
 use experiment::{Fate, Harm};
-use player::marks::Deleted;
+
 use player::names::{Names, key_name, label};
 use player::{Commits, LogCell};
 use raft::{Command, Entry, LogIndex, Term};
@@ -433,7 +433,7 @@ fn struck(host: &Host, width: u64, cx: &FeatureContext<State>) -> Option<Struck>
     {
         return None;
     }
-    let Deleted { from, entries } = player.marks(&player.run)?.deleted(host)?;
+
     let letters = match cx.state.room {
         ..HALF_A_PHONE => return None,
         _ if player.is_presenting => 9,
@@ -441,8 +441,7 @@ fn struck(host: &Host, width: u64, cx: &FeatureContext<State>) -> Option<Struck>
         _ if width <= 3 * WIDE => 12,
         _ => 9,
     };
-    let labels = entries.iter().map(|entry| (entry.term, label(entry, None, player.names())));
-    Some(Struck::new(from.0..=entries.last()?.index.0, labels.collect(), letters))
+    Struck::marked(host, player, letters)
 }
 
 fn harmed(host: &Host, player: &Player) -> Option<u64> {

@@ -38,6 +38,8 @@ pub struct State {
     printed: Option<Html>,
     /// Whether the run plays on afterwards.
     was_playing: bool,
+    /// Whether the author has paused free play, and so wants that moment as a step.
+    has_frozen: bool,
 }
 
 impl Feature for State {
@@ -60,7 +62,8 @@ impl Feature for State {
         } else if !screen.offers_figure(player) {
             self.editor = Some(Err(translatable("This run can't become a figure.")));
         } else if self.editor.is_none() {
-            self.editor = Some(Editor::open(player, &screen.tools.figure_draft));
+            self.editor =
+                Some(Editor::open(player, &screen.tools.figure_draft, std::mem::take(&mut self.has_frozen)));
         }
         if let (Some(Ok(editor)), None) = (&mut self.editor, &self.messages) {
             self.messages = self.outputs.messages(editor);
@@ -77,7 +80,8 @@ fn for_print(player: &Player, paper: Paper) -> Option<Html> {
     }
     let mut reader = Player::new(sim::Setup::default());
     reader.begin(Experiment::new(player.run.scenario().clone()).ok()?);
-    let sheet = outputs::Outputs { paper, ..Default::default() }.sheet(&mut Editor::open(&reader, &[]).ok()?);
+    let sheet =
+        outputs::Outputs { paper, ..Default::default() }.sheet(&mut Editor::open(&reader, &[], false).ok()?);
     Some(html! { <div class="printed-steps"><h2>{ &sheet.title }</h2>{ sheet.draw() }</div> })
 }
 

@@ -197,8 +197,8 @@ pub(super) fn wires(layout: Layout, inputs: StageInputs<'_>) -> (Vec<Trajectory>
             .receipts()
             .rfind(|receipt| receipt.client == client)
             .is_none_or(|receipt| receipt.fate == Fate::Waiting);
-        // In a figure, the receipt says where another request waits.
-        let is_aside = inputs.has_receipts && inputs.decider().is_some_and(|decider| decider != host.id());
+        // Beside a figure's decision, it would look like a message. The receipt says where the request waits.
+        let is_aside = inputs.has_receipts && inputs.decider().is_some();
         if !waits
             || is_aside
             || !layout.has(Endpoint::Client(client))

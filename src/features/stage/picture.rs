@@ -189,7 +189,11 @@ pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> Pictu
             None => replies::draw(&background.replies, &messages, &mut space),
         },
         messages,
-        losses: if inputs.traffic.is_none() && inputs.alone.is_none() && inputs.sight.is_none() {
+        losses: if inputs.traffic.is_none()
+            && inputs.alone.is_none()
+            && inputs.sight.is_none()
+            && inputs.decider().is_none()
+        {
             losses::losses(&background.focus, inputs, &mut space)
         } else {
             Vec::new()

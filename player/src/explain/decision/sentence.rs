@@ -96,7 +96,7 @@ impl Decision {
         })
     }
 
-    fn first_committed(&self) -> Option<LogIndex> {
+    pub(crate) fn first_committed(&self) -> Option<LogIndex> {
         self.changes.iter().find_map(|change| match (change.variable, change.old) {
             (Variable::CommitIndex, Value::Number(old)) => Some(LogIndex(old).next()),
             _ => None,

@@ -12,13 +12,13 @@ const NEEDED: Weight = 4;
 const SHORT: usize = 5;
 /// The weight of the end, if it looks different from the last outcome, and if it doesn't.
 const OPEN_END: Weight = 8;
-const SETTLED_END: Weight = 1;
+const SETTLED_END: Weight = NEEDED;
 
 impl Outline {
-    /// At most `room` moments after the first step of a figure, in the order of time.
-    pub fn steps_after(&self, first: Moment, room: usize) -> Vec<Moment> {
+    /// At most `room` moments after the first step of a figure, in the order of time. A `wanted` one comes before all others.
+    pub fn steps_after(&self, first: Moment, wanted: Option<Moment>, room: usize) -> Vec<Moment> {
         let outcomes = self.outcomes_after(first);
-        let mut candidates = Vec::new();
+        let mut candidates = Vec::from_iter(wanted.map(|moment| (Weight::MAX, moment)));
         for (index, outcome) in outcomes.iter().enumerate() {
             let repeats = repeats(outcomes, index);
             let [own, of_cause] = outcome.topic.weights().map(|weight| weight.saturating_sub(repeats));

@@ -26,6 +26,12 @@ pub enum Claim {
     StepsDown { leader: ServerId, from: ServerId, term: Term },
     /// These servers have given the candidate their votes in its term.
     Votes { candidate: ServerId, voters: ServerSet },
+    /// These servers have voted for the new leader, which hasn't counted that.
+    Uncounted { leader: ServerId, voters: ServerSet },
+    /// These other servers are candidates.
+    Candidates(ServerSet),
+    /// The leader's messages reach these servers, but no answer comes back, and they lack its last entry.
+    Unanswering { leader: ServerId, followers: ServerSet },
     /// No candidate of this term can get a majority.
     Tie(Term),
     /// These servers have refused the candidate for its log.
@@ -135,7 +141,9 @@ fn of_decision(decision: &Decision, run: &Experiment, since: Moment) -> Vec<Clai
         Reason::Started { .. } => return Vec::new(),
         // The list of the servers that have the entry says the same.
         Reason::FollowerMatched { .. } if sent.is_none() && !consequences.is_empty() => return consequences,
-        Reason::HigherTerm { .. } if step_down.is_some() => return Vec::from_iter(step_down),
+        Reason::HigherTerm { .. } | Reason::RefusedCommand { .. } if step_down.is_some() => {
+            return Vec::from_iter(step_down);
+        }
         Reason::AppendedCommand { .. }
         | Reason::AppendedEntries { .. }
         | Reason::FollowerMatched { .. }
@@ -155,8 +163,17 @@ fn consequences(server: ServerId, reason: Reason, run: &Experiment, since: Momen
     use Reason::*;
     let world = run.world();
     let Some(host) = world.host(server) else { return Vec::new() };
+    let rivals = world
+        .servers_where(&|other| other.status() == Status::Candidate && !other.is_paused())
+        .without(server);
+    let candidates = (!rivals.is_empty()).then_some(Claim::Candidates(rivals));
     let waiting = |leader: &Host| match uncommitted(leader, run) {
-        Some(claim) => [claim].into_iter().chain(isolated(leader.id(), world)).collect(),
+        Some(claim) => [claim]
+            .into_iter()
+            .chain(isolated(leader.id(), world))
+            .chain(unanswering(leader, world))
+            .chain(candidates)
+            .collect(),
         None => Vec::new(),
     };
     match reason {
@@ -164,26 +181,28 @@ fn consequences(server: ServerId, reason: Reason, run: &Experiment, since: Momen
             if let Some((candidates, _)) = tie(run).filter(|(_, tied)| *tied == term) =>
         {
             let votes = |candidate| {
-                let voters =
-                    world.servers_where(&|voter| voter.term() == term && voter.vote() == Some(candidate));
-                Claim::Votes { candidate, voters }
+                Some(Claim::Votes { candidate, voters: voters_of(world.host(candidate)?, world) })
             };
-            candidates.iter().map(votes).chain([Claim::Tie(term)]).collect()
+            candidates.iter().filter_map(votes).chain([Claim::Tie(term)]).collect()
         }
         StartedElection { .. } | StartedPreVote { .. } | BeganRead { .. } => {
-            Vec::from_iter(isolated(server, world))
+            isolated(server, world).into_iter().chain(candidates).collect()
         }
         RefusedVote { candidate, term, because: Refusal::LogBehind { .. }, .. } => {
             refusals(candidate, term, run)
         }
-        BecameLeader { .. } => {
+        Committed { .. } => Vec::from_iter(candidates),
+        BecameLeader { voters: counted, .. } => {
+            let voters = voters_of(host, world).difference(counted).without(server);
+            let uncounted = (!voters.is_empty()).then_some(Claim::Uncounted { leader: server, voters });
             let (term, index) = run.chronicle().committed();
             let has_restarted =
                 run.recent().restarted(server).is_some() && host.last_commit_index() == LogIndex::ZERO;
             let has_all = index > LogIndex::ZERO
                 && host.log().term_at(index) == Some(term)
                 && run.judges().violations().is_empty();
-            old_leaders(world).chain((has_restarted && has_all).then_some(Claim::KeptAll(server))).collect()
+            let kept = (has_restarted && has_all).then_some(Claim::KeptAll(server));
+            uncounted.into_iter().chain(kept).chain(old_leaders(world)).collect()
         }
         ServedRead { .. } => old_leaders(world).collect(),
         AppendedCommand { .. } | FollowerMatched { .. } => waiting(host),
@@ -214,6 +233,21 @@ pub(super) fn uncommitted(host: &Host, run: &Experiment) -> Option<Claim> {
     }
     let holders = run.world().servers_where(&|other| other.log().term_at(index) == Some(term));
     Some(Claim::Uncommitted { leader: host.id(), holders })
+}
+
+fn voters_of(candidate: &Host, world: &World) -> ServerSet {
+    world.servers_where(&|voter| voter.term() == candidate.term() && voter.vote() == Some(candidate.id()))
+}
+
+fn unanswering(leader: &Host, world: &World) -> Option<Claim> {
+    let id = leader.id();
+    let is_one_way = |other| !world.link(id, other).cut && world.link(other, id).cut;
+    let followers = world.servers_where(&|host| {
+        host.server().is_some() && is_one_way(host.id()) && host.log().end() != leader.log().end()
+    });
+    // With pipelining, a leader doesn't wait for each answer.
+    let waits = world.setup().of(id).config.max_in_flight == 1;
+    (waits && !followers.is_empty()).then_some(Claim::Unanswering { leader: id, followers })
 }
 
 fn isolated(server: ServerId, world: &World) -> Option<Claim> {

@@ -85,7 +85,7 @@ impl Topic {
     pub(super) fn settles(self, earlier: Topic, is_open: bool) -> bool {
         match (self, earlier) {
             (Topic::Win { term, .. } | Topic::Tie(term), Topic::Refusal { term: refused, .. }) => {
-                term == refused
+                refused <= term
             }
             (
                 Topic::Win { term, .. }
@@ -109,7 +109,7 @@ impl Topic {
             Topic::Harm(_) => [10, 6],
             Topic::Violation => [9, 2],
             Topic::Deletion(_) | Topic::Tie(_) | Topic::LogBehind { .. } => [9, 5],
-            Topic::Rare(_) | Topic::Uncommitted(_) | Topic::OldTerm(_) => [8, 1],
+            Topic::Rare(_) | Topic::Uncommitted(_) | Topic::OldTerm(_) => [8, 0],
             Topic::Read(_) => [7, 1],
             Topic::CatchUp => [6, 5],
             // Without a step, the next caption still tells these.

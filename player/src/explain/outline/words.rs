@@ -2,7 +2,7 @@
 
 use experiment::Experiment;
 use language::{gap, tr, translated};
-use raft::{ServerId, ServerSet};
+use raft::{Reason, ServerId, ServerSet};
 use scenario::{flaw_does, narrate_verdict};
 use sim::World;
 
@@ -40,6 +40,7 @@ impl Claim {
                     Some(decision) if decision.main().reason == reason => decision.sentence(),
                     _ => (tr!("{}.", usual.headline), usual.detail),
                 };
+                let detail = decision.and_then(|decision| why_committed(decision, world)).unwrap_or(detail);
                 if has_detail { headline + gap() + &detail } else { headline }
             }
             Claim::StepsDown { leader, from, term } => {
@@ -50,7 +51,15 @@ impl Claim {
                 others => tr!("{} voted for {candidate}.", names(others)),
             },
             Claim::Tie(term) => tr!(
-                "The vote has split: each server has one vote in term {term}, and too few are left for a majority."
+                "The vote has split: a server votes only once in term {term}, and too few votes are left for a majority. Random timeouts decide who tries next."
+            ),
+            Claim::Uncounted { leader, voters } => {
+                tr!("{} voted for it, too, but {leader} hasn't heard that yet.", names(voters))
+            }
+            Claim::Candidates(servers) => tr!("Meanwhile, {}.", Situation::Election(servers).headline()),
+            Claim::Unanswering { leader, followers } => tr!(
+                "{leader} sends a follower more entries only after an answer, and none can come from {}.",
+                names(followers)
             ),
             Claim::RefusedForLog { voters, .. } => {
                 tr!("So far, {} have refused it for its log.", names(voters))
@@ -70,7 +79,7 @@ impl Claim {
             Claim::KeptAll(_) => tr!("It has restarted, and its log has every committed entry."),
             Claim::Uncommitted { leader, holders } => uncommitted(leader, holders, world).unwrap_or_default(),
             Claim::CaughtUp { follower, leader } => tr!("Now {follower} has the same log as {leader}."),
-            Claim::AlsoDeleted { servers, .. } => tr!("It is gone from {}, too.", names(servers)),
+            Claim::AlsoDeleted { servers, .. } => tr!("The old entry is gone from {}, too.", names(servers)),
             Claim::NeverCommitted { write, had_majority: true } => {
                 tr!("A majority had {}, but it was never committed.", operation(write))
             }
@@ -121,9 +130,29 @@ fn stands(situation: Situation, world: &World) -> String {
     }
 }
 
+/// The reason for an ordinary commit. It speaks of terms only where they matter (§5.4.2).
+fn why_committed(decision: &Decision, world: &World) -> Option<String> {
+    let Reason::Committed { index, term, holders, of, membership, .. } = decision.main().reason else {
+        return None;
+    };
+    if membership.is_joint() || !world.setup().flaws().is_empty() {
+        return None;
+    }
+    let count =
+        tr!("It knows that {} stored entry {index}: {} of {of}, a majority.", names(holders), holders.len());
+    let first_term = world.host(decision.server)?.log().term_at(decision.first_committed()?)?;
+    Some(if first_term < term {
+        count + gap() + &tr!("That entry is from its own term, so it commits the older ones, too.")
+    } else {
+        count
+    })
+}
+
 fn uncommitted(leader: ServerId, holders: ServerSet, world: &World) -> Option<String> {
     let host = world.host(leader)?;
-    let entry = entry_name(host.log().entry(host.log().last_index())?);
+    let last = host.log().entry(host.log().last_index())?;
+    let is_repeated = host.log().iter().filter(|other| other.command == last.command).count() > 1;
+    let entry = if is_repeated { tr!("entry {}", last.index) } else { entry_name(last) };
     let members = host.membership();
     let holders_names = names(holders);
     let is_held_back = host.log().last_term() < host.term() && world.setup().flaws().is_empty();
@@ -133,7 +162,10 @@ fn uncommitted(leader: ServerId, holders: ServerSet, world: &World) -> Option<St
             holders_names
         )
     } else if members.is_quorum(holders) {
-        tr!("{leader} hasn't committed {entry} yet, although {} stored it.", holders_names)
+        tr!(
+            "{} stored {entry}, but {leader} hasn't committed it: it has too few confirmations so far.",
+            holders_names
+        )
     } else if members.is_joint() {
         tr!(
             "{leader} hasn't committed {entry}: it needs a majority of both lists, and only {} stored it.",

@@ -14,7 +14,15 @@ pub(super) enum Told {
     Crash(ServerSet),
     Restart(ServerSet),
     TimeOut(ServerSet),
-    Requests { operations: Vec<Operation>, via: Option<ServerId> },
+    /// Links are cut in one direction.
+    Cut {
+        from: ServerSet,
+        to: ServerSet,
+    },
+    Requests {
+        operations: Vec<Operation>,
+        via: Option<ServerId>,
+    },
     Other(String),
 }
 
@@ -48,6 +56,11 @@ impl Told {
             }
             Action::Cluster(ClusterAction::Intercept(..)) => tr!("Some messages are held up."),
             Action::Cluster(ClusterAction::StopIntercepting(_)) => tr!("Messages get through again."),
+            Action::Links(sim::Links { from, to, both_ways: false }, LinkAction::Cut)
+                if from.len() == 1 && to.len() == 1 =>
+            {
+                return Some(Told::Cut { from, to });
+            }
             Action::Links(_, LinkAction::SetLatency(span)) => {
                 tr!("Some links now take {}.", text::millis(span.max))
             }
@@ -85,8 +98,10 @@ impl Told {
             Told::Crash(servers) => tr!("{} crash.", text::servers(*servers)),
             Told::Restart(servers) if servers.len() == 1 => tr!("{} restarts.", text::servers(*servers)),
             Told::Restart(servers) => tr!("{} restart.", text::servers(*servers)),
-            Told::TimeOut(servers) if servers.len() == 1 => tr!("{} times out.", text::servers(*servers)),
-            Told::TimeOut(servers) => tr!("{} time out.", text::servers(*servers)),
+            Told::TimeOut(servers) if servers.len() == 1 => {
+                tr!("{} is forced to time out.", text::servers(*servers))
+            }
+            Told::TimeOut(servers) => tr!("{} are forced to time out.", text::servers(*servers)),
             Told::Requests { operations, via } => {
                 let what = match operations[..] {
                     [one] => name(one),
@@ -97,6 +112,9 @@ impl Told {
                     Some(server) => tr!("A client sends {} to {server}.", what),
                     None => tr!("A client sends {}.", what),
                 }
+            }
+            Told::Cut { from, to } => {
+                tr!("Messages from {} no longer reach {}.", text::servers(*from), text::servers(*to))
             }
             Told::Other(sentence) => sentence.clone(),
         }
@@ -115,6 +133,12 @@ pub(super) fn sentences(happened: impl IntoIterator<Item = Told>) -> Vec<String>
                 if *via == same =>
             {
                 operations.extend(more)
+            }
+            (Some(Told::Cut { from, to }), Told::Cut { from: sender, to: receiver })
+                if *from == sender || *to == receiver =>
+            {
+                *from = from.union(sender);
+                *to = to.union(receiver);
             }
             (_, told) => joined.push(told),
         }
@@ -141,15 +165,13 @@ pub(super) fn caption(
 
 /// A title for a run that has come this far. It stands above each question, so it must not give an answer away.
 pub(super) fn title(run: &Experiment) -> String {
-    // The hardest thing that has succeeded comes last.
-    match run.chronicle().feats().iter().last() {
-        Some(Feat::Commit | Feat::Overwritten | Feat::RunsTwice | Feat::FigureEight | Feat::LostWrite) => {
-            tr!("The fate of a write")
-        }
-        Some(Feat::NewLeader | Feat::SplitVote | Feat::CannotWin | Feat::TwoLeaders | Feat::Deposed) => {
-            tr!("Who will lead?")
-        }
-        _ => tr!("A run of Raft"),
+    let has_any = |feats: &[Feat]| feats.iter().any(|feat| run.chronicle().feats().contains(*feat));
+    if has_any(&[Feat::Overwritten, Feat::RunsTwice, Feat::FigureEight, Feat::LostWrite]) {
+        tr!("The fate of a write")
+    } else if has_any(&[Feat::NewLeader, Feat::SplitVote]) && !has_any(&[Feat::Commit]) {
+        tr!("An election")
+    } else {
+        tr!("A run of Raft")
     }
 }
 

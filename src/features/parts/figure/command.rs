@@ -42,7 +42,7 @@ pub enum Edit {
 commands! {
     "share", "Sharing" {
         /// Show the run as steps.
-        Open = button("make-figure", "Make a figure", "Turn this run into steps and pictures");
+        Open = button("make-figure", "Make a figure", "Turn this run into steps, pictures and questions");
         /// Go back to the run.
         Close;
         /// Change the title.
@@ -118,6 +118,7 @@ impl CommandHandler<State> for Command {
                 screen.close_dialog(player);
                 player.end_demonstration();
                 state.was_playing = player.is_playing() && !player.has_scenario();
+                state.has_frozen = !player.is_playing() && !player.has_scenario();
                 player.show_scene(Scene::Figure);
                 screen.focus(Focus::Control("figure-heading"));
             }
@@ -278,7 +279,7 @@ fn typed(text: &str, player: &mut Player) -> String {
 
 /// What the visitor sees, with the answers of an open question.
 fn sheet_of_moment(player: &Player) -> Sheet {
-    let caption = match player.current_line().and_then(|line| line.statement.prose()) {
+    let mut caption = match player.current_line().and_then(|line| line.statement.prose()) {
         Some(text) if player.is_at_step() => lesson_line(text.as_str()),
         _ if player.is_free_play() => {
             let since = player.last_action().unwrap_or(player.beginning());
@@ -287,8 +288,11 @@ fn sheet_of_moment(player: &Player) -> Sheet {
         }
         _ => player::roles(player.world()),
     };
-    let choices = player.open_question().map(|question| question.choices).unwrap_or_default();
-    let question = sheet::lettered(choices.iter().map(|(_, words)| lesson_line(words.as_str()))).collect();
+    let mut question = Vec::new();
+    if let Some(open) = player.open_question() {
+        question.push(std::mem::take(&mut caption));
+        question.extend(sheet::lettered(open.choices.iter().map(|(_, words)| lesson_line(words.as_str()))));
+    }
     let title =
         player.run.scenario().title.as_ref().map_or_else(String::new, |title| lesson_line(title.as_str()));
     Sheet::new(title, vec![sheet::Step { still: Still::of(player, None), caption, question }])

@@ -30,13 +30,14 @@ pub(super) struct Editor {
 }
 
 impl Editor {
-    /// Continues the draft, with steps for what has happened since.
-    pub(super) fn open(player: &Player, draft: &[String]) -> Result<Editor, &'static str> {
+    /// Continues the draft, with steps for what has happened since. If the author `has_frozen` the run, its moment is one of them.
+    pub(super) fn open(player: &Player, draft: &[String], has_frozen: bool) -> Result<Editor, &'static str> {
         let mut recording = Recording::of(player)?;
         let (mut draft, mut figure) = Draft::read(draft, &mut recording);
         if figure.steps.is_empty() {
             (figure, draft.proposed) = (script::read(&mut recording), None);
         }
+        let cursor = recording.change_at(player.run.moment());
         if !recording.is_written() || figure.steps.is_empty() {
             if figure.steps.is_empty() {
                 figure.steps.push(Step::at(recording.opening));
@@ -49,11 +50,12 @@ impl Editor {
                 .max()
                 .unwrap_or(recording.opening);
             let room = (MAX_PROPOSED - 1).min(MAX_STEPS.saturating_sub(figure.steps.len()));
-            let proposed = recording.outline.steps_after(known, room);
+            let frozen = has_frozen.then(|| recording.changes[cursor].moment);
+            let proposed = recording.outline.steps_after(known, frozen, room);
             draft.proposed = recording.changes.last().map(|last| last.moment);
             figure.steps.extend(proposed.into_iter().map(Step::at));
         }
-        let cursor = recording.change_at(player.run.moment());
+
         let mut editor =
             Editor { recording, figure, facts: Vec::new(), cursor, preview: None, asking: None, draft };
         editor.refresh();

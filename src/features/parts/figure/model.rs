@@ -187,11 +187,15 @@ fn proposed_caption(
         None => recording.rules_off.clone(),
     };
     let since = previous.unwrap_or(moment);
-    let is_outcome = recording.outline.outcomes_after(since).iter().any(|outcome| outcome.moment == moment);
-    let sums_up = !is_outcome && recording.change_at(moment) == recording.changes.len() - 1;
+    // Any other step says too little without the state of the cluster.
+    let has_point = recording
+        .outline
+        .outcomes_after(since)
+        .iter()
+        .any(|outcome| outcome.moment == moment || outcome.cause == Some(moment));
     let run = &recording.at(moment).run;
     let mut claims = Claim::at(run, since, decision);
-    if sums_up {
+    if !has_point {
         let mut situation = Claim::of_situation(run);
         situation.retain(|claim| !claims.contains(claim));
         claims.extend(situation);

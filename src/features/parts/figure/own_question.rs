@@ -13,6 +13,7 @@ pub(super) const OWN: &str = "own";
 pub(super) const ALWAYS: &str = "cuts >= 0";
 const NEVER: &str = "not cuts >= 0";
 const MIN_ANSWERS: usize = 2;
+const USUAL_ANSWERS: usize = 4;
 /// The language has the choices A to H.
 const MAX_ANSWERS: usize = 8;
 
@@ -52,7 +53,7 @@ impl OwnQuestion {
     /// How many fields the form has: always one for a further answer.
     pub(super) fn fields(&self) -> usize {
         let used = self.answers.iter().rposition(|answer| !answer.is_empty()).map_or(0, |last| last + 1);
-        (used + 1).clamp(MIN_ANSWERS, MAX_ANSWERS)
+        (used + 1).clamp(USUAL_ANSWERS, MAX_ANSWERS)
     }
 
     pub(super) fn set_answer(&mut self, index: usize, words: String) {

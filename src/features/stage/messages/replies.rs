@@ -34,7 +34,7 @@ pub(crate) struct Reply {
 enum Kind {
     No,
     Vote(Term),
-    /// The message of a decision, unless it is a No or a vote.
+    /// The request on which a server has decided.
     Deciding,
     Other,
 }
@@ -97,7 +97,11 @@ fn deciding_message(inputs: StageInputs<'_>) -> Option<Reply> {
         _ => None,
     })?;
     let wording = wording::of(packet, inputs.run, false);
-    let kind = if wording.kind == wording::Kind::No { Kind::No } else { Kind::Deciding };
+    let kind = match wording.kind {
+        wording::Kind::No => Kind::No,
+        wording::Kind::Request | wording::Kind::Entry => Kind::Deciding,
+        wording::Kind::Heartbeat | wording::Kind::Yes => Kind::Other,
+    };
     let shorter = wording.short.or(wording.entry.map(|(label, _)| label));
     let forms = [wording.words].into_iter().chain(shorter).map(|words| vec![words]).collect();
     Some(Reply { from: message.from, to: decider, kind, forms })
@@ -203,7 +207,7 @@ pub(crate) fn draw(replies: &[Reply], messages: &[(MessageView, Placement)], spa
     [arrows, labels].map(Html::from_iter)
 }
 
-/// A No, and the message of a decision, would rather stand beside their sender than lose their words.
+/// A No, and the request of a decision, would rather stand beside their sender than lose their words.
 fn label(reply: &Reply, space: &mut Space) -> Option<Html> {
     let way = space.layout.lane(reply.from, reply.to);
     let is_no = reply.kind == Kind::No;

@@ -74,7 +74,7 @@ fn check(seeds: std::ops::Range<u64>) {
         each_step(seed, &mut findings.checker(format!("seed {seed}")));
     }
     assert!(findings.wrong.is_empty(), "{:#?}", findings.wrong);
-    assert_eq!(findings.said.len(), 23, "each kind of claim is made: {:?}", findings.said.keys());
+    assert_eq!(findings.said.len(), 26, "each kind of claim is made: {:?}", findings.said.keys());
     assert!(findings.said.keys().eq(&findings.rejected), "only these are noticed: {:?}", findings.rejected);
 }
 

@@ -43,11 +43,11 @@ pub(super) fn outputs(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html 
                 { one_of(&kinds, &Do::Show(outputs.show(editor)), on) }
                 { one_of(&papers, &Do::Fit(outputs.paper), on) }
                 { steps(cx, editor, on) }
+                if has_question {
+                    { checkbox("figure-questions", tr!("With the questions"), !outputs.hides_questions, Do::ToggleQuestions, on) }
+                }
                 <p>{ output(Do::Save(Svg), "figure-svg", "SVG") }{ output(Do::Save(Png), "figure-png", "PNG") }{ output(Do::Save(Pdf), "figure-pdf", "PDF") }</p>
                 { output(Do::SaveAnimation, "figure-animation", translated("Animated SVG")) }
-                if has_question {
-                    { checkbox("figure-questions", tr!("With questions, but not their solutions"), !outputs.hides_questions, Do::ToggleQuestions, on) }
-                }
                 { crowding(cx, editor).map(|advice| html! { <small>{ advice }</small> }) }
             </section>
         </div>

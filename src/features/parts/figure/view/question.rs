@@ -21,7 +21,7 @@ pub(super) fn question(
     let on = on.reform(move |edit| Do::Edit(index, edit).into());
     let id = has_focus.then_some("figure-question-text");
     let (name, fields) = match (step.own_question(), step.ready_question(facts)) {
-        (Some(own), _) => (tr!("Your own question"), Some(own_fields(index, own, id, &on))),
+        (Some(own), _) => (tr!("Your own question"), Some(own_fields(own, id, &on))),
         (None, Some(ready)) => {
             let usual = facts.with_premise(ready);
             let words = step.wording().unwrap_or(&usual).clone();
@@ -49,7 +49,7 @@ pub(super) fn question(
             for question in &facts.questions {
                 { choice("figure-ask", &question.key, question.text.clone(), tr!("Answer: {}", question.answer)) }
             }
-            { choice("figure-ask-own", OWN, tr!("Your own question"), tr!("With answers that you type")) }
+            { choice("figure-ask-own", OWN, tr!("Your own question"), tr!("With two to eight answers that you type")) }
             if fields.is_some() {
                 <button type="button" data-control="figure-ask-none" onclick={on.reform(|_| Edit::AskNothing)}>{ translated("No question") }</button>
             }
@@ -60,16 +60,17 @@ pub(super) fn question(
     (menu, fields.map(|fields| html! { <div class="figure-fields">{ fields }</div> }))
 }
 
-fn own_fields(step: usize, own: &OwnQuestion, id: Option<&'static str>, on: &Callback<Edit>) -> Html {
+fn own_fields(own: &OwnQuestion, id: Option<&'static str>, on: &Callback<Edit>) -> Html {
     let answer = |index: usize| {
         let letter = answer_letter(index);
         let name = tr!("Answer {letter}");
+        // The radio buttons share no name, or Tab would skip all but one of them.
         html! {
-            <p>
+            <p key={index}>
                 <input autocomplete="off" aria-label={name.clone()} placeholder={name} value={own.answers.get(index).cloned().unwrap_or_default()}
                     oninput={on.reform(move |event| Edit::Answer(index, input_value(event)))} />
                 <label>
-                    <input type="radio" name={format!("right-{step}")} aria-label={tr!("Answer {letter} is right")} checked={own.right == Some(index)}
+                    <input type="radio"  aria-label={tr!("Answer {letter} is right")} checked={own.right == Some(index)}
                         onchange={on.reform(move |_| Edit::MarkRight(index))} />
                     { translated("is right") }
                 </label>
@@ -79,7 +80,7 @@ fn own_fields(step: usize, own: &OwnQuestion, id: Option<&'static str>, on: &Cal
     html! {
         <>
             { text_area(id, tr!("Question"), tr!("Question"), own.text.clone(), on.reform(Edit::Question)) }
-            { for (0..own.fields()).map(answer) }
+            <div class="figure-fields">{ for (0..own.fields()).map(answer) }</div>
             { text_area(None, tr!("Why is that right?"), tr!("Why is that right?"), own.reason.clone(), on.reform(Edit::Reason)) }
             <small role="status">{ own.complete().err().map(|lack| tr!("{}.", translated(lack))) }</small>
         </>

@@ -46,6 +46,12 @@ impl Witness {
             }
             Claim::Votes { candidate, voters } => voters.iter().all(|voter| host(voter).vote() == Some(candidate)),
             Claim::Snapshot { server, index } => host(server).snapshot().is_some_and(|snapshot| snapshot.meta.last_included_index >= index),
+Claim::Uncounted { leader, voters: late } => {
+let lacks_them = |reason| matches!(reason, Reason::BecameLeader { voters, .. } if voters.intersection(late).is_empty());
+has_just(leader, &lacks_them) && late.iter().all(|voter| host(voter).vote() == Some(leader))
+}
+Claim::Candidates(servers) => servers.iter().all(|server| host(server).status() == Status::Candidate),
+Claim::Unanswering { leader, followers } => leads(leader) && followers.iter().all(|follower| world.link(follower, leader).cut && !have_same_log(host(follower), host(leader))),
 Claim::Tie(term) => self.has_split(term),
             Claim::RefusedForLog { candidate, voters } => voters.iter().all(|voter| has_refused(voter, candidate)),
             Claim::CannotWin(candidate) => {
