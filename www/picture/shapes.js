@@ -70,8 +70,21 @@ export function copyOf(element, place = {}, above = { "fill-opacity": 1, "stroke
   );
   const content = children.join("");
   if (element instanceof SVGTextElement) return text(element, style, own, content);
+  if (element instanceof SVGSVGElement && element.ownerSVGElement) return clipped(element, element.ownerSVGElement, own, content);
   if (element.matches("g") && (!content || Object.values(own).every((value) => value === undefined))) return content;
   return tag(element.localName, { ...own, ...place }, content);
+}
+
+/**
+ * An inner SVG as a group. The page uses one only to cut a drawing off at its `viewBox`.
+ *
+ * @type {(inner: SVGSVGElement, outer: SVGSVGElement, own: Attributes, content: string) => string}
+ */
+function clipped(inner, outer, own, content) {
+  const id = `clip-${[...outer.querySelectorAll("svg")].indexOf(inner)}`;
+  const { x, y, width, height } = inner.viewBox.baseVal;
+  const edge = tag("clipPath", { id }, tag("rect", { x, y, width, height }));
+  return edge + tag("g", { ...own, ...OF_VIEWPORT, x: undefined, y: undefined, "clip-path": `url(#${id})` }, content);
 }
 
 /** @param {CSSStyleDeclaration} style */

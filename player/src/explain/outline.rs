@@ -186,7 +186,7 @@ impl Outline {
                 Some(Topic::CatchUp)
             }
             AppendedEntries { leader, .. } => waiting(leader, run),
-            InstalledSnapshot { .. } => Some(Topic::CatchUp),
+            InstalledSnapshot { .. } => Some(Topic::Snapshot),
             Committed { term, .. } => Some(Topic::Commit { leader: server, term }),
             DeletedConflict { leader_term, .. } => Some(Topic::Deletion(leader_term)),
             DelayedRead { .. } | BeganRead { .. } => Some(Topic::Read(server)),

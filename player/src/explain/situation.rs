@@ -108,7 +108,7 @@ impl Situation {
     pub fn detail(self) -> String {
         let timers = || tr!("The first server whose timer runs out asks for votes.");
         match self {
-            Situation::TooFew(0, _) => tr!("A crash clears only the memory. What is on the disks stays."),
+            Situation::TooFew(0, _) => tr!("A crash by itself clears only the memory, not the disk."),
             Situation::TooFew(..) => tr!("Without a majority, no new write gets through."),
             Situation::NoMajoritySide => {
                 tr!("No new write gets through until a majority of the servers runs on one side.")

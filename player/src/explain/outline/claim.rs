@@ -1,6 +1,6 @@
 //! What the caption of a step can say. Each claim is about the very moment of its picture.
 
-use experiment::{Experiment, Fate, Receipt};
+use experiment::{Experiment, Fate, Receipt, is_decision};
 use raft::{Entry, Flaw, LogIndex, Reason, Refusal, ServerId, ServerSet, Term};
 use sim::{Host, Moment, Operation, Status, World};
 
@@ -121,7 +121,12 @@ impl Claim {
 
 fn of_decision(decision: &Decision, run: &Experiment, since: Moment) -> Vec<Claim> {
     let server = decision.server;
-    let reason = decision.main().reason;
+    let sent = sent_in(decision, run.world());
+    let reason = match decision.main().reason {
+        // A figure draws no heartbeat beside what the same timer has sent to a follower that is behind.
+        routine if !is_decision(&routine) => sent.unwrap_or(routine),
+        reason => reason,
+    };
     let step_down = decision.rulings.iter().find_map(|ruling| match ruling.reason {
         Reason::HigherTerm { from, new, .. } if decision.has_stepped_down() => {
             Some(Claim::StepsDown { leader: server, from, term: new })
@@ -129,12 +134,8 @@ fn of_decision(decision: &Decision, run: &Experiment, since: Moment) -> Vec<Clai
         _ => None,
     });
     let mut consequences = consequences(server, reason, run, since);
-    let sent = decision
-        .rulings
-        .iter()
-        .find(|ruling| matches!(ruling.reason, Reason::SentEntries { .. } | Reason::SentSnapshot { .. }));
     if let (Reason::FollowerMatched { .. } | Reason::SteppedBack { .. }, Some(sent)) = (reason, sent) {
-        consequences = vec![Claim::Decided { server, reason: sent.reason, has_detail: true }];
+        consequences = vec![Claim::Decided { server, reason: sent, has_detail: true }];
     }
     let has_detail = match reason {
         // The action says that the server restarts.
@@ -156,6 +157,16 @@ fn of_decision(decision: &Decision, run: &Experiment, since: Moment) -> Vec<Clai
         _ => true,
     };
     step_down.into_iter().chain([Claim::Decided { server, reason, has_detail }]).chain(consequences).collect()
+}
+
+/// The entries or the snapshot that a leader has sent with a decision, best to a follower that gets them.
+fn sent_in(decision: &Decision, world: &World) -> Option<Reason> {
+    let sent = decision.rulings.iter().filter_map(|ruling| match ruling.reason {
+        Reason::SentEntries { to, .. } | Reason::SentSnapshot { to, .. } => Some((to, ruling.reason)),
+        _ => None,
+    });
+    let is_in_vain = |to| world.server(to).is_none() || world.link(decision.server, to).cut;
+    sent.min_by_key(|(to, _)| is_in_vain(*to)).map(|(_, reason)| reason)
 }
 
 /// What a decision means for the cluster. Its server may not know that.

@@ -38,6 +38,8 @@ pub(super) enum Topic {
     },
     /// Followers get entries that they have missed.
     CatchUp,
+    /// A follower gets a snapshot in place of entries (§7).
+    Snapshot,
     /// Entries give way to those of this term.
     Deletion(Term),
     /// This server has a read.
@@ -110,6 +112,7 @@ impl Topic {
             Topic::Violation => [9, 2],
             Topic::Deletion(_) | Topic::Tie(_) | Topic::LogBehind { .. } => [9, 5],
             Topic::Rare(_) | Topic::Uncommitted(_) | Topic::OldTerm(_) => [8, 0],
+            Topic::Snapshot => [8, 5],
             Topic::Read(_) => [7, 1],
             Topic::CatchUp => [6, 5],
             // Without a step, the next caption still tells these.

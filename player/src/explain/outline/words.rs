@@ -54,7 +54,7 @@ impl Claim {
                 "The vote has split: a server votes only once in term {term}, and too few votes are left for a majority. Random timeouts decide who tries next."
             ),
             Claim::Uncounted { leader, voters } => {
-                tr!("{} voted for it, too, but {leader} hasn't heard that yet.", names(voters))
+                tr!("{} voted for it, too, but {leader} didn't need to wait for that.", names(voters))
             }
             Claim::Candidates(servers) => tr!("Meanwhile, {}.", Situation::Election(servers).headline()),
             Claim::Unanswering { leader, followers } => tr!(

@@ -64,6 +64,9 @@ impl Told {
             Action::Links(_, LinkAction::SetLatency(span)) => {
                 tr!("Some links now take {}.", text::millis(span.max))
             }
+            Action::Server(server, ServerAction::WipeDisk) => {
+                tr!("The disk of {server} is wiped. Raft relies on each server to keep its log and its vote.")
+            }
             Action::Server(server, ServerAction::TimeOut) => return Some(Told::TimeOut(only(server))),
             Action::Server(server, ServerAction::Crash | ServerAction::CrashSynced) => {
                 return Some(Told::Crash(only(server)));

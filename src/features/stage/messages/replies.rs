@@ -59,12 +59,15 @@ pub(crate) fn arrived(tagged: ServerSet, focus: &StepFocus, inputs: StageInputs<
     let first_refusal = |host: &Host| {
         marks.refusals(host).into_iter().find_map(|response| refusal(response, host, marks, focus, inputs))
     };
-    let mut all: Vec<Reply> = hosts().filter_map(first_refusal).take(MAX_REFUSALS).collect();
+    // The caption of a figure's decision names all who have refused.
+    let max_refusals = if inputs.decider().is_some() { usize::MAX } else { MAX_REFUSALS };
+    let mut all: Vec<Reply> = hosts().filter_map(first_refusal).take(max_refusals).collect();
+
+    all.extend(hosts().filter_map(vote));
+    all.extend(deciding_message(inputs));
     all.extend(
         hosts().filter_map(|host| Some(other(marks.snapshot_from(host)?, host.id(), tr!("Snapshot")))),
     );
-    all.extend(hosts().filter_map(vote));
-    all.extend(deciding_message(inputs));
     if inputs.is_figure_step || inputs.player.is_at_step() || inputs.player.turning_point().is_some() {
         // A candidate's requests wait for its disk.
         let requests =

@@ -38,6 +38,7 @@ fn played(query: &str, statements: &str) -> Page {
             "crash" => page.act(Action::Server(server(), ServerAction::Crash)),
             "restart" => page.act(Action::Server(server(), ServerAction::Restart)),
             "timeout" => page.act(Action::Server(server(), ServerAction::TimeOut)),
+            "compact" => page.act(Action::Server(server(), ServerAction::Compact)),
             "send" => _ = update(&mut page, stage::Command::Send),
             millis => wait(&mut page, millis.parse().unwrap()),
         }
@@ -76,6 +77,20 @@ fn a_refused_vote_is_a_step_with_its_request_and_its_reason() {
     let step = step_with(&mut page, "refuses S2 its vote");
     let drawn = picture(&mut page, step);
     assert!(["Vote", "log behind", ">candidate<"].iter().all(|words| drawn.contains(words)), "{drawn}");
+}
+
+#[test]
+fn each_refusal_that_a_caption_counts_is_drawn() {
+    let mut page = played("seed=5", "crash S1; send; 200; restart S1; timeout S1; 900");
+    let step = step_with(&mut page, "have refused it for its log");
+    assert_eq!(picture(&mut page, step).matches(">No").count(), 4);
+}
+
+#[test]
+fn a_snapshot_is_seen_to_be_sent_and_installed_although_entries_follow() {
+    let mut page = played("seed=5", "crash S1; send; send; 200; compact; send; 200; restart S1; 400");
+    step_with(&mut page, "S1 installs");
+    assert!(!captions(&mut page).concat().contains("heartbeat"), "{:#?}", captions(&mut page));
 }
 
 #[test]
