@@ -1,5 +1,6 @@
 //! Formats that several crates read or write. This crate knows nothing about Raft.
 
+pub mod csv;
 pub mod svg;
 pub mod time;
 pub mod utf16;

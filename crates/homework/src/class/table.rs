@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use formats::csv;
+
 use super::html;
 use crate::find;
 
@@ -18,7 +20,7 @@ impl ClassTable {
         if let Some(rows) = html::rows(&text) {
             return ClassTable { rows, separator: ',' };
         }
-        let tables = [',', ';', '\t'].into_iter().map(|separator| {
+        let tables = csv::SEPARATORS.into_iter().map(|separator| {
             let table = ClassTable { rows: rows(text.trim_end_matches(['\n', ' ']), separator), separator };
             (table.evidence(), table)
         });
@@ -74,33 +76,9 @@ fn decoded(bytes: &[u8]) -> String {
     })
 }
 
-fn rows(mut text: &str, separator: char) -> Vec<Vec<String>> {
-    let (mut rows, mut row) = (Vec::new(), Vec::new());
-    loop {
-        let (cell, rest) = quoted_cell(text, separator).unwrap_or_else(|| {
-            let (cell, rest) = text.split_at(text.find([separator, '\n']).unwrap_or(text.len()));
-            (cell.to_owned(), rest)
-        });
-        row.push(cell.trim().to_owned());
-        if !rest.starts_with(separator) {
-            rows.push(std::mem::take(&mut row));
-        }
-        let Some(rest) = rest.get(1..) else { return rows };
-        text = rest;
-    }
-}
-
-/// The content of the quoted cell at the start of a text, and what follows it. A quote that isn't closed at the end of a
-/// cell is an ordinary character, because otherwise it would swallow the next students.
-fn quoted_cell(text: &str, separator: char) -> Option<(String, &str)> {
-    let inside = text.trim_start_matches(' ').strip_prefix('"')?;
-    let mut end = inside.find('"')?;
-    while inside[end + 1..].starts_with('"') {
-        end += 2 + inside[end + 2..].find('"')?;
-    }
-    let rest = inside[end + 1..].trim_start_matches(' ');
-    (rest.is_empty() || rest.starts_with([separator, '\n']))
-        .then(|| (inside[..end].replace("\"\"", "\""), rest))
+fn rows(text: &str, separator: char) -> Vec<Vec<String>> {
+    let trimmed = |row: Vec<String>| row.iter().map(|cell| cell.trim().to_owned()).collect();
+    csv::rows(text, separator).into_iter().map(trimmed).collect()
 }
 
 #[cfg(test)]

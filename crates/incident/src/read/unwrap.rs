@@ -1,5 +1,7 @@
 //! Turns what other programs have made of a log back into its lines: indented JSON, arrays, the JSON of log shippers, and CSV.
 
+use formats::csv;
+
 use super::complaint;
 use super::prefix::is_name;
 use crate::time::{Timestamp, WallClock};
@@ -179,8 +181,8 @@ impl Columns {
     /// If a file that begins with this line is CSV, its columns, and whether the line is their header.
     pub(super) fn of(first: &[u8]) -> Option<(Columns, bool)> {
         let first = String::from_utf8_lossy(&first[..first.len().min(4_000)]);
-        [',', ';', '\t'].into_iter().find_map(|separator| {
-            let cells = Some(cells(first.trim_start_matches('\u{feff}'), separator))
+        csv::SEPARATORS.into_iter().find_map(|separator| {
+            let cells = Some(csv::cells(first.trim_start_matches('\u{feff}'), separator))
                 .filter(|cells| 1 < cells.len())?;
             let named =
                 MESSAGE.iter().find_map(|name| cells.iter().position(|cell| cell.eq_ignore_ascii_case(name)));
@@ -198,7 +200,7 @@ impl Columns {
 
     /// The line in a row. The further lines of a cell are no rows.
     pub(super) fn line(&self, row: &[u8]) -> Option<String> {
-        let mut cells = cells(&String::from_utf8_lossy(row), self.separator);
+        let mut cells = csv::cells(&String::from_utf8_lossy(row), self.separator);
         // Some exports don't quote the message.
         let surplus = cells.len().checked_sub(self.names.len())?;
         let parts: Vec<String> =
@@ -214,19 +216,4 @@ impl Columns {
         };
         Some(assembled(&parts.join(&self.separator.to_string()), value))
     }
-}
-
-fn cells(row: &str, separator: char) -> Vec<String> {
-    let (mut cells, mut cell, mut is_quoted) = (Vec::new(), String::new(), false);
-    let mut chars = row.trim_end_matches('\r').chars().peekable();
-    while let Some(c) = chars.next() {
-        match c {
-            '"' if is_quoted && chars.next_if_eq(&'"').is_some() => cell.push(c),
-            '"' if is_quoted || cell.is_empty() => is_quoted = !is_quoted,
-            _ if c == separator && !is_quoted => cells.push(std::mem::take(&mut cell)),
-            _ => cell.push(c),
-        }
-    }
-    cells.push(cell);
-    cells
 }
