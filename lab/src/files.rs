@@ -45,6 +45,14 @@ fn gunzip(file: &[u8], max_bytes: u64) -> Result<Vec<u8>, String> {
     }
 }
 
+/// The text of a file that is no scenario. Its reader has its own limit, and its own words for that.
+pub(crate) fn text_of_any_length(bytes: &[u8]) -> Result<String, String> {
+    if bytes.len() > 2 * scenario::Scenario::MAX_BYTES && scenario::is_text(bytes) {
+        return Ok(String::from_utf8_lossy(bytes).into_owned());
+    }
+    scenario::text_of(bytes)
+}
+
 #[cfg(test)]
 mod tests {
     use std::io::Read;

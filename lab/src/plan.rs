@@ -4,7 +4,7 @@ use clap::Args;
 use planner::{Forecast, FormField, PlanForm, PlanReport, ReportTopic};
 use serde_json::json;
 
-use crate::files::read_log;
+use crate::files::{read_log, text_of_any_length};
 use crate::platform::Platform;
 use crate::terminal::{Style, Terminal, sanitize};
 
@@ -40,10 +40,10 @@ pub(crate) struct Options {
     /// The region, city or site of each member, with commas: eastus,us-west-2,Frankfurt. Or their number.
     #[arg(long, value_name = "REGIONS")]
     members: Option<String>,
-    /// The regions with clients (default: those of the members).
+    /// The regions or sites with clients (default: those of the members).
     #[arg(long, value_name = "REGIONS")]
     clients: Option<String>,
-    /// Instead of regions, what ping printed, or round trips in ms; `-` reads standard input.
+    /// What ping printed, or round trips in ms: plain, as `oslo-rome 40`, as CSV or as a matrix; `-` reads standard input.
     #[arg(long, value_name = "FILE")]
     ping: Option<String>,
     /// How long a write to disk usually takes: 2ms.
@@ -91,7 +91,7 @@ fn simulate(options: &Options, platform: &dyn Platform, terminal: &mut Terminal<
     let name = options.ping.as_deref().unwrap_or_default();
     if !name.is_empty() {
         let text = read_log(name, platform)
-            .and_then(|bytes| scenario::text_of(&bytes))
+            .and_then(|bytes| text_of_any_length(&bytes))
             .map_err(|why| format!("{name}: {why}"))?;
         let text = Some(text).filter(|text| !text.trim().is_empty()).ok_or(format!("{name}: it is empty"))?;
         form = form.with(FormField::Ping, text);
@@ -106,8 +106,9 @@ fn simulate(options: &Options, platform: &dyn Platform, terminal: &mut Terminal<
         Err((field, why)) => {
             let error = format!("--{}: {why}", field.name());
             let Some(report) = form.majority_report() else { return Err(error) };
-            // A script that names regions expects times, so a mistyped one must still fail.
-            let outcome = if form.has_only_own_sites() { Ok(()) } else { Err(error) };
+            // A script that names regions or gives pings expects times, so a mistake must still fail.
+            let outcome =
+                if field == FormField::Members && form.has_only_own_sites() { Ok(()) } else { Err(error) };
             (report, Err("a crash needs the round trips between the sites: add --ping"), outcome)
         }
     };

@@ -64,15 +64,18 @@ impl Blueprint {
         (self.members.len() - 1) / 2
     }
 
-    /// The sites without which there is no majority.
+    /// The sites without which there is no majority, in the order of their names.
     pub(crate) fn critical_sites(&self) -> Vec<&str> {
         let size = |leader: &usize| {
             (0..self.members.len()).filter(|member| self.are_together(*member, *leader)).count()
         };
-        self.leaders()
+        let mut sites: Vec<&str> = self
+            .leaders()
             .into_iter()
             .filter(|leader| self.fault_tolerance() < size(leader))
             .map(|leader| self.site_of(leader))
-            .collect()
+            .collect();
+        sites.sort_unstable();
+        sites
     }
 }

@@ -1,9 +1,13 @@
 //! What people enter.
 
+mod whereabouts;
+
 use crate::blueprint::{Blueprint, Reading};
+use crate::place::{Place, distinct};
 use crate::product::Product;
 use crate::times::{self, exact};
-use crate::{flags, loose, ping, regions, sites};
+use crate::{flags, loose, pairs, regions};
+use whereabouts::RoundTrips;
 
 /// The limit of each field.
 const MAX_BYTES: usize = 1_000_000;
@@ -19,7 +23,7 @@ pub enum FormField {
     Members,
     /// The regions with clients.
     Clients,
-    /// What `ping` printed. It replaces the regions.
+    /// What `ping` printed, or round trips. They replace those of the regions.
     Ping,
     /// How long a write to disk usually takes.
     Disk,
@@ -122,21 +126,6 @@ impl PlanForm {
         number.unwrap_or(text).trim_end().parse().ok()
     }
 
-    /// A number for each member. Those that are named alike have the same.
-    fn places(&self) -> Vec<usize> {
-        let mut names = self.names(FormField::Members);
-        names.truncate(PlanForm::MOST_MEMBERS);
-        if self.count().is_some() { (0..names.len()).collect() } else { sites::places(&names) }
-    }
-
-    /// Whether the names of the members say where they are. Beside a ping, they do so only if some are the same.
-    #[must_use]
-    pub fn has_named_members(&self) -> bool {
-        let places = self.places();
-        self.count().is_none()
-            && (self.value(FormField::Ping).is_empty() || !places.iter().copied().eq(0..places.len()))
-    }
-
     /// Parses and validates the form.
     ///
     /// # Errors
@@ -190,41 +179,6 @@ impl PlanForm {
         Ok(blueprint)
     }
 
-    fn put_in_sites(
-        &self,
-        blueprint: &mut Blueprint,
-        reading: &mut Reading,
-    ) -> Result<(), (FormField, String)> {
-        if self.value(FormField::Ping).is_empty() {
-            let (names, members) = (self.names(FormField::Members), self.list(FormField::Members));
-            if let Some(count) = self.count() {
-                let apart = exact(sites::LOCAL_ROUND_TRIP);
-                let taken = format!(
-                    "{count}, all in {}, {apart} apart. If they are further apart, name their places or paste a ping",
-                    members[0]
-                );
-                reading.push(["members".to_owned(), taken]);
-            } else {
-                sites::find(&names, reading)
-                    .and_then(|found| sites::check_apart(&names, &found))
-                    .map_err(|why| (FormField::Members, why))?;
-            }
-            sites::find(&self.names(FormField::Clients), reading).map_err(|why| (FormField::Clients, why))?;
-            blueprint.put_in_regions(&members, &self.list(FormField::Clients));
-        } else {
-            ping::round_trips(self.value(FormField::Ping), reading)
-                .and_then(|results| blueprint.put_by_ping(&results, &self.places(), reading))
-                .map_err(|why| (FormField::Ping, why))?;
-            let lost =
-                |share| format!("up to {share} %, which is not simulated: expect worse than these figures");
-            reading.extend(
-                ping::loss(self.value(FormField::Ping)).map(|share| ["lost packets".to_owned(), lost(share)]),
-            );
-            blueprint.clients.truncate(PlanForm::MOST_CLIENTS);
-        }
-        Ok(())
-    }
-
     /// The usual time of a write to disk, and the worst in a hundred. A number without a unit counts milliseconds, unless it
     /// is from etcd's metric, which counts seconds.
     fn disk(&self, reading: &mut Reading) -> Result<(u64, u64), (FormField, String)> {
@@ -272,7 +226,7 @@ impl PlanForm {
         Ok((read(FormField::Disk, "a write to disk")?, read(FormField::DiskTail, "the worst write in 100")?))
     }
 
-    /// One line for a link: `members:East US, UK South;disk:5ms`. Of pasted text it has only the numbers, no host names.
+    /// One line for a link: `members:East US, UK South;disk:5ms`. Of pasted text it has only the numbers and the sites, no host names.
     #[must_use]
     pub fn line(&self) -> String {
         let milliseconds = |times: Vec<u64>| {
@@ -283,9 +237,21 @@ impl PlanForm {
                 .join(" ")
         };
         let value = |field| match (field, self.read_without_sites(&mut Reading::new())) {
-            (FormField::Ping, _) => ping::round_trips(self.value(field), &mut Reading::new())
-                .map(milliseconds)
-                .unwrap_or_default(),
+            (FormField::Ping, _) => match self.round_trips(&mut Reading::new()) {
+                Ok(RoundTrips::Plain(times)) => milliseconds(times),
+                Ok(RoundTrips::Named(mut pairs)) => {
+                    // A matrix may have all regions of a cloud.
+                    let placement = self.placement();
+                    let is_used = |end: &Place| {
+                        placement.members.iter().chain(&placement.clients).any(|place| place.shares_site(end))
+                    };
+                    if self.read().is_ok() && pairs.iter().any(|pair| pair.ends.iter().all(is_used)) {
+                        pairs.retain(|pair| pair.ends.iter().all(is_used));
+                    }
+                    pairs::write(&pairs)
+                }
+                Err(_) => String::new(),
+            },
             (FormField::Flags, Ok(Blueprint { product, timeouts, .. })) => {
                 // HashiCorp's products lack Pre-Vote by their version, not by a setting.
                 let is_old = !timeouts.pre_vote && !product.runs_etcd();
@@ -294,7 +260,10 @@ impl PlanForm {
             (FormField::Flags, Err(_)) => String::new(),
             _ => self.value(field).replace(|c: char| c == ';' || c.is_control(), " "),
         };
-        let entered = FormField::ALL.into_iter().filter(|field| self.value(*field) != field.example());
+        let needs_members = self.has_ping() && self.has_named_members();
+        let entered = FormField::ALL.into_iter().filter(|field| {
+            self.value(*field) != field.example() || *field == FormField::Members && needs_members
+        });
         entered.map(|field| format!("{}:{}", field.name(), value(field))).collect::<Vec<_>>().join(";")
     }
 
@@ -321,29 +290,35 @@ impl PlanForm {
     #[must_use]
     pub fn what_ifs(&self) -> Vec<(String, PlanForm)> {
         let Ok(blueprint) = self.read() else { return Vec::new() };
-        let clients = self.list(FormField::Clients).join(", ");
-        let with_members = |members: &[&str]| {
-            self.clone().with(FormField::Members, members.join(", ")).with(FormField::Clients, &*clients)
+        let placement = self.placement();
+        let members: Vec<&str> = placement.members.iter().map(|member| &*member.name).collect();
+        let clients = if placement.clients.is_empty() {
+            distinct(&placement.members, Place::shares_site)
+        } else {
+            placement.clients.clone()
         };
-        let (members, mut all) = (self.names(FormField::Members), Vec::new());
+        let clients: Vec<&str> =
+            clients.iter().take(PlanForm::MOST_CLIENTS).map(|client| &*client.name).collect();
+        let with_members = |members: &[&str]| {
+            self.with_named_round_trips(&blueprint)
+                .with(FormField::Members, members.join(", "))
+                .with(FormField::Clients, clients.join(", "))
+        };
+        let has_names = self.has_named_members() || self.has_ping() && !members.is_empty();
+        let mut all = Vec::new();
         let more = (blueprint.members.len() + 1) | 1;
         if more <= PlanForm::MOST_MEMBERS {
-            let changed = if self.has_named_members() {
+            let changed = if has_names {
                 with_members(&members.iter().copied().cycle().take(more).collect::<Vec<_>>())
             } else {
                 self.clone().with(FormField::Members, more.to_string())
             };
             all.push((format!("{more} members"), changed));
         }
-        if let Some((member, region)) =
-            better_region(&members).filter(|_| self.value(FormField::Ping).is_empty())
-        {
+        if let Some((member, region)) = better_region(&members).filter(|_| !self.has_ping()) {
             let mut moved = members.clone();
             moved[member] = region;
-            all.push((
-                format!("{region} instead of {}", self.list(FormField::Members)[member]),
-                with_members(&moved),
-            ));
+            all.push((format!("{region} instead of {}", members[member]), with_members(&moved)));
         }
         let quarter = |time: u64| format!("{} us", time / 4);
         let faster = self

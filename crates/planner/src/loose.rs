@@ -49,7 +49,7 @@ const BEFORE: [(&[&str], &str); 3] = [
 ];
 const AFTER: [(&[&str], &str); 3] =
     [(&["or so", "ish"], ABOUT), (&["or less", "at most", "max"], AT_MOST), (&["or more", "+"], AT_LEAST)];
-const UNITS: [(&[&str], &str); 3] = [
+pub(crate) const UNITS: [(&[&str], &str); 3] = [
     (&["milliseconds", "millisecond", "millis", "msecs", "msec", "ms"], "ms"),
     (&["microseconds", "us", "µs", "μs"], "us"),
     (&["seconds", "second", "secs", "sec", "s"], "s"),

@@ -12,17 +12,18 @@ impl PlanForm {
     #[must_use]
     pub fn majority_report(&self) -> Option<PlanReport> {
         let mut blueprint = self.read_without_sites(&mut Reading::new()).ok()?;
-        let (_, why) = self.read().err().filter(|(field, _)| *field == FormField::Members)?;
-        let names = Some(self.names(FormField::Members))
-            .filter(|names| 1 < names.len() && !names.iter().any(|name| regions::has_count(name)))?;
-        let place = |name| {
-            regions::place(name).map_or_else(|| regions::spelling(name), |(_, place)| place.to_owned())
+        let (field, why) = self.read().err()?;
+        let advice = match field {
+            FormField::Members if !self.has_ping() => "add a ping",
+            FormField::Ping if self.round_trips(&mut Reading::new()).is_ok() => "name each round trip",
+            _ => return None,
         };
-        let places: Vec<String> = names.iter().copied().map(place).collect();
-        let first = |place| places.iter().position(|other| other == place);
-        // Each member has its own site here. Sites of the same name fail together.
-        blueprint.members = (0..names.len()).collect();
-        blueprint.sites = places.iter().filter_map(first).map(|member| names[member].to_owned()).collect();
+        let placement = self.placement();
+        let places = &placement.members;
+        if places.len() < 2 || places.iter().any(|place| regions::has_count(&place.name)) {
+            return None;
+        }
+        placement.put(&mut blueprint, places, &|_, _| 0);
         let sites: Vec<&str> =
             blueprint.leaders().into_iter().map(|member| blueprint.site_of(member)).collect();
         let headline = match blueprint.critical_sites()[..] {
@@ -36,9 +37,9 @@ impl PlanForm {
             text: format!("Writes and outages depend on the round trips between the sites, and {why}."),
         };
         Some(PlanReport {
-            headline: format!("{headline} For times, add a ping."),
-            cluster: format!("{}: {} in {}.", blueprint.product.name(), members(names.len()), list(&sites)),
-            sections: vec![failures_section(&blueprint), unknown],
+            headline: format!("{headline} For times, {advice}."),
+            cluster: format!("{}: {} in {}.", blueprint.product.name(), members(places.len()), list(&sites)),
+            sections: vec![failures_section(&blueprint, places), unknown],
             settings: Vec::new(),
             method: "Nothing was simulated. Members whose sites have the same name fail together.".to_owned(),
         })

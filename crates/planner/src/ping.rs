@@ -4,7 +4,8 @@ use crate::blueprint::Reading;
 use crate::loose;
 use crate::times::{LONGEST, micros};
 
-const ADVICE: &str = "Paste its last line, with min/avg/max, or write round trips in ms: 40 80 75";
+const ADVICE: &str =
+    "Paste its last line, with min/avg/max, or write round trips in ms: 40 80 75, or oslo - rome: 40";
 
 /// The average of each run of `ping` on Linux, macOS or Windows, and the times that stand alone in a line.
 pub(crate) fn round_trips(text: &str, reading: &mut Reading) -> Result<Vec<u64>, String> {
@@ -13,13 +14,8 @@ pub(crate) fn round_trips(text: &str, reading: &mut Reading) -> Result<Vec<u64>,
     let (mut unfinished, mut foreign) = (None, None);
     let mut has_summary = false;
     let no_summary = |line| format!("the ping in {} has no summary. {ADVICE}", quoted(line));
-    for numbered @ (_, line) in
-        (1..).zip(text.lines()).map(|(number, line)| (number, line.split(" #").next().unwrap_or(line).trim()))
-    {
-        if line.is_empty() || line.starts_with('#') {
-            continue;
-        }
-        if let Some(average) = unix_average(line).or_else(|| windows_average(line)) {
+    for numbered @ (_, line) in lines(text) {
+        if let Some(average) = average(line) {
             all.push(average);
             (unfinished, has_summary) = (None, true);
         } else if let Some(times) = bare_times(line) {
@@ -55,7 +51,7 @@ pub(crate) fn round_trips(text: &str, reading: &mut Reading) -> Result<Vec<u64>,
         (Some((line, _)), _) => Err(no_summary(line)),
         (_, Some(line)) => Err(format!("{} is no summary of ping. {ADVICE}", quoted(line))),
         _ if all.iter().any(|time| LONGEST < *time) => Err("a round trip can be 10 s at most".to_owned()),
-        _ => Ok(all),
+        _ => Ok(folded(&all).unwrap_or(all)),
     }
 }
 
@@ -66,7 +62,35 @@ pub(crate) fn loss(text: &str) -> Option<&str> {
     shares.filter(|share| micros(share).is_some_and(|share| 0 < share)).max_by_key(|share| micros(share))
 }
 
-fn quoted((number, line): (usize, &str)) -> String {
+/// The lines that aren't empty, with their numbers and without comments.
+pub(crate) fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    let lines = text
+        .trim_start_matches('\u{feff}')
+        .lines()
+        .map(|line| line.split(" #").next().unwrap_or(line).trim());
+    (1..).zip(lines).filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))
+}
+
+/// The average in the summary of a run.
+pub(crate) fn average(line: &str) -> Option<u64> {
+    unix_average(line).or_else(|| windows_average(line))
+}
+
+/// One time for each pair, if these are the rows of a matrix without names: each has its least time on the diagonal.
+fn folded(times: &[u64]) -> Option<Vec<u64>> {
+    let size = (3..=5).find(|size| size * size == times.len())?;
+    let rows: Vec<&[u64]> = times.chunks(size).collect();
+    let has_diagonal = rows.iter().enumerate().all(|(place, row)| row.iter().min() == Some(&row[place]));
+    let mean = |(one, two): (usize, usize)| u64::midpoint(rows[one][two], rows[two][one]);
+    has_diagonal.then(|| in_order(size).map(mean).collect())
+}
+
+/// 1–2, 1–3, 1–4, 2–3, …
+fn in_order(places: usize) -> impl Iterator<Item = (usize, usize)> {
+    (0..places).flat_map(move |one| (one + 1..places).map(move |two| (one, two)))
+}
+
+pub(crate) fn quoted((number, line): (usize, &str)) -> String {
     let cut = line.char_indices().nth(70).map(|(end, _)| format!("{}…", &line[..end]));
     format!("line {number} (“{}”)", cut.as_deref().unwrap_or(line))
 }
@@ -147,7 +171,7 @@ pub(crate) fn pairs(results: usize) -> Result<Vec<(usize, usize)>, String> {
             ));
         }
     };
-    Ok((0..places).flat_map(|one| (one + 1..places).map(move |two| (one, two))).take(results).collect())
+    Ok(in_order(places).take(results).collect())
 }
 
 /// The round trips between this many places. Two without a result are as far apart as the further one is from the first.

@@ -28,7 +28,7 @@ pub fn other_regions() -> impl Iterator<Item = &'static str> {
 }
 
 /// The name of a region as the table has it. *West Europe* may be written *westeurope*.
-fn in_table(name: &str) -> Option<&'static str> {
+pub(crate) fn in_table(name: &str) -> Option<&'static str> {
     let plain = |name: &str| name.to_lowercase().replace([' ', '-', '_'], "");
     let name = plain(name);
     regions().find(|region| plain(region) == name)

@@ -7,6 +7,7 @@ use crate::assumptions;
 use crate::blueprint::{Blueprint, Reading};
 use crate::forecast::{Forecast, Study};
 use crate::form::PlanForm;
+use crate::place::{Place, distinct};
 use crate::runs::{Stability, Takeover};
 use crate::sites::SAME_SITE;
 use crate::times::{exact, rounded};
@@ -108,18 +109,18 @@ impl Forecast {
     /// What is known so far, once every figure has a value.
     #[must_use]
     pub fn report(&self) -> Option<PlanReport> {
-        self.report_with(Reading::new())
+        self.report_with(Reading::new(), &[])
     }
 
-    /// The report, which also repeats each value that was taken from the plan's form.
+    /// The report, which also has the zones of the plan's form, and repeats each value that was taken from it.
     #[must_use]
     pub fn report_of(&self, form: &PlanForm) -> Option<PlanReport> {
         let mut reading = Reading::new();
         let is_its_form = form.read_into(&mut reading).is_ok_and(|read| read == *self.blueprint());
-        self.report_with(if is_its_form { reading } else { Reading::new() })
+        if is_its_form { self.report_with(reading, &form.placement().members) } else { self.report() }
     }
 
-    fn report_with(&self, reading: Reading) -> Option<PlanReport> {
+    fn report_with(&self, reading: Reading, places: &[Place]) -> Option<PlanReport> {
         let (own, blueprint) = (self.studies.first().filter(|_| 0 < self.percent())?, self.blueprint());
         let Blueprint { product, disk, disk_tail, .. } = *blueprint;
         let crash = match blueprint.fault_tolerance() {
@@ -149,7 +150,7 @@ impl Forecast {
             sections: vec![
                 self.writes_section(),
                 self.crashes_section(),
-                failures_section(blueprint),
+                failures_section(blueprint, places),
                 self.settings_section(),
                 assumptions_section(blueprint, reading),
             ],
@@ -324,7 +325,38 @@ fn assumptions_section(blueprint: &Blueprint, reading: Reading) -> ReportSection
     }
 }
 
-pub(crate) fn failures_section(blueprint: &Blueprint) -> ReportSection {
+/// Which zones may fail, in the sites that have several. A member without a zone may be in any of its site.
+fn zone_sentences(members: &[Place], fault_tolerance: usize) -> String {
+    let is_in_divided_site = |place: &Place| {
+        let neighbors = || members.iter().filter(|member| member.shares_site(place));
+        neighbors().all(Place::is_zone) && neighbors().any(|member| member != place)
+    };
+    let mut zones = distinct(members, Place::eq);
+    zones.retain(is_in_divided_site);
+    zones.sort_by(|one, two| one.name.cmp(&two.name));
+    let is_critical = |place: &&Place| {
+        let fails_too = if zones.contains(place) { Place::eq } else { Place::shares_site };
+        members.iter().filter(|member| fails_too(member, place)).count() > fault_tolerance
+    };
+    if !zones.is_empty() && !members.iter().any(|member| is_critical(&member)) {
+        return " Any one zone may fail.".to_owned();
+    }
+    let names = |zones: &[&Place]| list(&zones.iter().map(|zone| &zone.name).collect::<Vec<_>>());
+    let (critical, spare): (Vec<&Place>, Vec<&Place>) = zones.iter().partition(is_critical);
+    let must_not = match critical.len() {
+        0 => String::new(),
+        1 => format!(" The zone {} must not fail.", names(&critical)),
+        _ => format!(" The zones {} must not fail.", names(&critical)),
+    };
+    match spare.len() {
+        0 => must_not,
+        1 => format!("{must_not} The zone {} may fail.", names(&spare)),
+        _ => format!("{must_not} One of the zones {} may fail.", names(&spare)),
+    }
+}
+
+/// `places` are those of the members, if they have names.
+pub(crate) fn failures_section(blueprint: &Blueprint, places: &[Place]) -> ReportSection {
     let (all, critical) = (blueprint.members.len(), blueprint.critical_sites());
     let mut text = match blueprint.fault_tolerance() {
         0 => "No member may fail: a majority needs all of them.".to_owned(),
@@ -336,6 +368,7 @@ pub(crate) fn failures_section(blueprint: &Blueprint) -> ReportSection {
             critical.join(" or without ")
         ),
     };
+    text += &zone_sentences(places, blueprint.fault_tolerance());
     if all % 2 == 0 {
         text += &format!(" With {}, just as many may fail.", members(all - 1));
     }

@@ -66,6 +66,12 @@ fn run(scenario: &str, work: &mut u64, mut observe: impl FnMut(&World, &[Event])
     run.watch().director().failure().is_none()
 }
 
+/// A user's name of a site, fit for a `say` line.
+fn sayable(name: &str) -> String {
+    const MAX_LETTERS: usize = 24;
+    name.chars().filter(|sign| sign.is_alphanumeric() || " -_.()".contains(*sign)).take(MAX_LETTERS).collect()
+}
+
 /// Half of a round trip, and up to 2 % more.
 fn one_way(round_trip: u64) -> String {
     format!("{}us..{}us", (round_trip / 2).max(1), (round_trip * 51 / 100).max(1))
@@ -141,7 +147,7 @@ impl Blueprint {
     #[must_use]
     pub fn crash(&self, leader: usize, seed: u64) -> String {
         let places: Vec<String> = (0..self.members.len())
-            .map(|member| format!("S{} in {}", member + 1, self.site_of(member)))
+            .map(|member| format!("S{} in {}", member + 1, sayable(self.site_of(member))))
             .collect();
         let election = self.played().election;
         let shorter = match self.timeouts.election {

@@ -1,4 +1,4 @@
-//! Where the members and the clients of a plan are: in regions, or at the ends of pings.
+//! Finds the regions for names, and the sites of members that have none.
 
 use formats::list;
 
@@ -8,7 +8,7 @@ use crate::{ping, regions};
 
 /// The round trip inside a region, between its zones.
 pub(crate) const LOCAL_ROUND_TRIP: u64 = 1_000;
-/// Members with a round trip up to this count as one site.
+/// Members without names and with a round trip up to this count as one site.
 pub(crate) const SAME_SITE: u64 = 2_000;
 
 /// The number of each item's kind, counted in the order in which the kinds appear.
@@ -16,11 +16,6 @@ fn ranks<T: PartialEq>(items: &[T]) -> Vec<usize> {
     let firsts: Vec<&T> =
         (0..items.len()).filter(|at| !items[..*at].contains(&items[*at])).map(|at| &items[at]).collect();
     items.iter().filter_map(|item| firsts.iter().position(|first| *first == item)).collect()
-}
-
-/// The number of each name's place, whatever its spelling.
-pub(crate) fn places(names: &[&str]) -> Vec<usize> {
-    ranks(&names.iter().map(|name| regions::spelling(name)).collect::<Vec<_>>())
 }
 
 /// The regions of the table for these names.
@@ -67,38 +62,20 @@ pub(crate) fn check_apart(names: &[&str], regions: &[&str]) -> Result<(), String
 }
 
 impl Blueprint {
-    pub(crate) fn put_in_regions(&mut self, members: &[&str], clients: &[&str]) {
-        let all = [members, clients].concat();
-        self.members = ranks(&all);
-        for (region, site) in all.iter().zip(&self.members) {
-            if *site == self.sites.len() {
-                self.sites.push((*region).to_owned());
-            }
-        }
-        self.clients = self.members.split_off(members.len());
-        let from = |one: &String| self.sites.iter().map(|two| regions::round_trip(one, two)).collect();
-        self.set_round_trips(self.sites.iter().map(from).collect());
-    }
-
-    /// Puts the members at the ends of these pings, and clients at each site. Members with the same number in `named` are
-    /// known to be together.
+    /// Spreads members without names over the ends of these pings, and puts clients at each site.
     pub(crate) fn put_by_ping(
         &mut self,
         results: &[u64],
-        named: &[usize],
+        members: usize,
         reading: &mut Reading,
     ) -> Result<(), String> {
-        let (pairs, names) = (ping::pairs(results.len())?, named.iter().max().map_or(0, |last| last + 1));
-        let ends = pairs.last().map_or(if 1 < names { names } else { named.len() }, |(_, last)| last + 1);
+        let pairs = ping::pairs(results.len())?;
+        let ends = pairs.last().map_or(members, |(_, last)| last + 1);
         let table = ping::table(results, &pairs, ends);
-        self.members = if names == ends {
-            named.to_vec()
-        } else {
-            (0..named.len().max(ends)).map(|member| member % ends).collect()
-        };
+        self.members = (0..members.max(ends)).map(|member| member % ends).collect();
         let mut site: Vec<usize> = (0..ends).collect();
         for (one, two) in pairs_below(ends) {
-            if table[one][two] <= SAME_SITE || ends == named.len() && named[one] == named[two] {
+            if table[one][two] <= SAME_SITE {
                 let (kept, joined) = (site[one], site[two]);
                 site.iter_mut().filter(|other| **other == joined).for_each(|other| *other = kept);
             }
@@ -106,7 +83,8 @@ impl Blueprint {
         self.sites = ranks(&site).iter().map(|rank| format!("site {}", rank + 1)).collect();
         self.clients = (0..ends).filter(|end| !site[..*end].contains(&site[*end])).collect();
         self.is_by_ping = true;
-        self.set_round_trips(table);
+        self.round_trips = table;
+        (0..ends).for_each(|end| self.round_trips[end][end] = LOCAL_ROUND_TRIP);
         let first_at = |end| 1 + self.members.iter().position(|other| *other == end).unwrap_or(end);
         for (index, result) in results.iter().enumerate() {
             let name = match pairs.get(index) {
@@ -121,10 +99,5 @@ impl Blueprint {
             format!("{}, in {}. Each site has clients", sites.len(), list(&sites)),
         ]);
         Ok(())
-    }
-
-    fn set_round_trips(&mut self, table: Vec<Vec<u64>>) {
-        self.round_trips = table;
-        (0..self.sites.len()).for_each(|site| self.round_trips[site][site] = LOCAL_ROUND_TRIP);
     }
 }

@@ -1,6 +1,7 @@
 //! The tests of this crate, as one program.
 
 mod pasted;
+mod placements;
 mod plans;
 mod real_etcd;
 mod real_hashicorp;

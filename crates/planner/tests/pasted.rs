@@ -210,22 +210,20 @@ fn a_number_of_members_is_that_many() {
 
 #[test]
 fn members_that_are_near_or_named_alike_fail_together() {
-    for (members, ping) in [
-        ("", "1 100"),
-        ("eastus,eastus,westus", "70"),
-        ("nyc,nyc,london", "5 70 70"),
-        ("", "rtt min/avg/max/mdev = 0.2/0.3/0.4/0.1 ms"),
+    for (members, ping, site) in [
+        ("", "1 100", "site 1"),
+        ("eastus,eastus,westus", "70", "East US"),
+        ("nyc,nyc,london", "5 70 70", "nyc"),
+        ("", "rtt min/avg/max/mdev = 0.2/0.3/0.4/0.1 ms", "site 1"),
     ] {
         let text = section(&[(Members, members), (Ping, ping)], ReportTopic::Failures);
-        assert!(
-            text.contains("without site 1, there is no majority") && text.contains("within 2 ms"),
-            "{text}"
-        );
+        assert!(text.contains(&format!("without {site}, there is no majority")), "{text}");
+        assert_eq!(text.contains("within 2 ms"), members.is_empty());
     }
     assert!(section(&[(Ping, "2.1 100")], ReportTopic::Failures).contains("any one region or site"));
     assert!(
         section(&[(Members, "us-east-1a,us-east-1b,eu-west-2")], ReportTopic::Failures)
-            .contains("without East US")
+            .contains("without us-east-1,")
     );
 }
 
@@ -235,7 +233,8 @@ fn a_region_of_another_cloud_is_its_nearest_or_asks_for_a_ping() {
         ("us-east-1,us-west-2,eu-central-1", ["East US", "West US 2", "Germany West Central"]),
         ("us-central1,us-east1-b,europe-west1", ["Central US", "East US 2", "West Europe"]),
     ] {
-        assert_eq!(form(&[(Members, members)]).read().unwrap().sites, sites);
+        let round_trips = |members| form(&[(Members, members)]).read().unwrap().round_trips;
+        assert_eq!(round_trips(members), round_trips(&sites.join(",")));
     }
     for members in ["us-east-1,me-south-1", "eu-central-1,eu-central-2"] {
         let (_, why) = form(&[(Members, members)]).read().unwrap_err();
@@ -281,11 +280,7 @@ fn a_city_is_its_nearest_region_in_any_spelling() {
         ("fr-par-2|Paris", "France Central"),
     ] {
         for name in names.split('|') {
-            assert_eq!(
-                form(&[(Members, name)]).read().map(|plan| plan.sites),
-                Ok(vec![region.to_owned()]),
-                "{name}"
-            );
+            assert_eq!(form(&[(Members, name)]).list(Members), [region], "{name}");
         }
     }
     for name in [
@@ -348,7 +343,7 @@ fn sites_without_a_round_trip_are_told_which_of_them_a_majority_needs() {
         ("north,North,south,south", "Without north or without south, there is no majority."),
         ("dc1,dc1,dc2", "Without dc1, there is no majority."),
         ("a,a,b,b,c", "Any one site may fail."),
-        ("fsn1,Falkenstein,nbg1", "Without fsn1, there is no majority."),
+        ("fsn1,Falkenstein,nbg1", "Without Falkenstein, there is no majority."),
     ] {
         let form = form(&[(Members, members), (Flags, "--election-timeout=2000")]);
         let report = form.majority_report().unwrap();
@@ -369,7 +364,7 @@ fn sites_without_a_round_trip_are_told_which_of_them_a_majority_needs() {
 #[test]
 fn a_number_of_members_is_in_one_site() {
     for (members, clients, site) in
-        [("3", "", "site 1"), ("5 nodes", "", "site 1"), ("3", "London,Paris", "UK South")]
+        [("3", "", "site 1"), ("5 nodes", "", "site 1"), ("3", "London,Paris", "London")]
     {
         let form = form(&[(Members, members), (Clients, clients)]);
         let plan = form.read().unwrap();

@@ -39,11 +39,14 @@ pub(super) fn form(state: &State, on: &Callback<Command>) -> Html {
             <h3>{ "Members" }</h3>
             { region_menus(state, FormField::Members, !form.has_named_members(), on) }
             { field(state, FormField::Members, "Or type their cities, your own sites, or a number", FormField::Members.example(), on) }
-            { field(state, FormField::Ping, "Or paste what ping printed: 1–2, 1–3, 2–3", "rtt min/avg/max/mdev = …", on) }
+            { field(state, FormField::Ping, "Round trips with names, or what ping printed: 1–2, 1–3, 2–3", "oslo - rome: 40 ms\nrtt min/avg/max/mdev = …", on) }
             if has_clients {
                 <h3>{ "Clients" }</h3>
                 { region_menus(state, FormField::Clients, false, on) }
                 { error(state, FormField::Clients) }
+            } else if has_regions {
+                <h3>{ "Clients" }</h3>
+                { field(state, FormField::Clients, "Their sites", "each site of a member", on) }
             }
             <h3>{ "A write to disk" }</h3>
             <div class="pair">
@@ -98,6 +101,12 @@ fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<C
         let onclick = is_possible.then(|| click(command, on));
         html! { <button type="button" aria-disabled={(!is_possible).then_some("true")} {onclick}>{ words }</button> }
     };
+    // Round trips can have more ends than the form has members.
+    let number = state
+        .forecast
+        .as_ref()
+        .filter(|_| state.error.is_none())
+        .map_or(list.len(), |plan| plan.blueprint().members.len());
     let spread = if state.form.value(FormField::Ping).is_empty() {
         ", in one site"
     } else {
@@ -106,7 +115,7 @@ fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<C
     html! {
         <>
             if is_count {
-                <p>{ text::count(list.len() as u64, "member", "members") }{ spread }</p>
+                <p>{ text::count(number as u64, "member", "members") }{ spread }</p>
             } else {
                 <div class="pair">{ for (0..list.len().min(max)).map(row) }</div>
             }

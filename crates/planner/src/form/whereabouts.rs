@@ -1,0 +1,165 @@
+//! Reads the members, the clients and the ping of a form together, because each can say where the others are.
+
+use super::{FormField, PlanForm};
+use crate::blueprint::{Blueprint, Reading, pairs_below};
+use crate::pairs::{self, Pair};
+use crate::place::{Place, distinct};
+use crate::placement::Placement;
+use crate::times::exact;
+use crate::{ping, regions, sites};
+
+/// What the field *ping* has.
+pub(crate) enum RoundTrips {
+    /// Their order says what they connect.
+    Plain(Vec<u64>),
+    Named(Vec<Pair>),
+}
+
+impl PlanForm {
+    /// Whether the names of the members say where they are. Beside a ping, neither the example nor a single name does.
+    #[must_use]
+    pub fn has_named_members(&self) -> bool {
+        let are_own =
+            !self.entered(FormField::Members).trim().is_empty() && self.names(FormField::Members).len() > 1;
+        self.count().is_none() && (are_own || !self.has_ping())
+    }
+
+    pub(crate) fn has_ping(&self) -> bool {
+        !self.value(FormField::Ping).is_empty()
+    }
+
+    fn places(&self, field: FormField) -> Vec<Place> {
+        self.names(field).into_iter().take(PlanForm::MOST_MEMBERS).map(Place::named).collect()
+    }
+
+    /// The places of the members and the clients. If only the ping has names, each of them has one member.
+    pub(crate) fn placement(&self) -> Placement {
+        let members = if self.has_named_members() || !self.has_ping() {
+            self.places(FormField::Members)
+        } else if let Ok(RoundTrips::Named(pairs)) = self.round_trips(&mut Reading::new()) {
+            distinct(&pairs.into_iter().flat_map(|pair| pair.ends).collect::<Vec<_>>(), Place::eq)
+        } else {
+            Vec::new()
+        };
+        Placement { members, clients: self.places(FormField::Clients) }
+    }
+
+    pub(crate) fn round_trips(&self, reading: &mut Reading) -> Result<RoundTrips, String> {
+        let text = self.value(FormField::Ping);
+        let known = [self.places(FormField::Members), self.places(FormField::Clients)].concat();
+        let is_known =
+            |pair: &Pair| pair.ends.iter().all(|end| known.iter().any(|place| place.shares_site(end)));
+        let mut of_plain = Reading::new();
+        let mut of_named = Reading::new();
+        let plain = ping::round_trips(text, &mut of_plain);
+        // `less than 5 ms` has two words and a time, too.
+        let is_meant = |named: &Result<Vec<Pair>, String>| {
+            plain.is_err() || named.as_ref().is_ok_and(|pairs| pairs.iter().any(is_known))
+        };
+        let (round_trips, notes) = match pairs::read(text, &known, &mut of_named).filter(is_meant) {
+            Some(named) => (RoundTrips::Named(named?), of_named),
+            None => (RoundTrips::Plain(plain?), of_plain),
+        };
+        reading.extend(notes);
+        Ok(round_trips)
+    }
+
+    pub(crate) fn put_in_sites(
+        &self,
+        blueprint: &mut Blueprint,
+        reading: &mut Reading,
+    ) -> Result<(), (FormField, String)> {
+        if self.has_ping() {
+            self.put_by_ping(blueprint, reading)?;
+        } else {
+            self.put_in_regions(blueprint, reading)?;
+        }
+        blueprint.clients.truncate(PlanForm::MOST_CLIENTS);
+        Ok(())
+    }
+
+    fn put_in_regions(
+        &self,
+        blueprint: &mut Blueprint,
+        reading: &mut Reading,
+    ) -> Result<(), (FormField, String)> {
+        let names = self.names(FormField::Members);
+        if let Some(count) = self.count() {
+            let apart = exact(sites::LOCAL_ROUND_TRIP);
+            let taken = format!(
+                "{count}, all in {}, {apart} apart. If they are further apart, name their places or paste a ping",
+                names[0]
+            );
+            reading.push(["members".to_owned(), taken]);
+        } else {
+            sites::find(&names, reading)
+                .and_then(|found| sites::check_apart(&names, &found))
+                .map_err(|why| (FormField::Members, why))?;
+        }
+        sites::find(&self.names(FormField::Clients), reading).map_err(|why| (FormField::Clients, why))?;
+        self.placement().by_regions(blueprint);
+        Ok(())
+    }
+
+    fn put_by_ping(
+        &self,
+        blueprint: &mut Blueprint,
+        reading: &mut Reading,
+    ) -> Result<(), (FormField, String)> {
+        let of_ping = |why| (FormField::Ping, why);
+        let round_trips = self.round_trips(reading).map_err(of_ping)?;
+        let placement = self.placement();
+        self.check_members(&placement.members).map_err(|why| (FormField::Members, why))?;
+        let placed = match round_trips {
+            RoundTrips::Named(pairs) => placement.by_pairs(&pairs, blueprint, reading),
+            RoundTrips::Plain(results) if self.has_named_members() => {
+                placement.by_order(&results, blueprint, reading)
+            }
+            RoundTrips::Plain(results) => {
+                blueprint.put_by_ping(&results, self.names(FormField::Members).len(), reading)
+            }
+        };
+        let lost = |share| {
+            [
+                "lost packets".to_owned(),
+                format!("up to {share} %, which is not simulated: expect worse than these figures"),
+            ]
+        };
+        reading.extend(ping::loss(self.value(FormField::Ping)).map(lost));
+        placed.map_err(of_ping)
+    }
+
+    /// Refuses to guess how many members a place has.
+    fn check_members(&self, members: &[Place]) -> Result<(), String> {
+        const ADVICE: &str = "Name a place once for each member: Paris,Paris,London";
+        // `2 in Paris`, but not `10.0.0.2`
+        let is_several = |member: &&Place| {
+            regions::has_count(&member.name) && member.name.contains([' ', '(', '*', '×', '='])
+        };
+        if let Some(member) = members.iter().find(is_several) {
+            return Err(format!("“{}” may be several members. {ADVICE}", member.name));
+        }
+        let has_other_count = !members.is_empty() && self.count().is_some_and(|count| count != members.len());
+        if has_other_count || members.len() > PlanForm::MOST_MEMBERS {
+            return Err(format!(
+                "the round trips name {} places, and don't say where the members are. {ADVICE}",
+                members.len()
+            ));
+        }
+        Ok(())
+    }
+
+    /// The form with names at its round trips, so that they mean the same for other members.
+    pub(crate) fn with_named_round_trips(&self, blueprint: &Blueprint) -> PlanForm {
+        if !self.has_ping() || matches!(self.round_trips(&mut Reading::new()), Ok(RoundTrips::Named(_))) {
+            return self.clone();
+        }
+        let members = self.placement().members;
+        let pair = |(one, two): (usize, usize)| Pair {
+            ends: [members[one].clone(), members[two].clone()],
+            time: blueprint.between(one, two),
+        };
+        self.clone()
+            .with(FormField::Ping, pairs::write(&pairs_below(members.len()).map(pair).collect::<Vec<_>>()))
+    }
+}
