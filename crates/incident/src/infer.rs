@@ -30,7 +30,7 @@ use std::collections::BTreeMap;
 
 use crate::clue::{ClueKind, Proof, Remark, Setting, between};
 use crate::model::{Episode, EpisodeKind, Incident, InsightKind, Member};
-use crate::read::{ClusterLogs, Library, Naming, RaftGroup, Roster};
+use crate::read::{BlindSpots, ClusterLogs, Library, Naming, RaftGroup, Roster};
 use crate::time::{MINUTE, Millis, SECOND, WallClock};
 use causes::NamedCause;
 use troubles::TroubleIndex;
@@ -62,6 +62,7 @@ struct Analysis {
     end: Millis,
     /// Whether somebody has picked the lines, so that each may matter.
     is_picked: bool,
+    blind_spots: BlindSpots,
     /// The times of which most lines were left out.
     cuts: Vec<[Millis; 2]>,
 }
@@ -75,8 +76,18 @@ impl ClusterLogs {
 }
 
 fn incident(roster: Roster, group: RaftGroup) -> Incident {
-    let Roster { members, mut proofs, mut remarks, product, clock, unread, advice, unassigned, is_picked } =
-        roster;
+    let Roster {
+        members,
+        mut proofs,
+        mut remarks,
+        product,
+        clock,
+        unread,
+        advice,
+        unassigned,
+        is_picked,
+        blind_spots,
+    } = roster;
     let settings: Vec<Setting> = product.into_iter().chain(settings(&proofs)).collect();
     causes::separate_own_clusters(&mut proofs, &mut remarks);
     let may_be_pre_vote = group.library != Library::Hashicorp || !settings.contains(&Setting::PreVote(false));
@@ -127,6 +138,7 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
         unchecked_clocks,
         end: to,
         is_picked,
+        blind_spots,
         cuts,
     };
     if let Some((product, _)) = analysis.product() {
@@ -211,8 +223,18 @@ fn settings(proofs: &[Proof]) -> Vec<Setting> {
 /// Notes about what is missing from the logs.
 fn missing_data_notes(analysis: &Analysis, unassigned: usize) -> Vec<String> {
     let mut notes = Vec::new();
+    let BlindSpots { terse, unmatched } = &analysis.blind_spots;
+    if !terse.is_empty() {
+        notes.push(format!("Of {}, there are only warnings and errors. Wins, starts and shutdowns are logged at the level INFO.", analysis.names(terse)));
+    }
+    if !unmatched.is_empty() {
+        notes.push(format!(
+            "At this level, no line says whether the given logs include {}, so a server may appear twice.",
+            analysis.names(unmatched)
+        ));
+    }
     let absent: Vec<usize> =
-        (0..analysis.members.len()).filter(|server| !analysis.members[*server].has_log).collect();
+        (0..analysis.members.len()).filter(|server| analysis.lacks_log(*server)).collect();
     if !absent.is_empty() {
         notes.push(format!("There is no log of {}.", analysis.names(&absent)));
     }
@@ -242,6 +264,22 @@ fn missing_data_notes(analysis: &Analysis, unassigned: usize) -> Vec<String> {
 impl Analysis {
     fn name(&self, server: usize) -> &str {
         &self.members[server].name
+    }
+
+    /// Whether none of the given logs can be that of a server.
+    fn lacks_log(&self, server: usize) -> bool {
+        !self.members[server].has_log && !self.blind_spots.unmatched.contains(&server)
+    }
+
+    /// Whether the log of a server has only warnings and errors.
+    fn is_terse(&self, server: usize) -> bool {
+        self.blind_spots.terse.contains(&server)
+    }
+
+    /// Whether the level of all logs hides who wins an election.
+    fn hides_wins(&self) -> bool {
+        let mut writers = (0..self.members.len()).filter(|server| self.members[*server].has_log);
+        !self.blind_spots.terse.is_empty() && writers.all(|server| self.is_terse(server))
     }
 
     /// *a, b and c*

@@ -27,6 +27,7 @@
 //!
 //! - A claim needs lines that prove it; a missing line proves nothing (`tests/law.rs`). Logs are sampled, cut and
 //!   incomplete, and a wrong cause sends an engineer the wrong way.
+//! - Logs with only warnings show neither the end of an outage nor who has written them (`read/level.rs`).
 //! - A cause is about the cluster's own servers or data, and new at the trouble (`tests/noise.rs`). No advice destroys data on
 //!   a guess (`tests/advice.rs`).
 //! - What comes later never erases an outage, and is never its cause (`tests/later.rs`).

@@ -10,6 +10,7 @@ mod file;
 mod finder;
 mod hashicorp;
 mod json;
+mod level;
 mod line;
 mod pattern;
 mod prefix;
@@ -22,7 +23,7 @@ mod thin;
 mod unwrap;
 mod wordings;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use crate::clue::{Clue, ClueKind};
@@ -32,6 +33,7 @@ pub use archive::other_packing;
 pub(crate) use exits::LAST_MOMENTS;
 use file::FileState;
 use finder::Finder;
+pub(crate) use level::BlindSpots;
 use line::Origin;
 pub(crate) use pattern::Library;
 pub(crate) use roster::Roster;
@@ -108,6 +110,8 @@ pub struct ClusterLogs {
     count: u64,
     /// The number of those below a warning.
     ordinary: u64,
+    /// The files that have such lines.
+    files_with_info: BTreeSet<usize>,
     /// How many lines were left by the last `thin_out`.
     thinned: usize,
     /// Whether there are lines of Raft without a time.
@@ -229,6 +233,7 @@ impl ClusterLogs {
             self.lines.push(line);
         }
         self.thin_out();
+        self.files_with_info.extend(other.files_with_info.iter().map(|file| self.files.len() + file));
         self.files.extend(other.files);
         self.unread.extend(other.unread);
         self.count += other.count;

@@ -315,3 +315,86 @@ fn the_law_notices_a_wrong_claim() {
         }
     }
 }
+
+/// The files as their programs write them at the level *warn*.
+pub(crate) fn without_info(files: &LogFiles) -> LogFiles {
+    const LEVELS: [&str; 13] = [
+        "[INFO]",
+        "[DEBUG]",
+        "[TRACE]",
+        "level\":\"info",
+        "level\":\"debug",
+        " I | ",
+        " N | ",
+        " D | ",
+        " INFO: ",
+        "\tinfo\t",
+        "\tdebug\t",
+        "level=info",
+        "level\": \"info",
+    ];
+    let kept = |text: &str| {
+        text.split_inclusive('\n').filter(|line| !LEVELS.iter().any(|level| line.contains(level))).collect()
+    };
+    files.iter().map(|(name, text)| (name.clone(), kept(text))).collect()
+}
+
+/// The first claim about what didn't happen, or about what wasn't given, that the whole recording refutes.
+fn false_absence(recording: &Recording, incident: &Incident) -> Option<String> {
+    let reality = Reality::of(recording);
+    let whole = read(&recording.files).unwrap();
+    let is_given = |member: &&Member| {
+        whole.members.iter().any(|other| other.has_log && reality.name(other) == reality.name(member))
+    };
+    let misses_given_log = |text: &&String| {
+        let is_missed = text.starts_with("There is no log") || text.starts_with("Add the log");
+        is_missed && incident.members.iter().filter(is_given).any(|member| text.contains(&member.name))
+    };
+    let denies_win = |insight: &&Insight| {
+        let wins_until = |end: Millis| {
+            reality.times(&["leads"], "").any(|(win, _)| (insight.from % DAY..end).contains(&win))
+        };
+        let goes_on = insight.kind == InsightKind::Outage
+            || insight.headline.contains(" since ")
+            || insight.detail.contains("still goes on");
+        goes_on && wins_until(DAY)
+            || insight.detail.contains("no change of leader") && wins_until(insight.to % DAY)
+    };
+    let mut texts = incident.notes.iter().chain(incident.insights.iter().map(|insight| &insight.advice));
+    texts.find(misses_given_log).cloned().or(incident
+        .insights
+        .iter()
+        .find(denies_win)
+        .map(|insight| format!("{} {}", insight.headline, insight.detail)))
+}
+
+#[test]
+fn with_only_warnings_the_answer_says_why_it_knows_less_and_nothing_false() {
+    let mut wrong = Vec::new();
+    for recording in recordings::all() {
+        let Some(incident) = read(&without_info(&recording.files)) else { continue };
+        let claim = Reality::of(&recording).refutes(&incident).or(false_absence(&recording, &incident));
+        let sees_leaders =
+            incident.episodes.iter().any(|episode| matches!(episode.kind, EpisodeKind::Leads(_)));
+        let says_why = sees_leaders || incident.notes.iter().any(|note| note.contains("level INFO"));
+        let fault = claim.or((!says_why).then(|| "no word about the level".to_owned()));
+        wrong.extend(fault.map(|fault| format!("{}: {fault}", recording.name)));
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn the_law_notices_an_outage_that_is_said_to_go_on_and_a_log_that_is_said_to_be_missing() {
+    let recording = recordings::named("consul-killed");
+    let right = read(&without_info(&recording.files)).unwrap();
+    assert!(right.insights[right.worst()].detail.ends_with("the end of the outage is unknown."));
+    let lies: [fn(&mut Incident); 2] = [
+        |it| it.insights[0].kind = InsightKind::Outage,
+        |it| it.notes.push("There is no log of 127.0.0.1:26101.".to_owned()),
+    ];
+    for lie in lies {
+        let mut wrong = right.clone();
+        lie(&mut wrong);
+        assert!(false_absence(&recording, &wrong).is_some());
+    }
+}

@@ -6,6 +6,7 @@
 
 mod advice;
 mod causes;
+mod extent;
 mod forms;
 mod later;
 mod law;

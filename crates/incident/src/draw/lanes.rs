@@ -57,7 +57,7 @@ pub(super) fn lanes(incident: &Incident, window: Window, width: i64) -> (Vec<Svg
     for (server, member) in incident.members.iter().enumerate() {
         let name = text_node((0, y + 14), &*member.name, INK).with("font-weight", "600");
         let note = SvgNode {
-            text: " no log of its own".to_owned(),
+            text: " as others see it".to_owned(),
             ..node("tspan", &[("font-weight", 400), ("dx", 4)]).paint("fill", SOFT)
         };
         front.push(SvgNode { children: (!member.has_log).then_some(note).into_iter().collect(), ..name });

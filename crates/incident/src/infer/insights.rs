@@ -21,6 +21,8 @@ use crate::time::{MINUTE, Millis, SECOND, at_least, duration};
 /// A campaign this long after a slow write may still follow from it.
 const AFTER_SLOW_WRITE: Millis = 5 * SECOND;
 
+const UNKNOWN_END: &str = "Wins are logged only at the level INFO, so the end of the outage is unknown.";
+
 /// Collects insights, and reports each trouble once.
 pub(super) struct InsightsBuilder<'a> {
     pub(super) analysis: &'a Analysis,
@@ -106,7 +108,23 @@ pub(super) fn insights(
     builder.unknown_errors();
     builder.calm();
     builder.insights.sort_by_key(|insight| insight.from);
+    count_outages(&mut builder.insights, analysis.end);
     builder.insights
+}
+
+/// Many people read only the headline, so it says if its outage isn't the only one.
+fn count_outages(insights: &mut [Insight], end: Millis) {
+    let is_outage = |insight: &&Insight| {
+        // A quick change of leader may be a handover whose lines are missing.
+        let lasts = insight.to - insight.from >= SECOND / 2 || insight.to == end;
+        matches!(insight.kind, InsightKind::LeaderLost | InsightKind::Outage) && lasts
+    };
+    let outages = insights.iter().filter(is_outage).count();
+    if outages > 1
+        && let Some(worst) = insights.iter_mut().min_by_key(|insight| Reverse(insight.seriousness()))
+    {
+        worst.headline += &format!(" The logs show {outages} outages in all.");
+    }
 }
 
 impl<'a> InsightsBuilder<'a> {
@@ -313,7 +331,11 @@ impl<'a> InsightsBuilder<'a> {
         }
         let what = match (outage, news) {
             (Some(outage), None) if !succession.is_direct => {
-                detail.push(format!("{outage}."));
+                detail.push(if analysis.hides_wins() {
+                    UNKNOWN_END.to_owned()
+                } else {
+                    format!("{outage}.")
+                });
                 format!(
                     "{} lost the lead at {}",
                     analysis.name(succession.leader.server),
@@ -374,7 +396,9 @@ impl<'a> InsightsBuilder<'a> {
         }
         let next = self.successions.get(outage.succession.map_or(0, |index| index + 1));
         detail.push(match next.map(|next| next.leader) {
-            _ if outage.is_open => "The outage still goes on at the end of the logs.".to_owned(),
+            _ if outage.goes_on(analysis) => "The outage still goes on at the end of the logs.".to_owned(),
+            _ if outage.is_open => UNKNOWN_END.to_owned(),
+            None if analysis.hides_wins() => UNKNOWN_END.to_owned(),
             Some(next) => format!(
                 "{} had become leader by {}.",
                 analysis.name(next.server),
@@ -518,7 +542,13 @@ impl<'a> InsightsBuilder<'a> {
     fn calm_since(&self, from: Millis, to: Millis) -> &'static str {
         let is_calm =
             !self.successions.is_empty() && self.losses(from - SECOND, to + SECOND).next().is_none();
-        if is_calm { " The logs show no change of leader then." } else { "" }
+        if self.analysis.hides_wins() {
+            " Wins are logged only at the level INFO, so the leader may have changed."
+        } else if is_calm {
+            " The logs show no change of leader then."
+        } else {
+            ""
+        }
     }
 
     fn trouble(&mut self, trouble: &'a Episode) {

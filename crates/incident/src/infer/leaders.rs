@@ -37,6 +37,10 @@ pub(super) fn tenures(analysis: &Analysis) -> Vec<Tenure> {
         let Some(server) = server else { continue };
         let new = || Tenure { server, term, first: *proof, win: None, proven: None, lines: Vec::new() };
         let index = match find(analysis, &all, proof, (server, term, is_now)) {
+            _ if all.last().is_some_and(|last| has_led_again(analysis, last, proof)) => {
+                all.push(new());
+                all.len() - 1
+            }
             Some(index) => index,
             None if term.is_some() || is_now => {
                 // A server that wakes up tells of an old leader.
@@ -61,6 +65,16 @@ pub(super) fn tenures(analysis: &Analysis) -> Vec<Tenure> {
         tenure.lines.push(proof.line);
     }
     all
+}
+
+/// Whether a line ends a tenure after the `last` one, whose win the log level hides: a leader steps down only once.
+fn has_led_again(analysis: &Analysis, last: &Tenure, proof: &Proof) -> bool {
+    let has_stepped_down = || {
+        between(&analysis.own[last.server], last.first.at, proof.at - MAX_ELECTION_SPREAD)
+            .iter()
+            .any(|own| own.kind == LosesQuorum)
+    };
+    proof.kind == LosesQuorum && analysis.is_terse(proof.by) && has_stepped_down()
 }
 
 /// The tenure that a line is about, if it is known already.

@@ -613,6 +613,12 @@ pub(super) fn ask_for_logs(analysis: &Analysis, servers: &[usize]) -> Option<Str
     let absent: Vec<usize> =
         servers.iter().copied().filter(|server| !analysis.members[*server].has_log).collect();
     let logs = if absent.len() == 1 { "log" } else { "logs" };
+    if !absent.iter().all(|server| analysis.lacks_log(*server)) {
+        return Some(format!(
+            "Look up {} in the list of members, and look at the system {logs} there. Log at the level INFO from now on.",
+            analysis.names(&absent)
+        ));
+    }
     (!absent.is_empty())
         .then(|| format!("Add the {logs} of {}, which should say why.", analysis.names(&absent)))
 }

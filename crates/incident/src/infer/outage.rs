@@ -25,7 +25,7 @@ pub(super) struct Outage {
     leader: Option<usize>,
     pub(super) succession: Option<usize>,
     pub(super) lines: Vec<usize>,
-    /// Whether it goes on at the end of the logs.
+    /// Whether no line shows its end.
     pub(super) is_open: bool,
     /// The time of the lines by which it is judged.
     pub(super) view: View,
@@ -196,6 +196,11 @@ impl Outage {
             && turn.map_or(has_passed, Proof::has_leader)
     }
 
+    /// Whether it goes on at the end of the logs. One with only warnings just falls silent when there is a leader again.
+    pub(super) fn goes_on(&self, analysis: &Analysis) -> bool {
+        self.is_open && !self.leaderless.iter().all(|server| analysis.is_terse(*server))
+    }
+
     /// Whether a leader's end at this time belongs to it.
     pub(super) fn has(&self, end: Millis) -> bool {
         (self.from - NOTICE..=self.view.1).contains(&end)
@@ -207,7 +212,8 @@ impl Outage {
             analysis.members[leader].has_log && !has_lead_ended && gone(analysis, leader, self.view).is_none()
         };
         match () {
-            () if self.is_open => InsightKind::Outage,
+            () if self.goes_on(analysis) => InsightKind::Outage,
+            () if self.is_open => InsightKind::LeaderLost,
             () if !self.is_total && self.leader.is_some_and(leads_on) => InsightKind::Campaign,
             // It may be the first election of a cluster whose start is cut off.
             () if self.leader.is_none() && self.to - self.from < MINUTE => InsightKind::Campaign,
@@ -220,11 +226,11 @@ impl Outage {
         let (names, from) = (analysis.names(&self.leaderless), analysis.time(self.from));
         let who = match self.leaderless.len() {
             _ if self.is_total => "No leader".to_owned(),
-            _ if !self.is_open => format!("{names} had no leader"),
+            _ if !self.goes_on(analysis) => format!("{names} had no leader"),
             1 => format!("{names} has had no leader"),
             _ => format!("{names} have had no leader"),
         };
-        let when = if self.is_open { format!("since {from}") } else { format!("from {from} on") };
+        let when = if self.goes_on(analysis) { format!("since {from}") } else { format!("from {from} on") };
         format!("{who} {when}, for {}", at_least(self.to - self.from))
     }
 

@@ -74,10 +74,17 @@ impl Spells {
             // A follower of hashicorp/raft may name its leader only when it misses it.
             let has_followed = between(&analysis.own[server], one.at + 1, two.at)
                 .iter()
-                .skip_while(|proof| proof.kind != Follows)
+                .skip_while(|proof| proof.kind != Follows && !analysis.is_terse(server))
                 .any(|proof| proof.kind == MissesLeader);
+            // Only a leader steps down.
+            let has_led = between(&analysis.own[server], one.at + SECOND, two.at)
+                .iter()
+                .any(|proof| proof.kind == LosesQuorum);
             // It may have had a leader in a pause, without a line that is left.
-            one.leaders == two.leaders && !has_followed && (two.at - one.at <= MAX_SILENCE || was_stopped())
+            one.leaders == two.leaders
+                && !has_followed
+                && !has_led
+                && (two.at - one.at <= MAX_SILENCE || was_stopped())
         };
         Spells { server, all: signs.chunk_by(goes_on).map(<[Sign]>::to_vec).collect(), leaders }
     }

@@ -48,9 +48,35 @@ impl Alarms {
     /// The level of the worst word in a line.
     pub(super) fn worst(&self, line: &[u8]) -> Option<Severity> {
         let starts = line.array_windows().enumerate().filter(|(_, key)| self.0[slot(key)]);
-        let found =
-            starts.filter_map(|(at, _)| TROUBLE.iter().find(|(words, _)| begins_with(&line[at..], words)));
+        let found = starts.filter_map(|(at, _)| {
+            TROUBLE.iter().find(|(words, _)| begins_with(&line[at..], words) && !is_in_setting(line, at))
+        });
         found.map(|(_, severity)| *severity).max()
+    }
+}
+
+/// Whether a word is only in the name of a setting: `failSwapOn: false`, `--max-errors=3` or `"errors": 0`, unlike `errorCode: 5`.
+fn is_in_setting(line: &[u8], at: usize) -> bool {
+    const MAX_NAME: usize = 60;
+    let is_of_name = |byte: &&u8| byte.is_ascii_alphanumeric() || b"_-".contains(byte);
+    let begin = at - line[..at].iter().rev().take(MAX_NAME).take_while(is_of_name).count();
+    let end = at + line[at..].iter().take(MAX_NAME).take_while(is_of_name).count();
+    let ([b':' | b'=', rest @ ..] | [b'"', b':', rest @ ..]) = &line[end..] else { return false };
+    let value =
+        rest.split(|byte| b" \t\r\"',}".contains(byte)).find(|word| !word.is_empty()).unwrap_or_default();
+    let name = &line[begin..end];
+    let is_compound = name
+        .windows(2)
+        .any(|two| b"_-".contains(&two[0]) || two[0].is_ascii_lowercase() && two[1].is_ascii_uppercase());
+    let is_report = ["code", "error", "exception", "failed"]
+        .iter()
+        .any(|end| name.to_ascii_lowercase().ends_with(end.as_bytes()));
+    match value {
+        b"false" | b"False" | b"[]" => true,
+        b"true" | b"True" => is_compound,
+        b"0" if !is_report => true,
+        [] | [b'0'..=b'9', ..] => is_compound && !is_report,
+        _ => false,
     }
 }
 
@@ -98,7 +124,10 @@ pub(super) fn is_frame(words: &str) -> bool {
 
 /// Whether the words of a line are a setting, or what `journalctl -x` says about the line before it.
 pub(super) fn is_setting(words: &str) -> bool {
-    words.split_once(" =").is_some_and(|(name, _)| !name.contains(' '))
+    // `max_errors = 3`, `failurePolicy: Fail`, `Restart=on-failure`
+    [" =", "Policy: ", "Restart="]
+        .iter()
+        .any(|sign| words.split_once(sign).is_some_and(|(name, _)| !name.contains(' ')))
         || ["-- ", "░░"].iter().any(|start| words.starts_with(start))
 }
 

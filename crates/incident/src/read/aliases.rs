@@ -15,6 +15,10 @@ pub(super) struct Aliases<'a> {
     pub(super) sets: Vec<usize>,
 }
 
+fn host(address: &str) -> Option<&str> {
+    Some(address.rsplit_once(':')?.0)
+}
+
 impl Aliases<'_> {
     fn words(&self, set: usize) -> impl Iterator<Item = &(String, bool)> {
         self.logs.words.values.iter().zip(&self.sets).filter(move |(_, of)| **of == set).map(|(word, _)| word)
@@ -32,13 +36,45 @@ impl Aliases<'_> {
         self.words(set).find(|(word, _)| word.contains(':')).map(|(word, _)| &**word)
     }
 
-    /// The only server whose address has this name or IP address.
+    /// The only server whose address has this name or IP address, or else the only one whose ID is its full host name.
     pub(super) fn with_host(&self, name: &str) -> Option<usize> {
-        let has_host = |(word, _): &(&(String, bool), _)| {
-            word.0.rsplit_once(':').is_some_and(|(host, _)| short(host) == name)
-        };
-        let mut sets = self.logs.words.values.iter().zip(&self.sets).filter(has_host).map(|(_, set)| *set);
+        self.only(&|word| host(word).is_some_and(|host| short(host) == name))
+            .or_else(|| self.only(&|word| word != name && host(word).is_none() && short(word) == name))
+    }
+
+    fn only(&self, fits: &dyn Fn(&str) -> bool) -> Option<usize> {
+        let mut sets = self
+            .logs
+            .words
+            .values
+            .iter()
+            .zip(&self.sets)
+            .filter(|((word, _), _)| fits(word))
+            .map(|(_, set)| *set);
         sets.next().filter(|first| sets.all(|set| set == *first))
+    }
+
+    /// The IDs `db2` and `db2.example.net` mean the server at `db2.example.net:8201`.
+    pub(super) fn unite_host_names(&mut self) {
+        /// Each ID is compared with all words.
+        const MAX_IDS: usize = 200;
+        let ids = self
+            .logs
+            .words
+            .values
+            .iter()
+            .enumerate()
+            .filter(|(_, (word, is_name))| !is_name && host(word).is_none());
+        for (word, (id, _)) in ids.take(MAX_IDS) {
+            let is_there = |address: &str| {
+                host(address).is_some_and(|host| host == id || short(host) == id || host == short(id))
+            };
+            if self.address(self.sets[word]).is_none()
+                && let Some(set) = self.only(&is_there)
+            {
+                self.unite(word, set);
+            }
+        }
     }
 
     /// Consul announces a leader by its name, and Raft talks about the same one by its address.

@@ -21,6 +21,8 @@ pub(super) fn level(line: &[u8]) -> Option<(Severity, usize)> {
         let is_escape = before.contains(&0x1b) && word[0] == b'm' || before.ends_with(b"\\");
         let word = &word[usize::from(is_escape)..];
         let is_level = match word {
+            // The banners of Nomad and Vault have their setting.
+            _ if before.ends_with(b"Log Level: ") => false,
             [letter] => {
                 letter.is_ascii_uppercase() && (is_level_of_etcd(before, after) || is_klog_date(after))
             }

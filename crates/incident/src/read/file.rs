@@ -64,6 +64,7 @@ impl ClusterLogs {
             line.ordinary = self.file.ordinary - line.ordinary;
         }
         self.ordinary += u64::from(self.file.ordinary);
+        self.files_with_info.extend((self.file.ordinary > 0).then_some(file));
         exits::mark_last_words(&mut self.lines[first..], is_newest_first);
         super::share_zones(&mut self.lines[first..]);
         self.file = FileState::default();

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::aliases::Aliases;
+use super::level::BlindSpots;
 use super::line::Origin;
 use super::pattern::short;
 use super::segment::{Segment, label, own_id, segments};
@@ -22,7 +23,7 @@ pub(crate) struct Roster {
     pub(crate) remarks: Vec<Remark>,
     pub(crate) product: Option<Setting>,
     pub(crate) clock: WallClock,
-    /// The files of archives that can't be read, in sentences.
+    /// The files of archives that can't be read, and the servers beyond the limit, in sentences.
     pub(crate) unread: Vec<String>,
     /// Why no line of Raft was read.
     pub(crate) advice: Option<&'static str>,
@@ -30,6 +31,7 @@ pub(crate) struct Roster {
     pub(crate) unassigned: usize,
     /// Whether the logs have so few ordinary lines that somebody has picked them.
     pub(crate) is_picked: bool,
+    pub(crate) blind_spots: BlindSpots,
 }
 
 /// The lines that show which servers a group has: their own lines with times, or else the best that there are.
@@ -59,6 +61,7 @@ impl Roster {
             .iter()
             .filter(|pair| seen.insert(**pair))
             .for_each(|(one, two)| aliases.unite(*one, *two));
+        aliases.unite_host_names();
         let lines = main_lines(logs, group);
         let anchor = lines
             .iter()
@@ -153,13 +156,14 @@ impl Roster {
                 && logs.lines[proof.line].group == group
         };
         let mut sets: Vec<usize> = Vec::new();
+        let mut all_sets = BTreeSet::new();
         let is_known = group.library != Library::Other;
         let writing = proofs
             .iter()
             .filter(|proof| !is_known || logs.lines[proof.line].group == group)
             .map(|proof| proof.by);
         for set in writing.chain(proofs.iter().filter(is_of_raft).flat_map(|proof| proof.other)) {
-            if sets.len() < MAX_SERVERS && !sets.contains(&set) {
+            if all_sets.insert(set) && sets.len() < MAX_SERVERS {
                 sets.push(set);
             }
         }
@@ -201,8 +205,14 @@ impl Roster {
         let unread = logs.unread.iter().take(5).map(|(file, why)| {
             format!("Not all of {} was read: {why}.", if naming == Naming::Own { file } else { "a file" })
         });
+        let beyond = (all_sets.len() > MAX_SERVERS).then(|| format!("These logs have {} servers, and only the first {MAX_SERVERS} are used. Give only the logs of one cluster's servers.", all_sets.len()));
         let advice = logs.advice().filter(|_| (!is_known || proofs.is_empty()) && logs.unread.is_empty());
         Roster {
+            blind_spots: if is_known {
+                BlindSpots::of(logs, &members, &written, &proofs)
+            } else {
+                BlindSpots::default()
+            },
             advice,
             members,
             proofs,
@@ -213,7 +223,7 @@ impl Roster {
                 logs.other_system.map(|(name, _)| Setting::Product(name, SECOND))
             },
             clock,
-            unread: unread.collect(),
+            unread: unread.chain(beyond).collect(),
             unassigned,
             is_picked: logs.ordinary < 40,
         }
@@ -266,11 +276,12 @@ fn members(
         let is_hash =
             |id: &&str| 8 < id.len() && id.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
         let (hash, chosen) = (id.filter(is_hash), id.filter(|id| !is_hash(id) && group.region.is_none()));
+        let of_host_name = chosen.filter(|id| id.starts_with(char::is_alphabetic)).map(short);
         let short = hash.map(|hash| &hash[..8]);
         // etcd's lines call a member by its ID, and those of hashicorp/raft by its address.
         let last =
             if group.library == Library::Hashicorp { [host, address, short] } else { [short, id, address] };
-        [own, aliases.name(set), chosen, outer, label]
+        [own, aliases.name(set), of_host_name, chosen, outer, label]
             .into_iter()
             .chain(last)
             .flatten()
