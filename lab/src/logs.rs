@@ -48,9 +48,15 @@ pub(crate) fn run(options: &Options, input: &mut dyn Read, terminal: &mut Termin
     answer(options, input, terminal).inspect_err(|why| terminal.print_error(&sanitize(why))).unwrap_or(false)
 }
 
+fn read(file: &str, input: &mut dyn Read) -> Result<String, String> {
+    let bytes =
+        if file == "-" { run::read_bounded(input) } else { fs::File::open(file).and_then(run::read_bounded) };
+    crate::files::text_of_any_length(&bytes.map_err(|why| format!("can't read this file: {why}"))?)
+}
+
 fn answer(options: &Options, input: &mut dyn Read, terminal: &mut Terminal<'_>) -> Result<bool, String> {
     let text = match &options.file {
-        Some(file) => run::read(file, input).map_err(|problem| format!("{file}: {}", problem.message))?,
+        Some(file) => read(file, input).map_err(|why| format!("{file}: {why}"))?,
         None => options
             .logs
             .iter()

@@ -65,8 +65,7 @@ impl FromStr for NamedLogs {
             return Err(LogsError { line: None, message });
         }
         let is_link = !text.trim().contains(char::is_whitespace) && !text.contains("_,");
-        let text =
-            if is_link { text.replace('/', ";").replace('_', "@") } else { text.replace("\r\n", "\n") };
+        let text = if is_link { unlinked(text) } else { text.replace("\r\n", "\n") };
         let tabs = |line: &str| line.find(|letter| letter != '\t');
         let indent = "\t".repeat(text.lines().filter_map(tabs).min().unwrap_or(0));
         let plain: Vec<_> = text
@@ -90,6 +89,15 @@ impl FromStr for NamedLogs {
             }
             lines.extend((!line.is_empty()).then_some(line));
         }
+        // `// S1: 1 1 2`, as in a test's source.
+        if lines.is_empty()
+            && let Some(first) = plain.iter().position(|(_, comment)| comment.contains(char::is_numeric))
+        {
+            return Err(LogsError {
+                line: Some(first + 1),
+                message: tr!("All lines are comments. Remove the signs at their beginning, such as // or #."),
+            });
+        }
         let body = table::body(&lines::one_log_each(lines))?;
         let mut sheet = Sheet::read(&body)?;
         let mut first = sheet.rulers.first().map_or(1, |ruler| ruler[0].value());
@@ -109,6 +117,31 @@ impl FromStr for NamedLogs {
     }
 }
 
+/// A link as a line: `1,2_4/x_2` is `1,2@4;x@2`. In `S_1:1,2`, the `_` belongs to a name.
+fn unlinked(text: &str) -> String {
+    let word = |word: &str| {
+        let is_name = word.starts_with(char::is_alphabetic) && word.ends_with([':', '=']);
+        if is_name { word.to_owned() } else { word.replace('_', "@") }
+    };
+    text.replace('/', ";")
+        .split_inclusive(|sign: char| !sign.is_alphanumeric() && sign != '_')
+        .map(word)
+        .collect()
+}
+
+/// The number of each name, if all have one and they count the same thing. `L1`, `F1` and `F2` don't.
+fn numbers(names: &[Option<&Name>]) -> Option<Vec<usize>> {
+    let stem = |name: &Name| {
+        let stem = stem_and_number(&name.text).0.trim_end_matches([' ', '-', '_', '#']).to_lowercase();
+        // `Server 1` is `S1`.
+        if stem == "server" { "s".to_owned() } else { stem }
+    };
+    let all = || names.iter().flatten();
+    let count_apart =
+        all().any(|one| all().any(|two| one.number() == two.number() && stem(one) != stem(two)));
+    if count_apart { None } else { names.iter().map(|name| name.and_then(Name::number)).collect() }
+}
+
 /// Gives each log its place: that of its number if all names count from 1, and otherwise that of its line.
 fn cluster(sheet: &Sheet<'_>, logs: Vec<Vec<u64>>) -> Result<NamedLogs, LogsError> {
     let mut given = Vec::new();
@@ -124,11 +157,7 @@ fn cluster(sheet: &Sheet<'_>, logs: Vec<Vec<u64>>) -> Result<NamedLogs, LogsErro
             message: tr!("Write a log on each line, as the terms of its entries: S1: 1 1 2"),
         });
     };
-    let numbers: Vec<usize> = given
-        .iter()
-        .map(|(_, name, _)| name.and_then(Name::number))
-        .collect::<Option<_>>()
-        .unwrap_or_default();
+    let numbers = numbers(&given.iter().map(|(_, name, _)| *name).collect::<Vec<_>>()).unwrap_or_default();
     let is_from_zero = numbers.contains(&0);
     let [fewest, most] = Logs::SERVERS;
     let beyond = numbers.iter().position(|number| most < number + usize::from(is_from_zero));
@@ -205,9 +234,7 @@ impl Logs {
                 Logs::MAX_ENTRIES
             )
         } else if terms.contains(&0) {
-            tr!(
-                "Terms begin at 1. Leave out an entry 0 that only marks the beginning, or add 1 to each term."
-            )
+            terms::zero_term()
         } else if Logs::HIGHEST_TERM < logs.highest_term() {
             tr!("A term can be at most {} here. Subtract the same number from each.", Logs::HIGHEST_TERM)
         } else if Logs::MAX_TERMS < terms.len() {

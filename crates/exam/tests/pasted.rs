@@ -32,6 +32,12 @@ fn a_word_with_one_number_becomes_a_server_only_with_a_remark() {
     assert_eq!(remarks, ["“Score: 3” is read as a server with one entry. If it isn't one, delete it."]);
 }
 
+#[test]
+fn a_first_row_that_counts_gets_a_remark_unless_it_is_named_like_the_others() {
+    assert!(Logs::left_out_of("k 1 2 3\nA 1 1 2\nB 1 1\nC 1 1 3")[0].contains("If it has the indexes"));
+    assert!(Logs::left_out_of("A 1 2 3\nB 1 1\nC 1 1 3").is_empty());
+}
+
 fn pick<T: Copy>(dice: &mut Dice, all: &[T]) -> T {
     all[dice.below(all.len() as u64) as usize]
 }
@@ -41,7 +47,7 @@ type Server = (String, Vec<u64>);
 
 /// The first log has three entries or more, which shows how all are written.
 fn servers(dice: &mut Dice) -> Vec<Server> {
-    let style = dice.below(9) as usize;
+    let style = dice.below(16) as usize;
     let server = |place: usize| {
         let (number, letter, mut term) = (place + 1, &"abcdefg"[place..=place], 1);
         let names = [
@@ -54,6 +60,13 @@ fn servers(dice: &mut Dice) -> Vec<Server> {
             format!("Peer {}", letter.to_uppercase()),
             format!("节点{number}"),
             format!("n{number}"),
+            if place == 0 { "L1".to_owned() } else { format!("F{place}") },
+            if place == 0 { "leader_log".to_owned() } else { format!("follower_{place}_log") },
+            format!("{}{}", ["east", "west"][place % 2], place / 2 + 1),
+            format!("log_{letter}"),
+            format!("s{number}_log"),
+            format!("raft_node_{number}"),
+            format!("us_{}_{}", ["east", "west"][place % 2], place / 2 + 1),
         ];
         let log = (0..dice.below(6) + if place == 0 { 3 } else { 0 }).map(|_| {
             term += dice.below(2);
@@ -173,8 +186,8 @@ fn random_logs_in_random_mixes_of_forms_are_read_back_with_their_names() {
         let text = written(&servers, dice);
         let found = text.parse().map(|named: NamedLogs| {
             assert_eq!(
-                named.lines().parse(),
-                Ok(NamedLogs::new(named.logs.clone(), &named.names)),
+                named.lines().parse().map(|again: NamedLogs| (again.logs, again.names)),
+                Ok((named.logs.clone(), named.names.clone())),
                 "{text:?}"
             );
             named.names.into_iter().zip(named.logs.known().map(|(_, log)| log.to_vec())).collect()

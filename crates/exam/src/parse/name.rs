@@ -1,7 +1,7 @@
 //! The names of servers, with which a row begins.
 
 use super::token::Kind::{self, Close, Filler, Follower, Leader, Log, Number, Open, Server, Sign, Word};
-use super::token::{Token, count, kinds, quote};
+use super::token::{Token, count, has, kinds, quote};
 use crate::Logs;
 
 /// How sure it is that a name is a server's.
@@ -30,6 +30,16 @@ pub(crate) fn stem_and_number(name: &str) -> (&str, Option<usize>) {
 }
 
 impl Name {
+    /// Whether it is built like the name of a host or a variable: `east1` or `slow_one`, unlike `Alice` or `Chapter 1`.
+    pub(super) fn is_identifier(&self) -> bool {
+        !self.is_plain() && !self.text.contains(' ') && self.number() <= Some(Logs::SERVERS[1])
+    }
+
+    /// Whether it is one plain word, which may also be a label: `Leader` or `k`, unlike `F1` or `leader_log`.
+    pub(super) fn is_plain(&self) -> bool {
+        self.number().is_none() && !self.text.contains('_')
+    }
+
     pub(super) fn number(&self) -> Option<usize> {
         stem_and_number(&self.text).1
     }
@@ -45,13 +55,18 @@ pub(super) fn name(tokens: &[Token<'_>]) -> Option<(Name, usize)> {
     let style = match first.kind {
         Leader | Follower => Style::Role,
         Word if first.is("l") || first.is("f") => Style::Role,
+
         Word if !first.is_letter() || first.is("q") => Style::Word,
         _ => Style::Server,
     };
     let (style, length) = match kinds(&tokens[..tokens.len().min(5)])[..] {
+        // `t1: 1 1`
         [Word, Number, Sign(':'), ..] if first.is("t") && !is_glued(3) => (Style::Word, 2),
+        // `t1 t1` has two entries.
         [Word, Number, ..] if first.is("t") => return None,
+        // In a link, `x` is an unknown log.
         [Word] | [Word, Sign('@' | ';' | '/'), ..] if first.is("x") => return None,
+        // `2: 1 1`, but not the pairs `1:1 2:1`
         [Number, Sign(':'), ..]
             if !is_glued(2)
                 || count(tokens, Sign(':')) == 1
@@ -59,41 +74,97 @@ pub(super) fn name(tokens: &[Token<'_>]) -> Option<(Name, usize)> {
         {
             return numbered("S", 0, Style::Item, 1);
         }
+        // `2. 1 1`, `2) 1 1`
         [Number, Sign('.') | Close, _, ..] if !is_glued(2) && !tokens[1].is("]") || tokens[2].is_word() => {
             return numbered("S", 0, Style::Item, 2);
         }
+        // `(2) 1 1`
         [Open, Number, Close, Number | Word | Server, ..] if first.is("(") => {
             return numbered("S", 1, Style::Item, 3);
         }
+        // `(b)`
         [Open, Word, Close, ..] if tokens[1].is_item() => (Style::Item, 3),
+        // `S_{2}`
         [Word | Server, Sign('_'), Open, Number, Close] => return numbered(first.text, 3, style, 5),
-        [Word, Sign('_'), Number, ..] if first.is_letter() && is_glued(1) => {
+        // `S_2`, but not `s_2_log`
+        [Word, Sign('_'), Number, ..]
+            if first.is_letter()
+                && is_glued(1)
+                && identifier(tokens).is_none_or(|(_, length)| length == 3) =>
+        {
             return numbered(first.text, 2, style, 3);
         }
+        // `leader_log`, `s1_log`, `us-east-1a:`
+        _ if let Some(found) = identifier(tokens) => found,
+        // `node-2`, `peer-b`
         [Word | Server | Follower, Sign('_' | '-'), Number | Word, ..]
             if is_glued(1) && is_glued(2) && !(first.is_letter() && tokens[2].is_letter()) =>
         {
             (style, 3)
         }
+        // `Server #2`
         [Word | Server | Follower, Sign('#'), Number, ..] => (style, 3),
+        // `log[2]:`
         [Log, Open, Number, Close, Sign(':')] => return numbered("S", 2, style, 4),
+        // `east2`, `S 2`
         [Word | Leader | Log, Number, ..] if is_glued(1) && first.text.is_ascii() || first.is("s") => {
             (style, 2)
         }
+        // `Leader 1: 1 1`
         [Word | Leader | Log, Number, Sign(':'), ..] if !is_glued(3) => (style, 2),
+        // `Rack 2 [1, 1]`
         [Word, Number, Open | Sign('|'), ..] if !first.is_letter() => (style, 2),
+        // `Server 2`
         [Server | Follower, Number, ..] => (style, 2),
+        // The first word of `Follower S2`
         [Server | Follower, Word, Number, ..] if is_glued(2) => (Style::Role, 1),
+        // `Peer B`
         [Server | Follower, Word, ..] if tokens[1].text.chars().count() == 1 => (style, 2),
+        // `Leader`
         [Leader | Follower, ..] => (style, 1),
+        // `b)`, `ii.`
         [Word, Close | Sign('.'), ..] if first.is_item() => {
             return Some((Name { text: format!("({})", first.text), style: Style::Item }, 2));
         }
+        // `B`
         [Word, ..] if first.is_letter() => (Style::Item, 1),
+        // `Alice`
         [Word, ..] => (style, 1),
         _ => return None,
     };
     Some((Name { text: quote(&tokens[..length]), style }, length))
+}
+
+/// The style and the length of a name of several parts, as programs and hosts have them.
+fn identifier(tokens: &[Token<'_>]) -> Option<(Style, usize)> {
+    let is_joint = |token: &Token<'_>| token.is("_") || token.is("-");
+    let goes_on =
+        |token: &&Token<'_>| token.gap == 0 && (token.is_word() || token.kind == Number || is_joint(token));
+    let (parts, rest) = tokens.split_at(1 + tokens[1..].iter().take_while(goes_on).count());
+    let is_long_word =
+        |place: usize| parts.get(place).is_some_and(|part| part.is_word() && !part.is_letter());
+    // Neither the range `S1-S3`, nor the size `five-node cluster`
+    let is_host =
+        is_long_word(0) && is_long_word(2) && rest.first().is_some_and(|next| next.kind == Sign(':'));
+    let is_joined = if has(parts, Sign('-')) { is_host } else { has(parts, Sign('_')) };
+    // `commit_index`, `num_servers`
+    let is_variable = parts.iter().any(|part| {
+        matches!(part.kind, Kind::Variable | Kind::Term | Kind::CurrentTerm | Kind::Index | Kind::Servers)
+    });
+    // `server_id`, `log_entries`
+    let is_heading =
+        [Server, Log].iter().any(|kind| parts.iter().all(|part| part.kind == *kind || is_joint(part)));
+    if !parts[0].is_word() || !is_joined || is_joint(parts.last()?) || is_variable || is_heading {
+        return None;
+    }
+    let style = if has(parts, Leader) || has(parts, Follower) {
+        Style::Role
+    } else if has(parts, Server) || has(parts, Log) || parts[0].is_letter() {
+        Style::Server
+    } else {
+        Style::Word
+    };
+    Some((style, parts.len()))
 }
 
 /// The names that a row begins with, such as `S2-S4` or `S1 and S3`, and the place of the token after them.

@@ -4,7 +4,7 @@ use language::tr;
 
 use super::LogsError;
 use super::lines::Line;
-use super::name::{Style, name, names};
+use super::name::{Name, Style, between, name, names};
 use super::row::{Form, Row, hole};
 use super::table::{Body, is_counting, misaligned};
 use super::token::Kind::{
@@ -151,27 +151,50 @@ impl<'a> Sheet<'a> {
         Ok(())
     }
 
+    /// A first row that counts may have the indexes.
+    fn check_first_row(&mut self) -> Result<(), LogsError> {
+        let [first, second, ..] = &self.rows[..] else { return Ok(()) };
+        let numbers = numbers(first);
+        if first.term.is_some() || numbers.len() < 2 || !is_counting(&numbers) {
+            return Ok(());
+        }
+        // `1 2 3` above `S1: 1 1`, or `log 1 2 3` above `1 1`
+        let stands_out =
+            !second.names.is_empty() || first.tokens[0].kind == Log && second.tokens[0].kind == Number;
+        if first.names.is_empty() && stands_out {
+            self.rulers.push(numbers);
+            self.rows.remove(0);
+            return Ok(());
+        }
+        // `k 1 2 3` above `A 1 1`, but not `A 1 2 3` above `B 1 1`
+        let may_be_label = |name: &Name| {
+            let has_sibling = second.names.iter().any(|next| between(&name.text, &next.text).is_some());
+            matches!(name.style, Style::Item | Style::Word) && name.is_plain() && !has_sibling
+        };
+        let line = numbers[0].line;
+        if !first.names.iter().all(may_be_label) || line == second.tokens[0].line || !self.rulers.is_empty() {
+            return Ok(());
+        }
+        // `0 1 2` above `1 1 2`
+        if numbers[0].value() == 0 && second.entries.iter().all(|entry| entry.token.value() > 0) {
+            return Err(numbers[0].error(tr!(
+                "This line may have the indexes: then begin it with “index”. In a log, terms begin at 1."
+            )));
+        }
+        if numbers.len() > 2 {
+            self.remarks.push(tr!(
+                "Line {} is read as a log. If it has the indexes, begin it with “index”.",
+                numbers[0].line
+            ));
+        }
+        Ok(())
+    }
+
     /// Among logs with names, a row without one can only have the indexes.
     fn check_names(&mut self) -> Result<(), LogsError> {
         let is_named =
             |row: &Row<'_>| row.names.iter().any(|name| name.style != Style::Role || name.number().is_some());
-        if let [first, second, ..] = &self.rows[..]
-            && let numbers = numbers(first)
-            && first.names.is_empty()
-            && first.term.is_none()
-            && 1 < numbers.len()
-            && is_counting(&numbers)
-        {
-            if !second.names.is_empty() || first.tokens[0].kind == Log && second.tokens[0].kind == Number {
-                self.rulers.push(numbers);
-                self.rows.remove(0);
-            } else if 2 < numbers.len() && numbers[0].line < second.tokens[0].line {
-                self.remarks.push(tr!(
-                    "Line {} is read as a log. If it has the indexes, begin it with “index”.",
-                    numbers[0].line
-                ));
-            }
-        }
+        self.check_first_row()?;
         let has_names = self.rows.iter().any(is_named)
             || 1 < self.rows.iter().filter(|row| !row.names.is_empty()).count();
         // A first column that counts the lines, and is above the terms beside it, may have the servers' numbers.
@@ -313,7 +336,17 @@ fn is_server(row: &Row<'_>, all: &[&Row<'_>]) -> bool {
                 && !has_first
                 && 1 < row.entries.len()
                 && all[1..].iter().all(|other| style(other) == Some(Style::Server));
-            replaces_first || !has_style(Style::Server) && !has_style(Style::Item) && 1 < alike && !is_title
+            // `slow_one: 1 1` is a log beside any other, and `east1: 1` beside `west1`.
+            let is_identifier =
+                |row: &Row<'_>| style(row) == Some(Style::Word) && row.names[0].is_identifier();
+            let has_peers = all.iter().filter(|other| is_identifier(other)).count() > 1;
+            is_identifier(row) && (row.entries.len() > 1 || has_peers)
+                || replaces_first
+                || !(has_peers && row.is_open())
+                    && !has_style(Style::Server)
+                    && !has_style(Style::Item)
+                    && 1 < alike
+                    && !is_title
         }
         // Beside `S1`, neither `Leader: 2` nor `N = 5` is a log.
         Some(Style::Item | Style::Role) => {
@@ -321,7 +354,7 @@ fn is_server(row: &Row<'_>, all: &[&Row<'_>]) -> bool {
             let is_doubtful =
                 numbers.len() < 2 || is_first && is_counting(&numbers) && style(row) == Some(Style::Item);
             size(row.tokens).is_none()
-                && !(has_first && is_doubtful && (row.names[0].number().is_none() || row.is_open()))
+                && !(has_first && is_doubtful && (row.names[0].is_plain() || row.is_open()))
         }
     }
 }
@@ -331,7 +364,7 @@ fn is_meant_as_log(line: &[Token<'_>]) -> bool {
     let (names, end) = names(line);
     let rest = &line[end..];
     let first = rest.iter().find(|token| {
-        !matches!(token.kind, Sign(_) | Open | Close | Log | Term | Index | Leader | Follower)
+        !matches!(token.kind, Sign(_) | Open | Close | Empty | Log | Term | Index | Leader | Follower)
             && !token.is("t")
     });
     let has_entry = first.is_some_and(|token| token.kind == Number) && !has(line, Title);
@@ -339,7 +372,8 @@ fn is_meant_as_log(line: &[Token<'_>]) -> bool {
     match names.first().map(|name| name.style) {
         Some(Style::Server) => true,
         _ if size(line).is_some() => false,
-        Some(Style::Word) => has_entry && has_colon,
+        // `Alice: 1 _ 2`, `east1,1,,2`
+        Some(Style::Word) => has_entry && (has_colon || names[0].is_identifier()),
         Some(_) => {
             has_entry
                 || has_colon
@@ -356,14 +390,20 @@ fn is_meant_as_log(line: &[Token<'_>]) -> bool {
     }
 }
 
-/// The size in `5 servers`, `a five-node cluster`, `servers: 5` or `n = 5`.
+/// The size in `5 servers`, `a five-node cluster`, `共五个节点`, `servers: 5` or `n = 5`.
 fn size(line: &[Token<'_>]) -> Option<usize> {
     let value = |token: &Token<'_>| match token.kind {
         Number => Some(token.value() as usize),
-        _ => ["three", "four", "five", "six", "seven"]
-            .iter()
-            .position(|word| token.is(word))
-            .map(|place| place + 3),
+        // `第三个节点` is the third server.
+        _ if line.iter().any(|token| token.is("第")) => None,
+        _ => {
+            let numeral = token.text.trim_start_matches(|sign| "集群中一总共有".contains(sign));
+            let words = [("three", "三"), ("four", "四"), ("five", "五"), ("six", "六"), ("seven", "七")];
+            words
+                .iter()
+                .position(|(english, chinese)| token.is(english) || numeral == *chinese)
+                .map(|place| place + 3)
+        }
     };
     let kinds = kinds(line);
     (0..line.len()).find_map(|at| match kinds[at..] {

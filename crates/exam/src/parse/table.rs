@@ -168,8 +168,9 @@ fn column(cell: &[Token<'_>]) -> Column {
         && cell.iter().all(|token| is_label(token) || matches!(token.kind, Number | Open | Close | Sign(':')))
     {
         Column::Entry
-    } else if name(cell).is_some_and(|(name, length)| name.style != Style::Word && length == cell.len())
-        && !is_label(&cell[0])
+    } else if name(cell).is_some_and(|(name, length)| {
+        (name.style != Style::Word || name.is_identifier()) && length == cell.len()
+    }) && !is_label(&cell[0])
     {
         Column::Server
     } else if has(cell, Number) || has(cell, Variable) {

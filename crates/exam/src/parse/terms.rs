@@ -78,9 +78,18 @@ pub(super) fn terms(rows: &[Row<'_>], start: &mut u64, is_link: bool) -> Result<
     Ok(logs)
 }
 
+pub(super) fn zero_term() -> String {
+    tr!("Terms begin at 1. Leave out an entry 0 that only marks the beginning, or add 1 to each term.")
+}
+
 fn reading(rows: &[&Row<'_>], start: &mut u64) -> Result<Reading, LogsError> {
     let all = [Reading::IndexAndTerm, Reading::TermAndIndex, Reading::WithinTerm, Reading::Decimal];
     let Some(first) = rows.first() else { return Ok(all[0]) };
+    // `(0, 0)` and `{index: 1, term: 0}` have term 0, however they are read.
+    let has_zero_term = |entry: &&Entry<'_>| all.iter().all(|reading| reading.term_and_index(entry).0 == 0);
+    if let Some(entry) = rows.iter().flat_map(|row| &row.entries).find(has_zero_term) {
+        return Err(entry.token.error(zero_term()));
+    }
     let fitting = |start: &dyn Fn(Reading) -> u64| -> Vec<(Reading, u64)> {
         let all = all.into_iter().map(|reading| (reading, start(reading)));
         all.filter(|(reading, start)| rows.iter().all(|row| reading.misfit(row, *start).is_none())).collect()

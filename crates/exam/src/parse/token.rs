@@ -126,7 +126,13 @@ pub(super) fn tokens(line: usize, text: &str) -> Vec<Token<'_>> {
             '=' => (Kind::Sign(':'), 1),
             '?' => (Kind::Unknown, 1),
             _ if first.is_alphabetic() => {
-                (Kind::Word, run(&|letter| letter.is_alphabetic() && is_han(letter) == is_han(first)))
+                let word = &rest[..run(&|letter| letter.is_alphabetic() && is_han(letter) == is_han(first))];
+                // Chinese has no space before the noun of `共五个节点`.
+                let noun = word
+                    .match_indices(['个', '台'])
+                    .map(|(at, _)| at)
+                    .find(|at| known(&word[*at..]).is_some());
+                (Kind::Word, noun.unwrap_or(word.len()))
             }
             _ => (Kind::Sign(first), first.len_utf8()),
         });
