@@ -28,10 +28,10 @@ impl Number {
         (is_one && (1..=Number::LONGEST).contains(&text.len())).then(|| Number(text.to_owned()))
     }
 
-    /// Reads a number or a user name as people type it: with spaces around it, with `.`, `_` or `@`, and of any length.
+    /// Reads a number or a user name as people type it: with spaces around it, with `.`, `_` or `@`, in full width, and of any length.
     #[must_use]
     pub fn typed(text: &str) -> Option<Number> {
-        let text = text.trim();
+        let text = &narrow(text.trim());
         let is_one = text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._@".contains(&byte));
         Number::of_name(text).filter(|_| is_one)
     }
@@ -62,7 +62,8 @@ impl Number {
             return NumberMatch::Yes;
         }
         let is_rounded = value(&self.0).is_some_and(|(own, _)| {
-            let mut shown = words(cell).filter_map(value);
+            let cell = narrow(cell);
+            let mut shown = words(&cell).filter_map(value);
             shown.any(|(shown, exact)| own.len() == shown.len() && own.starts_with(&shown[..exact]))
         });
         if is_rounded { NumberMatch::Rounded } else { NumberMatch::No }
@@ -86,7 +87,9 @@ pub(crate) enum Spelling {
 /// All spellings of the words of a cell.
 pub(crate) fn spellings_in(cell: &str) -> Vec<Spelling> {
     let mut all = Vec::new();
-    for word in words(cell) {
+    // A learning platform may have replaced a wide letter by a hyphen, so the cell also counts as it is.
+    let narrowed = Some(narrow(cell)).filter(|narrowed| narrowed != cell);
+    for word in words(cell).chain(narrowed.iter().flat_map(|cell| words(cell))) {
         for name in [word, word.split('@').next().unwrap_or_default()] {
             all.extend((!name.is_empty()).then(|| Spelling::Normalized(normalized(name))));
             all.extend(Number::of_name(name).map(|number| Spelling::Name(number.0)));
@@ -94,6 +97,17 @@ pub(crate) fn spellings_in(cell: &str) -> Vec<Spelling> {
         all.extend(value(word).map(|(digits, _)| Spelling::Value(digits)));
     }
     all
+}
+
+/// A text with ASCII for the full-width signs of a Chinese or Japanese keyboard.
+fn narrow(text: &str) -> String {
+    let narrow = |sign| match sign {
+        '！'..='～' => char::from(b'!' + (u32::from(sign) - u32::from('！')) as u8),
+        // The key for a hyphen types these.
+        '−' | 'ー' => '-',
+        _ => sign,
+    };
+    text.chars().map(narrow).collect()
 }
 
 /// A cell as a whole, and its words. But `12 345` is one number.
@@ -106,7 +120,7 @@ fn words(cell: &str) -> impl Iterator<Item = &str> {
 
 /// Whether a cell seems to have the number of a student, and not a name or the title of a column.
 pub(crate) fn is_number(cell: &str) -> bool {
-    cell.bytes().any(|byte| byte.is_ascii_digit()) && !cell.contains(char::is_whitespace)
+    narrow(cell).bytes().any(|byte| byte.is_ascii_digit()) && !cell.contains(char::is_whitespace)
 }
 
 /// The form in which numbers are compared: as the setting `for` takes them, without capitals and zeros at the start.
@@ -168,6 +182,7 @@ mod tests {
         let typed = |text| Number::typed(text).map(|number| number.to_string());
         assert_eq!(typed(" S--0042\u{a0}").as_deref(), Some("S--0042"));
         assert_eq!(typed("ada@example.org").as_deref(), Some("ada-example-org"));
+        assert_eq!(typed("ｓー４７１１\u{3000}").as_deref(), Some("s-4711"));
         assert_eq!((typed("Ada L"), typed(" ")), (None, None));
         let [one, other] = ["maximiliane.mustermann.1", "maximiliane.mustermann.2"];
         let number = Number::typed(one).unwrap();
@@ -200,6 +215,7 @@ mod tests {
         let mut all = vec![
             format!("=\"{number}\""),
             format!("'{number}"),
+            number.chars().filter_map(|sign| char::from_u32(u32::from(sign) + 0xfee0)).collect(),
             format!("\u{feff}{number}\u{a0}"),
             format!("{number}@uni.example"),
             format!("Ada Lovelace <{number}@uni.example>"),
@@ -258,7 +274,7 @@ mod tests {
         for cell in ["", "Ada Lovelace", "Number", "Homework 3", "2026-01-09 10:15", "I forgot it"] {
             assert!(!is_number(cell), "{cell}");
         }
-        for cell in ["4711", "s-0042", "1.2345E+04", "4711@uni.example", "12,345"] {
+        for cell in ["4711", "４７１１", "s-0042", "1.2345E+04", "4711@uni.example", "12,345"] {
             assert!(is_number(cell), "{cell}");
         }
     }
