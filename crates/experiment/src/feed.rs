@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use check::Verdict;
 use raft::{Reason, Rule, ServerId};
-use scenario::{Failure, Line, Sentence, Topic};
+use scenario::{Failure, Line, Sentence, Staleness, Topic};
 use sim::{Action, Endpoint, Event, EventKind, Moment};
 
 /// The event log: the latest items. The feed at a moment is the same no matter how the cursor got there.
@@ -14,6 +14,8 @@ pub struct Feed {
     notable: VecDeque<Item>,
     /// Routine items, kept separately. Otherwise an hour of heartbeats would push out everything else.
     routine: VecDeque<Item>,
+    /// The number of each kept item about an ignored message, and why that is out of date.
+    stale: Vec<(u64, Staleness)>,
     count: u64,
     /// Whether a log is being replayed.
     pub(crate) is_of_log: bool,
@@ -164,6 +166,29 @@ impl Feed {
         items
     }
 
+    /// Why the message is out of date, if an item is about an ignored one.
+    #[must_use]
+    pub fn staleness(&self, item: &Item) -> Option<Staleness> {
+        self.stale.iter().find(|(number, _)| *number == item.number).map(|(_, staleness)| *staleness)
+    }
+
+    /// The sentence of an item, with its [`Feed::staleness`].
+    #[must_use]
+    pub fn sentence(&self, item: &Item) -> Option<Sentence> {
+        let sentence = item.sentence()?;
+        Some(match self.staleness(item) {
+            Some(staleness) => staleness.explain(sentence),
+            None => sentence,
+        })
+    }
+
+    /// Says why the message of the latest item is out of date.
+    pub(crate) fn note_staleness(&mut self, staleness: Staleness) {
+        let oldest = self.routine.front().map_or(0, |item| item.number);
+        self.stale.retain(|(number, _)| *number >= oldest);
+        self.stale.push((self.count, staleness));
+    }
+
     pub(crate) fn push(&mut self, news: News, routine: bool) {
         self.count += 1;
         let list = if routine { &mut self.routine } else { &mut self.notable };
@@ -182,5 +207,41 @@ impl Feed {
                 list.pop_front();
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The rule that is cited for the last ignored message.
+    fn cited(lines: &str) -> Option<&'static str> {
+        let scenario = scenario::Scenario::parse(&format!(
+            "servers 3\nstate S1 S3 term 1 log 1\nstate S2 term 1\n{lines}"
+        ))
+        .unwrap();
+        let mut last = None;
+        let outcome = crate::run(&scenario, &mut |now, item| {
+            if now.feed().staleness(item).is_some() {
+                last = now.feed().sentence(item);
+            }
+        });
+        assert_eq!(outcome.unwrap().failures, []);
+        last.expect(lines).source.map(|source| source.rule)
+    }
+
+    #[test]
+    fn only_an_answer_from_an_earlier_term_cites_the_rule_about_terms() {
+        let refusal = "S2->S1 AppendEntriesReply";
+        assert_eq!(
+            cited(&format!("elect S1\nuntil message {refusal}\nduplicate {refusal}\ndeliver all {refusal}")),
+            Some("Leaders 3")
+        );
+        assert_eq!(cited("timeout S1\nwait 100ms"), Some("Candidates 2"));
+        let vote = "S2->S1 RequestVoteReply";
+        assert_eq!(
+            cited(&format!("timeout S1\nuntil message {vote}\ntimeout S1\ndeliver {vote}")),
+            Some("Terms")
+        );
     }
 }

@@ -55,7 +55,10 @@ mod tests {
 
     /// The latest moment of a decision in the feed, which remembers all of a short run.
     fn last_in_feed(experiment: &Experiment, server: ServerId, rule: Rule) -> Option<(Moment, u64)> {
-        experiment.feed().latest(true).find_map(|item| match item.news {
+        let fires = |item: &&crate::Item| {
+            matches!(experiment.feed().staleness(item), None | Some(scenario::Staleness::OldTerm))
+        };
+        experiment.feed().latest(true).filter(fires).find_map(|item| match item.news {
             News::Explained(moment, by, _) if by == server && item.follows(rule) => {
                 Some((moment, item.number))
             }

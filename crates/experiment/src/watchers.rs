@@ -111,13 +111,22 @@ impl Watchers {
     fn note(&mut self, happened: &[Event], world: &World) {
         let moment = Moment::of(world);
         let (mut leader_may_change, mut is_change) = (false, false);
-        for event in happened {
+        for (place, event) in happened.iter().enumerate() {
             is_change = is_change || is_visible(event);
             self.hearing.note(&event.kind, world);
             if let Some(weight) = scenario::weigh(event) {
                 self.feed.push(event.into(), weight == Weight::Routine);
             }
             match &event.kind {
+                EventKind::Explained { server, .. }
+                    if let Some(staleness) = scenario::Staleness::of(happened, place, world) =>
+                {
+                    self.feed.note_staleness(staleness);
+                    // The other rules only explain why the server does nothing.
+                    if staleness == scenario::Staleness::OldTerm {
+                        self.firings.note(*server, raft::Rule::StaleTerms, moment, self.feed.count());
+                    }
+                }
                 EventKind::Explained { server, reason } => {
                     for rule in reason.rules() {
                         self.firings.note(*server, rule, moment, self.feed.count());

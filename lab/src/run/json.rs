@@ -143,9 +143,9 @@ fn run_report<'a>(
 ) -> FileJson<'a> {
     let title = scenario.title.as_ref().map(ToString::to_string);
     let mut happenings = Vec::new();
-    let (outcome, why) = play(scenario, |_, item| {
+    let (outcome, why) = play(scenario, |now, item| {
         if options.prints_events() && matches!(item.news, News::Explained(..) | News::Happened(_)) {
-            happenings.extend(sentence_json(item, options.all));
+            happenings.extend(sentence_json(now.feed(), item, options.all));
         }
     });
     let to_json = |failures: &[scenario::Failure]| -> Vec<FailureJson> {
@@ -232,8 +232,8 @@ fn question(asked: &QuizQuestion, given: Option<String>) -> QuestionJson {
     }
 }
 
-fn sentence_json(item: &Item, all: bool) -> Option<SentenceJson> {
-    let sentence = item.sentence().filter(|sentence| all || !sentence.is_routine())?;
+fn sentence_json(feed: &experiment::Feed, item: &Item, all: bool) -> Option<SentenceJson> {
+    let sentence = feed.sentence(item).filter(|sentence| all || !sentence.is_routine())?;
     let moment = item.moment();
     Some(SentenceJson {
         at_us: moment.at.as_micros(),

@@ -65,7 +65,7 @@ fn play_and_print(
             }
         }
         News::Explained(..) | News::Happened(_) if options.prints_events() => {
-            print_item(item, options.all, terminal)
+            print_item(now.feed(), item, options.all, terminal)
         }
         News::Violated(_, verdict) => print_violation(verdict, terminal),
         // Failures are printed at the end.
@@ -121,8 +121,8 @@ fn print_answer(question: &QuizQuestion, given: Option<&str>, now: Time, termina
     terminal.print(&format!("{INDENT}{decided_by}"));
 }
 
-fn print_item(item: &Item, all: bool, terminal: &mut Terminal<'_>) {
-    if let Some(sentence) = item.sentence().filter(|sentence| all || !sentence.is_routine()) {
+fn print_item(feed: &experiment::Feed, item: &Item, all: bool, terminal: &mut Terminal<'_>) {
+    if let Some(sentence) = feed.sentence(item).filter(|sentence| all || !sentence.is_routine()) {
         print_sentence(&format!("{}    ", timestamp(item.moment().at)), &sentence, terminal);
     }
 }

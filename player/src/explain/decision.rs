@@ -30,6 +30,8 @@ pub struct Decision {
     pub rulings: Vec<Ruling>,
     /// Its variables that have changed.
     pub changes: Vec<Change>,
+    /// Why the message is out of date, if it has ignored one.
+    pub staleness: Option<scenario::Staleness>,
 }
 
 /// The use of one rule.
@@ -69,7 +71,15 @@ impl Decision {
         let step = checks::Step { before: old, after: new, letter: letter.as_ref(), is_resumed };
         let rulings =
             (0..reasons.len()).map(|place| step.ruling(reasons[place], &reasons[..place])).collect();
-        Some(Decision { moment: Moment::of(after), server, letter, rulings, changes: Change::all(old, new) })
+        let staleness = (0..happened.len()).find_map(|place| scenario::Staleness::of(happened, place, after));
+        Some(Decision {
+            staleness,
+            moment: Moment::of(after),
+            server,
+            letter,
+            rulings,
+            changes: Change::all(old, new),
+        })
     }
 
     /// The decision of the latest step of a run. It replays from a keyframe, so don't ask in every frame.
@@ -103,6 +113,14 @@ impl Decision {
             _ => 1,
         };
         self.rulings.iter().rev().max_by_key(rank).expect("a decision has a reason")
+    }
+
+    /// The rule that explains one of its rulings.
+    pub fn rule_of(&self, ruling: &Ruling) -> Option<raft::Rule> {
+        match ruling.reason {
+            Reason::IgnoredStaleReply { .. } => self.staleness?.rule(),
+            reason => Some(reason.rule()),
+        }
     }
 
     /// The flaw that has switched a check of this step off.

@@ -10,10 +10,12 @@ use super::{Sentence, Source, elections, membership, reads, replication, snapsho
 /// A server's decision, in words.
 pub(crate) fn narrate_reason(server: ServerId, reason: &Reason) -> Sentence {
     let ReasonText { term, headline, detail } = reason_text(server, reason);
+    // Only its step shows by which rule a message is out of date: see `Staleness`.
+    let has_rule = !matches!(reason, Reason::IgnoredStaleReply { .. });
     Sentence {
         headline,
         detail,
-        source: Some(Source { section: reason.section(), rule: reason.rule().name() }),
+        source: has_rule.then(|| Source { section: reason.section(), rule: reason.rule().name() }),
         server: Some(server),
         term,
         weight: weigh_reason(reason),

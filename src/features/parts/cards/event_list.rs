@@ -5,6 +5,7 @@
 
 use experiment::{Item, News};
 use player::servers::all_servers;
+use scenario::Staleness;
 use scenario::Topic;
 use sim::BranchId;
 use web_sys::{Element, HtmlElement};
@@ -72,6 +73,7 @@ struct EventRow {
     /// The run and the branch, within which numbers are unique.
     run: (u64, BranchId),
     item: Item,
+    staleness: Option<Staleness>,
 }
 
 impl PartialEq for EventRow {
@@ -88,11 +90,17 @@ const MAX_VISIBLE: usize = 12;
 /// The current content of the list.
 fn view(cx: &FeatureContext<State>, extent: Extent) -> Rc<EventList> {
     let (run, filter) = ((cx.player.runs(), cx.player.run.branch().id()), cx.screen.filter);
-    let to_row = |item: &Item| EventRow { run, item: item.clone() };
+    let to_row =
+        |item: &Item| EventRow { run, item: item.clone(), staleness: cx.player.run.feed().staleness(item) };
     let items = cx.player.run.feed().latest(filter.has_routine());
     // The current step stands above the cluster.
     let is_listed = |item: &Item| has_sentence(item) && !cx.player.is_current_or_unread(item);
-    let items = items.filter(|item| filter.admits(item) && is_listed(item));
+    // A late answer is no use of the rule about terms.
+    let fits_rule = |item: &Item| {
+        filter.rule.is_none()
+            || cx.player.run.feed().staleness(item).is_none_or(|why| why == Staleness::OldTerm)
+    };
+    let items = items.filter(|item| filter.admits(item) && fits_rule(item) && is_listed(item));
     let limit = if extent == Extent::Whole { MAX_EVENTS } else { MAX_VISIBLE };
     let items: Vec<EventRow> = items.take(limit).map(to_row).collect();
     let is_headline = |line: &&EventRow| text::sentence(&line.item).as_ref() == cx.player.headline();
@@ -331,6 +339,10 @@ struct EntryProps {
 fn entry(EntryProps { row, is_later, is_explained, is_focused, is_headline, on }: &EntryProps) -> Html {
     let Some(sentence) = text::sentence(&row.item) else {
         return Html::default();
+    };
+    let sentence = match row.staleness {
+        Some(staleness) => staleness.explain(sentence),
+        None => sentence,
     };
     let is = |class: &'static str, condition: bool| condition.then_some(class);
     let class = classes!(

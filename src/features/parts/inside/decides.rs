@@ -143,7 +143,8 @@ fn rule(decision: &Decision) -> Html {
     // What it compares after a confirmation is the rule for commits.
     let counts_copies =
         ruling.checks.iter().any(|check| matches!(check.comparison, Comparison::Copies { .. }));
-    let rule = if counts_copies { raft::Rule::Leaders4 } else { ruling.reason.rule() };
+    let rule = if counts_copies { Some(raft::Rule::Leaders4) } else { decision.rule_of(ruling) };
+    let Some(rule) = rule else { return Html::default() };
     let (words, is_in_figure) = rules::words_of(rule);
     let section = if is_in_figure { translatable("Figure 2") } else { ruling.reason.section() };
     html! { <p class="by-rule">{ source(Some(Source { section, rule: rule.name() })) }{ " " }<span>{ translated(words) }</span></p> }

@@ -310,8 +310,8 @@ fn latest_step(player: &Player, server: ServerId) -> Vec<(Rule, Vec<String>)> {
             None => rules.push((rule, numbers)),
         };
         // One rule starts an election, and another one says how.
-        let first = ruling.reason.rule();
-        let last = ruling.reason.rules().last().unwrap_or(first);
+        let Some(first) = decision.as_ref().and_then(|decision| decision.rule_of(ruling)) else { continue };
+        let last = ruling.reason.rules().nth(1).unwrap_or(first);
         add(first, ruling.deciding_checks().iter().map(|check| check.comparison.numbers()).collect());
         add(last, vec![format!("→ {}", ruling.verdict().1)]);
     }
