@@ -1,4 +1,4 @@
-// Stands in for chromedriver in `cargo xtask test`, with the four commands that wasm-bindgen's test runner sends. The real one fits
+// Stands in for chromedriver in `cargo xtask test`, with the five commands that wasm-bindgen's test runner sends. The real one fits
 // only one version of Chrome, and no Edge. `tests/clone` runs `wasm-pack test` with the real one.
 import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
@@ -14,6 +14,7 @@ const COMMANDS = {
     browser = await launch();
     page = await browser.newPage();
   },
+  "GET /session/1": () => ({}),
   "POST /session/1/url": async ({ url }) => void (await page.goto(url, { timeout: 0 })),
   "POST /session/1/execute/sync": ({ script, args }) => page.evaluate(`(function () { ${script} })(...${JSON.stringify(args)})`),
   "DELETE /session/1/window": () => browser.close(),

@@ -33,7 +33,7 @@ test("without a terminal, all that is missing is named with its command before a
   assert.doesNotMatch(command.printed, /compiling/);
 });
 
-test("a Node.js that is too old is replaced by its makers' archive, without root", async (t) => {
+test("a Node.js that is too old is replaced by its makers' archive, without root, and only if that has its checksum", async (t) => {
   const { home, env } = await computer(t);
   for (const folder of [`v${NODE}`, "packed/bin"]) mkdirSync(join(home, folder), { recursive: true });
   for (const program of ["node", "npm"]) {
@@ -41,6 +41,13 @@ test("a Node.js that is too old is replaced by its makers' archive, without root
     script(join(home, "packed/bin", program), `echo v${NODE}`);
   }
   execFileSync("tar", ["-czf", `v${NODE}/node-v${NODE}-${process.platform}-${process.arch}.tar.gz`, "packed"], { cwd: home });
+  script(join(home, "sha256sum"), `exec ${which("sha256sum")} "$@"`);
+  const refusing = start([XTASK, "translate"], { env });
+  assert.equal(await refusing.status, 1);
+  assert.match(refusing.printed, /doesn't have the SHA-256 sum/);
+
+  // From here on, our archive passes for the real one.
+  script(join(home, "sha256sum"), `echo ${refusing.printed.match(/\b[\da-f]{64}\b/)[0]}`);
   const command = start([XTASK, "translate"], { env });
   assert.equal(await command.status, 0, command.printed);
   assert.ok(command.printed.endsWith(`\nv${NODE}\n`), command.printed);

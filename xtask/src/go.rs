@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use crate::Result;
+use crate::download;
 use crate::run;
 use crate::setup;
 use crate::system::System;
@@ -31,7 +32,7 @@ pub fn find(tools: &mut Toolbox) -> Result<bool> {
 /// Installs Go in our own folder. That of a package manager is often too old.
 pub fn install(tools: &Toolbox) -> Result<()> {
     let [_, archive] = System::current().archives(env::consts::ARCH);
-    setup::download(
+    download::install(
         tools,
         &format!("go={VERSION}"),
         &format!("https://go.dev/dl/go{VERSION}.{archive}"),

@@ -15,7 +15,7 @@ use crate::tally::Tally;
 use crate::toolbox::Toolbox;
 
 /// The folders of our Cargo workspaces.
-pub const WORKSPACES: [&str; 4] = [".", "xtask/bindgen", "xtask/split", "xtask/texts"];
+pub const WORKSPACES: [&str; 5] = [".", "xtask/bindgen", "xtask/runner", "xtask/split", "xtask/texts"];
 /// Node.js starts these. On Windows, the scripts in `.bin` take too few arguments.
 const BIOME: &str = "tests/node_modules/@biomejs/biome/bin/biome";
 const TSC: &str = "tests/node_modules/typescript/bin/tsc";
@@ -144,7 +144,10 @@ pub fn deny(tools: &mut Toolbox) -> Result<Tally> {
         deny.args(["--frozen", &manifest, "check", "--config", "deny.toml"]);
         // All workspaces share the file, so each leaves some entries unused.
         deny.args(["--allow", "unmatched-skip", "--allow", "unnecessary-skip"]);
-        tally = tally + check(deny.args(["licenses", "sources", "bans"]))?;
+        // The test runner is other people's program. We ship none of it, and don't choose its crates.
+        let checks: &[&str] =
+            if folder == "xtask/runner" { &["sources"] } else { &["licenses", "sources", "bans"] };
+        tally = tally + check(deny.args(checks))?;
     }
     Ok(tally)
 }

@@ -5,10 +5,10 @@
 //!
 //! | modules | purpose |
 //! | --- | --- |
-//! | `serve`, `test`, `dist`, `record`, `bench`, `walk`, `lab` | the commands |
+//! | `serve`, `test`, `dist`, `release`, `record`, `bench`, `walk`, `lab` | the commands |
 //! | `unpacked` | builds the page for `serve` and the first tests |
 //! | `lint`, `sources` | formatting, lints and types of JavaScript, CSS, Python and Go, and the files that they apply to |
-//! | `needs`, `setup`, `conda`, `package_manager`, `chromium`, `node`, `go`, `python`, `actionlint` | find and install tools |
+//! | `needs`, `setup`, `conda`, `download`, `package_manager`, `chromium`, `node`, `go`, `python`, `actionlint` | find and install tools |
 //! | `toolbox`, `run`, `running`, `progress`, `tally` | run other programs, show their progress, and count their test results |
 //! | `system` | what differs between operating systems |
 
@@ -17,6 +17,7 @@ mod bench;
 mod chromium;
 mod conda;
 mod dist;
+mod download;
 mod go;
 mod lab;
 mod lessons;
@@ -27,6 +28,7 @@ mod package_manager;
 mod progress;
 mod python;
 mod record;
+mod release;
 mod run;
 mod running;
 mod serve;
@@ -90,6 +92,7 @@ Serve, test, measure and release Raft Playground
                              --compress  also write a .gz and a .br file beside each file
                              --npm  also build an npm package in dist/npm/
                              --scorm  also build a SCORM 1.2 package for Moodle and others, of all or these lessons
+  cargo xtask release      write the site, the kit, the single file and the npm package to target/release-files/
   cargo xtask record [REV] record the latest commit, or REV, as a release that the tests keep working
   cargo xtask measure [--brief] [PART…]
                            measure the built page in Chromium: load, again, actions, frames, diagram, hour, share, embed
@@ -135,8 +138,8 @@ fn enter_repository() -> Result<PathBuf> {
 fn dispatch(args: &[&str], caller: &Path) -> Result<ExitCode> {
     // The output of the other commands is a result, which may go into a file.
     if let [
-        "serve" | "test" | "dist" | "record" | "fmt" | "before-build" | "pictures" | "browsers" | "measure"
-        | "walk",
+        "serve" | "test" | "dist" | "release" | "record" | "fmt" | "before-build" | "pictures" | "browsers"
+        | "measure" | "walk",
         ..,
     ] = args
     {
@@ -153,6 +156,7 @@ fn dispatch(args: &[&str], caller: &Path) -> Result<ExitCode> {
         ["fmt"] => exit_code(lint::format(&mut Toolbox::new())),
         ["translate"] => exit_code(translate(&mut Toolbox::new())),
         ["dist", options @ ..] => exit_code(dist::dist(&mut Toolbox::new(), &dist::Options::parse(options)?)),
+        ["release"] => exit_code(release::release(&mut Toolbox::new())),
         ["record"] => exit_code(record::record(&Toolbox::new(), "HEAD")),
         ["record", revision] => exit_code(record::record(&Toolbox::new(), revision)),
         ["measure", parts @ ..] => with_page(needs::TO_OPEN, "tests/page/measure.mjs", parts),

@@ -187,6 +187,7 @@ fn find_package(package: Package, tools: &mut Toolbox) -> Result<bool> {
         Package::Java => output("javac", "-version").is_some(),
         Package::Rsvg => has("rsvg-convert"),
         Package::Hugo => has("hugo"),
+        Package::Wine => has("wine") && has("x86_64-w64-mingw32-gcc"),
         Package::Firefox => has("firefox-esr") || has("firefox"),
         Package::WebKit => ["WebKitWebDriver", "xvfb-run", "xauth"].into_iter().all(has),
     })

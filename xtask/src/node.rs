@@ -4,6 +4,7 @@ use std::env;
 use std::fs;
 
 use crate::Result;
+use crate::download;
 use crate::package_manager;
 use crate::run;
 use crate::setup;
@@ -39,7 +40,7 @@ pub fn download(tools: &Toolbox, version: &str) -> Result<()> {
     let server = env::var("NODEJS_ORG_MIRROR").unwrap_or("https://nodejs.org/dist".to_owned());
     let [archive, _] = System::current().archives(env::consts::ARCH);
     let url = format!("{}/v{version}/node-v{version}-{archive}", server.trim_end_matches('/'));
-    setup::download(tools, &format!("nodejs={version}"), &url, &setup::root("node", version)?)
+    download::install(tools, &format!("nodejs={version}"), &url, &setup::root("node", version)?)
 }
 
 /// These tools, but with the oldest Node.js.

@@ -137,7 +137,14 @@ fn diagnose(log: &str) -> String {
              you use a proxy, and run the command again."
         );
     }
-    match find(&["error"]) {
+    // npm has a code in its first line, the reason in the next, and advice after that.
+    let npm_lines =
+        log.lines().filter_map(|line| line.strip_prefix("npm error ").or(line.strip_prefix("npm ERR! ")));
+    let is_reason = |line: &&str| {
+        line.contains(' ')
+            && !["code ", "syscall ", "path ", "errno "].iter().any(|field| line.starts_with(field))
+    };
+    match npm_lines.map(str::trim).find(is_reason).or(find(&["error"])) {
         Some(line) => format!("“{line}”; fix that and run the command again."),
         None => "the log shows no error; check it and run the command again.".to_owned(),
     }
@@ -151,6 +158,12 @@ fn capitalized(sentence: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_reason_of_npm_is_in_its_first_lines() {
+        let log = "npm error code EPERM\nnpm error\nnpm error operation not permitted\nnpm error A complete log of this run can be found in";
+        assert!(diagnose(log).starts_with("“operation not permitted”"));
+    }
 
     #[test]
     fn durations_are_shown_in_seconds_or_minutes() {

@@ -94,6 +94,8 @@ pub fn serve(options: &Options) -> Result<ExitCode> {
         }
         sources.wait_for_change(Path::new("."));
         print("A file has changed …");
+        // It may be the lock of npm.
+        missing = needs::missing(&mut tools, &[needs::PRODUCT])?;
     }
     Ok(ExitCode::SUCCESS)
 }

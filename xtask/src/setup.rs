@@ -3,14 +3,14 @@
 use std::env;
 use std::fs;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
-use std::io;
+
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::Result;
 use crate::conda;
 use crate::run;
-use crate::system::{self, System};
+use crate::system::System;
 use crate::toolbox::Toolbox;
 
 /// Rust's compilation target for browsers.
@@ -34,13 +34,8 @@ pub struct PinnedTool {
 pub const WASM_BINDGEN: PinnedTool =
     PinnedTool { package: "xtask/bindgen", conda: false, ..tool("wasm-bindgen", "0.2.126") };
 /// The complete wasm-bindgen, with the runner for tests in a browser.
-pub const WASM_BINDGEN_TESTS: PinnedTool = PinnedTool {
-    program: "wasm-bindgen-test-runner",
-    package: "wasm-bindgen-cli",
-    // It locks crates that are too new for some registry mirrors. Its default features are for websites with HTTPS.
-    options: &["--no-default-features", "--config", "profile.dev.package.walrus.opt-level=1"],
-    ..WASM_BINDGEN
-};
+pub const WASM_BINDGEN_TESTS: PinnedTool =
+    PinnedTool { program: "wasm-bindgen-test-runner", package: "xtask/runner", ..WASM_BINDGEN };
 /// Runs tests in a browser.
 pub const WASM_PACK: PinnedTool = tool("wasm-pack", "0.14.0");
 /// Only a test of `Trunk.toml` needs it. This is the latest release that compiles with Rust 1.95.
@@ -147,31 +142,6 @@ pub fn find(tools: &mut Toolbox, root: &Path, works: impl Fn(&Toolbox) -> bool) 
     [tools.clone(), tools.with(root)].into_iter().find(works).map(|found| *tools = found).is_some()
 }
 
-/// Installs a package from conda-forge, or else its makers' archive. Neither needs root.
-pub fn download(tools: &Toolbox, package: &str, url: &str, root: &Path) -> Result<()> {
-    let log = log("download")?;
-    let conda = conda::install(tools, package, root);
-    if conda.is_some_and(|mut conda| run::logged(&mut conda, &format!("downloading {package}"), &log).is_ok())
-    {
-        return Ok(());
-    }
-    // An interrupted download must not look like an installation.
-    let partial = root.with_added_extension("partial");
-    let cannot = |error: io::Error| format!("can't write {}: {error}.", root.display());
-    fs::create_dir_all(&partial).map_err(cannot)?;
-    let mut curl = tools.command("curl");
-    curl.args(["--fail", "--location", "--connect-timeout", "10", "--output", "archive", url]);
-    run::logged(curl.current_dir(&partial), &format!("downloading {url}"), &log)?;
-    let mut tar = Command::new(System::current().tar(system::folder_in));
-    run::logged(
-        tar.args(["-xf", "archive", "--strip-components", "1"]).current_dir(&partial),
-        "unpacking it",
-        &log,
-    )?;
-    let _ = fs::remove_dir_all(root);
-    fs::remove_file(partial.join("archive")).and_then(|()| fs::rename(&partial, root)).map_err(cannot)
-}
-
 /// Whether Rust's standard library for a target is installed.
 pub fn has_target(tools: &Toolbox, target: &str) -> bool {
     let libraries = ["--print", "target-libdir", "--target", target];
@@ -267,9 +237,12 @@ mod tests {
     #[test]
     fn our_wasm_bindgen_has_the_version_of_the_crate() {
         let [page, ours] = [include_str!("../../Cargo.lock"), include_str!("../bindgen/Cargo.lock")];
-        for (lock, name) in
-            [(page, "wasm-bindgen"), (ours, "wasm-bindgen-lean"), (ours, "wasm-bindgen-cli-support")]
-        {
+        for (lock, name) in [
+            (page, "wasm-bindgen"),
+            (ours, "wasm-bindgen-lean"),
+            (ours, "wasm-bindgen-cli-support"),
+            (include_str!("../runner/Cargo.lock"), "wasm-bindgen-cli"),
+        ] {
             assert!(
                 lock.contains(&format!("name = \"{name}\"\nversion = \"{}\"", WASM_BINDGEN.version)),
                 "{name}"

@@ -34,6 +34,7 @@ pub enum Package {
     Hugo,
     Firefox,
     WebKit,
+    Wine,
 }
 
 impl Package {
@@ -50,6 +51,7 @@ impl Package {
             Package::Hugo => "Hugo",
             Package::Firefox => "Firefox",
             Package::WebKit => "WebKitGTK's driver with Xvfb",
+            Package::Wine => "Wine with MinGW's linker",
         }
     }
 
@@ -67,6 +69,7 @@ impl Package {
             Package::Hugo => ["hugo", "hugo", "hugo", "hugo", "hugo", "Hugo.Hugo"],
             Package::Firefox => ["firefox-esr", "firefox", "firefox", "firefox", "", ""],
             Package::WebKit => ["webkit2gtk-driver xvfb xauth", "webkit2gtk-driver xvfb xauth", "", "", "", ""],
+            Package::Wine => ["wine wine64 gcc-mingw-w64-x86-64-win32", "wine wine64 gcc-mingw-w64-x86-64-win32", "", "", "", ""],
         }
     }
 }
@@ -207,7 +210,16 @@ impl System {
         }
     }
 
-    /// The program that unpacks those. The `tar` of Git for Windows can't read a zip archive.
+    /// The command that prints the SHA-256 sum of a file.
+    pub fn sha256_command(self, file: &str) -> Vec<&str> {
+        match self {
+            Windows => vec!["certutil", "-hashfile", file, "SHA256"],
+            MacOs => vec!["shasum", "-a", "256", file],
+            _ => vec!["sha256sum", file],
+        }
+    }
+
+    /// The program that unpacks an archive. The `tar` of Git for Windows can't read a zip archive.
     pub fn tar(self, folder_in: Folders) -> PathBuf {
         match (self, folder_in("SystemRoot")) {
             (Windows, Some(root)) => root.join("System32/tar.exe"),

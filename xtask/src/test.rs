@@ -16,6 +16,7 @@ mod packages;
 mod parts;
 mod suites;
 mod times;
+mod wine;
 
 use std::env;
 use std::fs;
@@ -211,7 +212,7 @@ mod tests {
     fn the_guide_for_contributors_has_every_part() {
         for part in &PARTS {
             assert!(
-                include_str!("../../CONTRIBUTING.md").contains(&format!("| `{}`", part.name)),
+                include_str!("../../tests/README.md").contains(&format!("| `{}`", part.name)),
                 "{}",
                 part.name
             );

@@ -3,7 +3,7 @@
 
 use std::fs;
 use std::io::{self, BufRead, BufReader, Write};
-use std::net::{TcpListener, TcpStream};
+use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 use std::thread;
@@ -41,13 +41,27 @@ fn answer(mut connection: &TcpStream, site: &Mutex<Site>) -> io::Result<()> {
     let words: Vec<&str> = head.iter().take(1).flat_map(|line| line.split(' ')).collect();
     let [method, target, _] = words[..] else { return Ok(()) };
     let site = lock(site).clone();
-    let (status, header, body) = site.response(target);
+    let mut hosts = head
+        .iter()
+        .filter_map(|line| line.split_once(':'))
+        .filter(|(name, _)| name.eq_ignore_ascii_case("host"));
+    let (status, header, body) = if hosts.all(|(_, host)| is_local(host.trim())) {
+        site.response(target)
+    } else {
+        ("403 Forbidden", content_type(".txt"), "Open this page by localhost or by an IP address.".into())
+    };
     let head = format!(
         "HTTP/1.1 {status}\r\n{header}\r\nContent-Length: {}\r\nCache-Control: no-cache\r\nConnection: close\r\n\r\n",
         body.len()
     );
     connection.write_all(head.as_bytes())?;
     connection.write_all(if method == "HEAD" { &[] } else { &body })
+}
+
+/// Whether a `Host` header is no name that another site could point at this machine, to read the compiler's errors.
+fn is_local(host: &str) -> bool {
+    let name = host.split(':').next().unwrap_or_default().to_ascii_lowercase();
+    name.rsplit('.').next() == Some("localhost") || name.starts_with('[') || name.parse::<Ipv4Addr>().is_ok()
 }
 
 impl Site {
@@ -63,6 +77,8 @@ impl Site {
                     [&*self.build, &progress::current().join("\n"), &self.error].join("\0").into(),
                 );
             }
+            // The worker of a site that was once hosted at this port then removes itself, with its stored pages.
+            "service-worker.js" => return ("410 Gone", content_type(".txt"), Vec::new()),
             ".serve/reload.js" => return found(name, include_bytes!("../../../www/serve/reload.js").into()),
             ".serve/tokens.css" => return found(name, fs::read("www/styles/tokens.css").unwrap_or_default()),
             _ => {}
@@ -106,6 +122,17 @@ fn content_type(file: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_worker_of_an_earlier_site_is_told_to_go() {
+        assert_eq!(Site::default().response("/service-worker.js").0, "410 Gone");
+    }
+
+    #[test]
+    fn a_name_that_others_control_is_no_local_host() {
+        assert!(["127.0.0.1:8080", "localhost", "raft.localhost:1", "[::1]:8080"].into_iter().all(is_local));
+        assert!(!["raft.example:8080", "localhost.example", "127.0.0.1.example"].into_iter().any(is_local));
+    }
 
     #[test]
     fn before_the_first_build_every_address_shows_the_progress() {

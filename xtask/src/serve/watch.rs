@@ -13,7 +13,9 @@ pub struct Sources(BTreeMap<PathBuf, Option<SystemTime>>);
 impl Sources {
     /// Those below a root that `Trunk.toml` watches.
     pub fn below(root: &Path) -> Sources {
-        let list = include_str!("../../../Trunk.toml").lines().find(|line| line.starts_with("watch = "));
+        let list = include_str!("../../../Trunk.toml")
+            .split_once("watch = [")
+            .and_then(|(_, rest)| rest.split(']').next());
         let mut sources = Sources::default();
         list.unwrap_or_default().split('"').skip(1).step_by(2).for_each(|path| sources.add(root.join(path)));
         sources
@@ -21,8 +23,8 @@ impl Sources {
 
     fn add(&mut self, path: PathBuf) {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        // Editors and Python leave files of their own.
-        if name.starts_with(['.', '#']) || name.ends_with('~') || name == "__pycache__" {
+        // Editors, Python and cargo leave files of their own.
+        if name.starts_with(['.', '#']) || name.ends_with('~') || name == "__pycache__" || name == "target" {
             return;
         }
         match fs::symlink_metadata(&path) {

@@ -40,7 +40,7 @@ const LAB: Input = Code("lab/");
 const RECORDINGS: Input = Paths("crates/incident/tests/");
 
 /// What each part of `test full` depends on, besides [`BUILD`].
-const INPUTS: [(&str, &[Input]); 12] = [
+const INPUTS: [(&str, &[Input]); 13] = [
     ("go", &[Paths("lab/adapters/go/ lab/examples/go/ tests/trace/loggers/ xtask/vet.sh")]),
     ("doc", &[Code(ALL_PACKAGES)]),
     ("adapters", &[NativeTests("lab/"), Paths("package www/write/")]),
@@ -60,6 +60,7 @@ const INPUTS: [(&str, &[Input]); 12] = [
         ],
     ),
     ("systems", &[Code(ALL_PACKAGES), NativeTests("lab/"), Paths("clippy.toml tests/Cargo.toml")]),
+    ("wine", &[NativeTests(ALL_PACKAGES)]),
     (
         "oldest-node",
         &[PROGRAM, SCRIPTS, MANUAL, Paths("biome.jsonc tsconfig.json"), ScriptTests(suites::FIRST_GROUP)],
@@ -158,14 +159,14 @@ mod tests {
             Vec::from_iter(parts.filter(|part| !affecting(part, &[file], &workspace).is_empty())).join(" ")
         };
         let all_but_go =
-            "doc adapters sweeps lessons site mutants tools systems oldest-node public-items clone";
+            "doc adapters sweeps lessons site mutants tools systems wine oldest-node public-items clone";
         for (file, parts) in [
             ("crates/raft/src/lib.rs", all_but_go),
             ("scenarios/log-figure-8.raft", all_but_go),
-            ("player/src/lib.rs", "doc sweeps lessons site mutants tools systems oldest-node clone"),
-            ("lab/adapters/rust/src/rules.rs", "doc adapters sweeps site mutants tools systems"),
-            ("tests/language/completion.rs", "sweeps clone"),
-            ("crates/exam/tests/reachable.rs", "sweeps"),
+            ("player/src/lib.rs", "doc sweeps lessons site mutants tools systems wine oldest-node clone"),
+            ("lab/adapters/rust/src/rules.rs", "doc adapters sweeps site mutants tools systems wine"),
+            ("tests/language/completion.rs", "sweeps wine clone"),
+            ("crates/exam/tests/reachable.rs", "sweeps wine"),
             ("tests/page/clock.mjs", "lessons site mutants tools oldest-node clone"),
             ("tests/page/layout.test.mjs", "lessons"),
             ("tests/page/crash.test.mjs", ""),

@@ -1,7 +1,8 @@
-//! The three groups of tests and their parts. `CONTRIBUTING.md` has the same as a table.
+//! The three groups of tests and their parts. `tests/README.md` has the same as a table.
 
 use super::elsewhere::{self, TARGETS};
 use super::suites::{self, Runner};
+use super::wine;
 use crate::Result;
 use crate::lint;
 use crate::needs::{Need, OTHER_BROWSERS, PRODUCT, PYTHON, RUSTFMT, TESTS, TO_BUILD, TO_OPEN};
@@ -60,7 +61,7 @@ const FOR_SHIPPED: &[&[Need]] = &[
 ];
 
 /// In each group the fast ones come first, so that simple mistakes show up early, and the page compiles meanwhile.
-pub static PARTS: [Part; 27] = [
+pub static PARTS: [Part; 28] = [
     Part {
         group: Group::Test,
         name: "format",
@@ -234,6 +235,13 @@ pub static PARTS: [Part; 27] = [
         about: "lints of xtask and raft-lab for Windows and macOS, and cargo's warnings for MSVC",
         needs: &[&[Need::Target(TARGETS[0]), Need::Target(TARGETS[1])]],
         run: elsewhere::systems,
+    },
+    Part {
+        group: Group::Full,
+        name: "wine",
+        about: "the native tests as programs for Windows, under Wine",
+        needs: &[&[Need::Target(TARGETS[0]), Need::System(Package::Wine)]],
+        run: wine::native,
     },
     Part {
         group: Group::Full,
