@@ -1,10 +1,8 @@
-# Publishes dist/ to GitHub Pages. docs/hosting.md says what to set in a fork.
+# Publishes dist/ to GitHub Pages. tests.yml calls it after the tests. docs/hosting.md says what to set in a fork.
 name: Pages
 
 on:
-  push:
-    branches: [main]
-  workflow_dispatch:
+  workflow_call:
 
 permissions: {}
 

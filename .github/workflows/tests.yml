@@ -19,8 +19,8 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    # `test full` takes up to an hour on two cores. Without conda, a first run compiles the tools for another 25 minutes.
-    timeout-minutes: 120
+    # `test full` takes up to two hours on two cores. Without conda, a first run compiles the tools for another 25 minutes.
+    timeout-minutes: 180
     container:
       # xtask installs the browsers with apt-get. On Ubuntu, they are snaps.
       image: rust:1.95.0-bookworm
@@ -44,11 +44,12 @@ jobs:
         with:
           node-version: 20
           package-manager-cache: false
+      # A cache that was hit isn't saved again, so the nightly run needs its own keys for its further tools.
       - name: Cache the tools
         uses: actions/cache@v5
         with:
           path: ~/.cache/raft-playground/tools
-          key: tests-tools-${{ hashFiles('Cargo.lock', 'xtask/src/*.rs', 'xtask/bindgen/src/*.rs') }}
+          key: tests-tools-${{ github.event_name }}-${{ hashFiles('Cargo.lock', 'xtask/src/*.rs', 'xtask/*/src/main.rs') }}
           # Each version of a tool has its own folder, so an older cache still helps.
           restore-keys: tests-tools-
       # Without restore-keys, because cargo never deletes old builds.
@@ -58,7 +59,7 @@ jobs:
           path: |
             /usr/local/cargo/registry
             target
-          key: tests-cargo-${{ hashFiles('rust-toolchain.toml', 'Cargo.*', 'xtask/*/Cargo.lock') }}
+          key: tests-cargo-${{ github.event_name }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.*', 'xtask/*/Cargo.lock') }}
       - if: github.event_name == 'push' || github.event_name == 'pull_request'
         run: .ci/run
       - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
@@ -70,6 +71,16 @@ jobs:
           name: test-failures
           path: target/test-failures
           if-no-files-found: ignore
+
+  # Only a commit whose tests have passed is published.
+  pages:
+    needs: test
+    if: github.event_name == 'push'
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    uses: ./.github/workflows/pages.yml
 
   # As a new user: without a cache, and with the browser that the system has.
   two-commands:
@@ -88,11 +99,26 @@ jobs:
         shell: bash
         timeout-minutes: 20
         run: |
+          # A new user has neither Node.js nor conda. Their folders hold other programs, too, so they are hidden behind ones that fail.
+          mkdir ~/hidden
+          for program in node conda; do
+            printf '#!/bin/sh\nexit 1\n' > ~/hidden/$program
+            chmod +x ~/hidden/$program
+            echo '@exit /b 1' > ~/hidden/$program.cmd
+          done
           touch serve.log
-          cargo xtask serve >> serve.log 2>&1 &
+          PATH=~/hidden:$PATH cargo xtask serve >> serve.log 2>&1 &
           until grep -E '^error|Raft Playground: ' serve.log; do sleep 5; done
-          cat serve.log
+          grep 'downloading https://nodejs.org' serve.log
           curl --fail --silent --output served.wasm http://127.0.0.1:8080/playground_bg.wasm
           node -e "new WebAssembly.Module(fs.readFileSync('served.wasm'))"
           kill $!
+      - if: always()
+        run: cat serve.log
       - run: cargo xtask test
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: test-failures-${{ matrix.system }}
+          path: target/test-failures
+          if-no-files-found: ignore
