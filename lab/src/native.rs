@@ -51,7 +51,9 @@ impl Platform for Native {
     }
 
     fn test_seeds(&self, seeds: Range<u64>, passes: &(dyn Fn(u64) -> bool + Sync)) {
-        parallel::map_until(seeds.start, seeds.end - seeds.start, passes, |passes| !passes);
+        /// Each of up to nine servers in a run has three pipes, and macOS often allows only 256 open files.
+        const MAX_RUNS_AT_ONCE: u64 = 7;
+        parallel::map_until(seeds.start, seeds.end - seeds.start, MAX_RUNS_AT_ONCE, passes, |passes| !passes);
     }
 
     fn announce(&self, line: &str) {

@@ -14,13 +14,14 @@ thread_local! {
 
 /// Runs `work` on all cores for `count` numbers from `from` on, and returns the results in order.
 pub(crate) fn map<T: Send>(from: u64, count: u64, work: impl Fn(u64) -> T + Sync) -> Vec<T> {
-    map_until(from, count, work, |_| false)
+    map_until(from, count, count, work, |_| false)
 }
 
 /// Like [`map`], but starts no further work after a result that `is_last`. All earlier numbers are done then.
 pub(crate) fn map_until<T: Send>(
     from: u64,
     count: u64,
+    max_workers: u64,
     work: impl Fn(u64) -> T + Sync,
     is_last: fn(&T) -> bool,
 ) -> Vec<T> {
@@ -41,7 +42,7 @@ pub(crate) fn map_until<T: Send>(
     };
     let cores = thread::available_parallelism().map_or(1, |cores| cores.get() as u64);
     let mut done: Vec<(u64, T)> = thread::scope(|scope| {
-        let workers: Vec<_> = (0..cores.min(count)).map(|_| scope.spawn(worker)).collect();
+        let workers: Vec<_> = (0..cores.min(count).min(max_workers)).map(|_| scope.spawn(worker)).collect();
         show_progress(&workers, &started, count);
         workers
             .into_iter()
