@@ -60,3 +60,11 @@ test("stopping the first sandbox removes the others, even if the runs have no en
   );
   assert.equal(removed.size, 7);
 });
+
+test("after a failure that doesn't repeat, all other seeds are still run", async () => {
+  const runJob = async ({ check }, onUpdate) => {
+    if (check.firstSeed === 2) onUpdate({ failure: { headline: "Once" } });
+    return { counts: { commits: check.runs - check.firstSeed + 1 } };
+  };
+  assert.equal((await runInParallel({ runJob }, { runs: 30 }, () => {}, 1)).counts.commits, 30);
+});

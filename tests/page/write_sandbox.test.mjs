@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import { after } from "node:test";
 import { linkTo } from "../../www/write/storage/link.js";
+import { EXERCISES } from "../../www/write/tasks/exercises.js";
 import { test } from "./test.mjs";
 import { start } from "./visit.mjs";
-import { editor, learner, result, textIn, write } from "./writing.mjs";
+import { editor, keepResults, learner, result, textIn, write } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -116,4 +117,24 @@ test("the frame runs nothing if it is opened with an origin", async () => {
   });
   await page.evaluate(() => frames[0].postMessage({ program: "1" }, "*"));
   assert.equal(await frame.evaluate("window.arrived.then(() => typeof worker)"), "undefined");
+});
+
+test("a failure that its replay contradicts counts only if it repeats in a new worker", async () => {
+  // In the sandbox's frame: only the first worker with this word gets another one.
+  const disturbOneWorker = () => {
+    const Original = Blob;
+    window.Blob = class extends Original {
+      constructor([script], options) {
+        if (script.includes?.('"calm"')) window.Blob = Original;
+        super([script.replace?.('"calm"', '"upset"') ?? script], options);
+      }
+    };
+  };
+  const failsOnce = (mood) =>
+    `if ("${mood}" === "upset" && !globalThis.hasFailed) { globalThis.hasFailed = true; throw new Error("Out of the blue"); }`;
+  const { page } = await learner(browser, `${site.url}?write=11`, { scripts: [keepResults, disturbOneWorker] });
+  await result(page);
+  assert.match(JSON.stringify(await write(page, `${failsOnce("upset")}\n${EXERCISES[10].solution}`)), /Out of the blue/);
+  await write(page, `${failsOnce("calm")}\n${EXERCISES[10].solution}`);
+  await page.locator(".result", { hasText: "followed Raft" }).waitFor();
 });

@@ -237,7 +237,12 @@ export class Judge {
       : { at: shown.end - REPLAY_TAIL_US, ...(stall || failure) };
     // With too few peers, any count is wrong, however right its line is.
     const variable = observations.has("peers") ? "peers" : found.variable;
-    yield { ...played, failure: { ...found, variable, observations: [...observations.values()] }, isDone: true };
+    yield {
+      ...played,
+      failure: { ...found, variable, observations: [...observations.values()] },
+      isContradicted: !stall && !replayed,
+      isDone: true,
+    };
   }
 
   /**

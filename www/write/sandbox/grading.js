@@ -37,9 +37,13 @@ export async function verdictOn(sandbox, name, text) {
   if (!NAMES.includes(name)) return FAILS;
   if (name === "all" && text.startsWith(PYTHON_MARK)) {
     await loadTask(PYTHON);
-    return (await passes(sandbox, PYTHON, text.slice(PYTHON_MARK.length))) ? PASSES : FAILS;
+    // A failure counts only if it repeats.
+    const check = () => passes(sandbox, PYTHON, text.slice(PYTHON_MARK.length));
+    return (await check()) || (await check()) ? PASSES : FAILS;
   }
   await loadTask(name);
   if (await passes(sandbox, name, text)) return PASSES;
-  return (await passes(sandbox, name, text, true)) ? PASSES_LEGACY_CHECK : FAILS;
+  if (!(await passes(sandbox, name, text, true))) return FAILS;
+  // No replay has confirmed the first failure.
+  return (await passes(sandbox, name, text)) ? PASSES : PASSES_LEGACY_CHECK;
 }

@@ -45,7 +45,10 @@ export async function runInParallel(sandbox, check, onUpdate, cores = navigator.
    * @type {{ seed: number, worker: Sandbox, earlyFailure?: JobUpdate, lastUpdate?: JobUpdate | null }[]}
    */
   const batches = [];
-  let [nextSeed, passed, isStopping] = [firstSeed, 0, false];
+  let nextSeed = firstSeed;
+  let passed = 0;
+  /** The batches that have failed or were stopped. One leaves again if its failure doesn't repeat in a new worker. */
+  const stoppers = new Set();
   const firstNotPassed = () => batches.find(({ lastUpdate }) => !lastUpdate || lastUpdate.failure);
   /** A failure arrives long before its replay. It is reported as soon as all earlier seeds have passed. */
   const reportEarlyFailure = () => {
@@ -56,16 +59,17 @@ export async function runInParallel(sandbox, check, onUpdate, cores = navigator.
   const runBatches = async (/** @type {Sandbox} */ worker) => {
     // An empty check waits until the worker has started, so that no seed is held up. From seed 1, it would play `RUN_FOR_REMARKS`.
     if (worker !== sandbox) await worker.runJob({ check: { ...check, scenes: [], firstSeed: 2, runs: 0 } });
-    while (!isStopping && nextSeed <= runs) {
+    while (!stoppers.size && nextSeed <= runs) {
       const size = nextSeed < firstSeed + SINGLE_SEED_RUNS ? 1 : BATCH_SIZE;
       const batchCheck = { ...check, scenes: [], firstSeed: nextSeed, runs: Math.min(nextSeed + size - 1, runs) };
       const index = batches.push({ seed: nextSeed, worker }) - 1;
       const batch = batches[index];
       nextSeed += size;
       batch.lastUpdate = await worker.runJob({ check: batchCheck }, (update) => {
-        if (update.replay && !isStopping) onUpdate(update);
+        if (update.replay && !stoppers.size) onUpdate(update);
         if (update.failure) {
-          [batch.earlyFailure, isStopping] = [update, true];
+          batch.earlyFailure = update;
+          stoppers.add(batch);
           reportEarlyFailure();
         }
         if (update.runs !== batch.seed) return;
@@ -73,8 +77,11 @@ export async function runInParallel(sandbox, check, onUpdate, cores = navigator.
         onUpdate({ runs: ++passed });
       });
       reportEarlyFailure();
-      if (batch.lastUpdate && !batch.lastUpdate.failure) continue;
-      isStopping = true;
+      if (batch.lastUpdate && !batch.lastUpdate.failure) {
+        stoppers.delete(batch);
+        continue;
+      }
+      stoppers.add(batch);
       const isNeeded = (/** @type {Sandbox} */ extraWorker) =>
         batches.slice(0, index).some(({ worker, lastUpdate }) => worker === extraWorker && !lastUpdate);
       if (batch.lastUpdate) release([...extraWorkers].filter((extraWorker) => !isNeeded(extraWorker)));

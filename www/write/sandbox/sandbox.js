@@ -82,6 +82,8 @@ export class Sandbox {
   /** @type {WorkerState | null} In an extra worker: the main sandbox's worker at the time when this one was handed out. */
   #originalWorker = null;
   #lastJobId = 0;
+  /** @type {Piece[] | undefined} The file that has had its second worker. */
+  #retriedFile;
 
   /** `onLoadError` is called if a download fails. @param {OpenFrame} openFrame */
   constructor(openFrame, language = "en", onLoadError = () => {}) {
@@ -195,6 +197,13 @@ export class Sandbox {
       worker.port.postMessage({ id, version, text, ...job });
       this.#restartWatchdog(worker);
     });
+    // The browser's engine may be at fault. A file gets only one new worker, so code that behaves differently each time still fails.
+    const isCurrent = worker === this.#worker && version === worker.version;
+    if (lastUpdate?.isContradicted && isCurrent && file !== this.#retriedFile) {
+      this.#retriedFile = file;
+      this.load(file);
+      return this.runJob(job, onUpdate);
+    }
     // An internal error may have left the interpreter unusable.
     if (this.#interpreter && lastUpdate?.failure?.kind === "Broken") worker.failure ??= lastUpdate.failure;
     // A frame whose worker is stuck may be stuck, too, so it is replaced.
