@@ -36,6 +36,7 @@
 //! | `reading` | where the reader is in the open scenario, and what was answered |
 //! | `playback` | playing, jumping, and statements that take time |
 //! | `replay` | the moves of a replay, and the first decision that its rule changes |
+//! | `editions`, `known` | line numbers and stored runs after a lesson's text has changed; what a lesson's reader can know |
 //! | `traffic` | which messages are routine, and which will arrive |
 //! | `names` | clients and values by the names that a scenario gives them |
 //! | `host_requests`, `undo`, `explain::caption`, `notices`, `progress`, `request`, `run` | state that the other modules change |

@@ -117,7 +117,10 @@ fn questions() -> String {
             let scenario = Scenario::parse(lesson.text()).expect(lesson.name);
             let [mut asked, mut replies] = [Vec::new(), Vec::new()];
             let mut letter = b'A' - 1;
-            for line in &scenario.lines {
+            for (place, line) in scenario.lines.iter().enumerate() {
+                let is_after_goal = scenario.lines[..place]
+                    .last()
+                    .is_some_and(|before| matches!(before.statement, Statement::Goal(_)));
                 match &line.statement {
                     Statement::Quiz(QuizLine::Ask(question)) => {
                         letter = b'A' - 1;
@@ -133,7 +136,7 @@ fn questions() -> String {
                     Statement::Quiz(QuizLine::OtherReply(reply)) => {
                         replies.push(format!("**other**: {reply}"))
                     }
-                    Statement::Goal(_) => asked.push("A task for the reader.".to_owned()),
+                    Statement::Label(label) if is_after_goal => asked.push(format!("Goal: {label}")),
                     _ => {}
                 }
             }

@@ -59,7 +59,7 @@ test("each lesson, list and page of the manual has a title and a description of 
   const pages = PAGES.filter((path) => /^(learn|chapter|questions|manual|glossary|paxos)\/(.*\/)?index\.html$/.test(path));
   assert.equal(
     pages.filter((path) => /^(manual\/.+\/|glossary|paxos)/.test(path)).length,
-    readdirSync("docs").filter((name) => name.endsWith(".md")).length,
+    readdirSync("docs").filter((name) => name.endsWith(".md") && name !== "README.md").length,
   );
   for (const pattern of [/(?<=<title>)[^<]+/, /(?<=name="description"\s+content=")[^"]+/]) {
     const all = pages.map((path) => read(path).match(pattern)[0]);

@@ -1,4 +1,4 @@
-// Makes a page of each file in docs/. The table of documents in README.md is the manual's table of contents.
+// Makes a page of each file in docs/. The table in docs/README.md is the manual's table of contents.
 import { copyFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { escaped, part, read, rootOf, write } from "./html.mjs";
@@ -19,7 +19,9 @@ const ANSWERS = /<!-- questions:[^]*<!-- \/questions -->/;
  */
 export function addManual(dist, site) {
   const groups = contents();
-  const files = readdirSync("docs").sort();
+  const files = readdirSync("docs")
+    .filter((file) => file !== "README.md")
+    .sort();
   const pages = files.filter((file) => file.endsWith(".md")).map((file) => [pathOf(file.slice(0, -3)), read(`docs/${file}`)]);
   const all = [["manual/", overview(groups)], ...pages];
   for (const [path, markdown] of all) write(join(dist, path, "index.html"), render(site, page(path, markdown, groups)));
@@ -68,9 +70,10 @@ function sorted(glossary, tag) {
 
 /** @returns {Group[]} */
 function contents() {
-  const table = part(read("README.md"), /^## Documentation\n[^#]*/m);
-  const groups = table.split(/^(?=\| \*\*)/m).slice(1);
-  const documents = /\[([^\]]+)\]\(docs\/([\w-]+)\.md\) \| (.*) \|$/gm;
+  const groups = read("docs/README.md")
+    .split(/^(?=\| \*\*)/m)
+    .slice(1);
+  const documents = /\[([^\]]+)\]\(([\w-]+)\.md\) \| (.*) \|$/gm;
   return groups
     .map((rows) => ({
       name: part(rows, /\w+/).replace(/^./, (first) => first.toUpperCase()),
