@@ -348,6 +348,11 @@ fn every_reason_has_a_sentence_a_rule_and_a_section() {
         assert!(detail.ends_with('.') && detail.starts_with(char::is_uppercase), "{headline}: {detail}");
         assert!(!detail.contains("  ") && !headline.contains("  "), "{headline}: {detail}");
         assert!(SECTIONS.contains(&reason.section()), "{}", reason.section());
+        // Only its step shows which rule an ignored message falls under.
+        let sentence = match reason {
+            Reason::IgnoredStaleReply { .. } => scenario::Staleness::OldTerm.explain(sentence.clone()),
+            _ => sentence.clone(),
+        };
         let source = sentence.source.expect("every rule has a source");
         assert_eq!((source.section, source.rule), (reason.section(), reason.rule().name()));
         assert!(!source.rule.is_empty());

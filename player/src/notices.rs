@@ -93,6 +93,9 @@ impl Player {
 
     /// Reports why something is not available.
     pub fn refuse(&mut self, why: Unavailable) {
+        if why == Unavailable::Request {
+            self.request.note_refusal();
+        }
         self.push_notice(why.sentence(), true, Until::Corrected(why));
     }
 

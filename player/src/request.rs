@@ -11,6 +11,8 @@ use crate::refusal::Unavailable;
 pub struct NextRequest {
     /// As typed.
     pub text: String,
+    /// The latest text that the visitor has tried to send in vain.
+    refused: Option<String>,
     /// The client that sends it. In free play, one-shot clients stand in for the first.
     pub client: ClientId,
     /// Whether the host page watches `C1`. Its visitor's requests must then come from that client.
@@ -24,6 +26,7 @@ impl Default for NextRequest {
         NextRequest {
             text: "set x 1".to_owned(),
             client: World::VISITOR,
+            refused: None,
             is_watched: Cell::new(false),
             tapped: None,
         }
@@ -41,6 +44,16 @@ impl NextRequest {
     /// What is wrong with it, if anything.
     pub fn error(&self) -> Option<OperationError> {
         parse(&self.text).err()
+    }
+
+    /// Notes that the visitor has tried to send it.
+    pub fn note_refusal(&mut self) {
+        self.refused = Some(self.text.clone());
+    }
+
+    /// Its error, once the visitor has tried to send it. Every request is wrong while it is being typed.
+    pub fn complaint(&self) -> Option<OperationError> {
+        if self.refused.as_ref() == Some(&self.text) { self.error() } else { None }
     }
 
     /// What it asks for.

@@ -13,7 +13,7 @@ use super::loading::{self, Sender};
 use super::prelude::*;
 use super::shared::allowed::locked;
 use super::shared::options::Options;
-use super::{Features, Page, exam, files, plan, scenarios, time};
+use super::{Features, Page, exam, files, look, plan, scenarios, time};
 use crate::features::shared::availability::CheckedCommand;
 use crate::features::shared::screen::Redraw;
 use sequel::Sequel;
@@ -33,18 +33,37 @@ impl Page {
         {
             screen.then(scenarios::Command::Correct(text.clone()));
         }
+        if let Some(route) = options.route.filter(|_| options.scenario.is_none()) {
+            page.begin_at(route, options);
+        }
         if let Some(form) = &options.plan {
-            screen.then(plan::Command::Open(form.clone()));
+            page.screen.then(plan::Command::Open(form.clone()));
         }
         if let Some(logs) = &options.logs {
-            screen.then(exam::Command::Open(logs.clone()));
-        }
-        if let Some(route) = options.route.filter(|_| options.scenario.is_none()) {
-            page.welcome();
-            page.screen.then(route.command());
+            page.screen.then(exam::Command::Open(logs.clone()));
         }
         page.change(|_| {});
         page
+    }
+
+    /// Opens a place of the site, and keeps what the other settings say.
+    fn begin_at(&mut self, route: Route, options: &Options) {
+        let is_free_play = matches!(route, Route::Playground | Route::Tool(_));
+        // The cluster of the start page has no load, and a moment of its own.
+        let has_own_run = options.load.is_some() || options.start.is_some() || options.pin.is_some();
+        if !has_own_run {
+            self.welcome();
+            if is_free_play {
+                self.player.play_freely();
+            }
+            self.player.set_playing(options.autoplay.unwrap_or(true));
+        }
+        match route {
+            // The commands of these two would begin to play.
+            Route::Playground => {}
+            Route::Tool(tab) => self.screen.then(look::Command::OpenByKey(tab)),
+            _ => self.screen.then(route.command()),
+        }
     }
 
     /// Carries out a command of the visitor and adds its side effects to `out`. If it is locked or not available, the

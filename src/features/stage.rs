@@ -1,7 +1,10 @@
 //! The picture of the cluster: clients, servers, links and messages, with tools for partitions and links.
 //!
 //! `picture` composes the stage from `inputs`, which decide what this visitor sees. `geometry` says where things stand, and
-//! `servers`, `clients`, `messages` and `network` draw them. There is no other drawing of a cluster.
+//! `servers`, `clients`, `messages` and `network` draw them. Only Figure 4 and incidents draw servers in their own way.
+//!
+//! `geometry` fits a ring or a row into the room that is left, and a label takes the first free place in the `Space`. What has changed
+//! since the step before comes from `player::marks` and `player::harm`, and never from a sentence.
 
 mod beside;
 mod clients;
@@ -48,8 +51,8 @@ pub struct State {
     traffic: Traffic,
     /// The size in pixels that the picture is laid out for.
     size: Option<(u32, u32)>,
-    /// Whether `size` is that of the first picture, and the browser is yet to measure the real one.
-    is_prerendered: bool,
+    /// The scene of the first picture and whether it is presented, while `size` is its size and the browser is yet to measure.
+    prerendered: Option<(Scene, bool)>,
     /// The real size. It is larger than `size` while the picture keeps the shape of the first one.
     measured: Option<(u32, u32)>,
     /// How many pixels at its left the inspector covers, while that is open.

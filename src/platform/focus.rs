@@ -65,6 +65,34 @@ fn focused(root: &HtmlElement) -> Option<HtmlElement> {
     if root.matches(":focus").unwrap_or(false) { Some(root.clone()) } else { find(root, ":focus") }
 }
 
+/// A button that was reached with the keyboard, and the elements around it from the inside out. They are noted before it may go away.
+#[derive(Default)]
+pub(crate) struct Surroundings(Vec<Element>);
+
+impl Surroundings {
+    pub(crate) fn of(root: &HtmlElement) -> Surroundings {
+        let button = find::<Element>(root, ":is(button, [role=button]):focus-visible");
+        Surroundings(std::iter::successors(button, |inner| inner.parent_element()).collect())
+    }
+
+    /// Gives the focus of a button that is gone to what its `data-heir` selects. Without that, the nearest control gets the focus if
+    /// it has fallen to the playground.
+    pub(crate) fn take_focus(&self, root: &HtmlElement) {
+        const CONTROL: &str = ":is(button, a[href], [tabindex='0']):not([inert] *)";
+        if let Some(heir) = self.0.first().and_then(|button| button.get_attribute("data-heir")) {
+            return put(root, Some(heir));
+        }
+        for around in self.0.iter().filter(|around| around.is_connected()) {
+            // A hidden control doesn't take it.
+            if root.matches(":focus").unwrap_or(false)
+                && let Some(control) = find::<HtmlElement>(around, CONTROL)
+            {
+                focus_without_scroll(&control);
+            }
+        }
+    }
+}
+
 /// The way back for the focus, after a shortcut or a dialog has moved it.
 #[derive(Default)]
 pub(crate) struct FocusHistory {

@@ -3,12 +3,13 @@
 //     node tests/page/browsers.mjs [--brief] [firefox] [webkit]
 //
 // The main tests run in Chromium. These check that a visitor's first steps work in other browsers, too. The script
-// prints a summary, and exits with 1 if a test failed. --brief runs only the last two tests.
+// prints a summary, and exits with 1 if a test failed. --brief runs only the last two tests, and `JOURNEYS=drag` those that match.
 import assert from "node:assert/strict";
 import { EXERCISES } from "../../www/write/tasks/exercises.js";
 import { changed } from "../judge/python/programs.mjs";
 import { assertNativeHistories } from "./histories.mjs";
 import { startHost } from "./host.mjs";
+import { withoutPolicy } from "./layout/framed.mjs";
 import { serveDist } from "./serve.mjs";
 import { BROWSERS, open } from "./webdriver.mjs";
 import { RAFT } from "./writing.mjs";
@@ -43,6 +44,12 @@ async function pausedCluster(browser, site) {
   const paused = await browser.run(state);
   assert.equal(paused.playing, false, "the space bar pauses");
   return paused;
+}
+
+/** Returns the leader. */
+async function freePlay(browser, site) {
+  await browser.goTo(`${site.url}playground/?seed=3&autoplay=false`);
+  return browser.until(leader);
 }
 
 async function scrubToTheMiddle(browser) {
@@ -200,6 +207,70 @@ const JOURNEYS = {
     assert.ok((await browser.run(state)).events >= paused.events, "End goes to the end again");
   },
 
+  async "a drag that strays from the timeline selects no text"(browser, site) {
+    await freePlay(browser, site);
+    const { x, y, height } = await browser.run(box, "[data-tape]");
+    await browser.drag([x + 40, y + height / 2], [x + 60, y - 60], [x + 200, y - 200], [x + 400, y - 400], [x + 100, 20]);
+    assert.equal(await browser.run(() => String(getSelection())), "");
+  },
+
+  async "Share is as high as its content"(browser, site) {
+    await freePlay(browser, site);
+    await browser.run(() => document.querySelector("[data-control=share]").click());
+    await browser.until(find, "dialog.share[open] input");
+    const spare = await browser.run(() => {
+      const dialog = document.querySelector("raft-playground").shadowRoot.querySelector("dialog.share");
+      const before = dialog.offsetHeight;
+      dialog.style.cssText = "inset: 0 auto auto 0; height: auto";
+      return before - dialog.offsetHeight;
+    });
+    assert.equal(spare, 0);
+  },
+
+  async "the desk has no empty first column"(browser, site) {
+    await browser.goTo(`${site.url}learn/safety-you-vote/`);
+    await browser.until(state);
+    for (let steps = 0; steps < 20 && !(await browser.run(find, ".desk")); steps += 1) await browser.press("PageDown");
+    const { width } = await browser.run(box, ".desk .side");
+    assert.ok(width <= 1, `it has ${width} px`);
+  },
+
+  async "leaving the full screen ends the presentation"(browser, site) {
+    await freePlay(browser, site);
+    await browser.press("P");
+    await browser.until(() => Boolean(document.fullscreenElement));
+    // That is what Escape does, but not a key from WebDriver.
+    await browser.run(() => void document.exitFullscreen());
+    await browser.until(find, ".app:not([data-presenting])");
+  },
+
+  async "an early tap on Let me play leads to the same picture as a late one"(browser, site) {
+    const picture = async (path) => {
+      await browser.goTo(site.url + path);
+      await browser.until(state);
+      if (!path) await clickOn(browser, '[data-control="let-me-play"]');
+      await browser.until(find, '[data-control="send"]');
+      await browser.run(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+      return browser.run(() =>
+        document.querySelector("raft-playground").shadowRoot.querySelector(".picture svg[role]").getAttribute("viewBox"),
+      );
+    };
+    const tap = `document.querySelector("raft-playground").shadowRoot.querySelector("[data-control=let-me-play]").click()`;
+    const late = await picture("");
+    site.pages.set("/index.html", `${withoutPolicy(await (await fetch(site.url)).text())}<script>${tap}</script>`);
+    const early = await picture("?early").finally(() => site.pages.clear());
+    assert.equal(early, late);
+  },
+
+  async "the focus goes from Restart on the stage to its server"(browser, site) {
+    const first = await freePlay(browser, site);
+    await browser.press(String(first), "c", "Escape", "Tab");
+    await browser.until(find, ".plate.restart");
+    await browser.run(() => document.querySelector("raft-playground").shadowRoot.querySelector(".plate.restart").focus());
+    await browser.press("Enter");
+    await browser.until(find, `[data-server="${first}"]:focus`);
+  },
+
   async "an action in the past opens a branch, and Ctrl+Z undoes it"(browser, site) {
     const paused = await pausedCluster(browser, site);
     await scrubToTheMiddle(browser);
@@ -245,6 +316,7 @@ async function goThrough(setting) {
   try {
     await browser.resize(1280, 900);
     for (const [sentence, journey] of Object.entries(JOURNEYS).slice(process.argv.includes("--brief") ? -2 : 0)) {
+      if (!sentence.match(process.env.JOURNEYS ?? "")) continue;
       try {
         await journey(browser, site);
         passed += 1;

@@ -4,7 +4,7 @@
 /** Runs in the page before its own scripts and after timers.mjs, so it refers to nothing outside itself. */
 export function installClock() {
   // An iframe keeps the browser's time: a test waits in the page, and could not let the iframe's time pass.
-  if (window !== window.top) return;
+  if (window !== window.parent) return;
   const FRAME_MS = 1000 / 60;
   /** While time stands still, a frame only shows what the test has done. */
   const STILL_MS = 40;

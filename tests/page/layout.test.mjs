@@ -1,9 +1,8 @@
 // Lessons, free play and the pages of the course fit every screen. layout/rules.mjs has the rules, and layout/screens.mjs the screens.
-import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { after } from "node:test";
 import { IS_WHOLE, LESSONS } from "../sweep.mjs";
-import { freePlay, hasPages, lessons, PAGES, pages, SCREENS } from "./layout/screens.mjs";
+import { assertFits, freePlay, hasPages, lessons, PAGES, pages, SCREENS } from "./layout/screens.mjs";
 import { test } from "./test.mjs";
 import { start } from "./visit.mjs";
 
@@ -27,18 +26,6 @@ function lessonsOn(screen) {
   const crowded = CROWDED.filter((_, index) => (index + SCREENS.indexOf(screen)) % CROWDED.length < (isTight ? 3 : 1));
   if (!IS_WHOLE) return LESSONS.filter((lesson) => crowded.includes(lesson) || (isTight && isDrawn(lesson, screen, 100)));
   return LESSONS.filter((lesson) => ARE_CHOSEN || isTight || CROWDED.includes(lesson) || isDrawn(lesson, screen, 6));
-}
-
-/** `FAULTS=100` shows more of them. */
-async function assertFits(t, stops) {
-  const found = [];
-  let screens = 0;
-  for await (const { label, faults } of stops) {
-    screens += 1;
-    found.push(...faults.map((fault) => `${label}: ${fault}`));
-  }
-  t.diagnostic(`${screens} screens, ${found.length} faults`);
-  assert.deepEqual(found.slice(0, Number(process.env.FAULTS ?? 30)), []);
 }
 
 // `SCREENS=embed` measures only the screens whose names match.

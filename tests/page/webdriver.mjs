@@ -5,7 +5,7 @@ import { readdirSync } from "node:fs";
 import { freePort } from "../command.mjs";
 
 /** The time limit for a driver to start, and for a condition in the page. */
-const PATIENCE_MS = 60_000;
+const PATIENCE_MS = Number(process.env.LIMIT_MS ?? 60_000);
 
 /** The keys without a character, by their names in the DOM. */
 const KEYS = {

@@ -25,6 +25,8 @@ const DOWNLOAD = "raft-playground-download";
 const SAVE_PICTURE = "raft-playground-save-picture";
 /** With these events, visitors change something. */
 const ACTIONS = ["pointerdown", "click", "keydown", "change", "drop", "paste"];
+/** The timeline, a diagram or a drawing, while the pointer is down on it. */
+const DRAGGED = ":is(.track, .diagram, svg):active";
 /** A running playground adapts to a change of these settings, and keeps its cluster. */
 const ADAPTABLE = ["speed", "panels", "controls"];
 
@@ -169,6 +171,9 @@ export class PlaygroundRun extends Run {
     addEventListener(PANIC, onPanic, { signal });
     document.addEventListener("keydown", (event) => this.#onPageKey(event), { signal });
     for (const type of ACTIONS) root.addEventListener(type, () => this.saveCheckpoint(), { signal, capture: true });
+    // WebKit selects the text that a drag strays over, although what is dragged has `user-select: none`.
+    const keepDragging = (/** @type {Event} */ event) => root.querySelector(DRAGGED) && event.preventDefault();
+    for (const target of [root, document]) target.addEventListener("selectstart", keepDragging, { signal });
     const onDownload = (/** @type {Event} */ event) => {
       const { detail } = /** @type {CustomEvent} */ (event);
       detail.push(import("./downloads.js").then(({ download }) => download(detail[0], detail[1])));

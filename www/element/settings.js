@@ -48,7 +48,9 @@ export class Settings {
     const query = new URLSearchParams(this.ownsAddress ? this.#search : "");
     // The allowed origins are not a setting of the playground: see www/embed/frame.js.
     query.delete("origin");
-    for (const name of names) {
+    // The site's own `load` is for the addresses without a place. At a place, the visitor sends the requests.
+    const isAtPlace = query.has("at");
+    for (const name of names.filter((name) => !(isAtPlace && name === "load"))) {
       const value = this.#host.getAttribute(name);
       if (value !== null && !query.has(name) && !(name === "scenario" && scenarioIn(value))) query.append(name, value);
     }

@@ -212,7 +212,6 @@ impl Feed {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
 
     /// The rule that is cited for the last ignored message.
     fn cited(lines: &str) -> Option<&'static str> {

@@ -85,7 +85,11 @@ impl Player {
         if 0 < skipped {
             summary += language::gap();
             summary += &match total {
-                1 => tr!("{skipped} of 1 action were skipped, because they were not possible."),
+                1 => tr!("The only action was skipped, because it was not possible."),
+                _ if skipped == 1 => tr!(
+                    "1 of {} actions was skipped, because it was not possible.",
+                    text::thousands(total as u64)
+                ),
                 _ => tr!(
                     "{skipped} of {} actions were skipped, because they were not possible.",
                     text::thousands(total as u64)

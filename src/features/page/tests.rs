@@ -642,3 +642,18 @@ fn the_focus_moves_from_a_message_to_its_receiver() {
     update(&mut page, Command::Time(time::Command::NextEvent));
     assert_eq!(page.focus_after_loss(), Focus::Root);
 }
+
+#[test]
+fn a_request_gets_its_complaint_when_it_is_sent_and_not_while_it_is_typed() {
+    let mut page = Page::new(&Options::default(), 1, Vec::new());
+    let mut complains_after = |command: Command| {
+        page.update(command, &mut Vec::new());
+        page.player.request.complaint().is_some()
+    };
+    let typing = |text: &str| crate::features::server::Command::TypeRequest(text.to_owned()).into();
+    assert!(
+        !complains_after(crate::features::stage::Command::Compose.into()) && !complains_after(typing("y"))
+    );
+    assert!(complains_after(crate::features::stage::Command::Send.into()));
+    assert!(!complains_after(typing("y=")));
+}

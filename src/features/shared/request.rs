@@ -13,7 +13,7 @@ pub(crate) fn form(
     on: &Callback<Command>,
 ) -> Html {
     let (command, refusal) = cx.checked(command);
-    let error = cx.player.request.error().map(error_text);
+    let error = cx.player.request.complaint().map(error_text);
     field("Request", &cx.player.request.text, error.as_deref(), command, refusal, typed, on)
 }
 

@@ -109,8 +109,9 @@ impl CommandHandler<State> for Command {
             Command::Read => player.request.read().is_err(),
             _ => false,
         };
-        // The field already says what is wrong.
+        // The field says what is wrong.
         if is_invalid && state.composing.is_some() {
+            player.request.note_refusal();
             return screen.focus(Focus::Request);
         }
         let ends_composing = sends || matches!(self, Command::Clear | Command::TapReceipt(_));
@@ -145,12 +146,15 @@ impl CommandHandler<State> for Command {
                 let is_close = state.size.is_some_and(|kept| width < 2 * kept.0 || height < 2 * kept.1);
                 state.measured = Some((width, height));
                 state.glides = false;
-                if !(std::mem::take(&mut state.is_prerendered) && fits && is_close) {
+                // Such a tap may also have led to another screen, which has nothing of the first picture.
+                let is_same_screen = state.prerendered.take() == Some((player.scene, player.is_presenting));
+                if !(is_same_screen && fits && is_close) {
                     state.size = state.measured;
                 }
             }
             Command::KeepShape(width, height) => {
-                (state.size, state.is_prerendered) = (Some((width, height)), true)
+                state.size = Some((width, height));
+                state.prerendered = Some((player.scene, player.is_presenting));
             }
             Command::Cover(width) => state.covered = width,
             Command::CancelTool => state.tool = None,

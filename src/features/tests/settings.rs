@@ -330,3 +330,24 @@ fn the_end_is_where_the_scenario_ends_or_the_latest_moment_if_that_is_later() {
     let failed = open_with("start=end", Some("wait 1s\nexpect S1 is crashed\nwait 1s\n"));
     assert_eq!(now_us(&failed), 1_000_000, "a scenario ends at a line that fails");
 }
+
+#[test]
+fn a_setting_has_its_effect_on_each_page_with_a_cluster_of_ones_own() {
+    let effects: [(&str, Effect); 9] = [
+        ("autoplay=false", |page| !page.player.is_playing()),
+        ("paused", |page| !page.player.is_playing()),
+        ("load=100ms", |page| page.world().setup().load_interval.is_some()),
+        ("start=2s", |page| page.world().now().as_micros() == 2_000_000 && !page.player.is_playing()),
+        ("servers=3", |page| page.world().hosts().len() == 3),
+        ("seed=9", |page| page.player.seed() == 9),
+        ("speed=10", |page| !page.player.speed().is_auto()),
+        ("present", |page| page.player.is_presenting),
+        ("logs=1/1/1", |page| page.player.scene == Scene::Exam),
+    ];
+    type Effect = fn(&Page) -> bool;
+    for place in ["playground/", "tools/world/", "help/"] {
+        for (setting, has_effect) in effects {
+            assert!(has_effect(&open(&format!("at={place}&{setting}"))), "{place}?{setting}");
+        }
+    }
+}

@@ -1,4 +1,5 @@
 // The screens that are measured, and the visits on each. A visit yields the `page` at each stop, with its `label` and `faults`.
+import assert from "node:assert/strict";
 import { installRuler } from "../layout.mjs";
 import { drawn, ready, shows } from "../visit.mjs";
 import { missingMarks } from "./subjects.mjs";
@@ -129,4 +130,16 @@ export async function* pages(site, screen, paths) {
     else yield* tour(visit, "welcome");
     await visit.close();
   }
+}
+
+/** Fails with the faults of a visit. `FAULTS=100` shows more of them. */
+export async function assertFits(t, stops) {
+  const found = [];
+  let screens = 0;
+  for await (const { label, faults } of stops) {
+    screens += 1;
+    found.push(...faults.map((fault) => `${label}: ${fault}`));
+  }
+  t.diagnostic(`${screens} screens, ${found.length} faults`);
+  assert.deepEqual(found.slice(0, Number(process.env.FAULTS ?? 30)), []);
 }

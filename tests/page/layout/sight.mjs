@@ -20,8 +20,20 @@ export function sightOf(root) {
   const excess = (box, frame) => Math.max(frame.left - box.left, frame.top - box.top, box.right - frame.right, box.bottom - frame.bottom);
   const middle = ({ left, top, right, bottom }) => ({ x: (left + right) / 2, y: (top + bottom) / 2 });
   const grown = ({ left, top, right, bottom }, by) => ({ left: left - by, top: top - by, right: right + by, bottom: bottom + by });
+  /** Firefox adds the room that the sharpest corner of a stroke could take. */
+  const countsStrokes = CSS.supports("-moz-appearance: none");
+  function withoutStroke(shape) {
+    const { x, y, width, height } = shape.getBBox();
+    const matrix = shape.getScreenCTM();
+    if (!matrix) return grown(new DOMRect(), 0);
+    const corners = [x, x + width].flatMap((across) => [y, y + height].map((down) => new DOMPoint(across, down).matrixTransform(matrix)));
+    return grown(new DOMQuad(...corners).getBounds(), 0);
+  }
   /** Unlike a `DOMRect`, it is cheap to read. */
-  const boxOf = (element) => grown(element.getBoundingClientRect(), 0);
+  const boxOf = (element) =>
+    countsStrokes && element instanceof SVGGraphicsElement && element.ownerSVGElement
+      ? withoutStroke(element)
+      : grown(element.getBoundingClientRect(), 0);
 
   /** Each element that is drawn, with the part of the window that shows it `now`, and the part that scrolling can `reach`. */
   const drawn = new Map();
@@ -68,7 +80,7 @@ export function sightOf(root) {
 
   function addText(element, words, boxes, style, clip) {
     const matrix = element.getScreenCTM?.();
-    const letters = parseFloat(style.fontSize) * (matrix ? Math.hypot(matrix.a, matrix.b) : element.currentCSSZoom);
+    const letters = parseFloat(style.fontSize) * (matrix ? Math.hypot(matrix.a, matrix.b) : (element.currentCSSZoom ?? 1));
     if (letters === 0 || alphaOf(matrix ? style.fill : style.color) === 0) return;
     // A line with an ellipsis comes twice: whole, and shortened.
     const isNew = (box, index) => box.left !== boxes[index - 1]?.left || box.top !== boxes[index - 1].top;

@@ -141,6 +141,7 @@ fn page(audience: Audience, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html
                         <ul>{ for entries.into_iter().map(|one| entry(one, cx, on)) }</ul>
                     </section>
                 }
+                { (audience == Audience::Lecturers).then(from_raftscope) }
                 if let Some(root) = cx.screen.root() {
                     <ul><li>
                         <a href={page_href("manual/", root, &cx.screen.location.address)}>{ "The manual" }</a>
@@ -149,6 +150,28 @@ fn page(audience: Audience, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html
                 }
             </div>
         </div>
+    }
+}
+
+/// Many lecturers have taught with RaftScope, the picture on Raft's own site.
+fn from_raftscope() -> Html {
+    const HABITS: [(&str, &str); 7] = [
+        ("Click a server for its state", "Tap it. You also see the cluster as it knows it"),
+        ("Stop, resume, time out, request", "Crash, Restart, Time out and Send here, on its card"),
+        ("Drop a message", "Tap it, and choose Drop"),
+        ("C: a request to the leader", "Send"),
+        ("A and T: align or spread the timers", "Align and Stagger, under Details"),
+        ("Space, and the slider for time", "Space, and the timeline. Step goes to the next decision"),
+        ("F: fork, and discard the future", "Act in the past. The old future stays, as a branch"),
+    ];
+    html! {
+        <section>
+            <h3>{ "If you know RaftScope" }</h3>
+            <table class="habits">
+                <tr><th scope="col">{ "There" }</th><th scope="col">{ "Here" }</th></tr>
+                for (there, here) in HABITS { <tr><td>{ there }</td><td>{ here }</td></tr> }
+            </table>
+        </section>
     }
 }
 

@@ -51,7 +51,7 @@ pub(crate) fn requests_card(cx: &FeatureContext<State>, on: &Callback<Command>) 
 
 /// Why the field can't be sent, in the notation of its hint.
 fn error(player: &Player) -> Option<String> {
-    Some(match (player.request.error()?, player.request.read().map(|read| read.key())) {
+    Some(match (player.request.complaint()?, player.request.read().map(|read| read.key())) {
         (_, Ok(key)) => tr!("To read {key}, press Read. To write it, type {key}=42"),
         (OperationError::NotAnOperation(text), _) => tr!("“{text}” is not a request: type 42, y=5 or x+1"),
         (error, _) => error_text(error),

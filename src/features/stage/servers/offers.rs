@@ -71,9 +71,16 @@ pub(crate) fn draw(
 ) -> Html {
     let (onclick, onkeydown) = press_handlers(on, command.clone(), false);
     let target = target(Rect::new(*at, plate.size), layout);
+    // It goes away when it is pressed.
+    let heir = match command {
+        Command::Server(server::Command::RestartOne(server) | server::Command::CrashOne(server)) => {
+            Some(format!("[data-server='{}']", server.number()))
+        }
+        _ => None,
+    };
     html! {
         <g class={classes!("plate", "action", *class)} role="button" tabindex="0" aria-label={label.clone()}
-            transform={translate(*at)} {onclick} {onkeydown}>
+            transform={translate(*at)} data-heir={heir} {onclick} {onkeydown}>
             { rectangle("hit", Rect::new(target.center - *at, target.size), 0.0) }
             { plate.draw() }
         </g>

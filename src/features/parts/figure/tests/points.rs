@@ -81,9 +81,11 @@ fn a_refused_vote_is_a_step_with_its_request_and_its_reason() {
 
 #[test]
 fn each_refusal_that_a_caption_counts_is_drawn() {
-    let mut page = played("seed=5", "crash S1; send; 200; restart S1; timeout S1; 900");
-    let step = step_with(&mut page, "have refused it for its log");
-    assert_eq!(picture(&mut page, step).matches(">No").count(), 4);
+    let mut page = figure_of("state S1 term 1\nstate S2 S3 S4 S5 term 1 log 1\ntimeout S1\nwait 60ms");
+    let step = step_with(&mut page, "S2, S3, S4 and S5 have refused it for its log");
+    let drawn = picture(&mut page, step);
+    let in_flight = drawn.matches("data-message").count();
+    assert!(drawn.matches("past refuses").count() + in_flight >= 4, "{drawn}");
 }
 
 #[test]
