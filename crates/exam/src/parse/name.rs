@@ -147,10 +147,11 @@ fn identifier(tokens: &[Token<'_>]) -> Option<(Style, usize)> {
     let is_host =
         is_long_word(0) && is_long_word(2) && rest.first().is_some_and(|next| next.kind == Sign(':'));
     let is_joined = if has(parts, Sign('-')) { is_host } else { has(parts, Sign('_')) };
-    // `commit_index`, `num_servers`
-    let is_variable = parts.iter().any(|part| {
-        matches!(part.kind, Kind::Variable | Kind::Term | Kind::CurrentTerm | Kind::Index | Kind::Servers)
-    });
+    // `commit_index` and `num_servers`, but not `last_leader`
+    let is_variable = !matches!(parts.last()?.kind, Leader | Follower)
+        && parts.iter().any(|part| {
+            matches!(part.kind, Kind::Variable | Kind::Term | Kind::CurrentTerm | Kind::Index | Kind::Servers)
+        });
     // `server_id`, `log_entries`
     let is_heading =
         [Server, Log].iter().any(|kind| parts.iter().all(|part| part.kind == *kind || is_joint(part)));

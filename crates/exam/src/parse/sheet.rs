@@ -317,7 +317,21 @@ fn is_server(row: &Row<'_>, all: &[&Row<'_>]) -> bool {
         .flat_map(|row| &row.names)
         .any(|name| name.style == Style::Server && name.number() <= Some(1));
     let is_first = std::ptr::eq(row, all[0]);
+    let is_joined =
+        |row: &Row<'_>| row.names.iter().any(|name| name.text.contains('_') && name.number().is_none());
+    let has_usual_name = |row: &&Row<'_>| {
+        row.names
+            .iter()
+            .any(|name| matches!(name.style, Style::Server | Style::Item) && !name.text.contains('_'))
+    };
     match style(row) {
+        // `leader_id: 2` and `node_count = 5`, beside `S1`
+        _ if is_joined(row)
+            && matches!(row.entries[..], [only] if only.form == Form::Bare)
+            && all.iter().any(has_usual_name) =>
+        {
+            false
+        }
         // The number of a question.
         None if is_first && kinds(row.tokens) == [Number, Sign('.')] => {
             all.iter().all(|other| has(other.tokens, Sign('.')))
@@ -340,13 +354,12 @@ fn is_server(row: &Row<'_>, all: &[&Row<'_>]) -> bool {
             let is_identifier =
                 |row: &Row<'_>| style(row) == Some(Style::Word) && row.names[0].is_identifier();
             let has_peers = all.iter().filter(|other| is_identifier(other)).count() > 1;
+            // `Logs so far:` above `east1:` is no server.
+            let has_surer_names =
+                has_style(Style::Server) || has_style(Style::Item) || has_peers && row.is_open();
             is_identifier(row) && (row.entries.len() > 1 || has_peers)
                 || replaces_first
-                || !(has_peers && row.is_open())
-                    && !has_style(Style::Server)
-                    && !has_style(Style::Item)
-                    && 1 < alike
-                    && !is_title
+                || !has_surer_names && 1 < alike && !is_title
         }
         // Beside `S1`, neither `Leader: 2` nor `N = 5` is a log.
         Some(Style::Item | Style::Role) => {
