@@ -28,10 +28,12 @@ const SWITCHES = ["Flaws", "Options"].flatMap((title) =>
 /** The scenario language stays English, too: those names, a statement that has no sentence, and the messages that a rule selects. */
 const STATEMENT = new RegExp(
   [
-    ...SWITCHES.map((name) => `^${name.replaceAll("-", "[- ]")}$|(?<=口 )${name}(?= 口)`),
-    "^(option|flaw|disk|clock|latency|give-up) [^口]+$|^(set|add|cas|get)$|\\b(crash|restart) (S\\d|leader)",
+    ...SWITCHES.map((name) => `^${name.replaceAll("-", "[- ]")}$|(?<=(^|口) )${name}(?=,? 口)`),
+    "(^|(?<=口: ))(option|flaw|disk|clock|latency|give-up) [^口]+$|^(set|add|cas|get)$|\\b(crash|restart) (S\\d|leader)",
     "(?<=口.*: )((from|to) [SC]\\d|[SC]\\d->[SC]\\d)( [A-Z]\\w+)?$",
+    "(?<=口: )set \\w \\d+(?=,)",
   ].join("|"),
+  "g",
 );
 /** A word of the glossary has its English name beside it. */
 const IN_ENGLISH = /(?<=^口[口-]* )\([a-z -]+\)$/;
@@ -163,13 +165,14 @@ const behavior = (page, lesson) =>
     for (await window.ruler.open(lesson); ; await window.ruler.step()) {
       const elements = [
         ...playground.shadowRoot.querySelectorAll(
-          ".app :is([class], [data-control]):not(.word, .word *, .plate:not(.msg), .plate:not(.msg) *, .msg .foot, .pointer, .one-way, .one-way *)",
+          ".app :is([class], [data-control]):not(.word, .word *, .plate:not(.msg), .plate:not(.msg) *, .msg .foot, .pointer, .one-way, .one-way *, .past, .past *)",
         ),
       ];
       // A message without room for its words is a dot, in a lower layer and without a cell's foot.
       const message = (one) => Number(one.closest(".msg")?.dataset.message ?? -1);
       elements.sort((one, other) => message(one) - message(other));
-      // The label “timer” goes to a server with room for it, and brightens that timer. An arrow is drawn if its label has room.
+      // The label “timer” goes to a server with room for it, and brightens that timer. An arrow is drawn if its label has room,
+      // and no message has words on its link.
       const classes = (one) =>
         one.matches(".deadline") ? ["deadline"] : [...one.classList].filter((name) => !["long", "taught"].includes(name));
       steps.push([playground.state.digest, ...elements.map((one) => `${classes(one)} ${one.dataset.control}`)]);

@@ -131,7 +131,7 @@ test("a failure that its replay contradicts counts only if it repeats in a new w
     };
   };
   const failsOnce = (mood) =>
-    `if ("${mood}" === "upset" && !globalThis.hasFailed) { globalThis.hasFailed = true; throw new Error("Out of the blue"); }`;
+    `if ("${mood}" === "upset" && !Math.hasFailed) { Math.hasFailed = true; throw new Error("Out of the blue"); }`;
   const { page } = await learner(browser, `${site.url}?write=11`, { scripts: [keepResults, disturbOneWorker] });
   await result(page);
   assert.match(JSON.stringify(await write(page, `${failsOnce("upset")}\n${EXERCISES[10].solution}`)), /Out of the blue/);

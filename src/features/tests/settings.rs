@@ -336,11 +336,11 @@ fn a_setting_has_its_effect_on_each_page_with_a_cluster_of_ones_own() {
     let effects: [(&str, Effect); 9] = [
         ("autoplay=false", |page| !page.player.is_playing()),
         ("paused", |page| !page.player.is_playing()),
-        ("load=100ms", |page| page.world().setup().load_interval.is_some()),
-        ("start=2s", |page| page.world().now().as_micros() == 2_000_000 && !page.player.is_playing()),
-        ("servers=3", |page| page.world().hosts().len() == 3),
+        ("load=100ms", |page| page.player.world().setup().load_interval.is_some()),
+        ("start=2s", |page| page.player.world().now().as_micros() == 2_000_000 && !page.player.is_playing()),
+        ("servers=3", |page| page.player.world().hosts().len() == 3),
         ("seed=9", |page| page.player.seed() == 9),
-        ("speed=10", |page| !page.player.speed().is_auto()),
+        ("speed=10", |page| Some(page.player.speed()) == player::Speed::parse("10")),
         ("present", |page| page.player.is_presenting),
         ("logs=1/1/1", |page| page.player.scene == Scene::Exam),
     ];

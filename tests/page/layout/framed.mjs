@@ -8,13 +8,15 @@ import { installTimers } from "../timers.mjs";
 function behaveAsWindow() {
   window.parent = window;
   window.errors = [];
-  addEventListener("error", ({ message }) => window.errors.push(message));
+  // Playwright also reports only what is thrown, and not that a ResizeObserver goes on in the next frame.
+  addEventListener("error", ({ error }) => error && window.errors.push(String(error)));
   localStorage.clear();
   sessionStorage.clear();
   ServiceWorkerContainer.prototype.register = () => new Promise(() => {});
   Object.defineProperty(navigator, "connection", { value: { saveData: true } });
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync(":root { --shield-time: 0s }");
+  // As in Chromium without a head, and on touch screens, a scroll bar takes no room.
+  sheet.replaceSync(":root { --shield-time: 0s; scrollbar-width: none }");
   document.adoptedStyleSheets = [sheet];
 }
 

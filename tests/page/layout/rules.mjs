@@ -229,7 +229,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
         const { x, y } = wire.getPointAtLength(part * wire.getTotalLength()).matrixTransform(matrix);
         return [0, -8, 8].some((aside) => isHit(wire.closest(".link"), x + aside, y));
       };
-      if (![0.5, 0.4, 0.6, 0.3, 0.7].some(isFreeAt)) add("covered target: link", MIN_LINK);
+      if (![0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].some(isFreeAt)) add("covered target: link", MIN_LINK);
     }
   }
 

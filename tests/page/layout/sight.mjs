@@ -33,7 +33,7 @@ export function sightOf(root) {
   const boxOf = (element) =>
     countsStrokes && element instanceof SVGGraphicsElement && element.ownerSVGElement
       ? withoutStroke(element)
-      : grown(element.getBoundingClientRect(), 0);
+      : grown(zoomed(element.getBoundingClientRect(), element), 0);
 
   /** Each element that is drawn, with the part of the window that shows it `now`, and the part that scrolling can `reach`. */
   const drawn = new Map();
@@ -78,13 +78,29 @@ export function sightOf(root) {
 
   const alphaOf = (color) => Number(color.match(/(?:^rgba.*,|\/) ([\d.]+)\)$/)?.[1] ?? 1);
 
+  /** WebKit has no `currentCSSZoom`. */
+  const zoomOf = (element) => (element ? (element.currentCSSZoom ?? getComputedStyle(element).zoom * zoomOf(element.parentElement)) : 1);
+
+  /** WebKit also gives a box in the pixels of its own zoom. */
+  function zoomed(box, element) {
+    const zoom = element.currentCSSZoom ? 1 : zoomOf(element);
+    return zoom === 1 ? box : new DOMRect(box.x * zoom, box.y * zoom, box.width * zoom, box.height * zoom);
+  }
+
   function addText(element, words, boxes, style, clip) {
     const matrix = element.getScreenCTM?.();
-    const letters = parseFloat(style.fontSize) * (matrix ? Math.hypot(matrix.a, matrix.b) : (element.currentCSSZoom ?? 1));
+    const letters = parseFloat(style.fontSize) * (matrix ? Math.hypot(matrix.a, matrix.b) : zoomOf(element));
     if (letters === 0 || alphaOf(matrix ? style.fill : style.color) === 0) return;
     // A line with an ellipsis comes twice: whole, and shortened.
     const isNew = (box, index) => box.left !== boxes[index - 1]?.left || box.top !== boxes[index - 1].top;
-    const lines = [...boxes].filter(isNew).map(({ left, right, top, height }) => ({
+    // WebKit has a box for each font in a line.
+    const joined = [];
+    for (const box of [...boxes].filter(isNew).map((box) => zoomed(box, element))) {
+      const last = joined.at(-1);
+      if (last && Math.abs(box.top - last.top) < letters * INK) last.width = Math.max(last.right, box.right) - last.left;
+      else joined.push(DOMRect.fromRect(box));
+    }
+    const lines = joined.map(({ left, right, top, height }) => ({
       left,
       right,
       top: top + height / 2 - letters * INK,
