@@ -154,8 +154,10 @@ impl Reason {
                 html! { <td class={is_marked.then_some("marked")} colspan={columns.to_string()}>{ words }</td> }
             }
         };
+        // That is the backup, which takes turns with the list of members.
+        let is_single = self.0.len() == 1;
         html! {
-            <table class="reason"><tbody>
+            <table class={classes!("reason", is_single.then_some("single"))}><tbody>
                 for facts in &self.0 {
                     <tr>{ for facts.iter().enumerate().map(cell) }</tr>
                 }
