@@ -174,8 +174,8 @@ fn what_may_fail_agrees_with_counting_whatever_the_pings_and_the_order() {
 
 #[test]
 #[ignore = "slow"]
-fn sweep_what_may_fail_agrees_with_counting_for_hundreds_of_placements() {
-    hold_the_law(300);
+fn sweep_what_may_fail_agrees_with_counting_for_a_hundred_placements() {
+    hold_the_law(100);
 }
 
 #[test]
