@@ -38,13 +38,14 @@ const MANUAL: Input = Paths("docs/ README.md CONTRIBUTING.md ARCHITECTURE.md LIC
 const LAB: Input = Code("lab/");
 /// The logs of real clusters, which the tests of the page open, too.
 const RECORDINGS: Input = Paths("crates/incident/tests/");
+const WORKSPACE_TESTS: Input = NativeTests("Cargo.toml bench/ crates/ lab/ player/ tests/");
 
 /// What each part of `test full` depends on, besides [`BUILD`].
 const INPUTS: [(&str, &[Input]); 13] = [
     ("go", &[Paths("lab/adapters/go/ lab/examples/go/ tests/trace/loggers/ xtask/vet.sh")]),
     ("doc", &[Code(ALL_PACKAGES)]),
     ("adapters", &[NativeTests("lab/"), Paths("package www/write/")]),
-    ("sweeps", &[NativeTests("Cargo.toml bench/ crates/ lab/ player/ tests/")]),
+    ("sweeps", &[WORKSPACE_TESTS]),
     ("lessons", &[PROGRAM, SCRIPTS, ScriptTests(suites::LESSONS)]),
     ("site", &[PROGRAM, SCRIPTS, MANUAL, LAB, RECORDINGS, ScriptTests(suites::SITE)]),
     ("mutants", &[PROGRAM, SCRIPTS, LAB, ScriptTests(suites::MUTANTS)]),
@@ -60,7 +61,7 @@ const INPUTS: [(&str, &[Input]); 13] = [
         ],
     ),
     ("systems", &[Code(ALL_PACKAGES), NativeTests("lab/"), Paths("clippy.toml tests/Cargo.toml")]),
-    ("wine", &[NativeTests(ALL_PACKAGES)]),
+    ("wine", &[WORKSPACE_TESTS]),
     (
         "oldest-node",
         &[PROGRAM, SCRIPTS, MANUAL, Paths("biome.jsonc tsconfig.json"), ScriptTests(suites::FIRST_GROUP)],

@@ -11,8 +11,23 @@ use crate::tally::Tally;
 /// Rust's standard library takes random numbers from a library that Wine 8 lacks. This one passes the call on to the older function.
 const RANDOM_NUMBERS: &str = "EXPORTS\nProcessPrng = advapi32.SystemFunction036\n";
 
-/// The tests that start Python, Node.js, Git or cargo, by a part of their names. Wine has none of those.
-const NEED_OTHER_PROGRAMS: &[&str] = &[];
+/// The tests that start Python or Node.js, by a part of their names. Wine has neither.
+const NEED_OTHER_PROGRAMS: &[&str] = &[
+    "own::a_correct_server",
+    "own::a_mistake_is_found",
+    "own::a_program_that_fails",
+    "own::fields::",
+    "own::in_real_time",
+    "own::without_a_log",
+    "own::write_raft::",
+    "runs::a_program_that_needs_the_current_folder",
+    "runs::each_run_has_a_folder",
+    "runs::harmless_mistakes",
+    "runs::suspicions_are_listed",
+    "jobs::tests::a_file_that_fails",
+    "jobs::tests::a_file_that_hangs",
+    "jobs::tests::results_on_stdout",
+];
 
 /// Runs the native tests that aren't ignored, and need no other program.
 pub fn native(runner: &mut Runner) -> Result<Tally> {
