@@ -27,7 +27,10 @@ pub(crate) fn wrong(watch: &Watch, event: &Event, sentence: &Sentence, phrases: 
     claims.of_words();
     if let EventKind::Explained { server, reason } = &event.kind {
         claims.of_numbers(reason);
-        claims.of_section(*server, reason, sentence);
+        match reason {
+            Reason::IgnoredStaleReply { term, .. } => claims.of_staleness(*server, *term, sentence),
+            _ => claims.of_section(*server, reason, sentence),
+        }
         claims.of_reason(*server, reason);
     }
     claims.wrong
@@ -120,6 +123,23 @@ impl Claims<'_> {
                 && sections::stands_in(source.rule, source.section)
                 && sections::states(source.rule, reason),
         );
+    }
+
+    /// The section about an ignored message depends on its term and its kind.
+    fn of_staleness(&mut self, server: ServerId, term: Term, sentence: &Sentence) {
+        let cites = |topic| sentence.source.is_some_and(|source| sections::speaks_of(source.section, topic));
+        // The server's term may grow within the step.
+        let was_old = self.before(server).is_some_and(|server| term < server.state().current_term());
+        let is_old = term < self.after(server).state().current_term();
+        let has_right_section = match self.watch.arrived.as_ref().map(|message| &message.body) {
+            _ if cites("terms") => is_old,
+            _ if was_old => false,
+            Some(Body::RequestVoteReply(_)) => cites("elections"),
+            Some(Body::AppendEntriesReply(_)) => cites("log replication") || sentence.source.is_none(),
+            _ => sentence.source.is_none(),
+        };
+        self.is("the section about an ignored message", has_right_section);
+        self.says("from an earlier term", is_old);
     }
 
     /// Whether a joint configuration applied before the one in the reason.

@@ -34,9 +34,7 @@ pub(crate) fn speaks_of(section: &str, subject: &str) -> bool {
 pub(crate) fn subject(reason: &Reason, was_joint: bool) -> &'static str {
     match reason {
         Reason::Started { .. } => "crashes",
-        Reason::HigherTerm { .. } | Reason::IgnoredStaleReply { .. } | Reason::RefusedStaleLeader { .. } => {
-            "terms"
-        }
+        Reason::HigherTerm { .. } | Reason::RefusedStaleLeader { .. } => "terms",
         Reason::Applied { .. } => "applying",
         Reason::StartedPreVote { .. }
         | Reason::StartedElection { cause: ElectionCause::WouldBeElected { .. }, .. } => "pre-votes",
