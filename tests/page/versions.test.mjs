@@ -18,7 +18,8 @@ const OPTIONAL = {
   "esbuild adds a prefix": "user-select print-color-adjust",
   "each browser has one of them": "-webkit-progress-bar -webkit-progress-value -moz-progress-bar",
   "a fallback comes before it": "content.alt_text ui-monospace",
-  "Safari has no forced colors, and an iPhone has no mouse": "forced-color-adjust cursor resize auxclick_event wheel_event",
+  "Safari has no forced colors, and an iPhone has no mouse":
+    "forced-color-adjust cursor resize auxclick_event selectstart_event wheel_event",
   "it only refines the layout, print, speed or typing": `autocapitalize break-after break-before content-visibility field-sizing justify-content.safe
     overflow-anchor overflow-clip-margin at-rules.page reading-flow scrollbar-gutter scrollbar-width text-wrap.pretty zoom`,
   "it is a name of our own": "Error.isError Iterator.take MediaSource.handle Navigator.share Notification.actions global_attributes.is",

@@ -129,7 +129,8 @@ test("homework can be handed in in Python, and each student's code in check.html
   await named(page, "Check").click();
   await page.locator("#results").waitFor();
   const points = await page.locator("#points td:nth-child(2)").allTextContents();
-  assert.deepEqual([points, interpreters], IS_WHOLE ? [["1", "0", "1"], 3] : [["1", "0"], 2]);
+  // The failing code gets a second one, because a failure counts only if it repeats.
+  assert.deepEqual([points, interpreters], IS_WHOLE ? [["1", "0", "1"], 4] : [["1", "0"], 3]);
   assert.deepEqual(errors, []);
 });
 
