@@ -221,6 +221,27 @@ test("a file that the host has changed isn't blamed on the connection, in a down
   await says(page, "its files arrive changed");
 });
 
+for (const path of ["", "playground/?seed=3#kept"]) {
+  test(`a stored site gives way to \`cargo xtask serve\` without a second reload: /${path}`, async () => {
+    const { host, page, context } = await visitor(browser);
+    host.isCached = () => false;
+    await page.goto(host.url + path);
+    await ready(page);
+    await settle(page);
+    await page.close();
+    host.files.set("version.txt", null);
+    host.files.set("service-worker.js", readFileSync(new URL("../../www/service-worker/remover.js", import.meta.url)));
+    for (const file of ["index.html", "playground/index.html"]) host.files.set(file, "<h1>The new build</h1>");
+
+    const later = await context.newPage();
+    await later.goto(host.url + path, { waitUntil: "commit" });
+    await later.getByText("The new build").waitFor();
+    assert.equal(later.url(), host.url + path);
+    assert.deepEqual(await cacheNames(later), []);
+    assert.deepEqual(await later.evaluate(() => navigator.serviceWorker.getRegistrations()), []);
+  });
+}
+
 test("a site touches only its own caches and files, also when its host removes the worker", async () => {
   const { host, page } = await visitor(browser);
   host.files.set("mine.txt", "the host's");

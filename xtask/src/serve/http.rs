@@ -11,6 +11,8 @@ use std::thread;
 use crate::progress::{self, lock};
 
 const WAITING: &str = include_str!("../../../www/serve/waiting.html");
+/// Replaces the worker of a site that was once hosted at this port.
+const REMOVER: &str = include_str!("../../../www/service-worker/remover.js");
 
 /// What is served.
 #[derive(Clone, Default)]
@@ -77,8 +79,8 @@ impl Site {
                     [&*self.build, &progress::current().join("\n"), &self.error].join("\0").into(),
                 );
             }
-            // The worker of a site that was once hosted at this port then removes itself, with its stored pages.
-            "service-worker.js" => return ("410 Gone", content_type(".txt"), Vec::new()),
+
+            "service-worker.js" => return found(name, REMOVER.into()),
             ".serve/reload.js" => return found(name, include_bytes!("../../../www/serve/reload.js").into()),
             ".serve/tokens.css" => return found(name, fs::read("www/styles/tokens.css").unwrap_or_default()),
             _ => {}
@@ -124,8 +126,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_worker_of_an_earlier_site_is_told_to_go() {
-        assert_eq!(Site::default().response("/service-worker.js").0, "410 Gone");
+    fn the_worker_of_an_earlier_site_is_replaced_even_before_the_first_build() {
+        assert_eq!(Site::default().response("/service-worker.js").2, REMOVER.as_bytes());
     }
 
     #[test]
