@@ -13,6 +13,7 @@ pub(crate) mod preferences;
 pub(crate) mod reply;
 pub(crate) mod scroll;
 pub(crate) mod size;
+pub(crate) mod zoom;
 
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};

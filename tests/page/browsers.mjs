@@ -244,6 +244,32 @@ const JOURNEYS = {
     await browser.until(find, ".app:not([data-presenting])");
   },
 
+  async "on a projector, a click on the timeline leads to the same moment as otherwise"(browser, site) {
+    // By hits, because WebKit gives the box of an element with `zoom` in other units than the pointer.
+    const firstQuarter = () => {
+      const root = document.querySelector("raft-playground").shadowRoot;
+      const { top, height } = root.querySelector(".bottom").getBoundingClientRect();
+      const y = top + height / 2;
+      const hits = [...Array(innerWidth).keys()].filter((x) => root.elementFromPoint(x, y)?.closest("[data-tape]"));
+      return hits.length && [hits[Math.floor(hits.length / 4)], y];
+    };
+    const momentAfterClick = async () => {
+      await browser.press("End");
+      await browser.click(await browser.until(firstQuarter));
+      return (await browser.run(state)).now_us;
+    };
+    await freePlay(browser, site);
+    await browser.run(() => {
+      // The window would change its size at an unknown time.
+      Element.prototype.requestFullscreen = async () => {};
+    });
+    const usual = await momentAfterClick();
+    await browser.press("P");
+    await browser.until(find, ".app[data-presenting]");
+    const presented = await momentAfterClick();
+    assert.ok(Math.abs(presented - usual) < usual / 10, `${presented} µs instead of ${usual}`);
+  },
+
   async "an early tap on Let me play leads to the same picture as a late one"(browser, site) {
     const picture = async (path) => {
       await browser.goTo(site.url + path);

@@ -13,6 +13,7 @@ use web_sys::Element;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::features::{branches, compare, time};
+use crate::platform::zoom;
 use crate::text::thousandths;
 use crate::ui::{memo, style, use_width};
 
@@ -290,8 +291,9 @@ fn spanning(from: f64, until: f64) -> JsValue {
 
 /// The position of the pointer as a fraction of the width.
 fn fraction(track: &Element, x: i32) -> Option<f64> {
+    let x = zoom::in_units_of(track, x);
     let track = track.get_bounding_client_rect();
-    (0.0 < track.width()).then(|| ((f64::from(x) - track.left()) / track.width()).clamp(0.0, 1.0))
+    (0.0 < track.width()).then(|| ((x - track.left()) / track.width()).clamp(0.0, 1.0))
 }
 
 fn at(percent: f64) -> JsValue {
