@@ -5,9 +5,14 @@ use scenario::{Statement, Subject, Symbol};
 
 use crate::features::prelude::*;
 
-/// Its rows. The first cell of each is its heading.
+/// The table.
 #[derive(PartialEq, Eq, Debug)]
-pub(crate) struct Reason(Vec<Vec<Fact>>);
+pub(crate) struct Reason {
+    /// The first cell of each is its heading.
+    rows: Vec<Vec<Fact>>,
+    /// The backup takes turns with the list of members, so it gets the same room.
+    is_backup: bool,
+}
 
 #[derive(PartialEq, Eq, Debug)]
 struct Fact {
@@ -52,9 +57,9 @@ pub(crate) fn reason(player: &Player) -> Option<Reason> {
         () if player.shows(Symbol::Disks) => disks(player.world()),
         () if player.shows(Symbol::Majorities) => majorities(player)?,
         () if player.shows(Symbol::Serials) => serials(player)?,
-        () => backup(player)?,
+        () => return Some(Reason { rows: backup(player)?, is_backup: true }),
     };
-    Some(Reason(rows))
+    Some(Reason { rows, is_backup: false })
 }
 
 /// The persistent state of Figure 2. What only the memory has is marked, because a crash erases it.
@@ -154,11 +159,10 @@ impl Reason {
                 html! { <td class={is_marked.then_some("marked")} colspan={columns.to_string()}>{ words }</td> }
             }
         };
-        // That is the backup, which takes turns with the list of members.
-        let is_single = self.0.len() == 1;
+
         html! {
-            <table class={classes!("reason", is_single.then_some("single"))}><tbody>
-                for facts in &self.0 {
+            <table class={classes!("reason", self.is_backup.then_some("of-backup"))}><tbody>
+                for facts in &self.rows {
                     <tr>{ for facts.iter().enumerate().map(cell) }</tr>
                 }
             </tbody></table>

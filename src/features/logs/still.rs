@@ -290,7 +290,7 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
     let has_letters = !now.has_line(is_alone);
     let sight = now.sight.as_deref();
     let viewer = sight.and_then(|sight| now.logs.iter().find(|log| log.host.id() == sight.knowledge.server));
-    let struck = |log: &Log| {
+    let struck_in = |log: &Log| {
         if steps.len() == 1 {
             return log.marked.clone();
         }
@@ -298,8 +298,9 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
         let is_known = viewer.is_none_or(|viewer| viewer.host.id() == log.host.id());
         if is_known { log.deleted(old) } else { None }
     };
-    let has_struck_column = now.logs.iter().any(|log| struck(log).is_some());
-    let row = |log: &Log| {
+    let struck: Vec<Option<Struck>> = now.logs.iter().map(struck_in).collect();
+    let has_struck_column = struck.iter().any(Option::is_some);
+    let row = |(log, struck): (&Log, Option<Struck>)| {
         let Log { host, base, .. } = log;
         let known = sight.map(|sight| KnownLog::of(host.id(), sight));
         let cell = |column: &Column| {
@@ -322,7 +323,7 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
                 None => host.status(),
             },
             machine: Some(log.machine.clone()),
-            struck: struck(log),
+            struck,
             has_struck_column,
             progress: log.progress,
             is_plain: now.is_plain,
@@ -330,7 +331,7 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
             ..Row::empty(host, *base)
         })
     };
-    now.logs.iter().map(row).collect()
+    now.logs.iter().zip(struck).map(row).collect()
 }
 
 /// The logs for a reader who can't see them. Equal ones are told once.
