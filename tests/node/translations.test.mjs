@@ -125,3 +125,8 @@ test("in each language, a learner's file has the same code in the same lines, an
   }
   assert.ok(!isSameCode("a(); // one", "b(); // one") && !isSameCode("a();", "a(); // one"));
 });
+
+test("a text that is used twice is missing once", () => {
+  const use = { text: "empty log", context: "", file: "a.rs" };
+  assert.deepEqual(problemsOf("zh-Hans", [use, use], []).missing, ["a.rs: empty log"]);
+});

@@ -98,7 +98,8 @@ function faultsInChinese(english, translation) {
  */
 export function problemsOf(language, texts, entries) {
   const known = new Set(entries.map(({ text, context }) => `${context}#${text}`));
-  const missing = texts.filter(({ text, context }) => !known.has(`${context}#${text}`)).map(({ file, text }) => `${file}: ${text}`);
+  const distinct = new Map(texts.map(({ file, text, context }) => [`${context}#${text}`, `${file}: ${text}`]));
+  const missing = [...distinct].filter(([key]) => !known.has(key)).map(([, line]) => line);
   const inCatalog = new Set(ofProgram(entries));
   const shown = new Set(texts.filter(({ file }) => isOfProgram(file)).map(({ text, context }) => `${context}#${text}`));
   /** @type {Map<string, string[]>} */

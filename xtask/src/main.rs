@@ -204,6 +204,8 @@ fn after_build() -> Result<()> {
 /// Brings the translations up to date with the English texts.
 fn translate(tools: &mut Toolbox) -> Result<()> {
     needs::ensure(tools, &[Need::Node, needs::PRODUCT])?;
+    // The script would compile it without a sign of progress.
+    run::step(&mut setup::build_text_finder_command(tools), "compiling the finder of texts")?;
     run::pass_through(tools.command("node").arg("xtask/translate.mjs"))
 }
 

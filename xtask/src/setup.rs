@@ -160,6 +160,13 @@ pub fn rustup_add(tools: &Toolbox, kind: &str, name: &str) -> Result<()> {
     )
 }
 
+/// Compiles the program that finds the texts in Rust.
+pub fn build_text_finder_command(tools: &Toolbox) -> Command {
+    let mut build = tools.cargo();
+    build.args(["build", "--locked", "--manifest-path", "xtask/texts/Cargo.toml"]);
+    build
+}
+
 /// The command that compiles and lints all native tests and programs. Cargo enables the features that tests need only when
 /// it builds a test, so building both at once compiles the shared crates only once.
 pub fn build_tests_command(tools: &Toolbox) -> Command {
