@@ -70,14 +70,15 @@ fn path(file: &str) -> PathBuf {
 
 /// Compares a generated file with what it must be, or writes it.
 fn renew(file: &str, wanted: String) {
-    if env::var_os("RENEW").is_some() {
-        fs::write(path(file), wanted).unwrap_or_else(|why| panic!("cannot write {file}: {why}"));
-    } else {
-        assert!(
-            fs::read_to_string(path(file)).is_ok_and(|text| text == wanted),
-            "{file} does not match the code; regenerate it with RENEW=1 cargo test --test app reference"
-        );
+    // Writing the same text again would make cargo compile what includes it.
+    if fs::read_to_string(path(file)).is_ok_and(|text| text == wanted) {
+        return;
     }
+    assert!(
+        env::var_os("RENEW").is_some(),
+        "{file} does not match the code; regenerate it with RENEW=1 cargo test --test app reference"
+    );
+    fs::write(path(file), wanted).unwrap_or_else(|why| panic!("cannot write {file}: {why}"));
 }
 
 /// The text of a file with a table in its place.
