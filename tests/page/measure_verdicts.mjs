@@ -21,12 +21,22 @@ for (let round = 0; round < Number(times); round += 1) {
     const { framesIn, passes, Sandbox } = await import(address);
     // A new frame compiles the wasm anew, so that each check passes through the engine's tiers.
     window.sandbox?.remove();
-    window.sandbox = new Sandbox(framesIn(document.body));
+    let failure;
+    class Watched extends Sandbox {
+      async runJob(job) {
+        const lastUpdate = await super.runJob(job);
+        failure = lastUpdate?.failure;
+        return lastUpdate;
+      }
+    }
+    window.sandbox = new Watched(framesIn(document.body));
+
     window.verdict = undefined;
-    passes(window.sandbox, task, text).then((hasPassed) => (window.verdict = { hasPassed }));
+    passes(window.sandbox, task, text).then((hasPassed) => (window.verdict = { hasPassed, failure }));
   };
   await browser.run(begin, grading, String(exercise + 1), (exercise ? "" : FIRST_LINE) + EXERCISES[exercise].solution);
-  const { hasPassed } = await browser.until(() => window.verdict);
+  const { hasPassed, failure } = await browser.until(() => window.verdict);
+  if (!hasPassed) console.log(`Exercise ${exercise + 1}: ${JSON.stringify(failure)}`);
   rejected += Number(!hasPassed);
   console.log(`${round + 1} checks, ${rejected} rejected`);
 }
