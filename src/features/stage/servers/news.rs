@@ -1,4 +1,4 @@
-//! What a server has done since the step before, as tags on its rim.
+//! The tags on a server's rim: what it has done since the step before, and what troubles it now.
 
 use player::names::operation_in;
 use raft::Reason;
@@ -9,6 +9,12 @@ use crate::features::prelude::*;
 use crate::features::shared::refusal::because;
 use crate::features::stage::geometry::{Plate, Space};
 use crate::features::stage::inputs::{Contents, StageInputs};
+
+// The looks of a tag, as its classes in `www/styles/playground/stage.css`.
+const PLAIN: &str = "role earlier";
+const RED: &str = "role fault";
+const STRUCK_OUT: &str = "role gone";
+const VOTE: &str = "role vote";
 
 fn vote_in_words(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
     let marks = inputs.marks()?;
@@ -83,10 +89,10 @@ pub(crate) fn place(servers: &mut [ServerView], space: &mut Space, inputs: Stage
         }
         tagged
     };
-    put("role gone", &|host| lost_value(host, inputs));
-    put("role fault", &|host| is_deaf(host, inputs).then(|| tr!("hears nobody")));
-    let voters = put("role vote", &|host| vote_in_words(host, inputs));
-    put("role earlier", &|host| remark(host, inputs));
+    put(STRUCK_OUT, &|host| lost_value(host, inputs));
+    put(RED, &|host| is_deaf(host, inputs).then(|| tr!("hears nobody")));
+    let voters = put(VOTE, &|host| vote_in_words(host, inputs));
+    put(PLAIN, &|host| remark(host, inputs));
     voters
 }
 

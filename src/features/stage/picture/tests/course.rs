@@ -7,7 +7,7 @@ use crate::features::tests::inventing::{read_until, tap};
 use crate::features::tests::last_seat::at_task;
 use crate::features::tests::texts;
 
-/// The words on the stage, on the desk and in the logs.
+/// The words on the stage, on the desk and in the logs, with those for screen readers. So a tag that is drawn occurs twice.
 fn words(page: &Page) -> String {
     let logs = page
         .screen
@@ -75,7 +75,7 @@ fn a_seat_that_the_new_leader_has_sold_is_not_called_unsafe_beside_the_old_one()
     assert_eq!(tallies(&page), 0);
 }
 
-/// The words in the picture at the end of an author's statements, which `;` separates.
+/// The [`words`] at the end of an author's statements, which `;` separates.
 fn at_end(statements: &str) -> String {
     let mut page = Page::new(
         &Options { text: Some(statements.replace("; ", "\n")), ..Options::default() },
@@ -119,7 +119,6 @@ fn the_lessons_about_harm_members_and_time_draw_them() {
         ("client-retry-session", "skipped #1"),
         ("log-replication", "S1 knows of 2 of 3"),
         ("membership-two-majorities", "old S1 S2 S3 ✕"),
-        ("election-deaf-leader", "hears nobody"),
         ("task-split-vote", "+30 ms"),
     ];
     for (name, mark) in marks {
@@ -127,4 +126,10 @@ fn the_lessons_about_harm_members_and_time_draw_them() {
         assert!(steps.iter().any(|shown| shown.contains(mark)), "{name}: {steps:?}");
     }
     assert!(steps("membership-single-step").iter().all(|shown| !shown.contains("not a member")));
+}
+
+#[test]
+fn a_server_that_hears_nobody_says_so_on_a_tag_and_to_screen_readers() {
+    let steps = steps("election-deaf-leader");
+    assert!(steps.iter().any(|shown| shown.matches("hears nobody").count() == 2), "{steps:?}");
 }
