@@ -23,7 +23,11 @@ for (let round = 0; round < Number(times); round += 1) {
     window.sandbox?.remove();
     let failure;
     class Watched extends Sandbox {
+      hasRun = false;
       async runJob(job) {
+        // Without a replay, only a trap leads to a second try.
+        if (this.hasRun) return { failure: "a trap in WebAssembly" };
+        this.hasRun = true;
         const lastUpdate = await super.runJob(job);
         failure = lastUpdate?.failure;
         return lastUpdate;

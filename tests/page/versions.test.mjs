@@ -41,16 +41,14 @@ test("the oldest browsers have the styles, markup and APIs that the page uses", 
 });
 
 test("the oldest browsers have the WebAssembly features that the compiler may use", () => {
-    // Not `simd128`, which WebKit can miscompile (docs/write-internals.md).
+  // Not `simd128`, which WebKit can miscompile (docs/write-internals.md).
   const names = {
-
     "bulk-memory": "bulk-memory-operations",
     multivalue: "multi-value",
     "mutable-globals": "api.Global",
     "nontrapping-fptoint": "non-trapping-float-to-int-conversions",
     "reference-types": "reference-types",
     "sign-ext": "sign-extension-operations",
-    
   };
   const flags = JSON.parse(read(".cargo/config.toml").match(/^rustflags = (.*)/m)?.[1] ?? "[]");
   const config = execFileSync("rustc", ["--print=cfg", "--target=wasm32-unknown-unknown", ...flags], { cwd: ROOT, encoding: "utf8" });

@@ -119,22 +119,30 @@ test("the frame runs nothing if it is opened with an origin", async () => {
   assert.equal(await frame.evaluate("window.arrived.then(() => typeof worker)"), "undefined");
 });
 
-test("a failure that its replay contradicts counts only if it repeats in a new worker", async () => {
-  // In the sandbox's frame: only the first worker with this word gets another one.
-  const disturbOneWorker = () => {
-    const Original = Blob;
-    window.Blob = class extends Original {
-      constructor([script], options) {
-        if (script.includes?.('"calm"')) window.Blob = Original;
-        super([script.replace?.('"calm"', '"upset"') ?? script], options);
-      }
-    };
+/** In the sandbox's frame: only the first worker with the word "calm" gets "upset" instead. */
+function disturbOneWorker() {
+  const Original = Blob;
+  window.Blob = class extends Original {
+    constructor([script], options) {
+      if (script.includes?.('"calm"')) window.Blob = Original;
+      super([script.replace?.('"calm"', '"upset"') ?? script], options);
+    }
   };
-  const failsOnce = (mood) =>
-    `if ("${mood}" === "upset" && !Math.hasFailed) { Math.hasFailed = true; throw new Error("Out of the blue"); }`;
-  const { page } = await learner(browser, `${site.url}?write=11`, { scripts: [keepResults, disturbOneWorker] });
-  await result(page);
-  assert.match(JSON.stringify(await write(page, `${failsOnce("upset")}\n${EXERCISES[10].solution}`)), /Out of the blue/);
-  await write(page, `${failsOnce("calm")}\n${EXERCISES[10].solution}`);
-  await page.locator(".result", { hasText: "followed Raft" }).waitFor();
-});
+}
+
+const FAULTS_OF_THE_ENGINE = {
+  "a failure that its replay contradicts": 'throw new Error("Out of the blue");',
+  // The judge makes a channel between two runs, where no call of the learner's code can be blamed.
+  "a trap in WebAssembly": 'globalThis.MessageChannel = function () { throw new WebAssembly.RuntimeError("Out of the blue"); };',
+};
+
+for (const [name, fault] of Object.entries(FAULTS_OF_THE_ENGINE)) {
+  test(`${name} counts only if it repeats in a new worker`, async () => {
+    const failsOnce = (mood) => `if ("${mood}" === "upset" && !Math.hasFailed) { Math.hasFailed = true; ${fault} }`;
+    const { page } = await learner(browser, `${site.url}?write=11`, { scripts: [keepResults, disturbOneWorker] });
+    await result(page);
+    const resultIf = async (mood) => (await write(page, `${failsOnce(mood)}\n${EXERCISES[10].solution}`)).result;
+    assert.equal(await resultIf("upset"), "error");
+    assert.equal(await resultIf("calm"), "passed");
+  });
+}

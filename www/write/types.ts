@@ -222,8 +222,8 @@ export interface JobUpdate {
   answers?: { operation: string; server: number; at: number }[];
   /** Whether an exception or a violation has ended the replay early. */
   isAborted?: boolean;
-  /** Whether the replay of the failure has no wrong decision. */
-  isContradicted?: boolean;
+  /** Whether the browser's engine may be at fault: the failure's replay has no wrong decision, or WebAssembly has trapped. */
+  isDoubtful?: boolean;
 }
 
 /** A typical mistake of learners: how to recognize it in a failure, and what to reply. */

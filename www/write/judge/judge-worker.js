@@ -68,7 +68,8 @@ function serve(port, judgeReady) {
         reportProgress(judge);
       }
     } catch (error) {
-      post({ failure: { kind: "Broken", headline: String(error instanceof Error ? error.message : error) }, isDone: true });
+      const headline = String(error instanceof Error ? error.message : error);
+      post({ failure: { kind: "Broken", headline }, isDoubtful: error instanceof WebAssembly.RuntimeError, isDone: true });
     }
   };
 }

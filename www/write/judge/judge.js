@@ -240,7 +240,7 @@ export class Judge {
     yield {
       ...played,
       failure: { ...found, variable, observations: [...observations.values()] },
-      isContradicted: !stall && !replayed,
+      isDoubtful: !stall && !replayed,
       isDone: true,
     };
   }

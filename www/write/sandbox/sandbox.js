@@ -197,9 +197,9 @@ export class Sandbox {
       worker.port.postMessage({ id, version, text, ...job });
       this.#restartWatchdog(worker);
     });
-    // The browser's engine may be at fault. A file gets only one new worker, so code that behaves differently each time still fails.
+    // A file gets only one new worker, so code that behaves differently each time still fails.
     const isCurrent = worker === this.#worker && version === worker.version;
-    if (lastUpdate?.isContradicted && isCurrent && file !== this.#retriedFile) {
+    if (lastUpdate?.isDoubtful && isCurrent && file !== this.#retriedFile) {
       this.#retriedFile = file;
       this.load(file);
       return this.runJob(job, onUpdate);
