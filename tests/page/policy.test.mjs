@@ -181,14 +181,14 @@ test("links and a failed download break no rule either", async () => {
   );
 });
 
-test("an old browser gets a message with the versions from the README", async () => {
+test("an old browser gets a message with the versions from the manual", async () => {
   const { page, errors } = await newPage(browser);
   await page.addInitScript(() => (CSS.supports = () => false));
   await page.goto(site.url);
   const notice = await page.locator("main p").innerText();
   assert.match(notice, /^This browser is too old/);
-  const readme = await readFile(fileURLToPath(new URL("../../README.md", import.meta.url)), "utf8");
-  for (const version of notice.match(/[A-Z]\w+ [\d.]*\d/g)) assert.ok(readme.includes(version.split(" ").at(-1)), version);
+  const manual = await readFile(fileURLToPath(new URL("../../docs/embedding.md", import.meta.url)), "utf8");
+  for (const version of notice.match(/[A-Z]\w+ [\d.]*\d/g)) assert.ok(manual.includes(version.split(" ").at(-1)), version);
   assert.equal(await page.locator("raft-playground").count(), 0);
   assert.deepEqual(errors, []);
 });
