@@ -130,6 +130,11 @@ const JOURNEYS = {
     await browser.goTo(site.url);
     await browser.until(state);
     await clickOn(browser, '[data-control="let-me-play"]');
+    // The start page has servers, too, but in other places.
+    await browser.until(find, '[data-control="send"]');
+    await browser.until(
+      () => !document.querySelector("raft-playground").shadowRoot.querySelector('[data-server="4"]').getAnimations().length,
+    );
     await clickOn(browser, '[data-server="4"] .body');
     await clickOn(browser, '.card [data-control="crash"]');
     await browser.until((words) => document.querySelector("raft-playground").shadowRoot.textContent.includes(words), "S4 has crashed");
@@ -270,22 +275,22 @@ const JOURNEYS = {
     assert.ok(Math.abs(presented - usual) < usual / 10, `${presented} µs instead of ${usual}`);
   },
 
-  async "an early tap on Let me play leads to the same picture as a late one"(browser, site) {
-    const picture = async (path) => {
-      await browser.goTo(site.url + path);
+  async "an early tap on Let me play leads to the same picture as a late one"(browser) {
+    const tap = `document.querySelector("raft-playground").shadowRoot.querySelector("[data-control=let-me-play]").click()`;
+    const picture = async ({ isEarly }) => {
+      // A new origin has no service worker, which would answer with its stored page.
+      const site = await serveDist();
+      if (isEarly) site.pages.set("/index.html", `${withoutPolicy(await (await fetch(site.url)).text())}<script>${tap}</script>`);
+      await browser.goTo(site.url);
       await browser.until(state);
-      if (!path) await clickOn(browser, '[data-control="let-me-play"]');
+      if (!isEarly) await clickOn(browser, '[data-control="let-me-play"]');
       await browser.until(find, '[data-control="send"]');
       await browser.run(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
       return browser.run(() =>
         document.querySelector("raft-playground").shadowRoot.querySelector(".picture svg[role]").getAttribute("viewBox"),
       );
     };
-    const tap = `document.querySelector("raft-playground").shadowRoot.querySelector("[data-control=let-me-play]").click()`;
-    const late = await picture("");
-    site.pages.set("/index.html", `${withoutPolicy(await (await fetch(site.url)).text())}<script>${tap}</script>`);
-    const early = await picture("?early").finally(() => site.pages.clear());
-    assert.equal(early, late);
+    assert.equal(await picture({ isEarly: true }), await picture({ isEarly: false }));
   },
 
   async "the focus goes from Restart on the stage to its server"(browser, site) {

@@ -125,7 +125,7 @@ class Browser {
       if (answer) return answer;
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
-    throw new Error(`timed out waiting for ${String(work).replace(/\s+/g, " ")}`);
+    throw new Error(`timed out waiting for ${String(work).replace(/\s+/g, " ")} with ${JSON.stringify(args)}`);
   }
 
   /** Presses keys one after the other; `Control+z` holds the first. */

@@ -34,7 +34,9 @@ const COMMANDS = [
   ["catch -", /^caught +vote-twice /m],
   ["check-codes tests/released/codes.txt", /\tbasics-1-crash\tvalid\t/],
   ["measure --brief", /a picture of the cluster[^]*scenario: each second[^]*panning[^]*scrubbing[^]*opening it[^]*removed, wasm memory/],
-  ["browsers", /^\d\d passed, 0 failed$/m],
+  // Together, they can take longer than one test may.
+  ["browsers firefox", /^\d\d passed, 0 failed$/m],
+  ["browsers webkit", /^\d\d passed, 0 failed$/m],
   ["walk --seeds 1 --steps 5", /: 1 walks, \d+ steps, 0 failed/],
   ["bench --brief", /in an experiment +\d[^]*^ +16 +50 % +on [^]*^shipped +\d/m],
 ];
