@@ -48,7 +48,9 @@ test("a Node.js that is too old is replaced by its makers' archive, without root
 
   // From here on, our archive passes for the real one.
   script(join(home, "sha256sum"), `echo ${refusing.printed.match(/\b[\da-f]{64}\b/)[0]}`);
-  const command = start([XTASK, "translate"], { env });
+  // This computer has no linker for the program that `translate` builds.
+  script(join(home, "idle-cargo"), "exit 0");
+  const command = start([XTASK, "translate"], { env: { ...env, CARGO: join(home, "idle-cargo") } });
   assert.equal(await command.status, 0, command.printed);
   assert.ok(command.printed.endsWith(`\nv${NODE}\n`), command.printed);
 });
