@@ -72,7 +72,6 @@ test("a planted feature that is too new is found", () => {
 test("every text names the same oldest browsers", () => {
   const { chrome, firefox, safari } = PROMISED;
   // The npm package has no manual, and a browser that is too old needs the answer on the spot.
-
   for (const file of ["docs/embedding.md", "xtask/npm.md", "index.html"]) {
     const named = read(file).match(/(\d+), Firefox (\d+), Safari ([\d.]+),/);
     assert.deepEqual(named?.slice(1).map(Number), [chrome, firefox, safari], file);

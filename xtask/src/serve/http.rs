@@ -79,7 +79,6 @@ impl Site {
                     [&*self.build, &progress::current().join("\n"), &self.error].join("\0").into(),
                 );
             }
-
             "service-worker.js" => return found(name, REMOVER.into()),
             ".serve/reload.js" => return found(name, include_bytes!("../../../www/serve/reload.js").into()),
             ".serve/tokens.css" => return found(name, fs::read("www/styles/tokens.css").unwrap_or_default()),

@@ -162,7 +162,6 @@ pub fn format(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
 /// Lints the program that finds the texts in Rust, and runs the tests that need only Node.js.
 pub fn node(runner: &mut Runner) -> Result<Tally> {
     let mut texts = setup::build_text_finder_command(&runner.tools);
-
     Ok(lint(&mut texts)? + runner.run_node(&["tests/node"])?)
 }
 
