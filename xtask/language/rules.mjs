@@ -89,6 +89,9 @@ function faultsInChinese(english, translation) {
   ];
 }
 
+/** The same words have a translation of their own in each context. @param {Text | Entry} words */
+const keyOf = ({ text, context }) => `${context}#${text}`;
+
 /**
  * The texts without a translation, and what is wrong with the others.
  *
@@ -97,11 +100,11 @@ function faultsInChinese(english, translation) {
  * @param {Entry[]} entries
  */
 export function problemsOf(language, texts, entries) {
-  const known = new Set(entries.map(({ text, context }) => `${context}#${text}`));
-  const distinct = new Map(texts.map(({ file, text, context }) => [`${context}#${text}`, `${file}: ${text}`]));
+  const known = new Set(entries.map(keyOf));
+  const distinct = new Map(texts.map((found) => [keyOf(found), `${found.file}: ${found.text}`]));
   const missing = [...distinct].filter(([key]) => !known.has(key)).map(([, line]) => line);
   const inCatalog = new Set(ofProgram(entries));
-  const shown = new Set(texts.filter(({ file }) => isOfProgram(file)).map(({ text, context }) => `${context}#${text}`));
+  const shown = new Set(texts.filter(({ file }) => isOfProgram(file)).map(keyOf));
   /** @type {Map<string, string[]>} */
   const compiled = new Map();
   const faults = entries.flatMap((entry) => {
@@ -109,7 +112,7 @@ export function problemsOf(language, texts, entries) {
     const found = faultsOf(text, translation);
     if (language.startsWith("zh")) found.push(...faultsInChinese(text, translation));
     // The build knows only from the entry's files what the program needs.
-    if (shown.has(`${entry.context}#${text}`) && !inCatalog.has(entry))
+    if (shown.has(keyOf(entry)) && !inCatalog.has(entry))
       found.push("names no file of the program: run `cargo xtask translate`");
     // The program can't tell texts apart that differ only in their holes.
     if (inCatalog.has(entry)) {
