@@ -23,9 +23,10 @@ pub(super) fn guide(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
                 }
                 { spoken }
             </div>
-            { cx.feature_view_if_loaded(LazyFeature::Tries, on) }
+            // Yew pairs children from the last one, so a `None` that took no place would rebuild those before it.
+            { cx.feature_view_if_loaded(LazyFeature::Tries, on).unwrap_or_default() }
             { actions }
-            { stage::requests_card(&cx.for_feature(), on) }
+            { stage::requests_card(&cx.for_feature(), on).unwrap_or_default() }
         </>
     }
 }
