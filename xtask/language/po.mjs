@@ -33,6 +33,9 @@ export const entriesOf = (language) =>
       files: comments?.reference?.split("\n") ?? [],
     }));
 
+/** The same words have a translation of their own in each context. @param {{ text: string, context: string }} words */
+export const keyOf = ({ text, context }) => `${context}#${text}`;
+
 /**
  * A function that finds the translation of a text.
  *
@@ -41,8 +44,8 @@ export const entriesOf = (language) =>
 export function translatorFor(language) {
   const known = translators.get(language);
   if (known) return known;
-  const all = new Map(entriesOf(language).map(({ text, context, translation }) => [`${context}#${text}`, translation]));
-  const translationOf = (/** @type {string} */ text, context = "") => all.get(`${context}#${text}`);
+  const all = new Map(entriesOf(language).map((entry) => [keyOf(entry), entry.translation]));
+  const translationOf = (/** @type {string} */ text, context = "") => all.get(keyOf({ text, context }));
   translators.set(language, translationOf);
   return translationOf;
 }
@@ -56,10 +59,11 @@ export function filesByText(texts) {
   /** @type {Map<string, string[]>} */
   const all = new Map();
   for (const { text, context, file } of texts) {
-    const known = all.get(`${context}#${text}`) ?? [];
-    if (!known.some((other) => isOfProgram(other) === isOfProgram(file))) all.set(`${context}#${text}`, [...known, file]);
+    const key = keyOf({ text, context });
+    const known = all.get(key) ?? [];
+    if (!known.some((other) => isOfProgram(other) === isOfProgram(file))) all.set(key, [...known, file]);
   }
-  return (/** @type {{ text: string, context: string }} */ { text, context }) => all.get(`${context}#${text}`) ?? [];
+  return (/** @type {{ text: string, context: string }} */ words) => all.get(keyOf(words)) ?? [];
 }
 
 /**

@@ -1,5 +1,6 @@
 // What every translation must have in common with its original, and how Chinese is typeset (docs/translating.md).
 import { compile, hashOf, isOfProgram, ofProgram } from "./catalog.mjs";
+import { keyOf } from "./po.mjs";
 /** @import { Entry } from "./catalog.mjs" */
 /** @import { Text } from "./extract.mjs" */
 
@@ -89,9 +90,6 @@ function faultsInChinese(english, translation) {
   ];
 }
 
-/** The same words have a translation of their own in each context. @param {Text | Entry} words */
-const keyOf = ({ text, context }) => `${context}#${text}`;
-
 /**
  * The texts without a translation, and what is wrong with the others.
  *
@@ -112,8 +110,7 @@ export function problemsOf(language, texts, entries) {
     const found = faultsOf(text, translation);
     if (language.startsWith("zh")) found.push(...faultsInChinese(text, translation));
     // The build knows only from the entry's files what the program needs.
-    if (shown.has(keyOf(entry)) && !inCatalog.has(entry))
-      found.push("names no file of the program: run `cargo xtask translate`");
+    if (shown.has(keyOf(entry)) && !inCatalog.has(entry)) found.push("names no file of the program: run `cargo xtask translate`");
     // The program can't tell texts apart that differ only in their holes.
     if (inCatalog.has(entry)) {
       const [key, result] = compile(entry);
