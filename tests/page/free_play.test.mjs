@@ -161,3 +161,13 @@ test("with the keyboard alone, a server's card times it out, and the steps lead 
   assert.match(await page.locator(".decides").textContent(), /S1 decides.*Figure 2/);
   assert.deepEqual(await axeFindings(page), []);
 });
+
+test("the caption and the four buttons stay the same elements while the card of requests opens and closes", async () => {
+  const page = await play(LAPTOP);
+  const before = await page.locator(".caption, .actions button").elementHandles();
+  assert.equal(before.length, 5);
+  await control(page, "you").press("Enter");
+  await page.locator(".popup.requests").getByRole("button", { name: "Close" }).click();
+  await page.locator(".popup.requests").waitFor({ state: "detached" });
+  for (const handle of before) assert.ok(await handle.evaluate((element) => element.isConnected), await handle.textContent());
+});

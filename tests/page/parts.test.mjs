@@ -5,7 +5,23 @@ import { after } from "node:test";
 import { HELD } from "../../www/element/held-events.js";
 import { PROGRAM } from "./serve.mjs";
 import { test } from "./test.mjs";
-import { aLeader, appears, axeFindings, control, elapse, holds, look, named, newPage, pass, ready, start, state, until } from "./visit.mjs";
+import {
+  aLeader,
+  appears,
+  axeFindings,
+  control,
+  drawn,
+  elapse,
+  holds,
+  look,
+  named,
+  newPage,
+  pass,
+  ready,
+  start,
+  state,
+  until,
+} from "./visit.mjs";
 
 const { site, browser, open, openPage, stop } = await start();
 after(stop);
@@ -137,6 +153,40 @@ test("the site's own page fetches the likely parts by itself, and no tool for sp
     [],
   );
 });
+
+/** In the page: holds the downloads in advance until `downloadInAdvance`, which resolves when the last part is compiled. */
+function holdDownloadsInAdvance() {
+  const idleCalls = [];
+  window.requestIdleCallback = (call) => idleCalls.push(call);
+  window.downloadInAdvance = () =>
+    new Promise((resolve) => {
+      const { compileStreaming } = WebAssembly;
+      WebAssembly.compileStreaming = async (response) => {
+        const module = await compileStreaming(response);
+        // The last of `likely_needs` in src/features/page/waiting.rs.
+        if (response.url.includes("-tries.")) resolve();
+        return module;
+      };
+      for (const call of idleCalls) call();
+    });
+}
+
+for (const path of ["", "playground/", "playground/?panels=all", "?scenario=log-figure-8", "learn/"]) {
+  test(`no download in advance replaces an element of /${path}, which may have the focus`, async () => {
+    const { page } = await newPage(browser, { firstVisit: true, prefetches: true, scripts: [holdDownloadsInAdvance] });
+    await page.goto(site.url + path);
+    await ready(page);
+    await elapse(page, 1_000);
+    await drawn(page);
+    const replaced = await look(page, async (root) => {
+      const before = [...root.querySelectorAll("*")];
+      await window.downloadInAdvance();
+      await window.testClock.draw();
+      return before.filter((element) => !element.isConnected).map((element) => element.cloneNode().outerHTML);
+    });
+    assert.deepEqual(replaced, []);
+  });
+}
 
 test("a slow part says that it is coming, and the cluster can be used meanwhile", async () => {
   const { page, errors } = await embed('seed="1" speed="1" panels="all"');
