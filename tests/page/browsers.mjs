@@ -242,8 +242,10 @@ const JOURNEYS = {
 
   async "leaving the full screen ends the presentation"(browser, site) {
     await freePlay(browser, site);
+    // WebKit sets `fullscreenElement` before it tells the page.
+    await browser.run(() => document.addEventListener("fullscreenchange", () => (window.hasFullScreen = true)));
     await browser.press("P");
-    await browser.until(() => Boolean(document.fullscreenElement));
+    await browser.until(() => window.hasFullScreen);
     // That is what Escape does, but not a key from WebDriver.
     await browser.run(() => void document.exitFullscreen());
     await browser.until(find, ".app:not([data-presenting])");

@@ -4,8 +4,8 @@ import { spawn } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { freePort } from "../command.mjs";
 
-/** The time limit for a driver to start, and for a condition in the page. */
-const PATIENCE_MS = Number(process.env.LIMIT_MS ?? 60_000);
+/** The time limit for a driver to start, and for a condition in the page. On a shared core, WebKit needs a minute to start Python. */
+const PATIENCE_MS = Number(process.env.LIMIT_MS ?? 180_000);
 
 /** The keys without a character, by their names in the DOM. */
 const KEYS = {
