@@ -16,6 +16,9 @@ const NOT_RUN_HERE = ["test", "dist", "release", "record", "serve", "translate",
 /** What `-` reads. */
 const INPUT = "title Votes survive a crash\nservers 3\nelect S1\ncrash S2\nexpect S2 vote S1\n";
 
+/** Beside other tests, the journeys in WebKit can take more than the usual ten minutes. */
+const COMMAND_LIMIT_MS = 20 * 60_000;
+
 /** Each command with the options that make it brief, what it prints, and its exit status. */
 const COMMANDS = [
   ["run log-figure-8 --why", /^passed at /m],
@@ -34,7 +37,6 @@ const COMMANDS = [
   ["catch -", /^caught +vote-twice /m],
   ["check-codes tests/released/codes.txt", /\tbasics-1-crash\tvalid\t/],
   ["measure --brief", /a picture of the cluster[^]*scenario: each second[^]*panning[^]*scrubbing[^]*opening it[^]*removed, wasm memory/],
-  // Together, they can take longer than one test may.
   ["browsers firefox", /^\d\d passed, 0 failed$/m],
   ["browsers webkit", /^\d\d passed, 0 failed$/m],
   ["walk --seeds 1 --steps 5", /: 1 walks, \d+ steps, 0 failed/],
@@ -54,11 +56,15 @@ test("every command in the help is run here", () => {
 });
 
 for (const [line, expected, status = 0] of COMMANDS) {
-  test(`cargo xtask ${line} works`, async () => {
-    const command = xtask(line);
-    assert.equal(await command.status, status, command.printed);
-    assert.match(command.printed, expected);
-  });
+  test(
+    `cargo xtask ${line} works`,
+    async () => {
+      const command = xtask(line);
+      assert.equal(await command.status, status, command.printed);
+      assert.match(command.printed, expected);
+    },
+    { limitMs: COMMAND_LIMIT_MS },
+  );
 }
 
 test("cargo xtask dist --sizes can tell the size of each part, and how it has changed", () => {
