@@ -8,6 +8,10 @@ export function installClock() {
   const FRAME_MS = 1000 / 60;
   /** While time stands still, a frame only shows what the test has done. */
   const STILL_MS = 40;
+  /** A condition is checked this often even if the browser makes no frames. */
+  const POLL_MS = 100;
+  /** The time limit for one frame. The page learns its sizes only in a frame, and a busy browser makes few of them. */
+  const PAINT_LIMIT_MS = 5_000;
   const realFrame = window.requestAnimationFrame.bind(window);
   const callbacks = new Map();
   let lastId = 0;
@@ -46,9 +50,9 @@ export function installClock() {
   // The program rests until something happens: the only timers with a length and an argument (src/platform/frames.rs).
   const rests = new Map();
   let lastRest = 0;
-  const [realFramesout, realClear] = [window.setTimeout.bind(window), window.clearTimeout.bind(window)];
+  const [realTimeout, realClear] = [window.setTimeout.bind(window), window.clearTimeout.bind(window)];
   window.setTimeout = (call, ms = 0, ...rest) => {
-    if (!ms || rest.length === 0) return realFramesout(call, ms, ...rest);
+    if (!ms || rest.length === 0) return realTimeout(call, ms, ...rest);
     // Real timers have positive numbers.
     lastRest -= 1;
     rests.set(lastRest, { call, end: now + ms });
@@ -95,10 +99,11 @@ export function installClock() {
       port2.postMessage(null);
     });
   /** The next frame of the browser. It makes none for a window that it takes for hidden. */
-  const nextFrame = () =>
+  const nextFrame = (limitMs) =>
     new Promise((resolve) => {
       realFrame(resolve);
-      setTimeout(resolve, 100);
+      // timers.mjs leaves a timer with an argument to the browser.
+      realTimeout(resolve, limitMs, null);
     });
   const passFrame = async (ms) => {
     now += ms;
@@ -129,7 +134,7 @@ export function installClock() {
       const look = async () => {
         holds = Boolean(await condition());
         // No frames are requested, so the page waits for something else: a file or the browser.
-        if (!holds && callbacks.size + rests.size === 0) await nextFrame();
+        if (!holds && callbacks.size + rests.size === 0) await nextFrame(POLL_MS);
         return holds || end < performance.now();
       };
       await passUntil(() => frames++ % framesPerLook === 0 && look(), frameMs);
@@ -144,7 +149,7 @@ export function installClock() {
     async draw() {
       drawFrame();
       move();
-      for (let frame = 0; frame < 2; frame += 1) await nextFrame();
+      for (let frame = 0; frame < 2; frame += 1) await nextFrame(PAINT_LIMIT_MS);
     },
   };
 }
