@@ -54,11 +54,9 @@ const JAVA: Need = Need::System(Package::Java);
 const WASM_PACK: &[Need] = &[Need::Tool(setup::WASM_PACK), Need::Tool(setup::WASM_BINDGEN_TESTS)];
 const FOR_PAGE: &[&[Need]] = &[TO_OPEN, TO_BUILD];
 /// Without a font that has Han characters, the layout can't be measured in Chinese.
-const FOR_SHIPPED: &[&[Need]] = &[
-    TO_OPEN,
-    TO_BUILD,
-    &[Need::RecentNode, PYTHON, Need::System(Package::ChineseFont), Need::System(Package::Rsvg)],
-];
+const CHINESE_FONT: Need = Need::System(Package::ChineseFont);
+const FOR_SHIPPED: &[&[Need]] =
+    &[TO_OPEN, TO_BUILD, &[Need::RecentNode, PYTHON, CHINESE_FONT, Need::System(Package::Rsvg)]];
 
 /// In each group the fast ones come first, so that simple mistakes show up early, and the page compiles meanwhile.
 pub static PARTS: [Part; 28] = [
@@ -224,7 +222,7 @@ pub static PARTS: [Part; 28] = [
             TO_OPEN,
             TO_BUILD,
             OTHER_BROWSERS,
-            &[Need::Packages(Packages::Tools), Need::Go, JAVA, PYTHON],
+            &[Need::Packages(Packages::Tools), Need::Go, JAVA, PYTHON, CHINESE_FONT],
             &[Need::RecentNode, Need::Tool(setup::MDBOOK), Need::System(Package::Hugo), Need::SiteBuilders],
         ],
         run: suites::tools,
