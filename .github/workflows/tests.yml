@@ -19,8 +19,8 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    # `test full` takes up to two hours on two cores. Without conda, a first run compiles the tools for another 25 minutes.
-    timeout-minutes: 180
+    # `test full` takes hours (tests/README.md). Without conda, a first run compiles the tools for another 25 minutes.
+    timeout-minutes: 300
     container:
       # xtask installs the browsers with apt-get. On Ubuntu, they are snaps.
       image: rust:1.95.0-bookworm
