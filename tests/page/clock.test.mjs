@@ -21,8 +21,7 @@ function slowFrames() {
 
 test("drawing waits for the frames of a busy browser", async () => {
   site.pages.set("/plain.html", "<!doctype html><link rel=icon href=data:,>");
-  const { page, close } = await newPage(browser, { realFrames: true, scripts: [slowFrames, installClock] });
+  const { page } = await newPage(browser, { realFrames: true, scripts: [slowFrames, installClock] });
   await page.goto(`${site.url}plain.html`);
   assert.equal(await page.evaluate(() => window.testClock.draw().then(() => window.paintedFrames)), 2);
-  await close();
 });

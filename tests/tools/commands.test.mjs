@@ -16,7 +16,7 @@ const NOT_RUN_HERE = ["test", "dist", "release", "record", "serve", "translate",
 /** What `-` reads. */
 const INPUT = "title Votes survive a crash\nservers 3\nelect S1\ncrash S2\nexpect S2 vote S1\n";
 
-/** Beside other tests, the journeys in WebKit can take more than the usual ten minutes. */
+/** Beside other tests, the journeys in WebKit come close to the usual limit of ten minutes. */
 const COMMAND_LIMIT_MS = 20 * 60_000;
 
 /** Each command with the options that make it brief, what it prints, and its exit status. */
