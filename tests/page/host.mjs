@@ -14,9 +14,9 @@ const fileOf = (path) => path.replace(/(?<=^|\/)$/, "index.html");
 /**
  * Serves the site in each folder at the top, such as /raft/. A test can set `isDown`, `hasCors`, `isCached`, `redirects` and `files`, where
  * null removes one. `intercept` answers instead of the host if it returns true. `asked` has the paths of all requests.
- * `edit` and `addressOf` make it another host of tests/node/worker-hosts.mjs.
+ * `edit` and `addressOf` make it another host of tests/node/worker-hosts.mjs. Without `hasFolders`, the site is the top itself.
  */
-export async function startHost() {
+export async function startHost({ hasFolders = true } = {}) {
   let deployments = 0;
   const host = {
     version: BUILT,
@@ -45,7 +45,7 @@ export async function startHost() {
 
   const server = createServer(async (request, response) => {
     if (host.isDown) return request.socket.destroy();
-    const { pathname, search } = new URL(request.url, "http://host");
+    const { pathname, search } = new URL(hasFolders ? request.url : `/raft${request.url}`, "http://host");
     const [, folder, name] = pathname.match(/^\/([^/]*)\/?(.*)/);
     if (folder.endsWith(".js")) return response.writeHead(404).end();
     const page = host.addressOf && pageAt(name, (path) => existsSync(join(DIST, fileOf(path))));
@@ -70,7 +70,7 @@ export async function startHost() {
   });
   await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
   server.unref().on("connection", (socket) => socket.unref());
-  return Object.assign(host, { url: `http://127.0.0.1:${server.address().port}/raft/` });
+  return Object.assign(host, { url: `http://127.0.0.1:${server.address().port}/${hasFolders ? "raft/" : ""}` });
 }
 
 /** In the page: the versions whose files it has run. A file that the page only names for a download in advance doesn't count. */

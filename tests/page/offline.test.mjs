@@ -221,19 +221,42 @@ test("a file that the host has changed isn't blamed on the connection, in a down
   await says(page, "its files arrive changed");
 });
 
-for (const path of ["", "playground/?seed=3#kept"]) {
-  test(`a stored site gives way to \`cargo xtask serve\` without a second reload: /${path}`, async () => {
-    const { host, page, context } = await visitor(browser);
-    host.isCached = () => false;
-    await page.goto(host.url + path);
-    await ready(page);
-    await settle(page);
-    await page.close();
-    host.files.set("version.txt", null);
-    host.files.set("service-worker.js", readFileSync(new URL("../../www/service-worker/remover.js", import.meta.url)));
-    for (const file of ["index.html", "playground/index.html"]) host.files.set(file, "<h1>The new build</h1>");
+/** A new tab of a visitor who has stored a page, at whose port `cargo xtask serve` now answers. */
+async function tabAfterServeStarts(path, options) {
+  const { host, page, context } = await visitor(browser, options);
+  await open(page, host.url + path);
+  await page.close();
+  host.deploy();
+  host.intercept = (_path, response) => void response.setHeader("server", "raft-playground-xtask");
+  host.files.set("version.txt", null);
+  host.files.set("service-worker.js", readFileSync(new URL("../../www/service-worker/remover.js", import.meta.url)));
+  for (const file of ["index.html", "playground/index.html"]) host.files.set(file, "<h1>The new build</h1>");
+  return { host, later: await context.newPage() };
+}
 
-    const later = await context.newPage();
+test("a site that was stored where `cargo xtask serve` could be opens when its server hangs, or is gone", async () => {
+  const { host, page } = await visitor(browser, { hasFolders: false });
+  await open(page, `${host.url}learn/election-first/`);
+  host.intercept = () => true;
+  await page.reload();
+  await ready(page);
+  host.isDown = true;
+  await page.reload();
+  await lessonWorks(page, "election-first");
+});
+
+for (const path of ["", "playground/?seed=3#kept"]) {
+  test(`a stored site shows no page once \`cargo xtask serve\` has its port: /${path}`, async () => {
+    const { host, later } = await tabAfterServeStarts(path, { hasFolders: false, isCached: true });
+    const first = await later.goto(host.url + path, { waitUntil: "commit" });
+    assert.equal(first.headers().server, "raft-playground-xtask");
+    await later.getByText("The new build").waitFor();
+    assert.equal(later.url(), host.url + path);
+    await until(later, async () => (await caches.keys()).length + (await navigator.serviceWorker.getRegistrations()).length === 0);
+  });
+
+  test(`a worker that doesn't look for \`cargo xtask serve\` is replaced without a second reload: /${path}`, async () => {
+    const { host, later } = await tabAfterServeStarts(path);
     await later.goto(host.url + path, { waitUntil: "commit" });
     await later.getByText("The new build").waitFor();
     assert.equal(later.url(), host.url + path);

@@ -4,8 +4,8 @@ import { holds, until } from "./visit.mjs";
 import { learner } from "./writing.mjs";
 
 /** A new visitor at a new host. Its files can't be cached, so only the worker can answer for it. */
-export async function visitor(browser, { isCached = false } = {}) {
-  const host = await startHost();
+export async function visitor(browser, { isCached = false, hasFolders = true } = {}) {
+  const host = await startHost({ hasFolders });
   host.isCached = () => isCached;
   return { host, ...(await learner(browser, undefined, { firstVisit: true, prefetches: true, stores: true })) };
 }

@@ -31,7 +31,7 @@ import {
   withNeeds,
   worker,
 } from "./listing.js";
-import { askHost, download, isOfNetwork, newestPage } from "./network.js";
+import { askHost, download, isOfNetwork, isReplacedByServe, newestPage } from "./network.js";
 /** @import { Question, Status } from "../site/protocol.js" */
 /** @typedef {Error & { isChanged?: boolean }} Failure */
 
@@ -105,6 +105,11 @@ async function file(path, event) {
 /** @param {string} path @param {FetchEvent} event */
 async function page(path, event) {
   const { request } = event;
+  if (await isReplacedByServe()) {
+    event.waitUntil(turnOff());
+    // The browser's own cache may have the old page, too.
+    return fetch(request, { cache: "reload" });
+  }
   const fromHost = () => fetch(request).catch(() => undefined);
   // www/site/moving.js follows the host's redirect.
   const isMoving = new URL(request.url).searchParams.has("moved");
@@ -135,6 +140,13 @@ async function offlinePage(path, missed) {
   return undefined;
 }
 
+/** Removes the worker and its caches. */
+function turnOff() {
+  isOff = true;
+  cancel.abort();
+  return worker.registration.unregister().then(removeAll);
+}
+
 /** Stores what the wanted copies lack. All who ask for it share one download. */
 function fill() {
   filling ??= storeAll(wantedFiles, cancel.signal).finally(() => {
@@ -151,11 +163,8 @@ const ACTIONS = {
   async check(_, tell) {
     const host = await askHost();
     tell({ host, isWanted: (await wanted().catch(() => [])).length > 0 });
-    isOff = host === "off";
-    if (isOff) {
-      cancel.abort();
-      return worker.registration.unregister().then(removeAll);
-    }
+    if (host === "off") return turnOff();
+    isOff = false;
     // Other tabs may still need the parts of their versions.
     const { installing, waiting } = worker.registration;
     if (!installing && !waiting && (await windows()).length <= 1) await tidy(host === "current");

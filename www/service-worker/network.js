@@ -4,6 +4,10 @@ import { isOurs, TOP, VERSION, versionIn } from "./listing.js";
 
 /** A request fails when nothing has arrived for this long. */
 const SILENCE_MS = 10_000;
+/** Where `cargo xtask serve` can be. Elsewhere, a stored page never waits for the host. */
+const LOCAL_TOP = /^http:\/\/(127\.0\.0\.1|([^/]+\.)?localhost)(:\d+)?\/$/;
+/** A server on this machine that takes longer is suspended, or the end of a tunnel. */
+const LOCAL_SILENCE_MS = 1_000;
 
 /**
  * An answer and its whole body.
@@ -85,6 +89,13 @@ async function ask(path, options) {
 export async function newestPage(path) {
   const answer = await ask(path, { cache: "reload" });
   return answer?.version ? copyOf(answer) : undefined;
+}
+
+/** Whether `cargo xtask serve` now has the port at which this site was stored (xtask/src/serve/http.rs). */
+export async function isReplacedByServe() {
+  if (!LOCAL_TOP.test(TOP)) return false;
+  const answer = await ask("service-worker.js", { method: "HEAD", signal: AbortSignal.timeout(LOCAL_SILENCE_MS) });
+  return answer?.response.headers.get("server") === "raft-playground-xtask";
 }
 
 /** @returns {Promise<import("../site/protocol.js").Host>} */

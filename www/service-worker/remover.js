@@ -1,5 +1,6 @@
-// What `cargo xtask serve` has in the place of the site's worker. A site that was once hosted at the same port would go on answering from
-// its cache. The browser takes this for its next version, which removes that site and reloads its tabs. It isn't bundled, so it can't import.
+// What `cargo xtask serve` has in the place of the site's worker. A site that was once hosted at the same port, and whose worker lacks
+// `isReplacedByServe`, would go on answering from its cache. The browser takes this for its next version, which removes that site and
+// reloads its tabs. It isn't bundled, so it can't import.
 
 const remover = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
 

@@ -13,6 +13,8 @@ use crate::progress::{self, lock};
 const WAITING: &str = include_str!("../../../www/serve/waiting.html");
 /// Replaces the worker of a site that was once hosted at this port.
 const REMOVER: &str = include_str!("../../../www/service-worker/remover.js");
+/// By this name, that worker knows not to show its stored pages (www/service-worker/network.js).
+const SERVER: &str = "raft-playground-xtask";
 
 /// What is served.
 #[derive(Clone, Default)]
@@ -53,7 +55,7 @@ fn answer(mut connection: &TcpStream, site: &Mutex<Site>) -> io::Result<()> {
         ("403 Forbidden", content_type(".txt"), "Open this page by localhost or by an IP address.".into())
     };
     let head = format!(
-        "HTTP/1.1 {status}\r\n{header}\r\nContent-Length: {}\r\nCache-Control: no-cache\r\nConnection: close\r\n\r\n",
+        "HTTP/1.1 {status}\r\nServer: {SERVER}\r\n{header}\r\nContent-Length: {}\r\nCache-Control: no-cache\r\nConnection: close\r\n\r\n",
         body.len()
     );
     connection.write_all(head.as_bytes())?;
@@ -127,6 +129,17 @@ mod tests {
     #[test]
     fn the_worker_of_an_earlier_site_is_replaced_even_before_the_first_build() {
         assert_eq!(Site::default().response("/service-worker.js").2, REMOVER.as_bytes());
+    }
+
+    #[test]
+    fn the_worker_of_an_earlier_site_knows_the_name_in_our_answer() {
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
+        let mut connection = TcpStream::connect(listener.local_addr().unwrap()).unwrap();
+        connection.write_all(b"HEAD /service-worker.js HTTP/1.1\r\n\r\n").unwrap();
+        answer(&listener.accept().unwrap().0, &Mutex::default()).unwrap();
+        let head = io::read_to_string(connection).unwrap();
+        let name = head.lines().find_map(|line| line.strip_prefix("Server: ")).unwrap();
+        assert!(include_str!("../../../www/service-worker/network.js").contains(&format!("{name:?}")));
     }
 
     #[test]
