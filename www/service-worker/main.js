@@ -108,7 +108,7 @@ async function page(path, event) {
   if (await isReplacedByServe()) {
     event.waitUntil(turnOff());
     // The browser's own cache may have the old page, too.
-    return fetch(request, { cache: "reload" });
+    return fetch(request.url, { cache: "reload", redirect: "manual" });
   }
   const fromHost = () => fetch(request).catch(() => undefined);
   // www/site/moving.js follows the host's redirect.

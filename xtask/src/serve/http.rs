@@ -49,13 +49,13 @@ fn answer(mut connection: &TcpStream, site: &Mutex<Site>) -> io::Result<()> {
         .iter()
         .filter_map(|line| line.split_once(':'))
         .filter(|(name, _)| name.eq_ignore_ascii_case("host"));
-    let (status, header, body) = if hosts.all(|(_, host)| is_local(host.trim())) {
+    let (status, headers, body) = if hosts.all(|(_, host)| is_local(host.trim())) {
         site.response(target)
     } else {
         ("403 Forbidden", content_type(".txt"), "Open this page by localhost or by an IP address.".into())
     };
     let head = format!(
-        "HTTP/1.1 {status}\r\nServer: {SERVER}\r\n{header}\r\nContent-Length: {}\r\nCache-Control: no-cache\r\nConnection: close\r\n\r\n",
+        "HTTP/1.1 {status}\r\nServer: {SERVER}\r\n{headers}\r\nContent-Length: {}\r\nCache-Control: no-cache\r\nConnection: close\r\n\r\n",
         body.len()
     );
     connection.write_all(head.as_bytes())?;
@@ -69,7 +69,7 @@ fn is_local(host: &str) -> bool {
 }
 
 impl Site {
-    /// The status, one header and the body.
+    /// The status, the headers and the body.
     fn response(&self, target: &str) -> (&'static str, String, Vec<u8>) {
         let (path, query) = target.split_at(target.find('?').unwrap_or(target.len()));
         let name = path.trim_start_matches('/');
@@ -81,7 +81,11 @@ impl Site {
                     [&*self.build, &progress::current().join("\n"), &self.error].join("\0").into(),
                 );
             }
-            "service-worker.js" => return found(name, REMOVER.into()),
+            // Only a browser with an earlier site asks for this, and its HTTP cache may have that site's pages, too.
+            "service-worker.js" => {
+                let headers = format!("{}\r\nClear-Site-Data: \"cache\"", content_type(name));
+                return ("200 OK", headers, REMOVER.into());
+            }
             ".serve/reload.js" => return found(name, include_bytes!("../../../www/serve/reload.js").into()),
             ".serve/tokens.css" => return found(name, fs::read("www/styles/tokens.css").unwrap_or_default()),
             _ => {}
@@ -127,8 +131,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_worker_of_an_earlier_site_is_replaced_even_before_the_first_build() {
-        assert_eq!(Site::default().response("/service-worker.js").2, REMOVER.as_bytes());
+    fn an_earlier_site_loses_its_worker_and_its_cached_pages_even_before_the_first_build() {
+        let (_, headers, body) = Site::default().response("/service-worker.js");
+        assert_eq!(body, REMOVER.as_bytes());
+        assert!(headers.lines().any(|header| header == r#"Clear-Site-Data: "cache""#));
     }
 
     #[test]
