@@ -69,6 +69,12 @@ test("in a lesson, the ruler finds each fault that can be seen, and no other", a
   await assertFinds(page, [[".drawer .panel { translate: 0 100vh }", /out of sight: the tab's content/]]);
 });
 
+test("the ruler finds a legend that sticks out of the logs", async () => {
+  const { page } = await enter(site, screenNamed("laptop 1366x650"), { seed: 1 });
+  await page.evaluate(() => window.ruler.press(".server").then(window.ruler.fitted));
+  await assertFinds(page, [[".logs .legend { translate: 20px }", /sticks out: the legend/]]);
+});
+
 test("at a presented question, the ruler finds larger words and missing answers", async () => {
   const { page } = await enter(site, screenNamed("presented 1024x768"), { scenario: "log-figure-8", present: "" });
   await page.evaluate(async () => {

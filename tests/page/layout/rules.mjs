@@ -291,6 +291,13 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     else if (areNeeded) add("hidden: the logs");
   }
 
+  /** Nothing clips it, so it would stick out. */
+  function legendIsOnItsSheet() {
+    for (const item of sight.shown(".logs .legend > *")) {
+      addBeyond(sight.SLACK, sight.excess(sight.boxOf(item), sight.boxOf(item.closest(".logs"))), "sticks out: the legend");
+    }
+  }
+
   function serversAreInSight() {
     const areNeeded = (mode() === "task" && !one(".offer, .moves button")) || sight.shown(".drawer").length;
     const mayGo = !areNeeded && playground.clientHeight < LOW_FRAME && sight.shown(".logs [data-log], .desk").length;
@@ -406,6 +413,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     buttonsAreInSight();
     choicesComeFirst();
     logsAreInSight();
+    legendIsOnItsSheet();
     // As a server knows them, the cluster and the logs mark only what its card is about.
     if (["reading", "asked"].includes(mode()) && !one(".as-known")) namesAreMarked();
     if (mode() === "asked" && screen.presents) questionIsLargest();
