@@ -13,7 +13,7 @@ pub fn flaw_does(flaw: Flaw) -> &'static str {
         Flaw::CompareLogByIndexOnly => "the longer log counts as newer, whatever its last term",
         Flaw::CommitOldTerm => "a leader commits entries of earlier terms by counting copies",
         Flaw::CommitWithoutQuorum => "a leader commits entries as soon as they are in its own log",
-        Flaw::SkipConsistencyCheck => "a follower stores entries without checking the one before them",
+        Flaw::SkipConsistencyCheck => "a follower stores entries without checking the previous one",
         Flaw::TruncateOnStaleAppend => "a follower deletes everything after the entries it receives",
         Flaw::CommitPastLastNewEntry => "a follower commits entries that it never compared with the leader’s",
         Flaw::TrustStaleAcknowledgement => "a leader counts acknowledgements from earlier terms",
