@@ -8,7 +8,8 @@ import { promisify } from "node:util";
 import { inflateRawSync } from "node:zlib";
 import { reSigned } from "./sessions.mjs";
 import { test } from "./test.mjs";
-import { allThere, holds, newPage, shows, start, state, until } from "./visit.mjs";
+import { allThere, appears, control, holds, newPage, saved, shows, start, state, until } from "./visit.mjs";
+import { learner, textIn } from "./writing.mjs";
 
 const { browser, site, open, stop } = await start();
 after(stop);
@@ -36,16 +37,50 @@ test("links from a released version open at their time, from the address and as 
   }
 });
 
-test("the links of c4e93200 open at their moments, and its figure at its first caption", async () => {
-  for (const { name, link, now_us, digest } of JSON.parse(await released("links-c4e93200.json"))) {
-    const { page, close } = await open(`index.html${link}`);
-    await holds(page, (state, now_us) => state.now_us === now_us, now_us);
-    assert.equal((await state(page)).digest, digest, name);
+for (const commit of ["c4e93200", "4c5fc951"]) {
+  test(`the links of ${commit} open at their moments, and its figure at its first caption`, async () => {
+    for (const { name, link, now_us, digest } of JSON.parse(await released(`links-${commit}.json`))) {
+      const { page, close } = await open(`index.html${link}`);
+      await holds(page, (state, now_us) => state.now_us === now_us, now_us);
+      assert.equal((await state(page)).digest, digest, name);
+      await close();
+    }
+    const { link, caption } = JSON.parse(await released(`figure-${commit}.json`));
+    const { page } = await open(`index.html${link}`, { firstVisit: true });
+    await shows(page, (root, caption) => root.querySelector(".sentence")?.textContent.includes(caption), caption);
+  });
+}
+
+test("a figure draft that 4c5fc951 stored opens with its steps and its edited caption", async () => {
+  const { storage, caption } = JSON.parse(await released("figure-4c5fc951.json"));
+  const { page, errors } = await open("teach/", { firstVisit: true, storageState: browserWith(storage) });
+  await page.getByText("Your earlier figures (1)").click();
+  await control(page, "figure-reopen").click();
+  const captions = page.getByLabel(/^Caption of step/);
+  await appears(page, captions.first());
+  assert.equal(await captions.first().inputValue(), caption);
+  assert.equal(await captions.count(), 6);
+  assert.deepEqual(errors, []);
+});
+
+test("the progress, the code and the links that 4c5fc951 stored open with all that they hold", async () => {
+  const { storage, link, plan } = JSON.parse(await released("stored-4c5fc951.json"));
+  const storageState = browserWith(storage);
+  const map = await open("learn/", { firstVisit: true, storageState });
+  const progress = String((await saved(map.page, () => control(map.page, "save-progress").click())).bytes).split("\n");
+  for (const line of [...storage["raft-playground progress"].split("\n"), storage["raft-playground habits"]]) {
+    assert.ok(progress.includes(line), line);
+  }
+
+  const { text } = JSON.parse(storage["raft-playground write"])[10];
+  for (const [address, options] of [["?write=10", { storageState }], [link]]) {
+    const { page, close } = await learner(browser, site.url + address, options);
+    assert.equal((await textIn(page)).trim(), text.trim(), address);
     await close();
   }
-  const { link, caption } = JSON.parse(await released("figure-c4e93200.json"));
-  const { page } = await open(`index.html${link}`, { firstVisit: true });
-  await shows(page, (root, caption) => root.querySelector(".sentence")?.textContent.includes(caption), caption);
+
+  const { page } = await open(plan);
+  await appears(page, page.getByText("3 members in East US, UK South and West US").first());
 });
 
 test("a link to a run that has changed opens at its time, with one notice", async () => {
@@ -92,4 +127,10 @@ async function visit(name) {
   site.pages.set(`/${name}`, await released(name));
   await opened.page.goto(site.url + name);
   return opened;
+}
+
+/** The state of a browser that has these items in the site's `localStorage`. */
+function browserWith(storage) {
+  const localStorage = Object.entries(storage).map(([name, value]) => ({ name, value }));
+  return { cookies: [], origins: [{ origin: new URL(site.url).origin, localStorage }] };
 }
