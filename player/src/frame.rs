@@ -15,6 +15,8 @@ use crate::lesson::free_play::has_just_done_harm;
 use crate::playback::{Motion, Recipient};
 use crate::run::{MAX_EVENTS_PER_FRAME, are_goals_reached};
 
+pub use writes::OwnWrites;
+
 /// After an hour in the background, a tab continues where it was. Between two frames the program may be idle.
 const MAX_FRAME_US: u64 = 250_000;
 
@@ -52,7 +54,7 @@ impl Player {
         self.playback.remainder = remainder;
         let (until, last_sentence) =
             (self.world().now() + Duration::from_micros(virtual_us), self.run.last(Landmark::Sentence));
-        let until = self.next_write().map_or(until, |due| due.min(until));
+        let until = self.write_horizon().map_or(until, |horizon| horizon.min(until));
         let end = self.playback.recording_end.filter(|end| self.world().now() < *end && !self.can_undo());
         let until = end.map_or(until, |end| end.min(until));
         let (is_free_play, turning_moment) = (self.is_free_play(), self.turning_moment());

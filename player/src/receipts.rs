@@ -1,9 +1,15 @@
 //! The visitor's own requests.
 
 use experiment::{Fate, Feat, Feats, Receipt};
-use sim::{Client, Moment};
+use raft::ClientId;
+use sim::{Client, Moment, World};
 
 use crate::{Player, Scene};
+
+/// Whether a client is one of those that send the visitor's taps.
+pub(crate) fn is_visitors(client: ClientId) -> bool {
+    Client::is_one_shot(client) && client != World::START_PAGE
+}
 
 impl Player {
     /// Whether the visitor plays with our own cluster, without a scenario.
@@ -19,7 +25,7 @@ impl Player {
         let replays_taps = self.replays_taps();
         let is_own = |receipt: &&Receipt| {
             (replays_taps || !receipt.is_scripted)
-                && (Client::is_one_shot(receipt.client) || receipt.client == self.request.client)
+                && (is_visitors(receipt.client) || receipt.client == self.request.client)
         };
         self.run.chronicle().receipts().filter(is_own).collect()
     }
@@ -40,7 +46,7 @@ impl Player {
     pub fn last_action(&self) -> Option<Moment> {
         let chronicle = self.run.chronicle();
         let has_acted =
-            self.has_changed_run() || chronicle.receipts().any(|receipt| Client::is_one_shot(receipt.client));
+            self.has_changed_run() || chronicle.receipts().any(|receipt| is_visitors(receipt.client));
         if has_acted && self.scene != Scene::Welcome {
             chronicle.last_action()
         } else {

@@ -2,7 +2,7 @@
 
 use experiment::{Destination, Experiment};
 use raft::Duration;
-use sim::{BranchError, BranchId, ClusterAction, Host, Moment, Operation, Setup, World};
+use sim::{BranchError, BranchId, ClusterAction, Host, Key, Moment, Operation, Setup, World};
 
 use crate::Player;
 
@@ -36,6 +36,9 @@ pub fn fresh(setup: Setup) -> Experiment {
     run
 }
 
+/// The value of `x` with which the start page and free play begin.
+pub(crate) const FIRST_VALUE: i64 = 7;
+
 /// A cluster that has a leader and keeps a value, at a quiet moment.
 pub(crate) fn with_value(setup: &Setup) -> Experiment {
     let Ok(mut run) = Experiment::bare(Setup { load_interval: None, ..setup.clone() }) else {
@@ -44,10 +47,11 @@ pub(crate) fn with_value(setup: &Setup) -> Experiment {
     let until =
         |run: &mut Experiment, holds: &dyn Fn(&World) -> bool| while !holds(run.world()) && run.step() {};
     until(&mut run, &|world| world.leader().is_some());
-    if let Ok(operation @ Operation::Set { key, value }) = Operation::parse("set x 7") {
+    if let Ok(key) = Key::new("x") {
+        let operation = Operation::Set { key, value: FIRST_VALUE };
         let ask = ClusterAction::Request { client: World::VISITOR, via: None, operation };
         let _ = run.act(sim::Action::Cluster(ask));
-        let has_value = |host: &Host| host.key_value().get(key) == Some(value);
+        let has_value = |host: &Host| host.key_value().get(key) == Some(FIRST_VALUE);
         let is_quiet = |world: &World| world.flights().next().is_none();
         until(&mut run, &|world| world.hosts().iter().all(has_value) && is_quiet(world));
     }

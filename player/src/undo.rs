@@ -2,8 +2,8 @@
 
 use sim::{BranchId, Moment};
 
-use crate::Player;
 use crate::run::BranchMoment;
+use crate::{Player, Scene};
 
 /// The most actions that can be undone.
 const MAX_UNDO_DEPTH: usize = 200;
@@ -60,7 +60,10 @@ impl Player {
 
     /// Whether the visitor has acted, also before the run was reopened.
     pub fn has_changed_run(&self) -> bool {
-        self.can_undo() || self.has_scenario() && self.run.chronicle().last_action().is_some()
+        let chronicle = self.run.chronicle();
+        self.can_undo()
+            || self.has_scenario() && chronicle.last_action().is_some()
+            || self.scene == Scene::Welcome && chronicle.intervention().is_some()
     }
 
     /// Whether there is anything to redo.

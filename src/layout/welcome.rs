@@ -55,24 +55,32 @@ fn choices(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Below the cluster: what goes on, and then what follows from the visitor's tap.
-fn narration(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let player = cx.player;
-    let words = match player.world().leader() {
-        Some(leader) if !player.can_undo() => {
+/// What goes on, and then what follows from the visitor's tap.
+fn caption(cx: &ViewContext) -> String {
+    match cx.player.world().leader() {
+        Some(leader) if !cx.player.has_changed_run() => {
             tr!("{leader} copies each write to the others. What if it crashes?")
         }
         _ => narrated(cx),
-    };
+    }
+}
+
+/// The caption below the cluster, with the button that pauses it.
+fn narration(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let player = cx.player;
+    let words = caption(cx);
     html! {
         <>
             <div class="narration">
-                <p aria-hidden={player.can_undo().then_some("true")}>{ Looks::of(player.world()).text(&words) }</p>
+                <p aria-hidden={player.has_changed_run().then_some("true")}>{ Looks::of(player.world()).text(&words) }</p>
                 { button(if player.is_playing() { time::Command::Pause } else { time::Command::Play }, None, on) }
             </div>
             <div class="unseen" aria-live={live(player)}>
-                { player.can_undo().then(|| html! { <p>{ words }</p> }) }
+                { player.has_changed_run().then(|| html! { <p>{ words }</p> }) }
             </div>
         </>
     }
 }
+
+#[cfg(test)]
+mod tests;

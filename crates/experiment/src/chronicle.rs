@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use check::Judges;
 use raft::{LogIndex, Reason, ServerId, Term};
-use sim::{Action, ClusterAction, Event, EventKind, Moment, World};
+use sim::{Action, ClusterAction, Event, EventKind, Moment, Setup, World};
 
 pub use elections::{Disruption, Elections};
 pub use feat::{Feat, Feats};
@@ -26,6 +26,8 @@ pub struct Chronicle {
     feats: Feats,
     /// The term and the index of the latest committed entry.
     committed: (Term, LogIndex),
+    /// For each server, the index in `committed` when the server was last running.
+    committed_while_running: [LogIndex; Setup::MAX_SERVERS as usize],
     intervention: Option<(Moment, Action)>,
     last_action: Option<Moment>,
     harm: Option<(Moment, Harm)>,
@@ -71,6 +73,12 @@ impl Chronicle {
     #[must_use]
     pub fn committed(&self) -> (Term, LogIndex) {
         self.committed
+    }
+
+    /// The latest entry that was committed while a server was running. It stays the same for as long as the server is down.
+    #[must_use]
+    pub fn committed_while_running(&self, server: ServerId) -> LogIndex {
+        self.committed_while_running.get(usize::from(server.number()) - 1).copied().unwrap_or_default()
     }
 
     /// The visitor's latest action that isn't a request.
@@ -125,12 +133,21 @@ impl Chronicle {
         }
         if may_change_fates {
             self.update_fates(world, judges);
+            for (host, committed) in world.hosts().iter().zip(&mut self.committed_while_running) {
+                if host.server().is_some() {
+                    *committed = self.committed.1;
+                }
+            }
         }
     }
 
     fn on_action(&mut self, action: &Action, now: Moment) {
         match action {
             Action::Message(..) if self.last_action.is_some_and(|last| last.at == now.at) => return,
+            Action::Cluster(
+                ClusterAction::Request { client: World::START_PAGE, .. }
+                | ClusterAction::GiveUp(World::START_PAGE),
+            ) => return,
             Action::Cluster(ClusterAction::Request { .. }) => {}
             _ => self.intervention = Some((now, action.clone())),
         }

@@ -141,8 +141,8 @@ pub enum Why {
     Shows(Rule),
     /// This leader has every committed entry.
     HasAll(ServerId),
-    /// This leader has every committed entry, of which there are so many.
-    Saved(ServerId, u64),
+    /// This leader has every committed entry, in the words of the start page.
+    Saved(ServerId),
     /// It leads now.
     Leads(ServerId),
     /// The first server leads now, because the log of the second was too old.

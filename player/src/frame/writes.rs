@@ -1,27 +1,73 @@
 //! On the start page a client writes again and again, so that there is something to watch, and something to lose.
+//!
+//! It is a one-shot client. A client that retries could run a write twice, unless sessions are on (§8), and free play inherits
+//! this cluster. So if a write gets no answer, the client gives it up, and sends the next value to the next leader.
 
+use experiment::Fate;
 use raft::{Duration, Time};
+use scenario::Instruction;
+use sim::{Action, ClusterAction, Operation, World};
 
+use crate::run::FIRST_VALUE;
 use crate::{Player, Scene};
 
-/// From an answer to the next write: long enough to see that the cell has turned full.
+/// From an answer or an election to the next write: long enough to see the result.
 const REST: Duration = Duration::from_millis(30);
 
+/// Recognizes the page's own writes among the actions of a session. They need no control, because the visitor hasn't sent them.
+#[derive(Default)]
+pub struct OwnWrites {
+    /// How many of them the session has had so far.
+    count: i64,
+}
+
+impl OwnWrites {
+    /// Whether the next action of the session is the page's next write, or gives one up.
+    pub fn accepts(&mut self, instruction: &Instruction) -> bool {
+        match *instruction {
+            Instruction::GiveUp(client) => client == World::START_PAGE,
+            Instruction::Request { client, operation: Operation::Set { key, value }, .. } => {
+                let sender = if self.count == 0 { World::VISITOR } else { World::START_PAGE };
+                let is_own = client == sender && key.name() == "x" && value == FIRST_VALUE + self.count;
+                self.count += i64::from(is_own);
+                is_own
+            }
+            _ => false,
+        }
+    }
+}
+
 impl Player {
-    /// When the next write is due; `None` while one is open.
-    pub(super) fn next_write(&self) -> Option<Time> {
-        let latest =
-            self.run.operations().latest(self.request.client).filter(|_| self.scene == Scene::Welcome);
-        let (end, _) = latest?.end?;
-        Some(self.world().now().max(end.at + REST))
+    /// How far a frame may advance on the start page without missing a write.
+    pub(super) fn write_horizon(&self) -> Option<Time> {
+        // A write that becomes due during this frame is at least one rest away.
+        (self.scene == Scene::Welcome).then(|| self.next_write().unwrap_or(self.world().now() + REST))
+    }
+
+    /// When the next write is due; `None` while the previous one can still be answered, or there is no leader.
+    fn next_write(&self) -> Option<Time> {
+        let chronicle = self.run.chronicle();
+        let previous = chronicle.receipts().next_back()?;
+        let (won, ..) = chronicle.elections().win?;
+        let is_ready = previous.fate != Fate::Waiting && self.world().leader().is_some();
+        is_ready.then(|| self.world().now().max(previous.changed.max(won).at + REST))
     }
 
     /// Sends the next write if it is due. It isn't the visitor's action, so there is nothing to undo.
     pub(super) fn write_if_due(&mut self) {
-        if self.next_write() == Some(self.world().now())
-            && let Ok(write) = self.request.ask(self.leader_for_request())
-            && self.act_without_undo(write).is_ok()
-        {
+        if self.scene != Scene::Welcome || self.next_write() != Some(self.world().now()) {
+            return;
+        }
+        // The value comes from the run, so that it keeps rising after a reload.
+        let Some(previous) = self.run.chronicle().receipts().next_back() else { return };
+        let Operation::Set { key, value } = previous.operation else { return };
+        let client = World::START_PAGE;
+        let operation = Operation::Set { key, value: value.saturating_add(1) };
+        let give_up = previous.is_open(self.world()).then_some(ClusterAction::GiveUp(previous.client));
+        let write = ClusterAction::Request { client, via: None, operation };
+        let mut actions = give_up.into_iter().chain([write]).map(Action::Cluster);
+        if actions.try_for_each(|action| self.act_without_undo(action)).is_ok() {
+            self.request.text = operation.to_string();
             self.request.count_up();
         }
     }
@@ -29,16 +75,21 @@ impl Player {
 
 #[cfg(test)]
 mod tests {
-    use sim::{Key, Setup};
+    use sim::{Key, ServerAction, Setup};
 
     use super::*;
 
-    /// The start page after half a minute in frames of this length.
+    /// The start page after half a minute in frames of this length. Its leader crashes during the second write.
     fn watched(frame_us: u64) -> Player {
         let mut player = Player::new(Setup::default());
         player.welcome(&Setup { seed: 198, ..Setup::default() });
         for _ in 0..30_000_000 / frame_us {
+            let written = player.run.operations().count();
             player.frame(frame_us, &mut |_| {});
+            if written == 2 && player.run.operations().count() == 3 {
+                let leader = player.world().leader().unwrap();
+                player.act(Action::Server(leader, ServerAction::Crash));
+            }
             player.settle();
         }
         player
@@ -51,9 +102,14 @@ mod tests {
     #[test]
     fn writes_flow_on_the_start_page_at_any_frame_rate_and_stop_in_free_play() {
         let mut player = watched(16_000);
-        assert!(Some(11) < player.world().hosts()[0].key_value().get(Key::new("x").unwrap()));
+        let leader = player.world().host(player.world().leader().unwrap()).unwrap();
+        assert!(Some(11) < leader.key_value().get(Key::new("x").unwrap()));
         assert_eq!(calls(&player), calls(&watched(200_000)));
-        assert!(!player.can_undo());
+        let intervention = player.run.chronicle().intervention();
+        assert!(
+            matches!(intervention, Some((_, Action::Server(..)))),
+            "the crash is the visitor's only action"
+        );
         let written = player.run.operations().count();
         player.play_freely();
         (0..100).for_each(|_| player.frame(200_000, &mut |_| {}));

@@ -4,7 +4,7 @@ mod card;
 mod harm;
 mod receipts;
 
-use experiment::{Asked, End, Fate};
+use experiment::{Asked, End, Fate, Receipt};
 use player::harm::Harm;
 use player::names::{Names, is_refused};
 use raft::ClientId;
@@ -249,15 +249,21 @@ pub(super) fn lossy_wires(space: &mut Space, inputs: StageInputs<'_>) -> (Vec<Ht
 
 /// What the picture says about a client. It also counts queued requests, and announces the one that a step speaks of.
 fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (Outcome, String) {
-    let latest =
-        inputs.run.chronicle().receipts().filter(|receipt| figure_of(receipt.client) == client).max_by_key(
-            |receipt| {
-                (
-                    inputs.player.replays_taps().then_some((receipt.fate == Fate::Waiting, receipt.changed)),
-                    receipt.asked,
-                )
-            },
-        );
+    if let Some(write) = write_of_start_page(inputs) {
+        return match status(Some(write), inputs.player.names(), has_room) {
+            // Its server had just stopped leading. The next write goes to the next leader.
+            (Outcome::Refused, _) => (Outcome::Waiting, tr!("waiting")),
+            status => status,
+        };
+    }
+    let is_own =
+        |receipt: &&Receipt| figure_of(receipt.client) == client && receipt.client != World::START_PAGE;
+    let latest = inputs.run.chronicle().receipts().filter(is_own).max_by_key(|receipt| {
+        (
+            inputs.player.replays_taps().then_some((receipt.fate == Fate::Waiting, receipt.changed)),
+            receipt.asked,
+        )
+    });
     if let Some(receipt) = latest.filter(|receipt| receipt.client != client) {
         let harm = Harm::of(receipt, inputs.run);
         let outcome = match receipt.fate {
@@ -306,6 +312,11 @@ fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (O
     }
 }
 
+/// On the start page, the latest write of its client.
+fn write_of_start_page(inputs: StageInputs<'_>) -> Option<&Asked> {
+    inputs.run.operations().latest(World::START_PAGE).filter(|_| inputs.player.scene == Scene::Welcome)
+}
+
 /// Whether the scene was set up with a request in a client's name.
 fn was_stood_in_for(client: ClientId, inputs: StageInputs<'_>) -> bool {
     let names = inputs.player.names();
@@ -334,10 +345,13 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
     let name = name(client, layout, inputs);
     let (outcome, words) = shown_status(client, layout.is_large(), inputs);
     // Those with names are in the list of `people`.
-    let asked = inputs.run.operations().latest(client);
+    let (_, spoken) = match write_of_start_page(inputs) {
+        Some(_) => shown_status(client, true, inputs),
+        None => status(inputs.run.operations().latest(client), names, true),
+    };
     let has_receipts = inputs.has_receipts && client == World::VISITOR;
     let label = (names.client(client).is_none() && !has_receipts)
-        .then(|| tr!("{name}: {}", status(asked, names, true).1) + &harm::in_words(client, inputs.run));
+        .then(|| tr!("{name}: {}", spoken) + &harm::in_words(client, inputs.run));
     let (role, hidden) = if label.is_some() { (Some("img"), None) } else { (None, Some("true")) };
 
     let (room, below) = (layout.column.size.x - MARGIN, |em: f64| style.face() + em * layout.font_size);

@@ -224,6 +224,9 @@ impl Receipt {
 
     pub(super) fn feats(&self) -> Feats {
         let mut feats = Feats::default();
+        if self.client == World::START_PAGE {
+            return feats;
+        }
         let was_deleted = self.entries.iter().any(|entry| !entry.deleted_by.is_empty());
         // The page itself writes as the first client, before the visitor does anything.
         feats.insert_if(

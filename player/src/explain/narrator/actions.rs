@@ -7,7 +7,7 @@ use sim::{
     SettingUnit, Status,
 };
 
-use super::leader::{consequence, pending};
+use super::leader::{consequence, has_all, pending};
 use super::requests;
 use crate::explain::caption::sentence_at;
 use crate::explain::claims::{Headline, Narration, Rule, Why};
@@ -195,7 +195,12 @@ impl Aftermath<'_> {
         }
         let why = if has_forgotten(host, leader) {
             self.follows
-        } else if self.player.scene == Scene::Welcome || host.log().end() < leader.log().end() {
+        } else if self.player.scene == Scene::Welcome {
+            // Writes keep coming there, so every follower is a little behind from time to time.
+            let has_heard_leader = host.log().base_index() < host.last_commit_index();
+            let is_missing_writes = !has_heard_leader && !has_all(host, self.player);
+            if is_missing_writes { Why::Shows(Rule::CatchesUp(server)) } else { Why::Leads(leader.id()) }
+        } else if host.log().end() < leader.log().end() {
             Why::Shows(Rule::CatchesUp(server))
         } else {
             let is_equal = host.log().end() == leader.log().end() && server != leader.id();

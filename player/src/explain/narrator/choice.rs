@@ -144,7 +144,10 @@ fn elections(player: &Player, situation: Situation, all: &mut Vec<Narration>) {
         let why = if has_all(host, player) { why_won(host, cause, player) } else { Why::Follows(situation) };
         all.push(Narration(Headline::Won(leader, term), why));
     }
+    // The start page has no word for terms, so there a split vote would seem to contradict the next winner.
+    let may_outlast_win = player.scene != Scene::Welcome;
     if let Some((.., term)) = split
+        && (may_outlast_win || elections.win.is_none_or(|(.., won)| won < term))
         && (winner.is_some() || matches!(situation, Situation::Election(_) | Situation::NoLeader(_)))
     {
         let why = Rule::OneVote(term);
@@ -168,7 +171,7 @@ fn why_won(leader: &Host, cause: Option<Why>, player: &Player) -> Why {
     if player.run.chronicle().elections().was_winner_told {
         Why::Shows(Rule::TookOver(leader.id()))
     } else if player.scene == Scene::Welcome {
-        Why::Saved(leader.id(), player.run.operations().answered())
+        Why::Saved(leader.id())
     } else if let Some(why) = pending(leader, player).or(cause) {
         why
     } else if player.world().hosts().len() == 1 {

@@ -203,7 +203,7 @@ impl Speaker<'_> {
             Why::HasAll(_) => {
                 tr!("Its timer ran out, a majority voted for it, and it has every committed write.")
             }
-            Why::Saved(_, count) => tr!("Writes saved: {count}. None is lost."),
+            Why::Saved(_) => tr!("It has every write that was saved."),
             Why::Leads(leader)
                 if run.chronicle().elections().win.is_some_and(|(won, ..)| self.player.is_news(won)) =>
             {

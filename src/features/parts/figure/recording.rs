@@ -180,14 +180,17 @@ impl Recording {
     }
 
     fn find_opening(&self) -> Moment {
-        use sim::{ClusterAction::Request, Setting::Flaw};
+        use sim::ClusterAction::{GiveUp, Request};
+        use sim::Setting::Flaw;
         let is_state =
             |deed: &&Deed| matches!(deed.timed.action, Action::Server(_, ServerAction::SetState(_)));
         let sets_scene = |deed: &&Deed| match deed.timed.action {
             // The first caption names it.
             Action::Set(Flaw(..)) | Action::Server(_, ServerAction::Set(Flaw(..))) => true,
             // Free play begins with writes of the page's own.
-            Action::Cluster(Request { client: World::VISITOR, .. }) => self.source.lines.is_empty(),
+            Action::Cluster(
+                Request { client: World::VISITOR | World::START_PAGE, .. } | GiveUp(World::START_PAGE),
+            ) => self.source.lines.is_empty(),
             _ => is_state(deed),
         };
         match (self.deeds.iter().find(|deed| !sets_scene(deed)), self.deeds.iter().rfind(is_state)) {

@@ -51,7 +51,8 @@ pub(crate) fn losses(focus: &StepFocus, inputs: StageInputs<'_>, space: &mut Spa
         (*id, &flight.packet, progress(*at, inputs, *id, flight), age(*at))
     });
     let fades = inputs.player.is_moving() && !inputs.player.is_at_step();
-    let mut has_room = true;
+    // On the start page, a newcomer would read “lost” as lost data.
+    let mut has_room = inputs.player.scene != Scene::Welcome;
     let place = |(id, packet, wanted, age): (MessageId, &Packet, u64, u64)| {
         let ends = [packet.from(), packet.to()];
         let way =

@@ -5,7 +5,7 @@ use player::Commits;
 use player::names::operation_in;
 use raft::{Entry, LogIndex, Term};
 use scenario::Symbol;
-use sim::{Key, Operation, Status};
+use sim::{Key, KeyValue, Operation, Status};
 
 use super::timers::to_scale;
 use crate::features::prelude::*;
@@ -61,6 +61,21 @@ pub(crate) fn values(run: &Experiment, host: &Host, hides_commits: bool) -> Vec<
         values.push((operation.key(), value));
     }
     values.into_iter().map(|(_, value)| value).collect()
+}
+
+/// The latest committed write on a server's disk, for the start page. A commit is final, so this value never goes back to an earlier
+/// one, whereas an entry on a majority can still be replaced (Figure 8). A crashed server keeps the value that it had.
+pub(crate) fn saved_value(run: &Experiment, host: &Host) -> Option<(Key, i64)> {
+    let disk = host.disk().held();
+    let last = run.chronicle().committed_while_running(host.id());
+    let is_committed =
+        |entry: &&Entry| entry.index <= last && run.judges().is_committed(entry.index, entry.term);
+    let written = |entry: &Entry| match operation_in(&entry.command)? {
+        Operation::Set { key, value } => Some((key, value)),
+        _ => None,
+    };
+    let in_snapshot = || KeyValue::from_bytes(&disk.snapshot.as_ref()?.data)?.iter().next();
+    disk.entries.iter().rev().filter(is_committed).find_map(written).or_else(in_snapshot)
 }
 
 fn operations(host: &Host) -> impl Iterator<Item = (&Entry, Operation)> {

@@ -226,10 +226,9 @@ impl Words {
             }
             Contents::Cells if has_cells => None,
             Contents::Cells => plain::stored(host, inputs).pop().map(|value| value.short),
-            Contents::SafeValue => plain::stored(host, inputs)
-                .into_iter()
-                .rfind(|value| value.safe == Some(true))
-                .map(|value| value.text),
+            Contents::SafeValue => {
+                plain::saved_value(inputs.run, host).map(|(key, value)| format!("{key}={value}"))
+            }
         };
         let has_role = match status {
             Status::Follower => false,

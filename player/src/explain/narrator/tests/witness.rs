@@ -472,7 +472,7 @@ impl Truth<'_> {
             Why::Evidence(index) => self.has_headline(Headline::Broken(index)),
             Why::Acted(moment) => self.run.last(experiment::Landmark::Action) == Some(moment),
             Why::Flawed(flaw) => world.setup().flaws().has(flaw),
-            Why::HasAll(leader) | Why::Saved(leader, _) => {
+            Why::HasAll(leader) | Why::Saved(leader) => {
                 self.leads(leader) && past.committed.iter().all(|(write, ..)| self.has(leader, *write))
             }
             Why::Leads(leader) => self.leads(leader),
