@@ -96,6 +96,7 @@ pub use explain::spotlight::{
     Cause, Collector, Highlight, Spotlight, Story, broken, broken_later, moment_of,
 };
 pub use explain::{belief, decision, harm, knowledge, marks, narrator, outline, variables};
+pub use frame::OwnWrites;
 pub use host_requests::{HostRequest, StatementError, read_statement};
 pub use lesson::parse_lesson_or_text;
 pub use notices::{Notice, Notices};
@@ -113,6 +114,7 @@ pub use scene::{Audience, Scene};
 pub use seek::{Pin, Place, StartPosition};
 pub use selection::{LogCell, Selected};
 pub use session::MAX_NOTE_LENGTH;
+pub use taps::Tap;
 
 /// Lets players find the reason for an answer, and the turning point of a replay. Only a program with the feature `split` has to
 /// call this.

@@ -8,7 +8,7 @@ mod log;
 
 use std::rc::Rc;
 
-use experiment::{Opening, Session};
+use experiment::{Experiment, Opening, Session};
 use raft::Time;
 use scenario::Instruction;
 
@@ -53,7 +53,11 @@ struct SessionReplay {
     opening: Opening,
     /// The lines of its view.
     view: Vec<String>,
+    check: RunCheck,
 }
+
+/// Looks at a replayed run before it is shown, and returns the reason if it must not be opened.
+type RunCheck = Box<dyn FnOnce(&Experiment) -> Option<String>>;
 
 impl InProgress for SessionReplay {
     fn percent(&self) -> u64 {
@@ -106,7 +110,12 @@ impl Player {
     }
 
     /// Opens a session, or reports why that is not possible. A short one opens at once.
-    pub fn open_session(&mut self, source: SessionSource, mut session: Session) {
+    pub fn open_session(&mut self, source: SessionSource, session: Session) {
+        self.open_checked_session(source, session, Box::new(|_| None));
+    }
+
+    /// Opens a session, unless `check` rejects its run.
+    pub fn open_checked_session(&mut self, source: SessionSource, mut session: Session, check: RunCheck) {
         let view = session.view.clone();
         if let Some(lesson) = lesson_of(&view, source) {
             editions::update(&mut session.scenario, lesson);
@@ -114,7 +123,9 @@ impl Player {
         self.stop();
         self.opening.sync(self.runs);
         match Opening::new(session) {
-            Ok(opening) => self.opening.session = Some(Box::new(SessionReplay { source, opening, view })),
+            Ok(opening) => {
+                self.opening.session = Some(Box::new(SessionReplay { source, opening, view, check }))
+            }
             Err(error) => return self.refuse_to_open(source, &error.to_string()),
         }
         self.continue_opening();
@@ -127,12 +138,16 @@ impl Player {
         }
     }
 
-    fn show_session(&mut self, SessionReplay { source, opening, view }: SessionReplay) {
+    fn show_session(&mut self, SessionReplay { source, opening, view, check }: SessionReplay) {
         let warning = opening.has_changed().then(|| version_warning(source, opening.skipped()));
         let has_skipped = !opening.skipped().is_empty();
+        let run = opening.finish();
+        if let Some(reason) = check(&run) {
+            return self.refuse_to_open(source, &reason);
+        }
         // Host requests that wait for the session run there.
         let host_requests = std::mem::take(&mut self.host_requests);
-        self.reopen(opening.finish());
+        self.reopen(run);
         self.host_requests = host_requests;
         let notices = self.notices.count();
         self.restore_view(view, source);

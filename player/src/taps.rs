@@ -3,18 +3,79 @@
 
 use experiment::{Fate, Receipt};
 use raft::{Body, ClientId, Message, ServerId, ServerSet};
+use scenario::Instruction;
 use sim::{
     Action, Answer, Client, ClusterAction, Flight, Host, LinkAction, Links, MessageAction, Operation, Packet,
-    ServerAction, Status,
+    ServerAction, Status, World,
 };
 
 use crate::Player;
+use crate::receipts::is_visitors;
 use crate::servers::{all_servers, available, has_quorum, sides};
 use crate::traffic::will_arrive;
 
+/// A button of free play that records more than its own action.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Tap {
+    /// [`Player::crash_as_seen`].
+    Crash,
+    /// [`Player::deliver_requests`], after a request.
+    Send,
+}
+
+impl Tap {
+    /// The button that can record this kind of instruction.
+    pub fn recording(instruction: &Instruction) -> Option<Tap> {
+        match instruction {
+            Instruction::Servers(ServerAction::CrashSynced, _)
+            | Instruction::Message(MessageAction::Drop, _) => Some(Tap::Crash),
+            Instruction::Message(MessageAction::Deliver, _) => Some(Tap::Send),
+            _ => None,
+        }
+    }
+
+    /// Whether *Crash* or *Send* would take this action in this world.
+    pub fn would_take(action: &Action, world: &World) -> bool {
+        let flight = |id| world.flights().find(|(other, _)| *other == id).map(|(_, flight)| flight);
+        match *action {
+            Action::Server(server, ServerAction::CrashSynced) => is_saving_entries(server, world),
+            Action::Message(id, MessageAction::Drop) => flight(id)
+                .and_then(|flight| sender_if_unsent(flight, world))
+                .is_some_and(|sender| world.server(sender).is_none()),
+            Action::Message(id, MessageAction::Deliver) => {
+                flight(id).is_some_and(|flight| is_hurried(flight, world))
+            }
+            _ => false,
+        }
+    }
+}
+
+/// Whether a server leads, and its log shows an entry that isn't on its disk yet.
+fn is_saving_entries(server: ServerId, world: &World) -> bool {
+    let leader = world.host(server).and_then(Host::leading);
+    leader.is_some_and(|(state, _)| state.log().durable_index() < state.log().last_index())
+}
+
+/// The sender of an AppendEntries that was sent in this instant, so that the picture doesn't show it on its way yet.
+fn sender_if_unsent(flight: &Flight, world: &World) -> Option<ServerId> {
+    let Packet::Raft(Message { from, body: Body::AppendEntries(_), .. }) = flight.packet else { return None };
+    (flight.sent == world.now()).then_some(from)
+}
+
+/// Whether a message arrives at once during a pause: a one-shot request or its redirect.
+fn is_hurried(flight: &Flight, world: &World) -> bool {
+    let is_on_way_to_leader = matches!(
+        flight.packet,
+        Packet::Request { .. } | Packet::Answer { answer: Answer::NotLeader { .. }, .. }
+    );
+    is_on_way_to_leader
+        && flight.packet.client().is_some_and(Client::is_one_shot)
+        && will_arrive(flight, world)
+}
+
 impl Player {
     fn has_one_shot_clients(&self) -> bool {
-        self.is_free_play() && self.request.client == sim::World::VISITOR && !self.request.is_watched.get()
+        self.is_free_play() && self.request.client == World::VISITOR && !self.request.is_watched.get()
     }
 
     /// Notes whether a text of the host page names `C1`, which was the visitor's only client once. Returns the text with the client
@@ -99,7 +160,11 @@ impl Player {
                 Some(last) if last.is_open(world) => (true, last.fate != Fate::Overwritten, last.number),
                 last => (false, wants_unused && last.is_some(), 0),
             };
-        let client = Client::ONE_SHOT.map(ClientId).min_by_key(rank).expect("there are such clients");
+        let client = Client::ONE_SHOT
+            .map(ClientId)
+            .filter(|id| is_visitors(*id))
+            .min_by_key(rank)
+            .expect("there are such clients");
         (client, rank(&client).0)
     }
 
@@ -129,17 +194,8 @@ impl Player {
 
     /// During a pause, takes the one-shot requests and their redirects to their servers, so that the visitor sees them in a log.
     pub fn deliver_requests(&mut self) {
-        let is_due = |flight: &Flight| {
-            matches!(
-                flight.packet,
-                Packet::Request { .. } | Packet::Answer { answer: Answer::NotLeader { .. }, .. }
-            ) && flight.packet.client().is_some_and(Client::is_one_shot)
-        };
         while !self.is_playing() && self.has_one_shot_clients() {
-            let next = self
-                .world()
-                .flights()
-                .find(|(_, flight)| is_due(flight) && will_arrive(flight, self.world()));
+            let next = self.world().flights().find(|(_, flight)| is_hurried(flight, self.world()));
             let delivery = next.map(|(id, _)| Action::Message(id, MessageAction::Deliver));
             if delivery.is_none_or(|delivery| self.act_without_undo(delivery).is_err()) {
                 return;
@@ -150,17 +206,12 @@ impl Player {
     /// Crashes a server as the picture shows it: a leader keeps its newest entry, and copies that haven't left yet are never sent.
     pub fn crash_as_seen(&mut self, server: ServerId) {
         let world = self.world();
-        let leader = world.host(server).and_then(Host::leading);
-        if leader.is_none_or(|(state, _)| state.log().last_index() <= state.log().durable_index()) {
+        if !is_saving_entries(server, world) {
             return self.act(Action::Server(server, ServerAction::Crash));
         }
-        let is_unsent = |flight: &Flight| {
-            flight.sent == world.now()
-                && matches!(flight.packet, Packet::Raft(Message { from, body: Body::AppendEntries(_), .. }) if from == server)
-        };
         let drops = world
             .flights()
-            .filter(|(_, flight)| is_unsent(flight))
+            .filter(|(_, flight)| sender_if_unsent(flight, world) == Some(server))
             .map(|(id, _)| Action::Message(id, MessageAction::Drop));
         self.act_all_or_report(
             [Action::Server(server, ServerAction::CrashSynced)].into_iter().chain(drops).collect(),

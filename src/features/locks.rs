@@ -6,9 +6,9 @@
 //!
 //! A typed statement or an opened text requires the controls of the commands that do the same, so it can't bypass a lock.
 
-use experiment::Session;
+use experiment::{Experiment, Session};
 use lessons::LESSONS;
-use player::Player;
+use player::{OwnWrites, Player, Tap};
 use raft::{Config, Flaw, ServerId};
 use scenario::{Instruction, MemberChange, Route, Scenario, Servers, Statement};
 use sim::{
@@ -78,14 +78,53 @@ impl Allowed {
         if self.is_all() { None } else { self.missing_for_scenario(&Scenario::parse(text).ok()?, player) }
     }
 
-    /// The first missing control for a session: for its scenario, or for its actions.
+    /// The first missing control for a session: for its scenario, or for its actions. The actions that *Crash* and *Send* may have
+    /// recorded can only be judged in their run, which [`Allowed::missing_beside_taps`] does.
     pub(crate) fn missing_for_session(&self, session: &Session, player: &Player) -> Option<&'static str> {
         if self.is_all() {
             return None;
         }
-        let mut actions = session.instructions();
+        let is_free_play = session.scenario.lines.is_empty();
+        let mut own_writes = OwnWrites::default();
+        let mut actions = session.instructions().filter(|instruction| {
+            !(is_free_play && (own_writes.accepts(instruction) || self.allows_tap_for(instruction)))
+        });
         let in_actions = || actions.find_map(|instruction| self.missing_for_instruction(instruction));
         self.missing_for_scenario(&session.scenario, player).or_else(in_actions)
+    }
+
+    /// The first missing control for an action of a run that looks like part of *Crash* or *Send*, but isn't.
+    pub(crate) fn missing_beside_taps(&self, run: &Experiment) -> Option<&'static str> {
+        let mut replay = None;
+        for branch in run.history().branches() {
+            for timed in branch.actions().iter().filter(|timed| !timed.was_wanted) {
+                let instruction = Instruction::from(&timed.action);
+                let missing =
+                    Tap::recording(&instruction).and_then(|_| self.missing_for_instruction(&instruction));
+                if missing.is_none() {
+                    continue;
+                }
+                let replay = replay.get_or_insert_with(|| run.clone());
+                if replay.branch().id() != branch.id() {
+                    replay.switch_to(branch.id()).expect("the copy has the same branches");
+                }
+                replay.seek(timed.moment);
+                if !Tap::would_take(&timed.action, replay.world()) {
+                    return missing;
+                }
+            }
+        }
+        None
+    }
+
+    /// Whether the visitor may press a button of free play that can record this instruction.
+    fn allows_tap_for(&self, instruction: &Instruction) -> bool {
+        let ids = match Tap::recording(instruction) {
+            Some(Tap::Crash) => of_server(&ServerAction::Crash),
+            Some(Tap::Send) => any![stage::Command::Send, server::Command::Request, server::Command::Read],
+            None => return false,
+        };
+        self.first_missing(&vec![ids]).is_none()
     }
 
     /// The first missing control for a parsed scenario. Lessons may do everything, and so may the open scenario.

@@ -24,7 +24,8 @@ commands! {
         Reconnect = button("reconnect", "Heal links", "Heal its links")
             .help("Heal all links between it and the other servers").keys(&["x"]);
         /// Send the request to the selected server.
-        Request = button("request", "Request", "Send the request").help("Send the request to this server").keys(&["r"]);
+        Request = button("request", "Request", "Send the request")
+            .help("Send the request to this server. In free play, it is sent only once, and arrives at once if the run is paused").keys(&["r"]);
         /// Read the value of the request's key from the selected server.
         Read = button("read", "Read", "Read the value")
             .help("Read the value of the request's key. A read adds no entry to the log (§8)").keys(&["g"]);
@@ -54,7 +55,7 @@ pub(super) const SERVER_ACTIONS: &[(ServerAction, Control)] = &[
     (ServerAction::TimeOut, button("time-out", "Time out", "Trigger an election timeout").icon(icon::TIMEOUT)
         .help("Make its election timer expire now").keys(&["t"])),
     (ServerAction::Crash, button("crash", "Crash", "Crash").icon(icon::CRASH)
-        .help("Crash it. Everything that is not on disk is lost").keys(&["c"])),
+        .help("Crash it. It loses everything that isn't on its disk. In free play, a leader that is still saving an entry finishes that first, and doesn't send the copies that haven't left yet").keys(&["c"])),
     (ServerAction::Restart, button("restart", "Restart", "Restart").icon(icon::RESTART)
         .help("Restart it with the data on its disk").keys(&["c"])),
     (ServerAction::Pause, button("pause-server", "Pause", "Pause")
@@ -212,17 +213,14 @@ impl CommandHandler<State> for Command {
             }
             (Command::Request, server) => {
                 player.send(server);
-                screen.hurry_requests(player);
+                player.deliver_requests();
             }
             (Command::Read, server @ Some(_)) if let Ok(read) = player.request.read() => {
                 player.send_operation(server, read);
-                screen.hurry_requests(player);
+                player.deliver_requests();
             }
-            // Under other locks, the session couldn't be opened again.
             (Command::CrashOne(server), _) | (Command::Do(ServerAction::Crash), Some(server))
-                if player.is_free_play()
-                    && screen.allowed.allows("crash-synced")
-                    && screen.allowed.allows("drop") =>
+                if player.is_free_play() =>
             {
                 player.crash_as_seen(server);
             }

@@ -247,13 +247,6 @@ impl Screen {
             && player.replay_offer().is_none()
     }
 
-    /// Lets a request reach its log during a pause, unless the session could then not be opened again under the page's locks.
-    pub(crate) fn hurry_requests(&self, player: &mut Player) {
-        if self.allowed.allows("deliver") {
-            player.deliver_requests();
-        }
-    }
-
     // ── Panels ──
 
     /// How much the frame shows. A class sees no tools.

@@ -1,9 +1,9 @@
 //! Opening the text of a session.
 
-use experiment::Session;
+use experiment::{Experiment, Session};
 use player::{Player, SessionSource};
 
-use super::allowed::locked_content;
+use super::allowed::{Allowed, locked_content};
 use super::screen::Screen;
 
 /// Whether a session from this source may use locked controls, as the host page's own may.
@@ -19,11 +19,11 @@ pub(crate) fn open_text(
     screen: &Screen,
 ) -> Result<(), String> {
     let session = Session::parse(text).map_err(|error| error.to_string())?;
-    if !is_trusted(source)
-        && let Some(id) = screen.allowed.missing_for_session(&session, player)
-    {
+    let allowed = if is_trusted(source) { Allowed::default() } else { screen.allowed.clone() };
+    if let Some(id) = allowed.missing_for_session(&session, player) {
         return Err(locked_content(id));
     }
-    player.open_session(source, session);
+    let check = move |run: &Experiment| allowed.missing_beside_taps(run).map(locked_content);
+    player.open_checked_session(source, session, Box::new(check));
     Ok(())
 }

@@ -10,7 +10,8 @@ use crate::features::prelude::*;
 commands! {
     "stage", "Network" {
         /// Send the request to the selected server, or to the one that the client believes to be the leader.
-        Send = button("send", "Send", "Send a request").icon(icon::REQUEST).help("Send the request to the leader");
+        Send = button("send", "Send", "Send a request").icon(icon::REQUEST)
+            .help("Send the request to the server that the client takes for the leader. In free play, it is sent only once, and arrives at once if the run is paused");
         /// Start choosing the servers of one side of a partition.
         Choose = button("choose", "Partition", "Partition the network").icon(icon::PARTITION)
             .help("Select the servers of one side by click or number, then press it again").keys(&["z"]);
@@ -178,7 +179,7 @@ impl CommandHandler<State> for Command {
             Command::HealAll => change_links(Links::ALL, LinkAction::Heal, player),
         }
         if sends {
-            screen.hurry_requests(player);
+            player.deliver_requests();
         }
         if ends_composing && state.close_requests(player) {
             screen.focus(Focus::Control("you"));

@@ -448,3 +448,85 @@ fn where_a_crash_is_locked_its_key_does_not_advise_one() {
     assert!(matches!(key(&with_leader("all")), Some(Command::Server(_))));
     assert_eq!(key(&locked(&["crash"])), None);
 }
+
+/// Locks that leave the four buttons of free play, and nothing that those use behind the scenes.
+const ONLY_TAPS: [&str; 4] =
+    ["-crash-synced", "-drop", "-deliver", "send+read+crash+restart+time-out+play+pause+undo"];
+
+/// Free play after random taps, many of them during a pause.
+fn after_taps(controls: &str, seed: u64) -> Page {
+    let mut page = visit(&format!("at=playground/&seed={seed}&controls={controls}"));
+    let mut dice = raft::Dice::new(seed);
+    for _ in 0..40 {
+        let any = ServerId::new(1 + dice.below(5) as u8);
+        let command: Command = match dice.below(10) {
+            0..3 => stage::Command::Send.into(),
+            3 => stage::Command::Read.into(),
+            4 | 5 => server::Command::CrashOne(page.player.world().leader().unwrap_or(any)).into(),
+            6 => server::Command::RestartOne(any).into(),
+            7 => time::Command::Undo.into(),
+            _ => {
+                update(&mut page, time::Command::Play);
+                (0..dice.below(60)).for_each(|_| _ = update(&mut page, time::Command::Pass(200_000)));
+                time::Command::Pause.into()
+            }
+        };
+        update(&mut page, command);
+        frames(&mut page, &mut Vec::new());
+    }
+    page
+}
+
+fn reload(session: &str) -> Command {
+    sessions::Command::OpenText(SessionSource::Reload, Ok(session.to_owned())).into()
+}
+
+#[test]
+fn other_locks_do_not_change_what_crash_and_send_do_and_the_session_reopens_under_them() {
+    let mut sessions = String::new();
+    for seed in 1..=6 {
+        let unlocked = after_taps("all", seed);
+        for controls in ONLY_TAPS {
+            let session = snapshot(&after_taps(controls, seed));
+            assert_eq!(session, snapshot(&unlocked), "{controls}, seed {seed}");
+            let mut page = visit(&format!("controls={controls}"));
+            assert!(!is_refused(&mut page, reload(&session)), "{controls}, seed {seed}");
+            assert_eq!(page.player.world().digest(), unlocked.player.world().digest());
+            sessions += &session;
+        }
+    }
+    assert!([" synced\n", "\ndrop ", "\ndeliver ", "[branch 2"].iter().all(|part| sessions.contains(part)));
+}
+
+#[test]
+fn a_locked_action_is_rejected_even_right_after_a_tap_that_records_actions_of_its_kind() {
+    for (statement, id) in
+        [("deliver S1->S2", "deliver"), ("drop S1->S2", "drop"), ("crash S2 synced", "crash-synced")]
+    {
+        let mut page = with_leader("all");
+        carry_out(&mut page, "wait 40ms", true).expect("time goes on");
+        update(&mut page, look::Command::Deselect);
+        update(&mut page, stage::Command::Send);
+        assert!(!is_refused(&mut locked(&[id]), reload(&snapshot(&page))), "{id}");
+        carry_out(&mut page, statement, true).expect(statement);
+        assert!(is_refused(&mut locked(&[id]), reload(&snapshot(&page))), "{statement}");
+    }
+}
+
+#[test]
+fn the_writes_of_the_start_page_do_not_keep_a_session_from_reopening_where_requests_are_locked() {
+    let controls = "controls=crash+play";
+    let mut page = visit(controls);
+    page.welcome();
+    while page.player.world().highest_commit().0 < 4 {
+        if page.player.run.operations().count() == 2 && !page.player.has_changed_run() {
+            let leader = page.player.world().leader().expect("it has just got the write");
+            update(&mut page, server::Command::CrashOne(leader));
+        }
+        update(&mut page, time::Command::Pass(200_000));
+    }
+    assert!(snapshot(&page).contains("give-up"));
+    assert!(!is_refused(&mut visit(controls), reload(&snapshot(&page))));
+    carry_out(&mut page, "request set x 7", true).expect("the host page may do that");
+    assert!(is_refused(&mut visit(controls), reload(&snapshot(&page))));
+}
