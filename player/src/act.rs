@@ -15,7 +15,7 @@ use crate::refusal::Unavailable;
 use crate::servers::{all_servers, has_quorum, is_unresponsive, membership, sides};
 
 /// After a crash or a cut, the visitor has this much wall-clock time for a second one before *auto* hurries.
-const PATIENCE_US: u64 = 2_000_000;
+pub(crate) const PATIENCE_US: u64 = 2_000_000;
 
 impl Player {
     /// Whether an action on the world is possible at the moment.

@@ -1,5 +1,7 @@
 //! Beginning another run.
 
+mod placed;
+
 use std::rc::Rc;
 
 use experiment::Experiment;

@@ -5,7 +5,7 @@ use sim::Setup;
 
 use crate::control::icon;
 use crate::features::prelude::*;
-use crate::features::shared::draw::{self, icon};
+use crate::features::shared::draw::{self, icon, labeled_button};
 use crate::features::{cluster, evidence, figure, lesson, look, scenarios};
 use crate::ui::menu;
 
@@ -24,6 +24,9 @@ pub(super) fn run(cx: &ViewContext, title: Html, on: &Callback<Command>) -> Html
             }
             if cx.screen.location.site.is_some() && cx.screen.offers_figure(cx.player) {
                 { button(figure::Command::Open, None, on) }
+            }
+            if cx.screen.location.site.is_some() && cx.player.is_free_play() {
+                { labeled_button(look::Command::Show(Scene::Exam), translatable("Draw your own logs"), on) }
             }
             if cx.screen.location.site.is_none() {
                 { cx.visible_buttons([scenarios::Command::ShowMap], on) }

@@ -27,8 +27,8 @@ impl Logs {
             tr!("All logs are empty. In this history, each leader crashes at the end of its term.")
         ));
         for round in rounds {
-            script.play(round, false);
-            script.add(format!("crash {0} synced\nheal\nrestart {0}", round.leader));
+            script.play(round);
+            script.end_term(round.leader);
         }
         let mut has_failed = false;
         for (place, term) in
@@ -62,11 +62,12 @@ impl Logs {
         }
         script.add(format!("say {}", tr!("These are your logs. Watch entry {index}, from term {term}.")));
         for (number, round) in (1..).zip(rounds) {
-            script.play(round, number == rounds.len());
-            script.add(match number < rounds.len() {
-                true => format!("crash {0} synced\nheal\nrestart {0}", round.leader),
-                false => format!("heal\nuntil all commit {}\nwait 10ms", round.inherits + round.adds),
-            });
+            script.play(round);
+            if number < rounds.len() {
+                script.end_term(round.leader);
+            } else {
+                script.add(format!("heal\nuntil all commit {}\nwait 10ms", round.inherits + round.adds));
+            }
         }
         let end = match has(&script.logs[0], (index, term)) {
             true => {
@@ -91,16 +92,15 @@ impl Script {
         self.lines.push(lines);
     }
 
-    /// Leaves the leader without a link to any follower. If it `commits` its one entry afterwards, the client waits for that.
-    fn play(&mut self, round: &Round, commits: bool) {
+    /// Leaves the leader without a link to any follower. The client keeps waiting for the last entry, which may be committed.
+    fn play(&mut self, round: &Round) {
         let Round { term, leader, voters, inherits, adds, .. } = *round;
         self.add(format!(
             "elect {leader} term {term} with {}\ncut {leader} -> all\ntry drop all from {leader}",
             spaced(voters)
         ));
         for index in inherits + 1..=inherits + adds {
-            self.add(format!("request C1 {leader} set x {term}\nuntil {leader} log {index}"));
-            self.lines.extend((!commits).then(|| "give-up C1".to_owned()));
+            self.add(format!("try give-up C1\nrequest C1 {leader} set x {term}\nuntil {leader} log {index}"));
         }
         self.add(say(leader, "all", &round.election()));
         round.apply(&mut self.logs);
@@ -111,13 +111,18 @@ impl Script {
                  cut {leader} -> {follower}\ntry drop all from {leader}"
             ));
         }
-        // The disks finish their writes.
-        self.add("wait 10ms".to_owned());
+        // The disks finish their writes, and if that commits an entry, the client gets its answer.
+        self.add("wait 30ms".to_owned());
         let followers: ServerSet = round.copies.iter().map(|(server, _)| *server).collect();
         self.lines.extend(round.replication().map(|sentence| say(leader, &spaced(followers), &sentence)));
         for server in followers.union(voters).iter().chain([leader]) {
             self.terms[place(server)] = term;
         }
+    }
+
+    /// Crashes and restarts the leader, which will then never answer an open request.
+    fn end_term(&mut self, leader: ServerId) {
+        self.add(format!("crash {leader} synced\ntry give-up C1\nheal\nrestart {leader}"));
     }
 
     fn finish(mut self, sentence: &str) -> String {

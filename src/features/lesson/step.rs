@@ -195,6 +195,10 @@ pub(crate) fn results(cx: &ViewContext, on: &Callback<Command>) -> Html {
     if cx.player.current_lesson().is_some() || cx.player.practice().is_some() {
         conclusions.truncate(usize::from(cx.screen.detail(cx.player) == Detail::Tools));
     }
+    // The `expect` lines of such a run check our own answer. The visitor has predicted nothing.
+    if cx.screen.tools.has_drawn_logs {
+        conclusions.retain(|(symbol, ..)| *symbol != '✓');
+    }
     conclusions.iter().map(|conclusion| draw_conclusion(cx, conclusion, on)).collect()
 }
 

@@ -3,9 +3,9 @@
 use lessons::{Lesson, Stop};
 
 use crate::features::lesson::{self, task};
-use crate::features::practice;
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
+use crate::features::{exam, practice};
 use crate::ui::memo;
 use crate::words::{Explained, marked};
 
@@ -101,9 +101,6 @@ pub(super) fn onward(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
     }
     match cx.player.current_lesson().and_then(|lesson| after(cx, lesson)) {
         Some((words, next)) => Some(cx.link(next.into(), words, on)),
-        None if cx.screen.tools.has_drawn_logs => {
-            Some(cx.link(Route::Scene(Scene::Exam), translated("Back to your logs"), on))
-        }
         None => cx
             .screen
             .location
@@ -111,4 +108,12 @@ pub(super) fn onward(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
             .as_ref()
             .map(|_| cx.link(Route::Library(LibraryPage::Map), translated("More lessons"), on)),
     }
+}
+
+/// The ways on from a history or a future of the visitor's own logs.
+pub(super) fn after_drawn_logs(cx: &ViewContext, on: &Callback<Command>) -> Vec<Html> {
+    let play_on = (!cx.is_locked(exam::Command::PlayOn))
+        .then(|| labeled_button(exam::Command::PlayOn, translatable("Play on from here"), on));
+    let back = cx.link(Route::Scene(Scene::Exam), translated("Back to your logs"), on);
+    play_on.into_iter().chain([back]).collect()
 }

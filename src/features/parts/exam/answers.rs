@@ -61,14 +61,13 @@ fn question(Quiz { kind, puzzle, given }: &Quiz, on: &Callback<Command>) -> Html
     }
 }
 
-/// A button that plays rounds, unless the host page has locked that.
+/// A button that opens a run, unless the host page has locked that.
 fn play(
-    future: Option<(usize, bool)>,
+    command: exam::Command,
     words: &'static str,
     cx: &FeatureContext<State>,
     on: &Callback<Command>,
 ) -> Option<Html> {
-    let command = exam::Command::Play(future);
     (!cx.view.is_locked(command.clone())).then(|| labeled_button(command, words, on))
 }
 
@@ -79,7 +78,10 @@ fn occurrence(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
             <h3 aria-live="polite">{ verdict.sentence() }</h3>
             if let Verdict::Possible(rounds) = verdict {
                 <ol>for round in rounds { <li>{ named.rename(&round.sentence()) }</li> }</ol>
-                { play(None, translatable("Play this history"), cx, on) }
+                <div class="exam-row">
+                    { play(exam::Command::Play(None), translatable("Play this history"), cx, on) }
+                    { play(exam::Command::PlayOn, translatable("Play on from here"), cx, on) }
+                </div>
                 if let Some(legend) = named.legend() { <small>{ legend }</small> }
             } else if let Verdict::Impossible(proof) = verdict {
                 <p>{ named.rename(&proof.explanation_for(&named.logs)) }</p>
@@ -109,8 +111,8 @@ fn fate((place, outlook): (usize, &Outlook), cx: &FeatureContext<State>, on: &Ca
             <b>{ name.clone() }{ translated(": ") }</b>{ outlook.fate.sentence() }
             if let Fate::Open { .. } = outlook.fate {
                 <div class="exam-row" role="group" aria-label={name}>
-                    { play(Some((place, true)), translatable("See it committed"), cx, on) }
-                    { play(Some((place, false)), translatable("See it lost"), cx, on) }
+                    { play(exam::Command::Play(Some((place, true))), translatable("See it committed"), cx, on) }
+                    { play(exam::Command::Play(Some((place, false))), translatable("See it lost"), cx, on) }
                 </div>
             }
         </li>

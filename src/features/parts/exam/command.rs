@@ -1,6 +1,8 @@
 //! Draw your own logs.
 
 use ::exam::{Fate, GivenServer, Logs, NamedLogs, Puzzle, PuzzleKind, Verdict};
+use scenario::{Instruction, Scenario, Servers};
+use sim::ServerAction;
 
 use super::{Quiz, State, picture};
 use crate::effect::PictureFormat;
@@ -37,6 +39,8 @@ commands! {
         Answer(bool);
         /// Play the history, or a future of the entries at this place: the one that keeps them, or the other.
         Play(Option<(usize, bool)>) = one_of(&["run-text"]);
+        /// Open the logs in free play: those of the editor, or those that the history or future on the stage has led to.
+        PlayOn = one_of(&["run-text"]);
         /// Copy a link to the logs.
         CopyLink = button("exam-link", "Copy link", "Copy a link that keeps these logs").always();
         /// Save the logs as SVG.
@@ -64,6 +68,14 @@ impl State {
             _ => None,
         }
     }
+
+    /// The cluster at the end of the history. That also settles the logs and terms that weren't given.
+    fn world_with_logs(&self) -> Option<World> {
+        let history = Scenario::parse(&self.script(&Command::Play(None))?).ok()?;
+        let mut run = Experiment::new(history).ok()?;
+        while !run.director().has_ended() && run.step() {}
+        Some(run.world().clone())
+    }
 }
 
 impl CommandHandler<State> for Command {
@@ -72,6 +84,11 @@ impl CommandHandler<State> for Command {
     }
 
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
+        if *self == Command::PlayOn {
+            // The run begins with a `state` line for each server, and has to open again after a reload.
+            let state = ServerAction::SetState(Default::default());
+            return cx.screen.allowed.missing_for_instruction(&Instruction::Servers(state, Servers::All));
+        }
         cx.screen.allowed.missing_for_text(&cx.state.script(self)?, cx.player)
     }
 
@@ -132,6 +149,16 @@ impl CommandHandler<State> for Command {
                     if !player.is_at_step() {
                         screen.then(lesson::Command::Next);
                     }
+                }
+            }
+            Command::PlayOn => {
+                let is_on_stage = player.scene != Scene::Exam;
+                let world = if is_on_stage { Some(player.world().clone()) } else { state.world_with_logs() };
+                if let Some(world) = world {
+                    player.play_on_from(&world);
+                    state.played = Some(player.runs());
+                    screen.shows_tools = player.shows.host_panels;
+                    screen.focus(Focus::Lesson);
                 }
             }
             Command::SaveSvg => screen.effects.push(picture::save(&state.named, PictureFormat::Svg)),

@@ -1,8 +1,8 @@
-use super::Command::{Answer, CopyLink, Open, Pick, Play, Resize, Tap, Type};
+use super::Command::{Answer, CopyLink, Open, Pick, Play, PlayOn, Resize, Tap, Type};
 use super::{Pen, State};
-use crate::features::Page;
 use crate::features::prelude::*;
-use crate::features::tests::{page, texts, update};
+use crate::features::tests::{page, texts, update, visit};
+use crate::features::{Page, lesson, sessions, stage, time};
 
 fn shown(page: &Page) -> String {
     texts(page.state::<State>().view(&page.view_context(), &Callback::noop())).join(" ")
@@ -87,4 +87,90 @@ fn practice_hides_the_answers_until_the_reader_has_given_one() {
         update(&mut page, Open(kind.to_owned()));
         assert!(line(&page) != first && page.state::<State>().is_asking());
     }
+}
+
+/// The terms of each server's entries.
+fn logs(page: &Page) -> Vec<Vec<u64>> {
+    let terms = |host: &Host| host.log().iter().map(|entry| entry.term.0).collect();
+    page.player.world().hosts().iter().map(terms).collect()
+}
+
+fn play_to_the_end(page: &mut Page, future: Option<(usize, bool)>) {
+    update(page, Play(future));
+    while page.player.has_next_step() || !page.player.is_over() {
+        update(page, lesson::Command::Next);
+        update(page, time::Command::Pass(100_000));
+    }
+}
+
+/// Checks that free play elects a leader by itself, commits a write, and opens again after a reload.
+fn check_free_play(page: &mut Page) {
+    assert!(page.player.is_free_play());
+    assert_eq!(page.player.world().setup().config, raft::Config::default());
+    while page.player.world().leader().is_none() {
+        assert!(page.player.world().now() < Time::from_micros(2_000_000), "no server is elected");
+        update(page, time::Command::Pass(200_000));
+    }
+    update(page, stage::Command::Send);
+    while page.player.receipts()[0].fate == experiment::Fate::Waiting {
+        update(page, time::Command::Pass(200_000));
+    }
+    assert_eq!(page.player.receipts()[0].fate, experiment::Fate::Done);
+    assert!(page.player.run.judges().violations().is_empty());
+    let mut reloaded = visit("");
+    let session = Ok(page.session().unwrap());
+    update(&mut reloaded, sessions::Command::OpenText(player::SessionSource::Reload, session));
+    assert_eq!(reloaded.player.world().digest(), page.player.world().digest());
+}
+
+#[test]
+fn drawn_logs_open_in_free_play_from_the_editor_and_from_the_end_of_their_history() {
+    for has_watched in [false, true] {
+        let mut page = visit("logs=1,3,3/1,2,2/1,3,3");
+        if has_watched {
+            play_to_the_end(&mut page, None);
+        }
+        update(&mut page, PlayOn);
+        assert_eq!(logs(&page), [[1, 3, 3], [1, 2, 2], [1, 3, 3]]);
+        check_free_play(&mut page);
+        assert_ne!(page.player.world().leader(), Some(ServerId::new(2)), "its log is too old to win");
+    }
+}
+
+#[test]
+fn any_logs_that_can_occur_can_be_played_on() {
+    let mut played = 0;
+    for seed in 0..12 {
+        let mut page = visit(&format!("seed={seed}&logs=practice-commit"));
+        let drawn: Vec<_> =
+            page.state::<State>().named.logs.servers().iter().map(|server| server.log.clone()).collect();
+        update(&mut page, PlayOn);
+        if page.player.scene == Scene::Frame {
+            assert_eq!(logs(&page).into_iter().map(Some).collect::<Vec<_>>(), drawn, "seed {seed}");
+            check_free_play(&mut page);
+            played += 1;
+        }
+    }
+    assert_eq!(played, 12);
+}
+
+#[test]
+fn free_play_goes_on_from_the_end_of_a_future() {
+    for keeps in [true, false] {
+        let mut page = visit("logs");
+        play_to_the_end(&mut page, Some((1, keeps)));
+        let at_end = logs(&page);
+        update(&mut page, PlayOn);
+        assert_eq!(logs(&page), at_end);
+        check_free_play(&mut page);
+    }
+}
+
+#[test]
+fn at_the_end_of_a_history_no_answer_is_on_its_way_to_a_client_that_has_given_up() {
+    let mut page = visit("logs=1,3,3/1,2,2/1,3,3");
+    play_to_the_end(&mut page, None);
+    assert!(page.player.world().flights().all(|(_, flight)| flight.packet.client().is_none()));
+    let results = lesson::step::results(&page.view_context(), &Callback::noop());
+    assert_eq!(texts(results), [""; 0], "the visitor has predicted nothing");
 }

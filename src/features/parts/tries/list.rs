@@ -28,6 +28,10 @@ pub(super) fn list(cx: &ViewContext, on: &Callback<Command>) -> Html {
             { items(false) }
             <h2>{ translated("Only with a rule switched off") }</h2>
             { items(true) }
+            if cx.screen.location.site.is_some() {
+                <h2>{ translated("Start from other logs") }</h2>
+                { cx.link(Route::Scene(Scene::Exam), Route::Scene(Scene::Exam).name(), on) }
+            }
         </div>
     }
 }

@@ -63,6 +63,12 @@ pub(super) fn flaws(cx: &ViewContext, on: &Callback<Command>) -> Html {
                     }
                 </ul>
             }
+            if cx.screen.location.site.is_some() {
+                <p>
+                    { translated("To try any other mistake, write it into your own code, and watch the cluster run with it: ") }
+                    <a href={format!("{}?write", cx.screen.location.address)}>{ translated("Write Raft") }</a>
+                </p>
+            }
         </section>
     }
 }
