@@ -7,6 +7,9 @@ use crate::times::{LONGEST, micros};
 const ADVICE: &str =
     "Paste its last line, with min/avg/max, or write round trips in ms: 40 80 75, or oslo - rome: 40";
 
+/// A line of a text, with its number.
+pub(crate) type Line<'a> = (usize, &'a str);
+
 /// The average of each run of `ping` on Linux, macOS or Windows, and the times that stand alone in a line.
 pub(crate) fn round_trips(text: &str, reading: &mut Reading) -> Result<Vec<u64>, String> {
     let mut all = Vec::new();
@@ -15,6 +18,7 @@ pub(crate) fn round_trips(text: &str, reading: &mut Reading) -> Result<Vec<u64>,
     let mut has_summary = false;
     let no_summary = |line| format!("the ping in {} has no summary. {ADVICE}", quoted(line));
     for numbered @ (_, line) in lines(text) {
+        let line = line.trim_end();
         if let Some(average) = average(line) {
             all.push(average);
             (unfinished, has_summary) = (None, true);
@@ -55,6 +59,18 @@ pub(crate) fn round_trips(text: &str, reading: &mut Reading) -> Result<Vec<u64>,
     }
 }
 
+/// Whether a line is one that only `ping` prints.
+pub(crate) fn is_output(line: &str) -> bool {
+    // `0% packet loss` or `(perte 0%)`, but not a table's cell with a percentage.
+    let has_loss = line.split_once('%').is_some_and(|(before, after)| {
+        let goes_on =
+            after.starts_with(')') || after.trim_start_matches(' ').starts_with(char::is_alphabetic);
+        before.trim_end().ends_with(|sign: char| sign.is_ascii_digit()) && goes_on
+    });
+    let is_reply = line.contains("icmp_seq") || line.to_ascii_lowercase().contains("ttl=");
+    has_loss || is_reply || line.starts_with("PING ") || cannot_begin(line) || average(line).is_some()
+}
+
 /// The highest share of packets that a ping has lost, as it is written; `None` if none were.
 pub(crate) fn loss(text: &str) -> Option<&str> {
     let shares =
@@ -63,11 +79,13 @@ pub(crate) fn loss(text: &str) -> Option<&str> {
 }
 
 /// The lines that aren't empty, with their numbers and without comments.
-pub(crate) fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
-    let lines = text
-        .trim_start_matches('\u{feff}')
-        .lines()
-        .map(|line| line.split(" #").next().unwrap_or(line).trim());
+pub(crate) fn lines(text: &str) -> impl Iterator<Item = Line<'_>> {
+    let lines =
+        text.trim_start_matches('\u{feff}').lines().flat_map(|line| line.trim_end_matches('\r').split('\r'));
+    // In a table, the tabs at the end of a line are empty cells.
+    let is_space = |sign: char| sign.is_whitespace() && sign != '\t';
+    let lines = lines
+        .map(move |line| line.split(" #").next().unwrap_or(line).trim_start().trim_end_matches(is_space));
     (1..).zip(lines).filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))
 }
 
@@ -90,7 +108,8 @@ fn in_order(places: usize) -> impl Iterator<Item = (usize, usize)> {
     (0..places).flat_map(move |one| (one + 1..places).map(move |two| (one, two)))
 }
 
-pub(crate) fn quoted((number, line): (usize, &str)) -> String {
+pub(crate) fn quoted((number, line): Line<'_>) -> String {
+    let line = line.trim_end();
     let cut = line.char_indices().nth(70).map(|(end, _)| format!("{}…", &line[..end]));
     format!("line {number} (“{}”)", cut.as_deref().unwrap_or(line))
 }
@@ -130,12 +149,15 @@ fn windows_average(line: &str) -> Option<u64> {
     (min..=max).contains(&average).then_some(average)
 }
 
-/// All packets are lost, or the program can't begin: `ping: unknown host`, `Ping request could not find host db3. ….`
+/// All packets are lost, or the program can't begin.
 fn has_failed(line: &str) -> bool {
     let before_percent = line.split_once('%').map(|(before, _)| before.trim_end().trim_end_matches(".0"));
-    before_percent.is_some_and(|before| before.ends_with("100"))
-        || line.starts_with("ping:")
-        || line.starts_with("Ping") && line.ends_with('.')
+    before_percent.is_some_and(|before| before.ends_with("100")) || cannot_begin(line)
+}
+
+/// `ping: unknown host`, `Ping request could not find host db3. ….`
+fn cannot_begin(line: &str) -> bool {
+    line.starts_with("ping:") || line.starts_with("Ping") && line.ends_with('.')
 }
 
 /// The times of a line that has nothing else: `40 80`, `20 ms, 30 ms`, `120,150,200`.

@@ -15,18 +15,25 @@ pub(crate) struct Place {
 
 impl PartialEq for Place {
     fn eq(&self, other: &Place) -> bool {
-        self.shares_site(other) && self.zone == other.zone
+        self.key() == other.key()
     }
 }
 
 impl Place {
     pub(crate) fn named(name: &str) -> Place {
-        let name = regions::in_table(name).unwrap_or(name).replace(char::is_control, " ");
+        let name = regions::in_table(name)
+            .unwrap_or(name)
+            .replace(|sign: char| sign.is_control() || sign.is_whitespace(), " ");
         let site = site_of(&name);
         let (rest, end) = split_zone(&name);
         let is_zone = !end.is_empty() && site_of(rest) == site;
         let zone = is_zone.then(|| end.to_lowercase());
         Place { name, site, zone }
+    }
+
+    /// What equal places have in common.
+    pub(crate) fn key(&self) -> (&str, Option<&str>) {
+        (&self.site, self.zone.as_deref())
     }
 
     pub(crate) fn shares_site(&self, other: &Place) -> bool {

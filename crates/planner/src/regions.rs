@@ -29,9 +29,22 @@ pub fn other_regions() -> impl Iterator<Item = &'static str> {
 
 /// The name of a region as the table has it. *West Europe* may be written *westeurope*.
 pub(crate) fn in_table(name: &str) -> Option<&'static str> {
+    if before_azure_zone(name).is_some() { None } else { with_same_letters(name) }
+}
+
+fn with_same_letters(name: &str) -> Option<&'static str> {
     let plain = |name: &str| name.to_lowercase().replace([' ', '-', '_'], "");
     let name = plain(name);
     regions().find(|region| plain(region) == name)
+}
+
+/// A name without its zone, if it ends like the label of a zone on Azure. `eastus-2` is zone 2 of East US, whereas
+/// `eastus2` and `east-us-2` are the region East US 2.
+fn before_azure_zone(name: &str) -> Option<&str> {
+    let (before, zone) = name.trim_end().rsplit_once('-')?;
+    let region = before.rsplit(' ').next()?;
+    let is_label = matches!(zone, "1" | "2" | "3") && !region.contains(['-', '_']);
+    (is_label && with_same_letters(region).is_some()).then_some(before)
 }
 
 /// One spelling for each place. A zone, such as `us-east-1a` or `us-east1-b`, stands for its region.
@@ -103,6 +116,7 @@ pub(crate) fn place(name: &str) -> Option<(&'static str, &'static str)> {
     let parts = name.strip_suffix(')').and_then(|rest| rest.split_once('('));
     let (before, inside) = parts.unwrap_or((name, ""));
     [inside, before].into_iter().find_map(|part| {
+        let part = before_azure_zone(part).unwrap_or(part);
         let (entered, dashed) = (words(part), part.to_lowercase().replace([' ', '_'], "-"));
         // A region's name leads to its first place, which is its own.
         let all = places().flat_map(|(region, names)| {

@@ -8,6 +8,7 @@ use crate::blueprint::{Blueprint, Reading};
 use crate::forecast::{Forecast, Study};
 use crate::form::PlanForm;
 use crate::place::{Place, distinct};
+use crate::regions;
 use crate::runs::{Stability, Takeover};
 use crate::sites::SAME_SITE;
 use crate::times::{exact, rounded};
@@ -358,11 +359,16 @@ fn zone_sentences(members: &[Place], fault_tolerance: usize) -> String {
 /// `places` are those of the members, if they have names.
 pub(crate) fn failures_section(blueprint: &Blueprint, places: &[Place]) -> ReportSection {
     let (all, critical) = (blueprint.members.len(), blueprint.critical_sites());
+    // Sites with unknown names may be zones of one region.
+    let are_regions_known = (0..all).all(|member| regions::nearest(blueprint.site_of(member)).is_some());
     let mut text = match blueprint.fault_tolerance() {
         0 => "No member may fail: a majority needs all of them.".to_owned(),
-        fault_tolerance if critical.is_empty() => {
+        fault_tolerance if critical.is_empty() && are_regions_known => {
             format!("Any {fault_tolerance} of the {all} members may fail, and so may any one region or site.")
         }
+        fault_tolerance if critical.is_empty() => format!(
+            "Any {fault_tolerance} of the {all} members may fail, and so may any one site, as long as the sites fail independently."
+        ),
         fault_tolerance => format!(
             "Any {fault_tolerance} of the {all} members may fail. But without {}, there is no majority.",
             critical.join(" or without ")

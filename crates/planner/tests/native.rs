@@ -5,3 +5,4 @@ mod placements;
 mod plans;
 mod real_etcd;
 mod real_hashicorp;
+mod tables;

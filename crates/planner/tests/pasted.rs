@@ -220,7 +220,7 @@ fn members_that_are_near_or_named_alike_fail_together() {
         assert!(text.contains(&format!("without {site}, there is no majority")), "{text}");
         assert_eq!(text.contains("within 2 ms"), members.is_empty());
     }
-    assert!(section(&[(Ping, "2.1 100")], ReportTopic::Failures).contains("any one region or site"));
+    assert!(section(&[(Ping, "2.1 100")], ReportTopic::Failures).contains("so may any one site"));
     assert!(
         section(&[(Members, "us-east-1a,us-east-1b,eu-west-2")], ReportTopic::Failures)
             .contains("without us-east-1,")

@@ -50,13 +50,50 @@ fn the_answer_says_which_zone_may_fail() {
 }
 
 #[test]
+fn the_zones_of_each_region_of_azure_fail_together() {
+    for region in planner::regions() {
+        let id = region.to_lowercase().replace(' ', "");
+        for ping in ["", "1.5", "3 3 3"] {
+            let text = what_may_fail(&format!("{id}-1,{id}-2,{id}-3"), ping);
+            assert!(
+                text.ends_with(&format!("without {id}, there is no majority. Any one zone may fail.")),
+                "{text}"
+            );
+        }
+    }
+    let members = form(&[(Members, "eastus-2,eastus2,east-us-2,eastus2-1")]);
+    assert_eq!(members.list(Members), ["East US", "East US 2", "East US 2", "East US 2"]);
+}
+
+#[test]
+fn any_one_region_may_fail_only_if_the_region_of_each_member_is_known() {
+    let known = ["eastus", "westeurope-1", "ap-northeast-1a", "Sydney", "europe-west2-b"];
+    let unknown =
+        ["use1-az#", "rack#", "West Europe #0", "polandcentral-#", "eu-jeddah-1-ad-#", "db#.example"];
+    for seed in 0..30 {
+        let mut dice = Dice::new(seed);
+        let strangers = dice.below(4) as usize;
+        let pattern = unknown[dice.below(unknown.len() as u64) as usize];
+        let start = dice.below(3) as usize;
+        let mut members: Vec<String> = known[start..start + 3].iter().map(|name| name.to_string()).collect();
+        for (number, member) in (1..).zip(&mut members[..strangers]) {
+            *member = pattern.replace('#', &format!("{number}"));
+        }
+        for ping in ["", "5"] {
+            let text = what_may_fail(&members.join(","), ping);
+            assert_eq!(text.contains("region"), strangers == 0, "{members:?}: {text}");
+        }
+    }
+}
+
+#[test]
 fn a_ping_keeps_the_names_of_the_sites_and_of_the_clients() {
     let with = |clients, ping| {
         answer(&form(&[(Members, "north,north,south,south,third"), (Clients, clients), (Ping, ping)]))
     };
     let report = with("North", "1.5 12 14");
     assert_eq!(report.sections[0].rows[0], ["leader in", "from north"]);
-    assert!(report.sections[2].text.ends_with("and so may any one region or site."));
+    assert!(report.sections[2].text.contains("and so may any one site"));
     assert!(with("home", "12").svg().contains("clients in home"), "it says what it hasn't taken");
     let matrix = ",north,south,third\nsouth,2\nthird,12,14\nhome,50,60,70";
     assert_eq!(with("home", matrix).sections[0].rows[0], ["leader in", "from home"]);

@@ -45,7 +45,8 @@ impl PlanForm {
     }
 
     pub(crate) fn round_trips(&self, reading: &mut Reading) -> Result<RoundTrips, String> {
-        let text = self.value(FormField::Ping);
+        // Errors name a line, so empty lines at the start must stay.
+        let text = self.entered(FormField::Ping);
         let known = [self.places(FormField::Members), self.places(FormField::Clients)].concat();
         let is_known =
             |pair: &Pair| pair.ends.iter().all(|end| known.iter().any(|place| place.shares_site(end)));
@@ -56,7 +57,12 @@ impl PlanForm {
         let is_meant = |named: &Result<Vec<Pair>, String>| {
             plain.is_err() || named.as_ref().is_ok_and(|pairs| pairs.iter().any(is_known))
         };
-        let (round_trips, notes) = match pairs::read(text, &known, &mut of_named).filter(is_meant) {
+        let reader = pairs::Reader {
+            known: &known,
+            has_named_members: self.has_named_members(),
+            reading: &mut of_named,
+        };
+        let (round_trips, notes) = match reader.read(text).filter(is_meant) {
             Some(named) => (RoundTrips::Named(named?), of_named),
             None => (RoundTrips::Plain(plain?), of_plain),
         };
