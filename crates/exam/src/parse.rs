@@ -196,7 +196,10 @@ fn cluster(sheet: &Sheet<'_>, logs: Vec<Vec<u64>>) -> Result<NamedLogs, LogsErro
         {
             text = format!("{text} {}", namesakes(order + 1));
         } else if 0 < namesakes(order) || !names[place].is_empty() {
-            return Err(token.error(tr!("{} has a log already. Give each server one.", text)));
+            return Err(token.error(tr!(
+                "{} has a log already. Give each server one, and put # before a remark about a server.",
+                text
+            )));
         }
         (names[place], logs.0[place]) = (text, server.clone());
         // After each log, so that the line that passes a limit is named.

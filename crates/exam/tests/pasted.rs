@@ -211,6 +211,98 @@ fn a_hole_in_any_form_gets_the_answer_that_a_log_has_none() {
 }
 
 #[test]
+fn an_empty_cell_at_the_start_of_each_log_gets_the_advice_to_leave_out_a_placeholder() {
+    let drawn = "Leader:   [_][T1][T1][T2]\n           0   1   2   3\nFollower: [_][T1][T1]";
+    let generated = (0..500).map(|seed| {
+        let dice = &mut Dice::new(seed);
+        let mut servers = servers(dice);
+        servers.iter_mut().for_each(|(_, log)| log.insert(0, 0));
+        written(&servers, dice)
+    });
+    let wrong = generated.chain([drawn.to_owned()]).filter(|text| !read(text).contains("placeholder"));
+    assert_none(&wrong.map(|text| format!("{text:?}: {}", read(&text))).collect::<Vec<_>>());
+}
+
+#[test]
+fn numbers_before_commands_get_a_remark_exactly_if_they_count_in_every_log() {
+    let mut counting = 0;
+    for seed in 0..300 {
+        let dice = &mut Dice::new(seed);
+        let mut servers = servers(dice);
+        if dice.below(2) == 0 {
+            let first = pick(dice, &[1, 1, 2]);
+            servers.iter_mut().for_each(|(_, log)| *log = (first..).take(log.len()).collect());
+        }
+        let entry = pick(dice, &["[#:x=3]", "(#, set y)", "{#: add z}", "[#, x←7]"]);
+        let line = |(name, log): &Server| {
+            let entries: Vec<_> = log.iter().map(|number| entry.replace('#', &number.to_string())).collect();
+            format!("{name}: {}", if log.is_empty() { "-".to_owned() } else { entries.join(" ") })
+        };
+        let text = servers.iter().map(line).collect::<Vec<_>>().join("\n");
+        let counts = servers.iter().all(|(_, log)| log.windows(2).all(|pair| pair[0] + 1 == pair[1]));
+        let named: NamedLogs = text.parse().unwrap_or_else(|error| panic!("{text}: {error}"));
+        assert_eq!(named.remarks.iter().any(|remark| remark.contains("may be indexes")), counts, "{text}");
+        counting += usize::from(counts);
+    }
+    assert!((100..200).contains(&counting));
+}
+
+const PROSE: [&str; 21] = [
+    "S1 led term 2 and stopped",
+    "S2 is behind",
+    "S3 crashed",
+    "S1 is the leader",
+    "S2 is in term 3",
+    "S1 has 2 entries",
+    "Server 2 missed entry 3",
+    "(old leader)",
+    "(3 entries)",
+    "voted for S1",
+    "same as S1",
+    "won with S2, S3",
+    "stale",
+    "committed up to 2",
+    "Term 2 began after a crash",
+    "2 entries were lost",
+    "-- not yet replicated",
+    "-> wins the election",
+    "The leader, S1, then crashes.",
+    "After S2 restarts, the logs are:",
+    "已经崩溃",
+];
+
+#[test]
+fn prose_beside_or_between_logs_changes_no_log_or_gets_advice_that_works() {
+    let wrong = (0..1_500).filter_map(|seed| {
+        let dice = &mut Dice::new(seed);
+        let entry = pick(dice, &["# ", "[#]", "t# ", "#  "]);
+        let line = |(number, (_, log)): (u8, &Server)| {
+            let entries: String = log.iter().map(|term| entry.replace('#', &term.to_string())).collect();
+            format!("S{number}: {}", if log.is_empty() { "-" } else { &entries })
+        };
+        let lines: Vec<String> = (1..).zip(&servers(dice)).map(line).collect();
+        let place = dice.below(lines.len() as u64) as usize;
+        let prose = pick(dice, &PROSE);
+        let layout = pick(dice, &["{log}     {prose}", "{log}\t{prose}", "{prose}\n{log}"]);
+        let with = |prose: &str| {
+            let mut lines = lines.clone();
+            lines[place] = layout.replace("{log}", &lines[place]).replace("{prose}", prose);
+            lines.join("\n")
+        };
+        let meant = lines.join("\n").parse::<Logs>();
+        let is_right = match with(prose).parse::<Logs>() {
+            Ok(logs) => Ok(logs) == meant,
+            Err(error) => {
+                let is_advised = error.line == Some(place + 1) && error.message.contains("put # before");
+                is_advised && with(&format!("# {prose}")).parse() == meant
+            }
+        };
+        (!is_right).then(|| format!("{:?}: {}", with(prose), read(&with(prose))))
+    });
+    assert_none(&wrong.collect::<Vec<_>>());
+}
+
+#[test]
 fn a_stray_word_or_number_never_goes_unnoticed() {
     let wrong = (0..1_500).filter_map(|seed| {
         let dice = &mut Dice::new(seed);

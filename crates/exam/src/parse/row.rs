@@ -8,7 +8,7 @@ use super::token::Kind::{
     self, Close, Command, CurrentTerm, Empty, Filler, Follower, Index, Leader, Log, Number, Open, Sign,
     Status, Term, Unknown, Variable, Word,
 };
-use super::token::{Token, count, has, ignored, kinds, no_term, quote};
+use super::token::{Token, count, has, ignored, kinds, no_log, no_term, quote};
 
 /// How an entry is written. All entries of a log have the same form, so a stray number isn't taken for one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -47,9 +47,15 @@ pub(super) struct Row<'a> {
     pub(super) term: Option<u64>,
     pub(super) entries: Vec<Entry<'a>>,
     pub(super) is_unknown: bool,
+    pub(super) remarks: Vec<String>,
+    /// Whether it has an entry such as `[1: x=3]`, which doesn't say what its number is.
+    pub(super) has_numbered_commands: bool,
     /// The first cell without an entry.
     pub(super) blank: Option<Token<'a>>,
-    pub(super) remarks: Vec<String>,
+    /// Whether that cell is before the first entry.
+    begins_blank: bool,
+    /// The error for an entry after that cell. It waits for the end of the row, because the number may belong to a remark.
+    hole: Option<LogsError>,
     /// The sign since the last entry.
     separator: Option<char>,
     /// The place of the bracket that is open.
@@ -58,12 +64,62 @@ pub(super) struct Row<'a> {
 
 pub(super) fn hole(token: &Token<'_>, index: usize) -> LogsError {
     token.error(tr!(
-        "Entry {index} is missing, but a later one is there. That can't occur: a log has no holes, because a follower takes an entry only if it has the one before it (§5.3)."
+        "Entry {index} seems to be missing, although a later one is there. If so, that can't occur: a log has no holes, because a follower takes an entry only if it has the one before it (§5.3). If not, write only the terms, with one space between them: S1: 1 1 2"
     ))
+}
+
+/// An empty cell before the first entry. Many implementations keep a placeholder at index 0, and their notes draw it.
+pub(super) fn leading_blank(token: &Token<'_>) -> LogsError {
+    token.error(tr!(
+        "This log begins with an empty cell. If that is only a placeholder, as at index 0, leave it out. If an entry is missing there, that can't occur: a log has no holes (§5.3)."
+    ))
+}
+
+/// The error for a line that can't be read because of its words: a remark beside the log, an unknown name, or a sentence.
+fn error_in_words(tokens: &[Token<'_>]) -> Option<LogsError> {
+    let is_log = |part: &[Token<'_>]| Row::scan(part).is_ok_and(|row| !row.is_open());
+    // The labels in `term 1, term 2` don't make a sentence.
+    let is_prose =
+        |token: &&Token<'_>| token.is_word() && !token.is_letter() && !matches!(token.kind, Term | Index);
+    let words = |part: &[Token<'_>]| part.iter().filter(is_prose).count();
+    // `S1: 1 2    led term 2`
+    let begins_remark = |at: &usize| {
+        let (log, remark) = tokens.split_at(*at);
+        remark[0].gap > 1 && remark[0].kind != Number && words(remark) > 0 && is_log(log)
+    };
+    if let Some(at) = (1..tokens.len()).rfind(begins_remark) {
+        return Some(tokens[at].error(tr!(
+            "We can't read “{}” beside the log. If it is a remark, put # before it.",
+            quote(&tokens[at..])
+        )));
+    }
+    let rest = &tokens[names(tokens).1..];
+    if matches!(rest.first()?.kind, Sign(':' | '|')) {
+        return None;
+    }
+    // `S1 (rejoined): 1 2`
+    if let Some(colon) = tokens.iter().position(|token| token.is(":"))
+        && let (name, log) = tokens.split_at(colon)
+        && has(name, Word)
+        && is_log(log)
+        && Row::scan(name).is_err()
+    {
+        return Some(tokens[0].error(tr!(
+            "We can't read “{}” as the name of a server. Write a short name, and put # before a remark: S1: 1 1 2 # remark",
+            quote(name)
+        )));
+    }
+    // `S1 crashed`, `2 entries were lost`
+    let begins_sentence = matches!(rest[0].kind, Word | Filler | Status) && !rest[0].is_letter();
+    (begins_sentence || words(rest) > 2).then(|| no_log(tokens))
 }
 
 impl<'a> Row<'a> {
     pub(super) fn read(tokens: &'a [Token<'a>]) -> Result<Row<'a>, LogsError> {
+        Row::scan(tokens).map_err(|error| error_in_words(tokens).unwrap_or(error))
+    }
+
+    fn scan(tokens: &'a [Token<'a>]) -> Result<Row<'a>, LogsError> {
         let ((names, mut at), kinds) = (names(tokens), kinds(tokens));
         let mut row = Row { tokens, names, ..Row::default() };
         if let [Sign(sign @ ('-' | '→')), _, ..] = kinds[at..]
@@ -78,6 +134,9 @@ impl<'a> Row<'a> {
         at += usize::from(is_labeled);
         while at < tokens.len() {
             at += row.step(at, &kinds[at..])?;
+        }
+        if let Some(hole) = row.hole {
+            return Err(hole);
         }
         if is_labeled {
             row.entries.iter_mut().for_each(|entry| entry.form = Form::Labeled);
@@ -159,11 +218,22 @@ impl<'a> Row<'a> {
         if self.is_unknown {
             return Err(self.unclear());
         }
-        if let Some(blank) = self
-            .blank
-            .filter(|_| form != Form::Labeled || !self.entries.is_empty() && self.entries[0].form == form)
+        if self.entries.is_empty() {
+            self.begins_blank = self.blank.is_some();
+        }
+        // In `S1: -, term 2`, the number is the current term.
+        let is_entry = form != Form::Labeled || self.entries.first().is_some_and(|first| first.form == form);
+        if let Some(blank) = self.blank
+            && is_entry
         {
-            return Err(hole(&blank, self.entries.len() + 1));
+            // `(0, _) (1, 1)`
+            let is_at_zero = matches!(self.entries[..], [only] if only.token.value() == 0);
+            let error = if self.begins_blank || is_at_zero {
+                leading_blank(&blank)
+            } else {
+                hole(&blank, self.entries.len() + 1)
+            };
+            self.hole.get_or_insert(error);
         }
         self.entries.push(Entry { form, token, other, separator: self.separator.take() });
         Ok(())
@@ -262,6 +332,7 @@ impl<'a> Row<'a> {
                 if !has(&inside[2..], Sign(',')) && (rest[0].is("(") || 3 < inside.len()) =>
             {
                 self.push(Form::Boxed, inside[0], None)?;
+                self.has_numbered_commands = true;
                 self.remarks.push(tr!("The commands in the entries are ignored."));
             }
             [.., Close]

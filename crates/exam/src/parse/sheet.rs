@@ -5,7 +5,7 @@ use language::tr;
 use super::LogsError;
 use super::lines::Line;
 use super::name::{Name, Style, between, name, names};
-use super::row::{Form, Row, hole};
+use super::row::{Form, Row, hole, leading_blank};
 use super::table::{Body, is_counting, misaligned};
 use super::token::Kind::{
     Close, Command, CurrentTerm, Empty, Filler, Follower, Index, Leader, Log, Number, Open, Server, Servers,
@@ -80,6 +80,7 @@ impl<'a> Sheet<'a> {
             sheet.remarks.append(&mut row.remarks);
         }
         sheet.check_indexes()?;
+        sheet.check_numbered_commands()?;
         Ok(sheet)
     }
 
@@ -102,6 +103,7 @@ impl<'a> Sheet<'a> {
         let Some(above) = self.rows.last_mut().filter(takes) else { return self.rows.push(row) };
         above.entries.extend(row.entries);
         above.remarks.extend(row.remarks);
+        above.has_numbered_commands |= row.has_numbered_commands;
         (above.term, above.blank, above.is_unknown) = (above.term.or(row.term), row.blank, row.is_unknown);
     }
 
@@ -215,6 +217,11 @@ impl<'a> Sheet<'a> {
             if row.names.is_empty() && may_be_several(row, self.rows.len() == 1) {
                 return Err(no_log(row.tokens));
             }
+            // `S1 is the leader` doesn't say that the log of S1 is empty.
+            let rest = &row.tokens[names(row.tokens).1..];
+            if row.is_open() && has(rest, Filler) && !has(rest, Sign(':')) {
+                return Err(no_log(row.tokens));
+            }
             // In `Follower 1 1`, only other followers show that the first number belongs to the name.
             if matches!(kinds(row.tokens)[..], [Follower, Number] | [Follower, Number, Number, ..])
                 && row.tokens[1].gap != 0
@@ -237,7 +244,7 @@ impl<'a> Sheet<'a> {
                         && other.entries.first().is_some_and(|entry| entry.token.line == other.tokens[0].line)
                 })
             {
-                return Err(hole(&row.tokens[0], 1));
+                return Err(leading_blank(&row.tokens[0]));
             }
         }
         Ok(())
@@ -264,12 +271,35 @@ impl<'a> Sheet<'a> {
                 other.first().is_some_and(|first| first.column == row.entries[0].token.column)
             });
             if let Some(place) = others.chain(ruler.cloned()).find_map(|ruler| skipped_column(row, &ruler)) {
-                return Err(hole(
-                    &row.entries[place].token,
-                    ruler.map_or(place + 1, |ruler| ruler[place].value() as usize),
-                ));
+                let token = &row.entries[place].token;
+                return Err(match place {
+                    0 => leading_blank(token),
+                    _ => hole(token, ruler.map_or(place + 1, |ruler| ruler[place].value() as usize)),
+                });
             }
         }
+        Ok(())
+    }
+
+    /// If the numbers in `[1: x=3] [2: y=7]` go up by one in every log, they may be indexes as well as terms.
+    fn check_numbered_commands(&mut self) -> Result<(), LogsError> {
+        let logs: Vec<Line<'_>> = self
+            .rows
+            .iter()
+            .filter(|row| row.has_numbered_commands)
+            .map(|row| row.entries.iter().map(|entry| entry.token).collect())
+            .collect();
+        if logs.iter().all(|log| log.len() < 2) || !logs.iter().all(|log| is_counting(log)) {
+            return Ok(());
+        }
+        if let Some(log) = logs.iter().find(|log| log[0].value() == 0) {
+            return Err(log[0].error(tr!(
+                "The numbers before the commands count from 0, so they may be indexes. Write only the term of each entry, and leave out a placeholder at index 0: S1: 1 1 2"
+            )));
+        }
+        self.remarks.push(tr!(
+            "The numbers before the commands are read as terms, but they may be indexes, because they go up by one in every log. If so, write the term of each entry instead: S1: 1 1 2"
+        ));
         Ok(())
     }
 }

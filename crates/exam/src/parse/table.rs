@@ -71,7 +71,10 @@ pub(super) fn body<'a>(lines: &[Line<'a>]) -> Result<Body<'a>, LogsError> {
         }
         let servers = columns.iter().rev().take_while(|column| **column == Column::Server).count();
         let labels = &columns[..columns.len() - servers];
+        // The end of `S1: 1 2 won with S2, S3` is no heading.
+        let begins_line = place == 0 || lines[place - 1][0].line < line[0].line;
         if 1 < servers
+            && begins_line
             && labels.iter().all(|column| matches!(column, Column::Blank | Column::Indexes | Column::Names))
         {
             body.transpose(&cells[labels.len()..], labels.len(), below)?;
