@@ -10,6 +10,10 @@ use crate::time::Millis;
 pub(crate) enum ClueKind {
     /// It starts, with the term from its disk.
     Starts,
+    /// It belongs to the cluster with this ID.
+    InCluster(u64),
+    /// It serves requests that need a leader.
+    Serves,
     /// It is shut down.
     Stops,
     /// It is told to shut down, and may still take part for a while.
@@ -78,7 +82,7 @@ pub(crate) enum ClueKind {
     Votes(bool),
     /// It names a cause of trouble, which may be about the other.
     Names(Cause),
-    /// It says that this trouble is over.
+    /// It says that this trouble is over, which may be about the other.
     Ends(Cause),
     /// Its line has a level or a word of trouble.
     Complains(Alarm),
@@ -86,6 +90,8 @@ pub(crate) enum ClueKind {
     Exits(Option<u8>),
     /// A supervisor or the kernel says that a process was killed.
     IsKilled,
+    /// It is shut down, and systemd later starts it again.
+    IsRestarted,
     /// Most lines between two of these were left out (`read/thin.rs`).
     Cut,
 }
@@ -123,8 +129,8 @@ impl ClueKind {
 
     /// Whether it makes a [`Remark`], and no [`Proof`].
     pub(crate) fn is_remark(self) -> bool {
-        use ClueKind::{Complains, Cut, Ends, Exits, IsKilled, Leaves, Names};
-        matches!(self, Names(_) | Ends(_) | Complains(_) | Exits(_) | IsKilled | Leaves | Cut)
+        use ClueKind::{Complains, Cut, Ends, Exits, IsKilled, IsRestarted, Leaves, Names};
+        matches!(self, Names(_) | Ends(_) | Complains(_) | Exits(_) | IsKilled | IsRestarted | Leaves | Cut)
     }
 }
 
@@ -132,6 +138,9 @@ impl ClueKind {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum Cause {
     CertificateExpired,
+    CertificateNotYetValid,
+    /// It has expired or is not yet valid, and the line doesn't say which.
+    CertificateOutOfDate,
     UnknownAuthority,
     WrongName,
     /// The other end doesn't say why.
@@ -175,6 +184,14 @@ pub(crate) enum Cause {
 impl Cause {
     pub(crate) fn is_symptom(self) -> bool {
         matches!(self, Cause::NoLeader | Cause::Unpublished)
+    }
+
+    /// Whether a line about `other` at the same time tells more about the same trouble.
+    pub(crate) fn is_vaguer_than(self, other: Cause) -> bool {
+        match self {
+            Cause::CertificateOutOfDate | Cause::CertificateRefused => other < self,
+            _ => false,
+        }
     }
 
     /// Whether a healthy server may also meet it, in a task that doesn't matter.
@@ -269,7 +286,7 @@ impl Proof {
     pub(crate) fn has_leader(&self) -> bool {
         matches!(
             (self.kind, self.other),
-            (ClueKind::Wins | ClueKind::SeesLeader, _) | (ClueKind::Reaches, None)
+            (ClueKind::Wins | ClueKind::SeesLeader | ClueKind::Serves, _) | (ClueKind::Reaches, None)
         )
     }
 

@@ -1,9 +1,10 @@
 //! Infers what happened from what single lines prove.
 //!
-//! `clocks` aligns the clocks, `leaders` finds who led, `health` and `contact` find each server's troubles, `gaps` the times
-//! between leaders, `spells` and `outage` those in which servers say that they have none, and `elections` the failed
-//! elections. `causes` has the causes that lines spell out, and `complaints` ranks all errors. `losses` names the cause of
-//! each change of leader, and `insights` and `errors` have the sentences.
+//! `clusters` keeps different clusters apart, `clocks` aligns the clocks, `leaders` finds who led, `health` and `contact` find
+//! each server's troubles, `gaps` the times between leaders, `spells` and `outage` those in which servers say that they have
+//! none, and `elections` the failed elections. `causes` has the causes that lines spell out, `recovery` finds their ends, and
+//! `complaints` ranks all errors. `losses` names the cause of each change of leader, and `insights` and `errors` have the
+//! sentences.
 //!
 //! # Invariants
 //!
@@ -12,6 +13,7 @@
 
 mod causes;
 mod clocks;
+mod clusters;
 mod complaints;
 mod contact;
 mod elections;
@@ -22,6 +24,7 @@ mod insights;
 mod leaders;
 mod losses;
 mod outage;
+mod recovery;
 mod spells;
 mod troubles;
 mod voters;
@@ -55,6 +58,8 @@ struct Analysis {
     named: Vec<NamedCause>,
     complaints: Vec<complaints::Group>,
     suffrage: Suffrage,
+    /// Each server that returns with a new ID, and the server that it then is.
+    successors: BTreeMap<usize, usize>,
     troubles: TroubleIndex,
     /// The latest of each kind comes first.
     settings: Vec<Setting>,
@@ -80,6 +85,7 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
         members,
         mut proofs,
         mut remarks,
+        successors,
         product,
         clock,
         unread,
@@ -89,7 +95,7 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
         blind_spots,
     } = roster;
     let settings: Vec<Setting> = product.into_iter().chain(settings(&proofs)).collect();
-    causes::separate_own_clusters(&mut proofs, &mut remarks);
+    let outsiders = clusters::separate(&mut proofs, &mut remarks, &successors);
     let may_be_pre_vote = group.library != Library::Hashicorp || !settings.contains(&Setting::PreVote(false));
     for proof in proofs.iter_mut().filter(|proof| proof.kind == ClueKind::MayCampaign) {
         proof.kind = if may_be_pre_vote { ClueKind::PreCampaigns } else { ClueKind::Campaigns };
@@ -108,7 +114,7 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
     if group.library == Library::Hashicorp {
         health::find_starts(&mut proofs, members.len());
     }
-    let suffrage = Suffrage::take(&mut proofs, members.len());
+    let suffrage = Suffrage::take(&mut proofs, members.len(), &outsiders.non_members);
     // Other programs go on complaining when the cluster has long been silent.
     let telling = remarks.iter().filter(|remark| {
         proofs.is_empty()
@@ -129,6 +135,7 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
         named: Vec::new(),
         complaints: Vec::new(),
         suffrage,
+        successors,
         members,
         clock,
         proofs,
@@ -174,6 +181,12 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
     notes.extend(advice.map(|advice| format!("No election was read: {advice}.")));
     notes.extend(unread.into_iter().chain(unlisted));
     notes.extend(missing_data_notes(&analysis, unassigned));
+    if !outsiders.servers.is_empty() {
+        let names = analysis.names(&outsiders.servers);
+        notes.push(format!(
+            "{names} belonged to another cluster. If that cluster had leaders, open its logs separately to see them."
+        ));
+    }
     notes.extend(leaders::contradiction(&analysis, &tenures));
     episodes.append(&mut analysis.troubles.all);
     episodes.retain(|episode| !analysis.spans_cut(episode.from, episode.to));
@@ -264,6 +277,11 @@ fn missing_data_notes(analysis: &Analysis, unassigned: usize) -> Vec<String> {
 impl Analysis {
     fn name(&self, server: usize) -> &str {
         &self.members[server].name
+    }
+
+    /// A server, and the servers that it becomes when it returns with a new ID.
+    fn identities(&self, server: usize) -> impl Iterator<Item = usize> {
+        std::iter::successors(Some(server), |server| self.successors.get(server).copied())
     }
 
     /// Whether none of the given logs can be that of a server.

@@ -178,6 +178,8 @@ pub struct Insight {
     pub(crate) names_cause: bool,
     /// Whether it has the last words of a process that didn't come back. They outrank every inference.
     pub(crate) is_exit: bool,
+    /// The kind that it is as serious as. That is its own, unless a cause that hasn't ended changes the order.
+    pub(crate) rank: InsightKind,
     pub(crate) replay_setup: Option<ReplaySetup>,
 }
 
@@ -216,7 +218,7 @@ pub enum InsightKind {
 
 impl Insight {
     pub(crate) fn seriousness(&self) -> (bool, InsightKind, Millis) {
-        (self.is_exit, self.kind, self.to - self.from)
+        (self.is_exit, self.rank, self.to - self.from)
     }
 }
 

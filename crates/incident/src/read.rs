@@ -18,6 +18,7 @@ mod products;
 mod remarks;
 mod roster;
 mod segment;
+mod shutdown;
 mod split;
 mod thin;
 mod unwrap;
@@ -93,6 +94,7 @@ struct UsefulLine {
     /// What the line calls its own server, as indexes into `words`.
     own: Vec<usize>,
     clues: Vec<Clue<usize>>,
+    step: Option<shutdown::Step>,
 }
 
 /// The logs of a cluster.
@@ -148,14 +150,17 @@ impl<T: Ord + Clone> Interned<T> {
     }
 }
 
-/// Other programs have the words of the other clues, too.
-fn is_telling(kind: ClueKind) -> bool {
-    match kind {
-        ClueKind::Complains(alarm) => !alarm.is_explained,
-        _ => !matches!(
-            kind,
-            ClueKind::Stops | ClueKind::Leaves | ClueKind::Adds | ClueKind::Knows | ClueKind::Uses(_)
-        ),
+impl UsefulLine {
+    /// Whether a clue of this line shows that its log is of a cluster. Other programs have the words of the other clues, too.
+    fn is_telling(&self, kind: ClueKind) -> bool {
+        use ClueKind::{Adds, Complains, InCluster, IsRestarted, Knows, Leaves, Serves, Stops, Uses};
+        match kind {
+            Complains(alarm) => !alarm.is_explained,
+            Stops => {
+                products::product(&self.text, self.group.library).is_some() || self.text.contains("etcd")
+            }
+            _ => !matches!(kind, Leaves | Adds | Knows | Uses(_) | InCluster(_) | Serves | IsRestarted),
+        }
     }
 }
 
@@ -283,7 +288,7 @@ impl ClusterLogs {
         let best = self
             .lines
             .iter()
-            .filter(|line| line.clues.iter().any(|clue| is_telling(clue.kind)))
+            .filter(|line| line.clues.iter().any(|clue| line.is_telling(clue.kind)))
             .map(|line| line.origin)
             .max();
         let origin = best.filter(|best| {
@@ -293,7 +298,7 @@ impl ClusterLogs {
             for clue in &line.clues {
                 use ClueKind::{Campaigns, MayCampaign, PreCampaigns, Wins};
                 match clue.kind {
-                    kind if !is_telling(kind) => {}
+                    kind if !line.is_telling(kind) => {}
                     Wins | Campaigns | MayCampaign | PreCampaigns => {
                         *groups.entry(line.group).or_default() += 1
                     }

@@ -61,6 +61,40 @@ fn one_line_with_a_cause_gets_that_cause_and_a_next_step_for_its_product() {
 }
 
 #[test]
+fn the_end_of_a_line_tells_an_expired_certificate_from_one_that_is_not_yet_valid() {
+    let dates = "x509: certificate has expired or is not yet valid";
+    let [early, late] = ["before", "after"]
+        .map(|order| format!("{dates}: current time 2026-03-04T10:05:00Z is {order} 2026-03-04T11:00:00Z"));
+    let alert = "remote error: tls: expired certificate";
+    for (log, cause, is_renewal_advised) in [
+        (failure(&late), "a certificate had expired.", true),
+        (failure(&early), "a certificate wasn't valid yet.", false),
+        (failure(dates), "a certificate had expired or wasn't valid yet.", true),
+        (failure(alert), "a certificate had expired or wasn't valid yet.", true),
+        (failure(alert) + &failure(&early), "a certificate wasn't valid yet.", false),
+    ] {
+        let [finding] = &incident(&log).insights[..] else { panic!("{log}") };
+        assert!(finding.headline.ends_with(cause) && finding.advice.contains("clock"), "{finding:?}");
+        assert_eq!(finding.advice.contains("renew"), is_renewal_advised, "{finding:?}");
+    }
+}
+
+#[test]
+fn a_line_that_has_the_words_of_a_cause_but_means_another_one_is_only_quoted() {
+    for (message, error) in [
+        ("watch failed", "inotify_add_watch /etc/etcd: no space left on device"),
+        (
+            "dial failed",
+            "x509: certificate signed by unknown authority (possibly because of insecure algorithm SHA1-RSA)",
+        ),
+        ("failed to publish local member to cluster through raft", "etcdserver: too many requests"),
+    ] {
+        let line = etcd(0, "error", message, &format!(r#","local-member-id":"a1a1a1a1","error":"{error}""#));
+        assert!(incident(&line).headline().contains(&format!("logged “{message}")), "{line}");
+    }
+}
+
+#[test]
 fn a_lost_lease_is_not_rafts_leader_and_is_blamed_on_a_slow_write_at_that_time() {
     let lost = "Mar 04 11:05:12 a k3s[7]: F0304 11:05:12.000000 7 server.go:1] leaderelection lost\n";
     let alone = incident(lost);

@@ -175,6 +175,52 @@ fn an_outage_keeps_its_beginning_its_length_and_its_cause_when_the_last_server_s
 }
 
 #[test]
+fn a_final_stop_of_one_or_of_all_servers_hides_no_cause_that_goes_on() {
+    let mut wrong = Vec::new();
+    for (folder, cause) in [
+        ("logs/etcd-cluster-id-mismatch", "cluster ID"),
+        ("logs/etcd-corrupt-wal", "corrupt"),
+        ("logs/etcd-quota", "quota"),
+        ("logs/etcd-wrong-peer-certificate", "unknown authority"),
+        ("excerpts/certificate-etcd", "had expired"),
+        ("excerpts/certificate-hashicorp", "was refused"),
+        ("excerpts/cluster-id-mismatch", "cluster ID"),
+        ("excerpts/dns", "didn't resolve"),
+        ("excerpts/loopback-address", "loopback"),
+        ("excerpts/no-known-peers", "no peers"),
+        ("excerpts/removed-member-returns", "removed"),
+        ("excerpts/second-cluster-takes-the-lead", "cluster ID"),
+        ("excerpts/two-bootstraps", "bootstrap mode"),
+    ] {
+        let files = files_in(folder);
+        let end = files
+            .iter()
+            .flat_map(|(_, text)| text.lines().filter_map(clock))
+            .map(|(_, at)| at)
+            .max()
+            .unwrap();
+        let [stop, _] = life_cycle(&read(&files).unwrap().system);
+        for stopped in 1..1 << files.len() {
+            for pause in [2, 25] {
+                let mut files = files.clone();
+                // The operator goes from one server to the next.
+                for (index, (_, text)) in
+                    (0..).zip(&mut files).filter(|(index, _)| stopped & (1 << index) != 0)
+                {
+                    let line = line_like(text, end + pause * (1 + index), stop);
+                    text.extend(line);
+                }
+                let incident = read(&files).unwrap();
+                if !incident.headline().contains(cause) {
+                    wrong.push(format!("{folder}, servers {stopped:b}, {pause} s: {}", incident.headline()));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
 fn failed_elections_before_the_first_leader_of_an_excerpt_are_trouble() {
     let line = |second: u32, role: &str, term: u32| {
         format!("2026-03-04 10:05:{second:02}.000 I | raft: a1a1a1a1 became {role} at term {term}\n")

@@ -144,7 +144,7 @@ impl Reality {
             EpisodeKind::Crashed => self
                 .times(&["stopped"], server)
                 .any(|(begin, end)| begin <= to && from <= end + self.tolerance),
-            // A cut closes ports, too, and each cluster has the others while it is set up.
+            // A cut closes ports, too, and each cluster has the others while it is set up. `endings.rs` checks when they end.
             EpisodeKind::Cause("port closed" | "knows no leader" | "not ready" | "no peers" | "sealed") => {
                 true
             }

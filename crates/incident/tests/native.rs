@@ -6,6 +6,7 @@
 
 mod advice;
 mod causes;
+mod endings;
 mod extent;
 mod forms;
 mod later;
@@ -16,3 +17,4 @@ mod quotes;
 mod recordings;
 mod remedies;
 mod sentences;
+mod written;

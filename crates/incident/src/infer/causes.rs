@@ -1,14 +1,17 @@
-//! The causes that lines spell out: what we say about each, whom it concerns, and whether it has ended.
+//! The causes that lines spell out: what we say about each, whom it concerns, and how serious it is.
 
 use std::collections::BTreeMap;
-use std::rc::Rc;
 
 use super::health::{sealed_since, takes_part};
+use super::recovery::{Ending, LastMention};
 use super::{Analysis, distinct, shortened};
 use crate::clue::Cause::{self, *};
-use crate::clue::{ClueKind, Proof, Remark, between};
+use crate::clue::{ClueKind, Remark, between};
 use crate::model::{Episode, EpisodeKind, InsightKind};
 use crate::time::{MINUTE, Millis, SECOND};
+
+/// Lines that name the same cause are about the same trouble, unless they are further apart than this.
+const MAX_PAUSE: Millis = 10 * MINUTE;
 
 /// Whom a cause concerns.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -52,7 +55,7 @@ const CERTIFICATE_FILES: &[(&str, &str)] = &[
 ];
 
 #[rustfmt::skip]
-fn row(cause: Cause) -> Row {
+pub(super) fn row(cause: Cause) -> Row {
     let link = |label, reason, advice| Row { scope: Scope::Link, label, effect: "had no contact with", reason, advice };
     let server = |label, effect, reason, advice| Row { scope: Scope::Server, label, effect, reason, advice };
     let cluster = |label, effect, reason, advice| Row { scope: Scope::Cluster, label, effect, reason, advice };
@@ -60,6 +63,13 @@ fn row(cause: Cause) -> Row {
         CertificateExpired => link("expired certificate", "a certificate had expired", &[
             ("etcd", "Check the clocks, and renew the certificates. With kubeadm: kubeadm certs renew all."),
             ("", "Check the clocks, and renew the certificates."),
+        ]),
+        CertificateNotYetValid => link("certificate not yet valid", "a certificate wasn't valid yet", &[
+            ("", "Check the clock of the server that logs this, which may be behind. Otherwise, the clock of the machine that issued the certificate was ahead."),
+        ]),
+        CertificateOutOfDate => link("certificate dates", "a certificate had expired or wasn't valid yet", &[
+            ("etcd", "Compare the clocks with the dates of the certificates: openssl x509 -noout -dates. If they have expired, renew them. With kubeadm: kubeadm certs renew all."),
+            ("", "Compare the clocks with the dates of the certificates: openssl x509 -noout -dates. If they have expired, renew them."),
         ]),
         UnknownAuthority => link("unknown authority", "a certificate was from an unknown authority", &[
             ("", "Give all servers the same CA, and certificates that it has signed."),
@@ -170,6 +180,8 @@ pub(super) struct NamedCause {
     pub(super) lines: Vec<usize>,
     /// Whether the logs don't show its end.
     pub(super) is_lasting: bool,
+    /// The time by which it had ended, if a line proves that.
+    pub(super) ended_by: Option<Millis>,
     /// Whether it has ended with an ordinary start.
     is_of_start: bool,
     episodes: Vec<Episode>,
@@ -180,6 +192,9 @@ pub(super) fn named_causes(analysis: &Analysis) -> Vec<NamedCause> {
     let mut groups: BTreeMap<_, Vec<(Millis, Remark)>> = BTreeMap::new();
     for remark in &analysis.remarks {
         let (ClueKind::Names(cause), Some(at)) = (remark.kind, remark.at) else { continue };
+        if follows_from_shutdown(analysis, cause, at, remark) {
+            continue;
+        }
         let (cause, by) = match cause {
             RemovedPeer => (Removed, remark.other),
             Loopback => (cause, remark.other),
@@ -200,12 +215,13 @@ pub(super) fn named_causes(analysis: &Analysis) -> Vec<NamedCause> {
     let mut all: Vec<NamedCause> = Vec::new();
     for ((cause, _), remarks) in groups {
         // Each start of Vault has the same lines.
-        let pause = if cause == Sealed { 10 * SECOND } else { 10 * MINUTE };
+        let pause = if cause == Sealed { 10 * SECOND } else { MAX_PAUSE };
         for remarks in remarks.chunk_by(|(one, _), (two, _)| two - one <= pause) {
             let named = NamedCause::new(analysis, cause, remarks);
             // The other end's reason says more.
-            let mut reasons = all.iter().take_while(|other| other.cause < CertificateRefused);
-            if cause != CertificateRefused || !reasons.any(|other| other.touches(named.from, named.to)) {
+            let mut reasons = all.iter().take_while(|other| cause.is_vaguer_than(other.cause));
+            // Both ends log a failed handshake, but not in the same millisecond.
+            if !reasons.any(|other| other.touches(named.from - SECOND, named.to + SECOND)) {
                 all.push(named);
             }
         }
@@ -231,11 +247,26 @@ pub(super) fn named_causes(analysis: &Analysis) -> Vec<NamedCause> {
     all
 }
 
+/// Whether a line only names a cause because a server was told to stop.
+fn follows_from_shutdown(analysis: &Analysis, cause: Cause, at: Millis, remark: &Remark) -> bool {
+    match cause {
+        NoLeader | Unpublished | NoPeers | NoVoter | Lease => {
+            remark.by.is_some_and(|by| analysis.is_stopping(by, at, remark.line))
+        }
+        // A pod loses its name when it stops, and a machine that is shut down can't be reached.
+        Unresolved | NoRoute => remark.other.is_some_and(|peer| analysis.is_shut_down(peer, at)),
+        _ => false,
+    }
+}
+
 impl NamedCause {
     fn new(analysis: &Analysis, cause: Cause, remarks: &[(Millis, Remark)]) -> NamedCause {
-        let mut pairs: Vec<_> = remarks.iter().map(|(_, remark)| (remark.by, remark.other)).collect();
-        pairs.sort_unstable();
-        pairs.dedup();
+        let last_mentions: BTreeMap<_, _> = remarks
+            .iter()
+            .map(|(at, remark)| ((remark.by, remark.other), LastMention { analysis, cause, at: *at, remark }))
+            .collect();
+        let pairs: Vec<_> = last_mentions.keys().copied().collect();
+        let ending = last_mentions.values().map(LastMention::ending).max().unwrap_or(Ending::Open);
         let (from, to, row) = (remarks[0].0, remarks[remarks.len() - 1].0, row(cause));
         let episode = |server: usize| {
             let own: Vec<_> = remarks.iter().filter(|(_, remark)| remark.by == Some(server)).collect();
@@ -259,6 +290,7 @@ impl NamedCause {
             count: remarks.len(),
             lines,
             is_lasting: false,
+            ended_by: if let Ending::Proven(at) = ending { Some(at) } else { None },
             is_of_start: false,
             episodes,
         };
@@ -273,54 +305,13 @@ impl NamedCause {
         // A follower of Nomad or Vault never logs its leader, but it would go on complaining without one.
         let has_passed = (cause.is_symptom() || matches!(cause, NoPeers | NoVoter))
             && remarks.iter().all(|(_, remark)| remark.has_passed);
-        named.is_lasting = !has_passed && !named.has_ended(analysis) && remarks.last().is_some_and(is_proven);
+        named.is_lasting = !has_passed && ending == Ending::Open && remarks.last().is_some_and(is_proven);
         named.is_of_start = !named.is_lasting
             && (cause.is_symptom() || named.row.scope == Scope::Link)
             && named.pairs.iter().all(|(by, _)| {
                 by.is_some_and(|by| analysis.is_starting(by, from, to) || has_passed && to - from < MINUTE)
             });
         named
-    }
-
-    fn has_ended(&self, analysis: &Analysis) -> bool {
-        use ClueKind::{Counts, Reaches, SeesLeader, Starts};
-        let later = between(&analysis.proofs, self.to + 1, analysis.end);
-        let own = || later.iter().filter(|proof| self.pairs.iter().any(|(by, _)| *by == Some(proof.by)));
-        let is_end =
-            |remark: &Remark| remark.kind == ClueKind::Ends(self.cause) && Some(self.to) <= remark.at;
-        // These lines come again every few seconds.
-        let is_quiet = self.to + MINUTE < analysis.end;
-        match self.cause {
-            Quota => analysis.remarks.iter().any(is_end),
-            OwnCluster => own().any(|proof| proof.kind == SeesLeader),
-            Forced | Overloaded | Lease => true,
-            Sealed => {
-                own().any(|proof| proof.kind == Starts || takes_part(proof))
-                    || analysis
-                        .remarks
-                        .iter()
-                        .any(|remark| is_end(remark) && remark.by.is_some_and(|by| self.concerns(by)))
-            }
-            NoPeers | NoVoter => {
-                // Lines with whole seconds don't show which came first.
-                let since = between(&analysis.proofs, self.to, analysis.end);
-                since.iter().any(|proof| self.to < proof.latest && proof.has_leader())
-                    || own().any(|proof| proof.kind == Reaches || proof.is_end())
-            }
-            Loopback => later.iter().any(Proof::has_leader),
-            NoLeader | Unpublished => is_quiet || later.iter().any(Proof::has_leader),
-            _ if self.row.scope == Scope::Link => {
-                let is_back = |(by, other): &(Option<usize>, Option<usize>)| {
-                    let is_contact = |proof: &Proof| {
-                        matches!(proof.kind, Reaches | Counts | SeesLeader)
-                            && (other.is_none() || proof.other == *other)
-                    };
-                    own().any(|proof| Some(proof.by) == *by && is_contact(proof))
-                };
-                is_quiet || self.pairs.iter().all(is_back)
-            }
-            _ => own().any(|proof| proof.has_leader() || self.to + MINUTE < proof.at && takes_part(proof)),
-        }
     }
 
     pub(super) fn touches(&self, from: Millis, to: Millis) -> bool {
@@ -360,6 +351,11 @@ impl NamedCause {
             }
             _ => InsightKind::Cause,
         })
+    }
+
+    /// Whether it is a failure that had begun by a time, and that the logs show no end of.
+    pub(super) fn is_ongoing_failure(&self, at: Millis) -> bool {
+        self.kind() == Some(InsightKind::Failure) && self.from <= at && at <= self.to + MAX_PAUSE
     }
 
     /// The servers that have it. Of failed links, that is the end that all of them share.
@@ -404,7 +400,9 @@ impl NamedCause {
                 .find(|(product, _)| product.is_empty() || *product == analysis.system)
                 .map(|(_, step)| *step)
         };
-        let files = step(CERTIFICATE_FILES).filter(|_| self.cause <= CertificateRefused);
+        // New files wouldn't help against a clock that is behind.
+        let is_about_files = self.cause <= CertificateRefused && self.cause != CertificateNotYetValid;
+        let files = step(CERTIFICATE_FILES).filter(|_| is_about_files);
         // The end that is refused gets this alert.
         let remarks = analysis.remarks_between(self.from, self.to).iter();
         let refused = distinct(
@@ -421,65 +419,4 @@ impl NamedCause {
     pub(super) fn into_episodes(self) -> Vec<Episode> {
         if self.kind().is_some() { self.episodes } else { Vec::new() }
     }
-}
-
-/// A member without data can't win an election in the old cluster (§5.4.1). If it wins one and the cluster IDs differ, it has
-/// made a cluster of its own, whose leaders don't belong here.
-pub(super) fn separate_own_clusters(proofs: &mut Vec<Proof>, remarks: &mut Vec<Remark>) {
-    let mismatches: Vec<Millis> = remarks
-        .iter()
-        .filter(|remark| remark.kind == ClueKind::Names(OtherCluster))
-        .filter_map(|remark| remark.at)
-        .collect();
-    let has_leader = |proof: &&Proof| matches!(proof.kind, ClueKind::Wins | ClueKind::SeesLeader);
-    let (Some(mismatch), Some(first)) =
-        (mismatches.iter().min(), proofs.iter().filter(has_leader).map(|proof| proof.at).min())
-    else {
-        return;
-    };
-    let is_fresh = |proof: &&Proof| {
-        (proof.kind, proof.term) == (ClueKind::Starts, Some(0))
-            && first < proof.at
-            && (proof.at - mismatch).abs() < MINUTE
-    };
-    // Without the line of its start, it shows as a second leader of a term (§5.2).
-    let leader = |proof: &Proof| Some(proof.other.unwrap_or(proof.by)).filter(|_| has_leader(&proof));
-    let is_rival = |proof: &&Proof| {
-        let is_first = |other: &Proof| {
-            other.at < proof.at
-                && proof.term <= other.term
-                && leader(other).is_some_and(|other| other != proof.by)
-        };
-        leader(proof) == Some(proof.by) && (proof.at - mismatch).abs() < MINUTE && proofs.iter().any(is_first)
-    };
-    let Some(start) = proofs.iter().find(is_fresh).or_else(|| proofs.iter().find(is_rival)).copied() else {
-        return;
-    };
-    let is_own = |proof: &Proof| proof.by == start.by && start.at <= proof.latest;
-    let Some(win) = proofs
-        .iter()
-        .find(|proof| is_own(proof) && leader(proof) == Some(start.by) && proof.at < start.at + 10 * SECOND)
-    else {
-        return;
-    };
-    let remark = |at, line| Remark {
-        at: Some(at),
-        by: Some(start.by),
-        kind: ClueKind::Names(OwnCluster),
-        other: None,
-        line,
-        count: 1,
-        is_foreign: false,
-        has_passed: false,
-        message: Rc::default(),
-    };
-    remarks.extend([remark(start.at, start.line), remark(win.at, win.line)]);
-    // It may be wiped again, and join as it should.
-    let next = proofs.iter().find(|proof| {
-        is_own(proof) && (proof.kind, proof.term) == (ClueKind::Starts, Some(0)) && win.at + SECOND < proof.at
-    });
-    let until = next.map_or(Millis::MAX, |next| next.at);
-    proofs.retain(|proof| {
-        !is_own(proof) || until <= proof.at || proof.kind == ClueKind::Starts || proof.is_end()
-    });
 }

@@ -5,7 +5,7 @@ use super::gaps::Succession;
 use super::insights::InsightsBuilder;
 use super::losses::{Diagnosis, crash_advice, exit_reason, last_words};
 use super::{count, lines};
-use crate::clue::{Cause, ClueKind, Proof, Remark, Weight};
+use crate::clue::{Cause, ClueKind, Proof, Remark, Weight, between};
 use crate::model::{Episode, EpisodeKind, InsightKind, Severity};
 use crate::read::LAST_MOMENTS;
 use crate::summary::times;
@@ -67,20 +67,23 @@ impl InsightsBuilder<'_> {
                 (cause.summary, cause.advice) = (summary.to_owned(), advice.to_owned());
             }
             let what = if deaths.len() == 1 { "exited" } else { "failed at each start" };
-            let when = if deaths.len() == 1 {
-                analysis.at(from)
-            } else {
-                format!(" from {} on", analysis.time(from))
+            let back = analysis.back_after(server, to);
+            let when = match (deaths.len(), back) {
+                (1, _) => analysis.at(from),
+                (_, Some(_)) => format!(" from {} to {}", analysis.time(from), analysis.time(to)),
+                (_, None) => format!(" from {} on", analysis.time(from)),
             };
             cause.summary = format!("{} {what}{when}{status}: {}.", analysis.name(server), cause.summary);
             let exits = (1 < deaths.len())
                 .then(|| format!("It exited {}, last at {}.", times(deaths.len()), analysis.time(to)));
+            let back = back.map(|back| format!("It ran again at {}.", analysis.time(back)));
+            let detail: Vec<String> = exits.into_iter().chain(back).collect();
             cause.lines.extend(lines(deaths.iter().copied()));
             let kind = if cause.is_exit { InsightKind::Failure } else { InsightKind::Cause };
             self.add(
                 kind,
                 (from, to),
-                exits.unwrap_or_default(),
+                detail.join(" "),
                 Diagnosis { troubles: stops, causes: vec![server], ..cause },
             );
         }
@@ -134,7 +137,11 @@ impl InsightsBuilder<'_> {
             let mut cause = Diagnosis { causes: named.servers(), ..Diagnosis::named(analysis, index) };
             let until = (SECOND <= named.to - named.from)
                 .then(|| format!(", the last at {}", analysis.time(named.to)));
-            let end = if named.is_lasting { " The logs don't show that it has ended." } else { "" };
+            let end = match named.ended_by {
+                Some(at) if analysis.clock.has_times() => format!(" It had ended by {}.", analysis.time(at)),
+                _ if named.is_lasting => " The logs don't show that it has ended.".to_owned(),
+                _ => String::new(),
+            };
             let mut detail = format!(
                 "{} so{}.{end}",
                 count(named.count, "line says", "lines say"),
@@ -226,6 +233,14 @@ impl InsightsBuilder<'_> {
                     || joined.is_some_and(|begin| last <= begin + if is_error { 0 } else { 10 * SECOND })
                     || complaint.servers.iter().any(|server| analysis.is_starting(*server, first, last))
             };
+            // A request that failed for lack of a leader is no news once its server serves requests.
+            let is_over = || {
+                let serves = |server: &usize| {
+                    let later = between(&analysis.own[*server], last.unwrap_or(analysis.end), analysis.end);
+                    later.iter().any(|proof| proof.kind == ClueKind::Serves)
+                };
+                alarm.weight == Weight::Symptom && alarm.is_explained && complaint.servers.iter().any(serves)
+            };
             match leader {
                 _ if *is_of_stop => false,
                 // Raft works, so only its own errors count, and not those from before it worked or from its shutdown.
@@ -240,7 +255,7 @@ impl InsightsBuilder<'_> {
                 None if alarm.weight == Weight::Routine => {
                     analysis.is_picked && !has_raft && Severity::Warning <= alarm.severity
                 }
-                None if is_of_start() => false,
+                None if is_of_start() || is_over() => false,
                 None if analysis.is_picked => is_error || self.insights.is_empty(),
                 None if is_error => !(has_raft && *has_passed),
                 None => {

@@ -1,5 +1,6 @@
 //! What happened to single servers: stops, freezes, slow disks, lost data, and changes of membership.
 
+use super::causes::NamedCause;
 use super::leaders::Tenure;
 use super::spells::is_sign;
 use super::{Analysis, count, lines};
@@ -57,6 +58,10 @@ pub(super) fn takes_part(proof: &Proof) -> bool {
             | Misses(_)
             | Waits(..)
     )
+}
+
+fn is_running(proof: &Proof) -> bool {
+    proof.kind == Starts || takes_part(proof)
 }
 
 /// Old versions of hashicorp/raft log nothing at a start but that they follow.
@@ -118,7 +123,21 @@ impl Analysis {
             || goes_on && self.remarks_between(at - STOP_TIME, at).iter().any(is_order)
     }
 
-    /// Whether a stop is too late to be why a leader was lost: it came long after that, or its server already had no leader.
+    /// Whether a server was shut down before a time, and hasn't been back for long enough to be reachable.
+    pub(super) fn is_shut_down(&self, server: usize, at: Millis) -> bool {
+        let before = between(&self.own[server], Millis::MIN, at + SECOND).iter().rev();
+        let mut turns = before.take_while(|proof| at - STOP_TIME < proof.at || !is_running(proof));
+        turns.any(|proof| proof.kind == Stops)
+    }
+
+    /// When a server stopped, if it didn't start again.
+    pub(super) fn final_stop(&self, server: usize) -> Option<Millis> {
+        let last_turn = self.own[server].iter().rfind(|proof| proof.is_end() || proof.kind == Starts)?;
+        last_turn.is_end().then_some(last_turn.at)
+    }
+
+    /// Whether a stop is too late to be why a leader was lost: it came long after that, or its server already had no leader or
+    /// a cause of its own.
     pub(super) fn is_after_loss(&self, stop: &Episode, loss: Millis) -> bool {
         let Some(server) = stop.server else { return false };
         let own = between(&self.own[server], loss - SECOND, stop.from);
@@ -127,7 +146,23 @@ impl Analysis {
             return false;
         };
         let is_earlier = |proof: &Proof| is_sign(proof) && proof.latest + SECOND < end.at;
-        loss + STOP_TIME < end.at || loss < end.at && own.iter().any(is_earlier)
+        let was_failing = |named: &NamedCause| {
+            named.is_of_raft() && named.concerns(server) && named.is_ongoing_failure(end.at - SECOND)
+        };
+        loss + STOP_TIME < end.at
+            || loss < end.at && own.iter().any(is_earlier)
+            || loss + SECOND < end.at && self.named.iter().any(was_failing)
+    }
+
+    /// When a server ran its Raft again after it had exited at this time, and didn't exit again right away.
+    pub(super) fn back_after(&self, server: usize, exit: Millis) -> Option<Millis> {
+        let later = |server: usize| between(&self.own[server], exit + SECOND, self.end);
+        let survives = |proof: &Proof| {
+            between(&self.own[proof.by], proof.at, proof.at + START_TIME).iter().all(|next| next.kind != Dies)
+        };
+        // A follower of Nomad or Vault logs nothing but that it follows.
+        let is_back = |proof: &&Proof| takes_part(proof) || proof.kind == Follows && survives(proof);
+        self.identities(server).flat_map(later).find(is_back).map(|proof| proof.at)
     }
 
     /// Whether a server was told to stop, and had no fatal error.
@@ -234,12 +269,22 @@ fn stop(analysis: &Analysis, server: usize, life: &[Proof], start: Option<&Proof
     // Another error may come from a process that runs again.
     let absent = missed.iter().rfind(|proof| proof.link_error() != Some(LinkError::Other));
     let to = if start.is_some() { until } else { absent.map_or(from, |last| last.at.max(from)) };
+    let is_restarted = shutdown.is_some_and(|shutdown| {
+        let mut remarks = analysis.remarks_between(shutdown.at - SECOND, shutdown.latest).iter();
+        remarks.any(|remark| (remark.by, remark.kind) == (Some(server), IsRestarted))
+    });
+    let mut later = analysis.remarks_between(from, until).iter().filter(|remark| remark.by == Some(server));
+    let unsealed = later
+        .find(|remark| remark.kind == Ends(Cause::Sealed) && last.line < remark.line)
+        .and_then(|remark| remark.at);
     let end = match (sealed_since(analysis, server, from, until).map(|ran| analysis.time(ran)), start) {
         (Some(ran), Some(_)) => {
             format!(", ran again at {ran}, and stayed sealed until {}", analysis.time(to))
         }
+        (_, None) if let Some(at) = unsealed => format!(", and was unsealed at {}", analysis.time(at)),
         (Some(ran), None) => format!(", ran again at {ran}, and stayed sealed"),
         (None, Some(_)) => format!(", and started again at {}", analysis.time(to)),
+        (None, None) if is_restarted => ", and systemd started it again".to_owned(),
         (None, None) => ". The logs show no start after that".to_owned(),
     };
     let lines = lines(shutdown.into_iter().chain(missed).chain(start));

@@ -164,6 +164,16 @@ impl<'a> InsightsBuilder<'a> {
         };
         let key_line = key_line.or(proof.copied().filter(|_| kind != InsightKind::Calm));
         troubles.iter().for_each(|trouble| self.mark(trouble));
+        // A cause that hasn't ended is as serious within another finding as it is alone.
+        let has_failure =
+            named.iter().any(|index| self.analysis.named[*index].kind() == Some(InsightKind::Failure));
+        let rank = if has_failure {
+            kind.max(InsightKind::Failure)
+        } else if kind == InsightKind::Outage && self.has_given_up(&troubles) {
+            InsightKind::LeaderLost
+        } else {
+            kind
+        };
         named.into_iter().for_each(|index| self.told_causes[index] = true);
         // A trouble's first and last line say the most.
         let ends =
@@ -192,8 +202,20 @@ impl<'a> InsightsBuilder<'a> {
             key_line,
             names_cause,
             is_exit,
+            rank,
             replay_setup,
         });
+    }
+
+    /// Whether an operator shut down so many servers that no leader is possible, while a named cause was still going on.
+    fn has_given_up(&self, troubles: &[&Episode]) -> bool {
+        let analysis = self.analysis;
+        let stops: Vec<Millis> =
+            troubles.iter().filter(|stop| analysis.is_clean(stop)).map(|stop| stop.from).collect();
+        stops.iter().min().is_some_and(|first| {
+            analysis.blocking(*first) <= stops.len()
+                && analysis.named.iter().any(|named| named.is_ongoing_failure(first - SECOND))
+        })
     }
 
     pub(super) fn mark(&mut self, trouble: &Episode) {
@@ -272,7 +294,9 @@ impl<'a> InsightsBuilder<'a> {
         });
         let to = succession.next.map_or(analysis.end, |next| next.first.at);
         let from = at.unwrap_or(to).min(to);
-        let rounds = self.rounds_between(from - SECOND, to);
+        let is_member = |server: usize| !analysis.is_outsider(server, from);
+        let rounds: Vec<&Candidacy> =
+            self.rounds_between(from - SECOND, to).iter().filter(|round| is_member(round.server)).collect();
         let has_trouble = rounds.iter().any(|round| round.is_trouble(analysis));
         cause.is_planned &= !has_trouble;
         let outage = succession
@@ -295,6 +319,7 @@ impl<'a> InsightsBuilder<'a> {
         // A clean stop is no trouble, unless it leaves others without a leader.
         let others_run = (0..analysis.members.len())
             .filter(|server| analysis.members[*server].has_log && !cause.causes.contains(server))
+            .filter(|server| is_member(*server))
             .any(|server| {
                 !analysis.own[server]
                     .last()
@@ -324,7 +349,7 @@ impl<'a> InsightsBuilder<'a> {
             detail.extend(outage.filter(|_| news.is_some()).map(|outage| outage + "."));
             detail.extend(news.map(|(who, term, when)| format!("{who}{term} {when}.")));
             // A Vault that stays sealed keeps its next step.
-            if cause.named.is_empty() {
+            if !cause.named.iter().any(|index| analysis.named[*index].is_lasting) {
                 cause.advice.clear();
             }
             return self.add(InsightKind::Planned, (from, to), detail.join(" "), cause);
@@ -404,7 +429,12 @@ impl<'a> InsightsBuilder<'a> {
                 analysis.name(next.server),
                 analysis.time(next.first.at)
             ),
-            None => "The logs show no new leader after that.".to_owned(),
+            None => match outage.served_again(analysis) {
+                Some(proof) => {
+                    format!("{} had a leader again by {}.", analysis.name(proof.by), analysis.time(proof.at))
+                }
+                None => "The logs show no new leader after that.".to_owned(),
+            },
         });
         let kind = outage.kind(analysis, end.is_some_and(|end| end <= outage.to));
         cause.summary = format!("{}: {}.", outage.effect(analysis), cause.summary);

@@ -3,7 +3,7 @@
 use super::causes::{NamedCause, Scope};
 use super::elections::Candidacy;
 use super::gaps::Succession;
-use super::health::{sealed_since, takes_part};
+use super::health::sealed_since;
 use super::{Analysis, distinct, lines};
 use crate::clue::ClueKind::*;
 use crate::clue::{Cause, Delay, Proof, Remark, VoteAnswer, between};
@@ -601,9 +601,7 @@ pub(super) fn last_words<'a>(analysis: &Analysis, last: &Remark) -> Diagnosis<'a
         lines: vec![last.line],
         ..Diagnosis::default()
     };
-    let is_back = last.by.zip(last.at).is_some_and(|(server, at)| {
-        between(&analysis.own[server], at + SECOND, analysis.end).iter().any(takes_part)
-    });
+    let is_back = last.by.zip(last.at).is_some_and(|(server, at)| analysis.back_after(server, at).is_some());
     let reason = named.map_or_else(unknown, |index| Diagnosis::named(analysis, index));
     Diagnosis { key_line: Some(last.line), is_exit: !is_back, ..reason }
 }

@@ -145,8 +145,13 @@ fn outage(
             .find(|proof| proof.has_leader() || proof.is_end() || proof.kind == Starts)
             .is_some_and(|turn| !turn.has_leader())
     };
-    let total =
-        blocked.get(analysis.blocking(to) - 1).filter(|_| at.is_none() || is_final()).and_then(|enough| {
+    // The servers of another cluster say nothing about this one.
+    let has_member =
+        (0..signs.len()).any(|server| signs[server].is_some() && !analysis.is_outsider(server, to));
+    let total = blocked
+        .get(analysis.blocking(to) - 1)
+        .filter(|_| has_member && (at.is_none() || is_final()))
+        .and_then(|enough| {
             let Some(last) = last else { return Some(latest.max(*enough)) };
             let end = last
                 .end
@@ -199,6 +204,11 @@ impl Outage {
     /// Whether it goes on at the end of the logs. One with only warnings just falls silent when there is a leader again.
     pub(super) fn goes_on(&self, analysis: &Analysis) -> bool {
         self.is_open && !self.leaderless.iter().all(|server| analysis.is_terse(*server))
+    }
+
+    /// The first line after it in which a server does what needs a leader.
+    pub(super) fn served_again<'a>(&self, analysis: &'a Analysis) -> Option<&'a Proof> {
+        between(&analysis.proofs, self.to, analysis.end).iter().find(|proof| proof.kind == Serves)
     }
 
     /// Whether a leader's end at this time belongs to it.

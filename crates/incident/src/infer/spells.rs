@@ -50,7 +50,7 @@ impl Spells {
     pub(super) fn of(analysis: &Analysis, server: usize) -> Spells {
         let (mut signs, mut leaders) = (Vec::new(), Vec::new());
         for proof in &analysis.own[server] {
-            if matches!(proof.kind, Wins | SeesLeader | Answers(VoteAnswer::HasLeader)) {
+            if matches!(proof.kind, Wins | SeesLeader | Serves | Answers(VoteAnswer::HasLeader)) {
                 leaders.push(*proof);
             } else if is_sign(proof) {
                 signs.push(Sign { at: proof.at, line: proof.line, leaders: leaders.len() });

@@ -5,6 +5,9 @@ use crate::clue::{ClueKind, Proof};
 use crate::model::EpisodeKind;
 use crate::time::{Millis, SECOND};
 
+/// The first entry in the votes of a server that belongs to another cluster.
+const OUTSIDER: (Millis, bool) = (Millis::MIN, false);
+
 /// What the lines say about the configuration, in the order of time.
 pub(super) struct Suffrage {
     sizes: Vec<(Millis, usize)>,
@@ -14,10 +17,12 @@ pub(super) struct Suffrage {
 }
 
 impl Suffrage {
-    /// Takes the lines about the configuration out of the proofs.
-    pub(super) fn take(proofs: &mut Vec<Proof>, servers: usize) -> Suffrage {
+    /// Takes the lines about the configuration out of the proofs. `non_members` belong to another cluster, until a
+    /// configuration lists them.
+    pub(super) fn take(proofs: &mut Vec<Proof>, servers: usize, non_members: &[usize]) -> Suffrage {
         let (mut sizes, mut votes) = (Vec::<(Millis, usize)>::new(), vec![Vec::new(); servers]);
-        for proof in &*proofs {
+        non_members.iter().for_each(|server| votes[*server].push(OUTSIDER));
+        for proof in proofs.iter().filter(|proof| !non_members.contains(&proof.by)) {
             match (proof.kind, proof.other) {
                 // A server that starts or joins goes through all earlier configurations, and lines may be missing.
                 (ClueKind::Voters(size), _) => match sizes.last_mut() {
@@ -58,6 +63,12 @@ impl Analysis {
         (0..self.members.len())
             .filter(|server| self.members[*server].id.is_some() && !is_out(*server))
             .collect()
+    }
+
+    /// Whether a server belongs to another cluster at a time.
+    pub(super) fn is_outsider(&self, server: usize, at: Millis) -> bool {
+        let votes = &self.suffrage.votes[server];
+        votes.first() == Some(&OUTSIDER) && votes.get(1).is_none_or(|(joined, _)| at < *joined)
     }
 
     /// How many servers vote. Without a line that says so, the logs may not name one of an odd number.

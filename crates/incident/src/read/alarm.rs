@@ -106,7 +106,9 @@ pub(super) fn exit(line: &str) -> Option<ClueKind> {
     if line.contains("ain process exited, code=dumped") || line.contains("Failed with result 'exit-code'") {
         return Some(ClueKind::Exits(None));
     }
-    let is_killed = line.contains("ain process exited, code=killed") && !line.contains("/TERM")
+    // etcd ends its shutdown with the signal that it got.
+    let is_stop_signal = line.contains("/TERM") || line.contains("/INT");
+    let is_killed = line.contains("ain process exited, code=killed") && !is_stop_signal
         || line.contains("ut of memory: Kill");
     is_killed.then_some(ClueKind::IsKilled)
 }

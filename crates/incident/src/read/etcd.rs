@@ -2,7 +2,7 @@
 
 use super::pattern::{Hit, Library, Mention, Pattern, link_error, number, word};
 use crate::clue::ClueKind::*;
-use crate::clue::{Clue, ClueKind, Delay, LinkError, Setting, VoteAnswer};
+use crate::clue::{Cause, Clue, ClueKind, Delay, LinkError, Setting, VoteAnswer};
 use crate::time::{SECOND, go_duration};
 
 #[rustfmt::skip]
@@ -40,7 +40,9 @@ pub(super) const PATTERNS: &[Pattern] = &[
     (": election = ", |hit| hit.add(Uses(Setting::ElectionTimeout(go_duration(hit.after)?)), None)),
     (": heartbeat = ", |hit| hit.add(Uses(Setting::Heartbeat(go_duration(hit.after)?)), None)),
     (": initial cluster = ", |hit| initial_cluster(hit, hit.after)),
-    ("published {Name:", named),
+    ("published {Name:", |hit| named(hit).and(published(hit))), ("published local member to cluster", published),
+    ("ready to serve client requests", |hit| hit.add(Serves, None)),
+    ("saved snapshot", |hit| hit.line.contains("etcd").then(|| hit.add(Ends(Cause::DiskFull), None))?),
     ("signal, shutting down", |hit| hit.add(Stops, None)), ("signal; shutting down", |hit| hit.add(Stops, None)),
     ("closing etcd server", |hit| hit.add(Stops, None)), ("closed etcd server", |hit| hit.add(Stops, None)),
     ("discovery failed", |hit| hit.add(Knows, None)), ("failed to save Raft hard state", |hit| hit.add(Knows, None)),
@@ -255,7 +257,28 @@ fn started(hit: &mut Hit<'_>) -> Option<()> {
         hit.field("local-member-id").or(hex(hit.after).filter(|_| hit.after.contains(" in cluster ")))?,
     ));
     // Without data, it isn't a restart.
-    hit.add(Starts, (!hit.line[hit.before.len()..].starts_with("re")).then_some(0))
+    hit.add(Starts, (!hit.line[hit.before.len()..].starts_with("re")).then_some(0));
+    note_cluster(hit);
+    Some(())
+}
+
+/// A member has committed its first write, which ends its start.
+fn published(hit: &mut Hit<'_>) -> Option<()> {
+    note_cluster(hit);
+    hit.add(Serves, None)
+}
+
+/// Notes the ID of the writer's own cluster, if the line has it.
+pub(super) fn note_cluster(hit: &mut Hit<'_>) {
+    let in_field = ["cluster-id", "local-member-cluster-id"].into_iter().find_map(|name| hit.field(name));
+    let in_text = || {
+        let words = [" in cluster ", " to cluster ", " want ", " local="];
+        words.into_iter().find_map(|words| hex(hit.line.split_once(words)?.1))
+    };
+    // A member that joins may not know the ID yet, and logs 0.
+    if let Some(id @ 1..) = in_field.or_else(in_text).and_then(|id| u64::from_str_radix(id, 16).ok()) {
+        hit.add(InCluster(id), None);
+    }
 }
 
 fn configured(hit: &mut Hit<'_>) -> Option<()> {

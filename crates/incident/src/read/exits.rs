@@ -3,7 +3,8 @@
 use std::cmp::Ordering;
 
 use super::line::Origin;
-use super::{UsefulLine, alarm, complaint, prefix};
+use super::shutdown::Step;
+use super::{UsefulLine, alarm, complaint, prefix, products};
 use crate::clue::{Alarm, Clue, ClueKind, Weight};
 use crate::model::Severity;
 use crate::time::{MINUTE, Millis, SECOND, Timestamp};
@@ -14,7 +15,7 @@ pub(crate) const LAST_MOMENTS: Millis = 5 * SECOND;
 const MAX_LINES: usize = 50;
 
 /// Whether a line may be of the process that an exit is about. The system log has the lines of all programs.
-fn is_of_process(line: &str, exit: &str) -> bool {
+pub(super) fn is_of_process(line: &str, exit: &str) -> bool {
     prefix::program(line).is_none_or(|program| {
         ["sh", "bash", "docker", "podman"].contains(&program)
             || program != "systemd" && complaint::body(exit).contains(program)
@@ -22,8 +23,25 @@ fn is_of_process(line: &str, exit: &str) -> bool {
 }
 
 impl UsefulLine {
-    fn is_exit(&self) -> bool {
+    /// Whether a supervisor reports a failure.
+    pub(super) fn is_exit(&self) -> bool {
         self.clues.iter().any(|clue| matches!(clue.kind, ClueKind::Exits(_) | ClueKind::IsKilled))
+    }
+
+    pub(super) fn ends_process(&self) -> bool {
+        self.is_exit() || self.step == Some(Step::CleanExit)
+    }
+
+    /// Whether a process may exit because of this line: it is an error, or has no level.
+    pub(super) fn may_be_last_words(&self) -> bool {
+        self.alarm().is_some_and(|alarm| {
+            let has_level = complaint::level(self.text.as_bytes()).is_some();
+            alarm.weight != Weight::Routine && (!has_level || Severity::Error <= alarm.severity)
+        })
+    }
+
+    pub(super) fn may_be_reason(&self) -> bool {
+        !alarm::is_symptom(&complaint::said(&self.text))
     }
 
     pub(super) fn alarm(&self) -> Option<Alarm> {
@@ -40,7 +58,7 @@ impl UsefulLine {
         let kinds = dies.into_iter().chain([ClueKind::Complains(alarm)]);
         self.clues.extend(kinds.map(|kind| Clue { kind, other: None, term: None }));
         // Any unit may have a product in its name, such as a job that makes its backups.
-        let is_other_unit = self.is_exit() && !super::products::is_unit(&self.text);
+        let is_other_unit = self.is_exit() && !products::is_unit(&self.text);
         if self.origin == Origin::Cluster && !is_other_unit {
             self.origin = Origin::Server;
         }
@@ -48,7 +66,7 @@ impl UsefulLine {
 }
 
 /// A program and the journal may differ in their zones and in having a year, so only the prefixes are compared.
-fn time(line: &UsefulLine) -> Option<Timestamp> {
+pub(super) fn time(line: &UsefulLine) -> Option<Timestamp> {
     Timestamp::all_in(&line.text).next().map(|(.., time)| time)
 }
 
@@ -62,44 +80,40 @@ pub(super) fn is_newest_first(lines: &[UsefulLine]) -> bool {
     steps(Ordering::Greater) + usize::from(has_later_exit()) < steps(Ordering::Less)
 }
 
-/// Makes the last words before each exit in a file fatal, or else the line of the exit itself.
-pub(super) fn mark_last_words(lines: &mut [UsefulLine], is_newest_first: bool) {
+/// Makes the last words before each exit in a file fatal, or else the line of the exit itself. The lines must be oldest first.
+pub(super) fn mark_last_words(lines: &mut [UsefulLine]) {
     for index in 0..lines.len() {
         let exit = &lines[index];
         if !exit.is_exit() {
             continue;
         }
-        let earlier =
-            |steps| if is_newest_first { index.checked_add(steps) } else { index.checked_sub(steps) };
+        let earlier = lines[..index].iter().enumerate().rev();
         let is_recent = |line: &UsefulLine| {
             time(line)
                 .zip(time(exit))
                 .is_none_or(|(own, end)| (end.near(own.at) - own.near(end.at)).abs() <= LAST_MOMENTS)
         };
-        let recent = (1..=MAX_LINES).map_while(earlier).map_while(|at| Some((at, lines.get(at)?)));
-        let recent: Vec<_> = recent
+        let is_earlier_process = |line: &UsefulLine| {
+            line.step == Some(Step::CleanExit) && products::unit(&line.text) == products::unit(&exit.text)
+        };
+        let recent: Vec<_> = earlier
+            .clone()
+            .take(MAX_LINES)
             .filter(|(_, line)| line.source == exit.source)
-            .take_while(|(_, line)| is_recent(line))
+            .take_while(|(_, line)| is_recent(line) && !is_earlier_process(line))
             .collect();
         let life = recent.iter().take_while(|(_, line)| !line.is_exit());
         let is_repeat = life.clone().count() < recent.len();
         // The process has long outlived an error that it had a minute ago.
-        let whole_life = (1..=10 * MAX_LINES)
-            .map_while(earlier)
-            .map_while(|at| lines.get(at))
-            .take_while(|line| !line.is_exit());
+        let whole_life =
+            earlier.take(10 * MAX_LINES).map(|(_, line)| line).take_while(|line| !line.ends_process());
         let is_old = |line: &UsefulLine| {
             whole_life.clone().any(|old| old.shape == line.shape && old.time.at + MINUTE <= line.time.at)
         };
         let words = life
             .filter(|(_, line)| is_of_process(&line.text, &exit.text) && !is_old(line))
-            .filter_map(|(at, line)| {
-                let alarm = line.alarm().filter(|alarm| alarm.weight != Weight::Routine)?;
-                let has_level = complaint::level(line.text.as_bytes()).is_some();
-                let is_reason = !alarm::is_symptom(&complaint::said(&line.text));
-                (!has_level || Severity::Error <= alarm.severity)
-                    .then_some(((alarm.severity, is_reason), *at))
-            });
+            .filter(|(_, line)| line.may_be_last_words())
+            .filter_map(|(at, line)| Some(((line.alarm()?.severity, line.may_be_reason()), *at)));
         // What a killed process said last isn't why it ended.
         let is_killed = exit.clues.iter().any(|clue| clue.kind == ClueKind::IsKilled);
         match words.min_by_key(|(worth, _)| std::cmp::Reverse(*worth)) {

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use super::finder::{Finder, Meaning};
 use super::line::Reason;
 use super::pattern::Mention;
-use super::{ClusterLogs, RaftGroup, UsefulLine, alarm, complaint, exits, line, prefix};
+use super::shutdown::Step;
+use super::{ClusterLogs, RaftGroup, UsefulLine, alarm, complaint, exits, line, prefix, shutdown};
 use crate::clue::{Clue, ClueKind};
 use crate::model::Severity;
 use crate::time::Timestamp;
@@ -23,6 +24,8 @@ pub(super) struct FileState {
     is_previous_kept: bool,
     /// The beginning of the last line with a time, which a panic gets.
     timed: Vec<u8>,
+    /// Whether the last request to stop has no time, as in `==> Caught signal`. It gets that of the next line with one.
+    has_untimed_request: bool,
     /// The number of lines below a warning so far.
     ordinary: u32,
     /// For each shape of an error, the number of its lines, and the index of the last one that is kept.
@@ -49,6 +52,20 @@ impl ClusterLogs {
         if complaint::has_time_of_day(head) {
             state.timed.clear();
             state.timed.extend_from_slice(head);
+            if std::mem::take(&mut state.has_untimed_request) {
+                self.date_request(&prefix::plain(line));
+            }
+        }
+    }
+
+    /// Gives the last request to stop the time of the line after it. The line before it may be hours older.
+    fn date_request(&mut self, next: &str) {
+        let is_untimed_request =
+            |line: &&mut UsefulLine| line.step == Some(Step::Request) && exits::time(line).is_none();
+        if let Some((time, _)) = prefix::time_and_host(next, next.len())
+            && let Some(request) = self.lines.iter_mut().rfind(is_untimed_request)
+        {
+            request.time = time;
         }
     }
 
@@ -56,16 +73,26 @@ impl ClusterLogs {
     pub(super) fn end_file(&mut self, finder: &Finder) {
         let file = self.files.len().saturating_sub(1);
         let first = self.lines.partition_point(|line| self.sources.values[line.source].0 < file);
+        let lines = &mut self.lines[first..];
+        let is_newest_first = exits::is_newest_first(lines);
+        if is_newest_first {
+            lines.reverse();
+        }
+        shutdown::mark_orderly(lines);
+        exits::mark_last_words(lines);
+        if is_newest_first {
+            lines.reverse();
+        }
+        // Most steps of a shutdown were only needed to judge the exits.
+        self.lines.extract_if(first.., |line| line.step.is_some() && line.clues.is_empty()).for_each(drop);
         if first == self.lines.len() && self.has_text {
             self.keep_previous(finder, Reason::EndsFile);
         }
-        let is_newest_first = exits::is_newest_first(&self.lines[first..]);
         for line in self.lines[first..].iter_mut().filter(|_| !is_newest_first) {
             line.ordinary = self.file.ordinary - line.ordinary;
         }
         self.ordinary += u64::from(self.file.ordinary);
         self.files_with_info.extend((self.file.ordinary > 0).then_some(file));
-        exits::mark_last_words(&mut self.lines[first..], is_newest_first);
         super::share_zones(&mut self.lines[first..]);
         self.file = FileState::default();
     }
@@ -93,7 +120,11 @@ impl ClusterLogs {
 
     /// Keeps a line if it has known words, or those of trouble.
     fn sift(&mut self, finder: &Finder, line: &[u8], level: Option<Severity>, number: u64) -> bool {
-        let is_known = finder.find(line).any(|(_, meaning)| !matches!(meaning, Meaning::Routine));
+        let is_known = finder.find(line).any(|(_, meaning)| match meaning {
+            Meaning::Pattern(..) | Meaning::Cause(_) => true,
+            Meaning::Step((.., fits)) => fits(&prefix::plain(line)),
+            Meaning::Routine => false,
+        });
         if !is_known && level < Some(Severity::Warning) && finder.alarms.worst(line).is_none() {
             return false;
         }
@@ -131,6 +162,7 @@ impl ClusterLogs {
         let timed = prefix::time_and_host(text, hit.before.len());
         if timed.is_none() {
             self.has_untimed_lines |= !hit.own.is_empty();
+            self.file.has_untimed_request |= hit.step == Some(Step::Request);
             line::without_time(&mut hit);
         }
         let mut word = |mention| {
@@ -143,7 +175,7 @@ impl ClusterLogs {
         for (address, other) in &hit.aliases {
             self.aliases.push((word(Mention::Id(address)), word(*other)));
         }
-        if timed.is_none() && hit.clues.is_empty() {
+        if timed.is_none() && hit.clues.is_empty() && hit.step.is_none() {
             return false;
         }
         let own = hit.own.iter().copied().map(&mut word).collect();
@@ -170,6 +202,7 @@ impl ClusterLogs {
             group,
             own,
             clues,
+            step: hit.step,
         });
         true
     }

@@ -32,6 +32,7 @@ pub(super) const PATTERNS: &[Pattern] = &[
     ("added peer", |hit| hit.after.contains("starting replication").then(|| about_peer(hit, Knows))?),
     ("removed peer", |hit| hit.after.contains("stopping replication").then(|| about_peer(hit, Removes))?),
     ("removed ourself", |hit| hit.add(Removes, None)),
+    ("snapshot complete up to", |hit| hit.add(Ends(Cause::DiskFull), None)),
     // Consul and Nomad.
     ("cluster leadership acquired", |hit| hit.add(Wins, None)),
     ("cluster leadership lost", |hit| hit.add(Resigns, None)),
@@ -42,6 +43,8 @@ pub(super) const PATTERNS: &[Pattern] = &[
     ("shutdown complete", |hit| (hit.before.contains("agent") || hit.field("@module") == Some("agent")).then(|| hit.add(Stops, None))?),
     ("shutting down server", |hit| of_logger(hit, SERVERS, Stops)), ("server starting leave", |hit| of_logger(hit, SERVERS, Leaves)),
     ("gracefully shutting down", |hit| of_logger(hit, &["agent"], Leaves)), ("requesting shutdown", |hit| of_logger(hit, &["agent"], Leaves)),
+    // Consul's agent has written to the catalog.
+    ("synced node info", synced), ("synced service", synced), ("synced check", synced),
     // Vault.
     ("stepping down from active operation to standby", |hit| hit.add(HandsOver, None)),
     ("marked as sealed", |hit| of_logger(hit, &["core"], Stops)), ("vault is sealed", |hit| of_logger(hit, &["core"], Stops)),
@@ -65,6 +68,10 @@ fn of_logger(hit: &mut Hit<'_>, loggers: &[&str], kind: ClueKind) -> Option<()> 
     };
     let logger = hit.before.strip_suffix(": ").or_else(in_json)?;
     loggers.iter().any(|name| logger.ends_with(name)).then(|| hit.add(kind, None))?
+}
+
+fn synced(hit: &mut Hit<'_>) -> Option<()> {
+    of_logger(hit, &["agent"], Serves)
 }
 
 /// *Node at ADDRESS [Follower]*. In JSON, it is missing.
@@ -183,8 +190,9 @@ fn configuration(hit: &mut Hit<'_>) -> Option<()> {
         let (id, address) = (word(server), server.split_once(" Address:").map(|(_, address)| word(address)));
         add_alias(hit, address, Some(id));
         hit.add_about(Knows, id, None);
-        if has_real_address && address.is_some_and(is_loopback) {
-            hit.add_about(Names(Cause::Loopback), id, None);
+        if has_real_address {
+            let kind = if address.is_some_and(is_loopback) { Names } else { Ends };
+            hit.add_about(kind(Cause::Loopback), id, None);
         }
         hit.add_about(Votes(suffrage == "Voter"), id, None);
     }

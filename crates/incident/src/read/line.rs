@@ -51,7 +51,11 @@ pub(super) fn read<'a>(finder: &Finder, line: &'a str, reason: Reason) -> Option
         }
         _ => None,
     });
-    let cause = wording.map(|(_, wording)| wording.1);
+    let cause = wording.map(|(at, wording)| wordings::cause(wording, &line[at..]));
+    let step = found.iter().find_map(|(_, meaning)| match meaning {
+        Meaning::Step((_, step, fits)) if fits(line) => Some(*step),
+        _ => None,
+    });
     let exit = level.is_none().then(|| alarm::exit(line)).flatten();
     let severity = match level {
         Some((Severity::Info, _)) => {
@@ -67,8 +71,8 @@ pub(super) fn read<'a>(finder: &Finder, line: &'a str, reason: Reason) -> Option
     };
     let is_named = cause.is_some_and(|cause| cause != Cause::StartsSealed);
     let severity = severity.or((is_named || reason == Reason::EndsFile).then_some(Severity::Info));
-    if wording.is_none() && severity.is_none() {
-        return parsed.map(|hit| (hit, Origin::Server));
+    if wording.is_none() && severity.is_none() && (parsed.is_some() || step.is_none()) {
+        return parsed.map(|hit| (Hit { step, ..hit }, Origin::Server));
     }
 
     let has_unknown_error = |hit: &Hit<'_>| {
@@ -104,14 +108,18 @@ pub(super) fn read<'a>(finder: &Finder, line: &'a str, reason: Reason) -> Option
     // A program's own time comes before its message, and in JSON perhaps after it.
     let at = wording.map_or(line.len(), |(at, _)| at);
     let mut hit = parsed.unwrap_or_else(|| Hit::new(line, at..at, library.unwrap_or(Library::Etcd)));
+    hit.step = step;
     if hit.own.is_empty() {
         hit.own.extend(hit.field("local-member-id").map(Mention::Id));
     }
     if let Some(cause) = cause {
-        let is_alarm_over = ["disarmed", "deactivated"].iter().any(|words| line.contains(words));
-        let kind = if is_alarm_over { ClueKind::Ends(cause) } else { ClueKind::Names(cause) };
+        let kind =
+            if wordings::is_over(cause, line) { ClueKind::Ends(cause) } else { ClueKind::Names(cause) };
         let other = hit.clues.iter().find_map(|clue| clue.other).or_else(|| peer(&hit).map(Mention::Id));
         hit.clues.push(Clue { kind, other, term: None });
+        if cause == Cause::OtherCluster {
+            super::etcd::note_cluster(&mut hit);
+        }
     }
     // Only a line of the best origin proves anything, so the end of a client isn't taken for that of its server.
     if is_fatal && cause != Some(Cause::Lease) {

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use super::shutdown::Step;
 use crate::clue::{Clue, ClueKind, LinkError};
 use crate::time::{Millis, go_duration};
 
@@ -43,13 +44,14 @@ pub(super) struct Hit<'a> {
     pub(super) clues: Vec<Clue<Mention<'a>>>,
     /// Two words for one server.
     pub(super) aliases: Vec<(String, Mention<'a>)>,
+    pub(super) step: Option<Step>,
 }
 
 impl<'a> Hit<'a> {
     pub(super) fn new(line: &'a str, words: Range<usize>, library: Library) -> Hit<'a> {
         let (own, clues, aliases) = Default::default();
         let (before, after) = (&line[..words.start], &line[words.end..]);
-        Hit { line, before, after, library, region: None, own, clues, aliases }
+        Hit { line, before, after, library, region: None, own, clues, aliases, step: None }
     }
 
     /// Adds a clue about the server itself.

@@ -22,8 +22,14 @@ const PRODUCTS: [(Library, &[&str], Setting); 5] = [
         Setting::Product("Vault", 5 * SECOND),
     ),
     (Library::Hashicorp, &["[raft] ", "[store] "], Setting::Product("rqlite", SECOND)),
-    (Library::Etcd, &[" k3s[", "/rancher/k3s/", " k3s.service"], Setting::Product("k3s", 5 * SECOND)),
+    (
+        Library::Etcd,
+        &[" k3s[", "/rancher/k3s/", " k3s.service", " Lightweight Kubernetes"],
+        Setting::Product("k3s", 5 * SECOND),
+    ),
 ];
+/// The names of the products' services in systemd.
+const UNITS: [&str; 5] = ["etcd", "k3s", "consul", "nomad", "vault"];
 const OF_HASHICORP: [&str; 7] =
     [" agent: ", " agent.", " nomad.", " core.", "\"@module\"", "memberlist: ", "raft-net: "];
 const OF_ETCD: [&str; 8] =
@@ -78,9 +84,18 @@ pub(super) fn library(line: &str) -> Option<Library> {
 
 /// Whether a line of systemd or the kernel is about the process of a product.
 pub(super) fn is_unit(line: &str) -> bool {
-    ["etcd", "k3s", "consul", "nomad", "vault"]
-        .iter()
-        .any(|name| line.contains(&format!(" {name}.service")) || line.contains(&format!(" ({name})")))
+    UNITS.iter().any(|name| unit(line) == Some(name) || line.contains(&format!(" ({name})")))
+}
+
+/// Whether a line of systemd may be about a product, which it may only name in a description: `Started Nomad.`
+pub(super) fn may_be_unit(line: &str) -> bool {
+    is_unit(line) || has(&super::complaint::body(line).to_lowercase(), &UNITS)
+}
+
+/// The name of the service that a line of systemd is about. Older versions only print the description of k3s.
+pub(super) fn unit(line: &str) -> Option<&str> {
+    let named = line.split_once(".service").and_then(|(head, _)| head.rsplit(' ').next());
+    named.or(line.contains(" Lightweight Kubernetes").then_some("k3s"))
 }
 
 /// The system's name and what to say about a file that begins like this, if it is of another system.

@@ -21,6 +21,8 @@ pub(crate) struct Roster {
     /// The proofs of each server are in the order of its log, and their times are by its own clock.
     pub(crate) proofs: Vec<Proof>,
     pub(crate) remarks: Vec<Remark>,
+    /// Each server that returns without data and with a new ID, and the server that it then is.
+    pub(crate) successors: BTreeMap<usize, usize>,
     pub(crate) product: Option<Setting>,
     pub(crate) clock: WallClock,
     /// The files of archives that can't be read, and the servers beyond the limit, in sentences.
@@ -214,6 +216,7 @@ impl Roster {
                 BlindSpots::default()
             },
             advice,
+            successors: successors(logs, &proofs),
             members,
             proofs,
             remarks,
@@ -228,6 +231,22 @@ impl Roster {
             is_picked: logs.ordinary < 40,
         }
     }
+}
+
+/// A log that goes on under a new ID, after a start without data, is still that of the same machine.
+fn successors(logs: &ClusterLogs, proofs: &[Proof]) -> BTreeMap<usize, usize> {
+    let is_return = |[old, new]: &&[Proof; 2]| {
+        new.kind == ClueKind::Starts
+            && old.by != new.by
+            && old.at < new.at
+            && logs.lines[old.line].source == logs.lines[new.line].source
+            && proofs.iter().all(|proof| proof.by != old.by || proof.at <= new.at)
+            && proofs.iter().all(|proof| proof.by != new.by || new.at <= proof.at)
+            && proofs
+                .iter()
+                .any(|proof| (proof.by, proof.kind, proof.term) == (new.by, ClueKind::Starts, Some(0)))
+    };
+    proofs.array_windows().filter(is_return).map(|[old, new]| (old.by, new.by)).collect()
 }
 
 fn product(lines: &[(usize, &UsefulLine)]) -> Option<Setting> {
@@ -255,6 +274,16 @@ fn writers(segment: &Segment, aliases: &Aliases<'_>) -> Vec<Option<usize>> {
             let (before, after) =
                 (index.checked_sub(1).and_then(|at| writers[at]), writers.get(end).copied().flatten());
             writers[index..end].fill(before.xor(after).or(before.filter(|_| before == after)));
+            // A server that returns with a new ID has the lines from its start on.
+            let start = |at: &usize| {
+                let mut clues = aliases.logs.lines[segment.lines[*at].0].clues.iter();
+                clues.find(|clue| clue.kind == ClueKind::Starts)
+            };
+            if before.is_some() && after.is_some() && start(&end).is_some_and(|start| start.term == Some(0)) {
+                let first = (index..end).find(|at| start(at).is_some()).unwrap_or(end);
+                writers[index..first].fill(before);
+                writers[first..end].fill(after);
+            }
             index = end + 1;
         }
     }

@@ -10,8 +10,9 @@ pub(super) type Wording = (&'static str, Cause, &'static str);
 #[rustfmt::skip]
 pub(super) const CAUSES: &[Wording] = &[
     // Errors of Go and of the kernel, which each product passes on.
-    ("certificate has expired or is not yet valid", CertificateExpired, "Go crypto/x509"),
-    ("tls: expired certificate", CertificateExpired, "Go crypto/tls"),
+    ("certificate has expired or is not yet valid", CertificateOutOfDate, "Go crypto/x509"),
+    // Go also sends this alert for a certificate that is not yet valid.
+    ("tls: expired certificate", CertificateOutOfDate, "Go crypto/tls"),
     ("certificate signed by unknown authority", UnknownAuthority, "Go crypto/x509"),
     ("tls: unknown certificate authority", UnknownAuthority, "Go crypto/tls"),
     ("x509: certificate is valid for", WrongName, "Go crypto/x509"),
@@ -35,6 +36,7 @@ pub(super) const CAUSES: &[Wording] = &[
     ("exceeded backend quota", Quota, "etcd 3.3 to 3.6"),
     ("database space exceeded", Quota, "etcd 3.3 to 3.6"),
     ("\"alarm\":\"NOSPACE\"", Quota, "etcd 3.4 to 3.6"),
+    ("\"alarm\": \"NOSPACE\"", Quota, "etcd 3.4 to 3.6, in the console format"),
     ("alarm NOSPACE raised", Quota, "etcd 3.3 and 3.4"),
     ("alarm:NOSPACE", Quota, "etcd 3.4"),
     ("wal: crc mismatch", Corrupt, "etcd 3.3 to 3.6"),
@@ -72,6 +74,7 @@ pub(super) const CAUSES: &[Wording] = &[
 
 /// Whether words at this offset of a line mean their cause.
 pub(super) fn fits((_, cause, _): &Wording, line: &str, at: usize) -> bool {
+    let has = |words: &[&str]| words.iter().any(|words| line.contains(words));
     match cause {
         // An API also denies permission, but not after a file's path.
         Denied => {
@@ -79,10 +82,31 @@ pub(super) fn fits((_, cause, _): &Wording, line: &str, at: usize) -> bool {
         }
         // In the list of errors of an answer, it is about another Vault.
         Sealed => !line[..at].ends_with("* "),
-        // Vault's secrets have leases, too.
-        Lease => line.contains("leaderelection") || line.contains("leader election"),
+        // Vault's secrets have leases, too. A controller that shuts down cancels its renewal.
+        Lease => has(&["leaderelection", "leader election"]) && !line[at..].ends_with("context canceled"),
+        // The kernel has the same error for its limits on file watches and cgroups.
+        DiskFull => !has(&["inotify", "fsnotify", "/sys/fs/cgroup"]),
+        // The authority is known, but Go no longer accepts its signature: `(possibly because of "… insecure algorithm SHA1-RSA")`.
+        UnknownAuthority => !has(&["insecure algorithm"]),
+        // Only a timeout points to a missing majority.
+        Unpublished => !has(&["\"error\""]) || has(&["timed out", "deadline exceeded"]),
         _ => true,
     }
+}
+
+/// The cause of a wording. `text` is its line from the wording on, because the end may tell two causes apart.
+pub(super) fn cause((_, cause, _): &Wording, text: &str) -> Cause {
+    match cause {
+        // `… is not yet valid: current time 2026-03-04T10:05:03Z is after 2026-03-04T10:00:00Z`
+        CertificateOutOfDate if text.contains(" is after ") => CertificateExpired,
+        CertificateOutOfDate if text.contains(" is before ") => CertificateNotYetValid,
+        _ => *cause,
+    }
+}
+
+/// Whether a line that has the words of a cause reports its end.
+pub(super) fn is_over(cause: Cause, line: &str) -> bool {
+    cause == Quota && ["disarmed", "deactivated", "DEACTIVATE"].iter().any(|words| line.contains(words))
 }
 
 /// Whether a message is about the cluster's own servers or data.
