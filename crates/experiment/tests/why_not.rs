@@ -129,3 +129,59 @@ fn a_repair_of_a_follower_that_has_lost_entries_is_promised_only_if_it_comes() {
     }
     assert!(0 < said[0] && 0 < said[1], "{said:?}");
 }
+
+/// The words with which a sentence says that no other server has an entry, if a leader knows better.
+fn false_claim(text: &str, leader: &sim::Host, index: LogIndex) -> Option<String> {
+    let (state, knows) = leader.leading()?;
+    let confirmed = knows.followers().filter(|(_, progress)| index <= progress.match_index);
+    let holders: Vec<ServerId> = confirmed.map(|(follower, _)| follower).chain([leader.id()]).collect();
+    let membership = state.membership();
+    let is_voter = |server: ServerId| membership.voters.union(membership.outgoing).contains(server);
+    let is_on_disk = |server: ServerId| server != leader.id() || index <= state.log().durable_index();
+    let mut wrong = vec!["no server has it".to_owned()];
+    for &holder in &holders {
+        for other in (1..=6).map(ServerId::new).filter(|other| *other != holder) {
+            wrong.push(format!("only {other} has it"));
+            if is_voter(holder) {
+                let place = if is_on_disk(holder) { "" } else { "." };
+                wrong.push(format!("{other} is the only voter that has it{place}"));
+            }
+        }
+    }
+    wrong.into_iter().find(|words| text.contains(words))
+}
+
+#[test]
+fn no_answer_says_that_a_server_lacks_an_entry_that_the_leader_knows_it_to_have() {
+    let mut exclusive = 0;
+    for seed in 0..60 {
+        let mut dice = raft::Dice::new(seed);
+        let servers = 2 + dice.below(3);
+        let new = servers + 1;
+        let changes = [
+            "remove S1".to_owned(),
+            "remove S2".to_owned(),
+            format!("add S{new} learner"),
+            format!("replace S2 S{new}"),
+        ];
+        let change = &changes[dice.below(4) as usize];
+        let slow = 1 + dice.below(servers);
+        let lines = format!(
+            "servers {servers}\nseed {seed}\noption no-op on\nelect S1\nuntil S1 commit 1\ndisk S{slow} 60ms\n{change}\nrequest S1 set x 1\nwait 200ms"
+        );
+        let mut experiment = Experiment::new(Scenario::parse(&lines).expect(&lines)).expect("it can work");
+        experiment.run(Time::from_micros(u64::MAX), u64::MAX, |at| {
+            let world = at.world();
+            if let Some(leader) = world.leader().and_then(|leader| world.host(leader)) {
+                let index = leader.log().last_index();
+                for sentence in why_not(world, Question::Commits(leader.id(), index)) {
+                    assert_eq!(false_claim(&sentence.detail, leader, index), None, "{lines}");
+                    exclusive += usize::from(sentence.detail.contains("the only voter"));
+                }
+            }
+            at.director().has_ended()
+        });
+        assert_eq!(experiment.director().failure(), None, "{lines}");
+    }
+    assert!(exclusive > 100, "too few sentences for a meaningful test: {exclusive}");
+}

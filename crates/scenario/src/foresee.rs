@@ -147,8 +147,9 @@ fn counted(after: &World, s: ServerId, reason: &Reason) -> Option<Sentence> {
     let (state, membership) = (server.state(), server.state().membership());
     let narrated = narrate_reason(s, reason);
     let (headline, detail) = match (reason, server.role()) {
-        (Reason::Committed { index, holders, .. }, _) => {
-            (tr!("{s} counts {} and commits entry {index}", tally(membership, *holders)), narrated.detail)
+        // After this commit, the leader may already have left the joint configuration in which it counted.
+        (Reason::Committed { index, holders, membership, .. }, _) => {
+            (tr!("{s} counts {} and commits entry {index}", tally(*membership, *holders)), narrated.detail)
         }
         (Reason::BecameLeader { term, voters, .. }, _) => {
             let votes = in_votes(membership, *voters);
@@ -181,7 +182,7 @@ fn counted(after: &World, s: ServerId, reason: &Reason) -> Option<Sentence> {
             let needed = still_needed(membership, holders);
             (
                 tr!("{s} counts {} for entry {match_index}: {needed}", tally(membership, holders)),
-                tr!("As far as it knows, {}.", held_by(holders)),
+                tr!("As far as it knows, {}.", held_by(s, holders, membership)),
             )
         }
         _ => return None,

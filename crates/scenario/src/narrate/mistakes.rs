@@ -109,7 +109,10 @@ fn text(s: ServerId, mistake: Mistake) -> (String, String) {
             tr!("{s} becomes leader of term {term} without a majority"),
             match voters.len() {
                 0 => tr!("It needs {needed} votes. This run shows none."),
-                votes => tr!("It has {votes} of the {needed} votes that it needs: {}.", list(voters)),
+                votes if votes < needed => {
+                    tr!("It has {votes} of the {needed} votes that it needs: {}.", list(voters))
+                }
+                _ => tr!("It has the votes of {}. {}", list(voters), who_counts()),
             },
         ),
         Mistake::StayedCandidate { leader, term } => (
@@ -168,11 +171,14 @@ fn text(s: ServerId, mistake: Mistake) -> (String, String) {
         ),
         Mistake::CommittedWithoutMajority { index, holders, needed } => (
             tr!("{s} commits entry {index} without a majority"),
-            tr!(
-                "As far as it knows, the entry is stored on {}: {} of the {needed} servers that it needs.",
-                list(holders),
-                holders.len()
-            ),
+            if holders.len() < needed {
+                tr!(
+                    "As far as it knows, the entry is stored on {}, but it needs {needed} voters.",
+                    list(holders)
+                )
+            } else {
+                tr!("As far as it knows, the entry is stored on {}. {}", list(holders), who_counts())
+            },
         ),
         Mistake::CommittedOldTerm { index, entry_term, term } => (
             tr!("{s} commits entry {index} of an earlier term"),
@@ -199,6 +205,11 @@ fn text(s: ServerId, mistake: Mistake) -> (String, String) {
             tr!("Other servers rely on it, so its log must survive a restart."),
         ),
     }
+}
+
+/// Why servers that are many enough can still be no majority (§6).
+fn who_counts() -> String {
+    tr!("Only voters count, and a joint configuration needs a majority of both the old and the new voters.")
 }
 
 fn granted(candidate: ServerId, because: Refusal) -> String {

@@ -229,14 +229,14 @@ fn reason_text(s: ServerId, reason: &Reason) -> ReasonText {
         Reason::Committed { index, entry_term, term, holders, membership, .. } => in_term(
             term,
             tr!("{s} commits entry {index}"),
-            replication::why_committed(entry_term, term, holders, membership),
+            replication::why_committed(s, entry_term, term, holders, membership),
         ),
         Reason::WithheldCommit { index, entry_term, term, holders, membership, .. } => in_term(
             term,
             tr!("{s} does not commit entry {index} yet"),
             tr!(
                 "{}. But the entry is from term {entry_term}, and a leader only counts copies of entries from its own term, {term} (Figure 8).",
-                replication::held_by(holders, membership)
+                replication::held_by(s, holders, membership)
             ),
         ),
         Reason::LearnedCommit { commit_index, leader_commit, last_new } if last_new < commit_index => {

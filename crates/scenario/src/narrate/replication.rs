@@ -21,6 +21,7 @@ pub(super) fn mismatch(
 }
 
 pub(super) fn why_committed(
+    leader: ServerId,
     entry_term: Term,
     term: Term,
     holders: ServerSet,
@@ -31,10 +32,10 @@ pub(super) fn why_committed(
     } else {
         tr!("The entry is from term {entry_term}, not from its own term {term}, but it ignores that")
     };
-    tr!("{}. {whose}.", held_by(holders, membership))
+    tr!("{}. {whose}.", held_by(leader, holders, membership))
 }
 
 /// Which voters hold an entry, and how many of all voters they are.
-pub(super) fn held_by(holders: ServerSet, membership: Membership) -> String {
-    tr!("As far as it knows, {}: {}", words::held_by(holders), share(membership, holders))
+pub(super) fn held_by(leader: ServerId, holders: ServerSet, membership: Membership) -> String {
+    tr!("As far as it knows, {}: {}", words::held_by(leader, holders, membership), share(membership, holders))
 }

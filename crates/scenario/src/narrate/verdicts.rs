@@ -128,7 +128,7 @@ pub(crate) fn narrate_clash(clash: &Clash) -> String {
             )
         }
         Clash::Commit { server, index, holders } => format!(
-            "{server} can't have committed entry {index}, because it is only on {}, which is not a majority (§5.3)",
+            "{server} can't have committed entry {index}, because it is only on {}, which is not a majority of the voters (§5.3)",
             list(*holders)
         ),
     }

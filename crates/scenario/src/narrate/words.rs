@@ -1,7 +1,7 @@
 //! Words that many sentences share.
 
 use language::tr;
-use raft::{ClientId, Duration, LogIndex, Membership, ServerSet, majority};
+use raft::{ClientId, Duration, LogIndex, Membership, ServerId, ServerSet, majority};
 use sim::{Operation, World};
 
 /// The name of a client within a sentence.
@@ -26,12 +26,21 @@ pub(crate) fn operation_phrase(operation: Operation) -> String {
     }
 }
 
-/// Which servers have an entry: *S2 and S3 have it*.
-pub(crate) fn held_by(holders: ServerSet) -> String {
+/// The voters that a leader counts for an entry: *S2 and S3 have it*.
+///
+/// Other servers may have the entry, too: learners, servers that are being removed, and the leader itself before its disk has
+/// finished the write.
+pub(crate) fn held_by(leader: ServerId, holders: ServerSet, membership: Membership) -> String {
+    let names = list(holders);
+    let leader_votes = membership.voters.union(membership.outgoing).contains(leader);
     match holders.len() {
-        0 => tr!("no server has it"),
-        1 => tr!("only {} has it", list(holders)),
-        _ => tr!("{} have it", list(holders)),
+        0 => tr!("no voter has it on disk"),
+        1 if leader_votes && !holders.contains(leader) => {
+            tr!("{names} is the only voter that has it on disk")
+        }
+        1 => tr!("{names} is the only voter that has it"),
+        _ if leader_votes && membership.learners.is_empty() => tr!("{} have it", names),
+        _ => tr!("the voters {names} have it"),
     }
 }
 
@@ -111,7 +120,6 @@ pub(crate) fn configuration(membership: Membership) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raft::ServerId;
 
     #[test]
     fn only_a_majority_is_called_a_majority() {
@@ -138,14 +146,24 @@ mod tests {
 
     #[test]
     fn a_list_of_servers_reads_like_a_sentence() {
-        let check = |count, names, holders| {
-            let servers = ServerSet::first(count);
-            assert_eq!((&*list(servers), &*held_by(servers)), (names, holders));
+        let lists = [0, 1, 2, 3].map(|count| list(ServerSet::first(count)));
+        assert_eq!(lists, ["no server", "S1", "S1 and S2", "S1, S2 and S3"]);
+    }
+
+    #[test]
+    fn the_holders_of_an_entry_are_called_voters_if_other_servers_may_have_it() {
+        let set = |servers: &[u8]| servers.iter().copied().map(ServerId::new).collect();
+        let check = |voters: &[u8], learners: &[u8], holders: &[u8], expected| {
+            let membership = Membership { learners: set(learners), ..Membership::of(set(voters)) };
+            assert_eq!(held_by(ServerId::new(1), set(holders), membership), expected);
         };
-        check(0, "no server", "no server has it");
-        check(1, "S1", "only S1 has it");
-        check(2, "S1 and S2", "S1 and S2 have it");
-        check(3, "S1, S2 and S3", "S1, S2 and S3 have it");
+        check(&[1, 2, 3], &[], &[], "no voter has it on disk");
+        check(&[1, 2, 3], &[], &[1], "S1 is the only voter that has it");
+        check(&[1, 2, 3], &[], &[2], "S2 is the only voter that has it on disk");
+        check(&[1, 2, 3], &[], &[1, 2], "S1 and S2 have it");
+        check(&[1, 2, 3], &[4], &[1, 2], "the voters S1 and S2 have it");
+        check(&[2], &[], &[2], "S2 is the only voter that has it");
+        check(&[2, 3], &[], &[2, 3], "the voters S2 and S3 have it");
     }
 
     #[test]

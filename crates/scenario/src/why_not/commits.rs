@@ -359,7 +359,10 @@ fn counted(state: &State, leader: &Leader, index: LogIndex, name: &str) -> Sente
     let more = majority(membership.voters).saturating_sub(holders.intersection(membership.voters).len());
     let leader = state.id();
     if state.config().leader_waits && state.log().durable_index() < index {
-        let detail = tr!("As far as {name} knows, {}. It also waits for its own disk.", held_by(holders));
+        let detail = tr!(
+            "As far as {name} knows, {}. It also waits for its own disk.",
+            held_by(leader, holders, membership)
+        );
         return because(Rule::Leaders4, headline, detail);
     }
     let needs = if membership.is_joint() {
@@ -367,8 +370,12 @@ fn counted(state: &State, leader: &Leader, index: LogIndex, name: &str) -> Sente
     } else {
         Prediction::Needs { leader, index, more }
     };
-    because(Rule::Leaders4, headline, tr!("As far as {name} knows, {}.", held_by(holders)))
-        .predicting([needs])
+    because(
+        Rule::Leaders4,
+        headline,
+        tr!("As far as {name} knows, {}.", held_by(leader, holders, membership)),
+    )
+    .predicting([needs])
 }
 
 /// The first entry after `after` from the leader's own term, or the index after the last entry if there is

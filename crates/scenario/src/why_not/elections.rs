@@ -337,10 +337,10 @@ fn not_electable(world: &World, host: &Host) -> Vec<Sentence> {
         let sentence = because(Rule::Candidates2, headline, join_clauses(&apart));
         sentences.push(sentence.predicting([Prediction::CannotWin(s)]));
     } else if membership.is_quorum(willing) && !membership.is_quorum(willing.intersection(reached)) {
-        let headline = tr!("Too few of the servers that {s} can reach would vote for it");
+        let headline = tr!("Too few of the voters that {s} can reach would vote for it");
         let both = willing.intersection(reached);
         let detail = tr!(
-            "It can reach {}, but the logs of {} are more up-to-date than its own, so it can get {}.",
+            "It can reach the voters {}, but the logs of {} are more up-to-date than its own, so it can get {}.",
             list(reached),
             list(refusing.intersection(reached)),
             in_votes(membership, both),
