@@ -32,8 +32,10 @@ export function dividerOf(label, property, { isVertical, percent }) {
   };
   element.onpointermove = ({ pointerId, clientX, clientY }) => {
     const parentBox = element.hasPointerCapture(pointerId) && element.parentElement?.getBoundingClientRect();
-    if (!parentBox) return;
-    resize(100 * (isVertical ? (clientX - parentBox.left) / parentBox.width : (clientY - parentBox.top) / parentBox.height));
+    // The first area doesn't always begin at the edge of the parent.
+    const areaBox = element.previousElementSibling?.getBoundingClientRect();
+    if (!parentBox || !areaBox) return;
+    resize(100 * (isVertical ? (clientX - areaBox.left) / parentBox.width : (clientY - areaBox.top) / parentBox.height));
   };
   element.onkeydown = (event) => {
     const direction = (isVertical ? ["ArrowLeft", "ArrowRight"] : ["ArrowUp", "ArrowDown"]).indexOf(event.key);
