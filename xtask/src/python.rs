@@ -29,7 +29,7 @@ fn with_module(tools: &Toolbox, module: &str) -> Option<String> {
     let script = format!("import sys, {module}; assert sys.version_info >= (3, 9); print(sys.executable)");
     let own = env::var(PYTHON).ok();
     let mut names = own.as_deref().into_iter().chain(System::current().pythons().iter().copied());
-    names.find_map(|name| run::output_of(tools.command(name).args(["-X", "utf8", "-c", &script])))
+    names.find_map(|name| tools.output_of_any(name, &["-X", "utf8", "-c", &script]))
 }
 
 /// Looks for these programs in their pinned versions.

@@ -112,14 +112,14 @@ impl System {
         !matches!(self, MacOs | Windows)
     }
 
-    /// The file of a program in the first folder that has it.
-    pub fn find(self, program: &str, folders: &[PathBuf]) -> Option<PathBuf> {
+    /// All files of a program, in the order of the folders.
+    pub fn files_of(self, program: &str, folders: &[PathBuf]) -> impl Iterator<Item = PathBuf> {
         // On Windows, the file `npm` beside `npm.cmd` is for another shell. Of the endings in PATHEXT, Rust can start only these.
         let endings: &[&str] = if self == Windows { &[".exe", ".cmd", ".bat"] } else { &[""] };
-        let files = folders
-            .iter()
-            .flat_map(|folder| endings.iter().map(|ending| folder.join(program.to_owned() + ending)));
-        files.into_iter().find(|file| file.is_file())
+        let files = folders.iter().flat_map(move |folder| {
+            endings.iter().map(move |ending| folder.join(program.to_owned() + ending))
+        });
+        files.filter(|file| file.is_file())
     }
 
     /// The folders with programs in an installation by cargo, conda, venv or an archive.

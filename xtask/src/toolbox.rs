@@ -31,9 +31,19 @@ impl Toolbox {
         Toolbox { path, variables: self.variables.clone() }
     }
 
-    /// The file of a program.
+    /// The first file of a program.
     pub fn find(&self, program: &str) -> Option<PathBuf> {
-        System::current().find(program, &self.path)
+        System::current().files_of(program, &self.path).next()
+    }
+
+    /// Tries each file of a program, and returns the output of the first that succeeds. An earlier file may be an old version, or a
+    /// stub such as the `python.exe` with which Windows opens its store.
+    pub fn output_of_any(&self, program: &str, args: &[&str]) -> Option<String> {
+        let files = System::current().files_of(program, &self.path);
+        // A program can also be given by its path.
+        let mut candidates =
+            files.map(|file| file.to_string_lossy().into_owned()).chain([program.to_owned()]);
+        candidates.find_map(|candidate| run::output_of(self.command(&candidate).args(args)))
     }
 
     /// A command, by the name or the absolute path of its program.
@@ -88,7 +98,25 @@ fn reports_version(output: &str, version: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{reports_version, with_own_machine};
+    use std::{env, fs, process};
+
+    use super::{Toolbox, reports_version, with_own_machine};
+
+    #[test]
+    fn a_program_is_found_behind_a_stub_of_the_same_name() {
+        // This test program is the only one that exists on every system.
+        let program = env::current_exe().unwrap();
+        let name = program.file_stem().unwrap().to_str().unwrap();
+        let stubs = env::temp_dir().join(format!("raft-playground-stubs-{}", process::id()));
+        fs::create_dir_all(&stubs).unwrap();
+        fs::write(stubs.join(program.file_name().unwrap()), "").unwrap();
+        let list_tests = |path| Toolbox { path, variables: Vec::new() }.output_of_any(name, &["--list"]);
+
+        assert_eq!(list_tests(vec![stubs.clone()]), None);
+        let tests = list_tests(vec![stubs.clone(), program.parent().unwrap().to_owned()]);
+        assert!(tests.is_some_and(|tests| tests.contains("behind_a_stub")));
+        fs::remove_dir_all(stubs).unwrap();
+    }
 
     #[test]
     fn this_machine_is_reached_without_a_proxy_and_so_are_the_hosts_that_the_user_has_listed() {

@@ -35,9 +35,9 @@ fn programs_are_found_as_each_system_names_and_installs_them() {
         fs::write(root.join(file), "").unwrap();
     }
     for (system, program, file) in programs {
-        assert_eq!(system.find(program, &system.program_folders(&root)), Some(root.join(file)));
+        assert_eq!(system.files_of(program, &system.program_folders(&root)).next(), Some(root.join(file)));
     }
-    assert_eq!(Ubuntu.find("wasm-pack", &Ubuntu.program_folders(&root)), None);
+    assert_eq!(Ubuntu.files_of("wasm-pack", &Ubuntu.program_folders(&root)).next(), None);
     fs::remove_dir_all(root).unwrap();
 }
 
