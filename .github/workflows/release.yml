@@ -57,5 +57,11 @@ jobs:
       - uses: actions/download-artifact@v7
         with:
           name: release-files
-      - run: gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes
-      - run: gh release upload "$GITHUB_REF_NAME" ./*
+      # An immutable release takes no files once it is published. Given the files, `create` uploads them to a draft, and then publishes it.
+      - name: Publish the release with its files, or add the files to a release that the owner has created
+        run: |
+          if gh release view "$GITHUB_REF_NAME"; then
+            gh release upload "$GITHUB_REF_NAME" ./* --clobber
+          else
+            gh release create "$GITHUB_REF_NAME" ./* --verify-tag --generate-notes
+          fi
