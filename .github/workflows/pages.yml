@@ -1,4 +1,4 @@
-# Publishes dist/ to GitHub Pages. tests.yml calls it after the tests. docs/hosting.md says what to set in a fork.
+# Publishes dist/ to GitHub Pages. tests.yml calls it after the tests. docs/hosting.md has the steps for a new repository.
 name: Pages
 
 on:
@@ -29,6 +29,9 @@ jobs:
       # First, because it fails if Pages is off.
       - id: pages
         uses: actions/configure-pages@v6
+      - name: Say how to switch Pages on
+        if: failure() && steps.pages.outcome == 'failure'
+        run: echo "::error::GitHub Pages seems to be off. In Settings → Pages, set Source to GitHub Actions. Then choose Re-run failed jobs."
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
