@@ -1,4 +1,4 @@
-// What the style sheets must not do, because it slows down every frame.
+// What the style sheets must not do, because it slows down every frame, or works only in some browsers.
 import assert from "node:assert/strict";
 import { existsSync, readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
@@ -48,5 +48,22 @@ test("the styles only use what all promised browsers know", async () => {
     const rules = text.replace(/\/\*.*?\*\//gs, "").replace(/\s+/g, " ");
     const spoken = [...rules.matchAll(/content: ([^;/]+) \/ "";/g)];
     for (const [rule, shown] of spoken) assert.ok(rules.includes(`content: ${shown}; ${rule}`), rule);
+  }
+});
+
+/** The constructs that Chromium understands, and that Firefox 140 or WebKit silently get wrong, with an example of each. */
+const ONLY_IN_CHROMIUM = [
+  [/:host(\([^\s{]*\))?:has\(|:host\([^\s{]*:has\(|:host-context\(/, ":host([theme]):has(.steps) { height: auto }"],
+  // A length in another unit than pixels must go through a registered property first (www/styles/page.css).
+  [/(?<!Math\.)atan2\([^;]*\d(r?em|ch|%|[sld]?v(w|h|min|max)|cq\w+)/, "zoom: tan(atan2(var(--width), 100vw));"],
+];
+
+test("no style sheet or script has a selector or a division of lengths that works only in Chromium", async () => {
+  const files = readdirSync("www", { recursive: true }).filter((file) => /\.(css|js|html)$/.test(file));
+  const sources = await Promise.all(files.map((file) => readFile(`www/${file}`, "utf8")));
+  for (const [pattern, example] of ONLY_IN_CHROMIUM) {
+    assert.match(example, pattern);
+    const faulty = files.filter((_, index) => pattern.test(sources[index]));
+    assert.deepEqual(faulty, [], String(pattern));
   }
 });

@@ -114,7 +114,7 @@ test("an own question is handed over as a file, which starts under Canvas's poli
   const [sheet, host] = await Promise.all([".printed-steps", "raft-playground"].map((one) => page.locator(one).boundingBox()));
   assert.ok(sheet.height <= host.height, "the element grows with its steps");
   await page.evaluate(() => dispatchEvent(new Event("afterprint")));
-  assert.equal(await page.locator(".printed-steps").count(), 0);
+  assert.equal(await page.locator(".printed-steps, [data-grows-in-print]").count(), 0);
 });
 
 test("Back closes the editor, and an edited figure is offered again, also in a later visit", async () => {

@@ -1,4 +1,4 @@
-// Firefox and WebKit over plain WebDriver (https://www.w3.org/TR/webdriver2/), as far as browsers.mjs and walk/ need it.
+// Firefox and WebKit over plain WebDriver (https://www.w3.org/TR/webdriver2/), as far as our tests need it.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { readdirSync } from "node:fs";
@@ -110,6 +110,16 @@ class Browser {
 
   resize(width, height) {
     return this.#ask("POST", "/window/rect", { width, height });
+  }
+
+  /** The page as a PDF on A4. WebKit's driver can't print. */
+  async print() {
+    return Buffer.from(await this.#ask("POST", "/print", { page: { width: 21, height: 29.7 } }), "base64");
+  }
+
+  /** Sends all further commands to the first iframe, or back to the page around it. */
+  switchFrame(isInside) {
+    return this.#ask("POST", "/frame", { id: isInside ? 0 : null });
   }
 
   /** Calls a function in the page. */

@@ -5,7 +5,8 @@ import { instanceNumber } from "./loader.js";
 import { outliveTranslation } from "./machine-translation.js";
 import { dispatch, strayScenarioOf } from "./manners.js";
 import { actAsOwnPage } from "./own-page.js";
-import { isPrinting, PRINT_EVENTS } from "./printing.js";
+import { followPrinting } from "./printed-steps.js";
+import { isPrinting } from "./printing.js";
 import { createWorker } from "./program/addresses.js";
 import { reload } from "./program/version.js";
 import { documentParsed, INTERFACE_VERSION, Run, shownSeed } from "./run.js";
@@ -149,9 +150,7 @@ export class PlaygroundRun extends Run {
     const { scenarioText, page, ownsAddress, site, welcomes } = settings;
     const playground = program.mount(container, query, scenarioText, page, ownsAddress, site, welcomes, this.#onEvent);
     this.#playground = playground;
-    const followPrint = () => playground.set_printing(isPrinting(), ownsAddress && window !== parent);
-    for (const type of PRINT_EVENTS) addEventListener(type, followPrint, { signal });
-    if (isPrinting()) followPrint();
+    followPrinting(host, container, () => playground.set_printing(isPrinting(), ownsAddress && window !== parent), signal);
     watchSight(host, container, (isVisible) => playground.show(isVisible), signal);
     this.onAbort(() => {
       this.#playground?.destroy();

@@ -186,6 +186,7 @@ fn find_package(package: Package, tools: &mut Toolbox) -> Result<bool> {
         // macOS has a `javac` that only says that Java is missing.
         Package::Java => output("javac", "-version").is_some(),
         Package::Rsvg => has("rsvg-convert"),
+        Package::Poppler => has("pdftotext"),
         Package::Hugo => has("hugo"),
         Package::Wine => has("wine") && has("x86_64-w64-mingw32-gcc"),
         Package::Firefox => has("firefox-esr") || has("firefox"),

@@ -222,6 +222,7 @@ pub static PARTS: [Part; 28] = [
             TO_OPEN,
             TO_BUILD,
             OTHER_BROWSERS,
+            &[Need::System(Package::Poppler)],
             &[Need::Packages(Packages::Tools), Need::Go, JAVA, PYTHON, CHINESE_FONT],
             &[Need::RecentNode, Need::Tool(setup::MDBOOK), Need::System(Package::Hugo), Need::SiteBuilders],
         ],

@@ -107,7 +107,7 @@ impl Sheet {
             (!has_logs).then_some("no-logs")
         );
         html! {
-            <div {class} ~style={style(format!("--across:{across};--down:{}", count.div_ceil(across)))} {title}>
+            <div {class} ~style={style(format!("--across:{across}"))} {title}>
                 { for self.shown.clone().map(figure) }
                 { pictures::key(&stills, self.shown.clone(), self.show) }
             </div>
