@@ -16,6 +16,19 @@ use crate::toolbox::Toolbox;
 /// Rust's compilation target for browsers.
 pub const WASM: &str = "wasm32-unknown-unknown";
 
+/// Cargo's options for compiling a tool.
+const TOOL_PROFILE: &[&str] = &[
+    // With these, a tool compiles and runs faster.
+    "--config=profile.dev.debug=false",
+    "--config=profile.dev.debug-assertions=false",
+    "--config=profile.dev.overflow-checks=false",
+    "--config=profile.dev.incremental=false",
+    "--config=profile.dev.codegen-units=1",
+    // For macOS 27, as in our Cargo.toml. A tool's own settings for its dependencies would reset the first option.
+    "--config=profile.dev.build-override.strip='none'",
+    "--config=profile.dev.package.'*'.strip='none'",
+];
+
 /// A program in an exact version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PinnedTool {
@@ -104,11 +117,7 @@ impl PinnedTool {
         }
         // A debug build takes a quarter of the time, and is hardly slower to use.
         install.args(self.options).args(["--debug", "--force"]).env_remove("RUSTFLAGS");
-        // Without these, a tool compiles and runs faster.
-        for setting in ["DEBUG", "DEBUG_ASSERTIONS", "OVERFLOW_CHECKS", "INCREMENTAL"] {
-            install.env(format!("CARGO_PROFILE_DEV_{setting}"), "false");
-        }
-        install.env("CARGO_PROFILE_DEV_CODEGEN_UNITS", "1").arg("--root").arg(root);
+        install.args(TOOL_PROFILE).arg("--root").arg(root);
         // All tools share a directory, so that common crates compile once and an interrupted installation can continue.
         install.arg("--target-dir").arg(cache()?.join("build"));
         run::logged(
@@ -222,6 +231,9 @@ pub fn cache() -> Result<PathBuf> {
         .map(|folder| folder.join("raft-playground"))
         .ok_or("There is no home directory for the tools; set HOME or XDG_CACHE_HOME.".to_owned())
 }
+
+#[cfg(test)]
+mod stripping;
 
 #[cfg(test)]
 mod tests {

@@ -11,7 +11,7 @@ use crate::tally::Tally;
 /// Rust's standard library takes random numbers from a library that Wine 8 lacks. This one passes the call on to the older function.
 const RANDOM_NUMBERS: &str = "EXPORTS\nProcessPrng = advapi32.SystemFunction036\n";
 
-/// The tests that start Python or Node.js, by a part of their names. Wine has neither.
+/// The tests that start Python, Node.js or cargo, by a part of their names. Wine has none of them.
 const NEED_OTHER_PROGRAMS: &[&str] = &[
     "own::a_correct_server",
     "own::a_mistake_is_found",
@@ -27,6 +27,7 @@ const NEED_OTHER_PROGRAMS: &[&str] = &[
     "jobs::tests::a_file_that_fails",
     "jobs::tests::a_file_that_hangs",
     "jobs::tests::results_on_stdout",
+    "setup::stripping::",
 ];
 
 /// Runs the native tests that aren't ignored, and need no other program.
