@@ -19,7 +19,7 @@ students' numbers in one column, and codes anywhere in each row. Add your own sc
 some of them:
   raft-lab check-codes class.csv own.raft
 
-With --grades, each right first answer is one point, and so is a solved task.
+With --grades, each right first answer is one point, and so is a solved task. A note says why a code earns no points.
 
 The results go to standard output, with the same separator as in the file:
   row      the row in the file
@@ -32,7 +32,7 @@ The results go to standard output, with the same separator as in the file:
   replies  what the lesson replies to each wrong answer
   same     other rows with the same code, or with the same actions at the same moments
 
-A summary with the wrong answers to each question goes to standard error.
+A summary goes to standard error. It counts the codes by their results, and lists the wrong answers to each question.
 
 The exit status is 0 if all codes are valid or unfinished, 1 if not, if there are none or if a file can't be read, and 2 for
 an invalid command.";
@@ -44,7 +44,7 @@ pub(crate) struct Options {
     /// One table with the codes, and any of your own scenarios, which end with `.raft`; `-` reads standard input.
     #[arg(value_name = "FILE", required = true)]
     files: Vec<String>,
-    /// Print a row for each student, with the points in each lesson and their total.
+    /// Print a row for each student, with the points in each lesson, their total and a note.
     #[arg(long)]
     grades: bool,
     /// Print a row for each student, with `right/questions` in each lesson, `missing` or `invalid`.

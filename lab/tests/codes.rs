@@ -88,7 +88,7 @@ fn each_problem_is_named_and_other_rows_with_the_same_code_are_found() {
     let own = code(LESSON, "4711", "shown");
     let changed = own.replace(".shown.", ".2.");
     let table = format!("4711,{own}\n4712,{own}\n4713,{changed}\n4714,I forgot it\n4715,\n");
-    let (status, results, summary) = check(table);
+    let (status, results, summary) = check(&table);
     let expected = [
         format!("1,4711,4711,{LESSON},valid,1,0,,2"),
         format!("2,4712,4711,{LESSON},made for another student's number,1,0,,1"),
@@ -98,9 +98,14 @@ fn each_problem_is_named_and_other_rows_with_the_same_code_are_found() {
     ];
     assert_eq!((status, results), (1, expected.to_vec()));
     assert!(
-        summary.starts_with("3 codes, 1 valid, 2 missing\n") && summary.contains("1 chose Show answer\n"),
+        summary.starts_with("3 codes, 1 valid, 1 made for another student, 1 damaged, 2 missing\n")
+            && summary.contains("1 chose Show answer\n"),
         "{summary}"
     );
+    let (status, grades, _) = check_with(&["--grades"], &table);
+    let expected =
+        [format!("4712,0,0,{LESSON}: made for another student"), format!("4713,0,0,{LESSON}: damaged")];
+    assert_eq!((status, &grades[1..3]), (1, &expected[..]));
 }
 
 #[test]

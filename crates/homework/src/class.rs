@@ -1,11 +1,13 @@
 //! The completion codes of a class, in a table as a spreadsheet saves it.
 
 mod html;
+mod notes;
 mod points;
 mod read;
 mod students;
 mod summary;
 mod table;
+mod verdict;
 
 use std::collections::BTreeMap;
 
@@ -16,11 +18,11 @@ use crate::number::NumberMatch;
 use crate::written::checked_after_run;
 use crate::{Assignment, Checked, Code, Number, Past, Problem, Reply, RunVerdict, Task};
 use table::ClassTable;
+use verdict::Verdict;
 
-const VALID: &str = "valid";
-const UNFINISHED: &str = "unfinished";
 const OUTDATED: &str = "had passed when the code was made, but today's stricter check refuses it";
-const MISSING: &str = "missing";
+const REPEATED: &str = "handed in more than once";
+const NOT_SET: &str = "not in this homework";
 /// The most rows that the column *same* names.
 const MAX_SAME: usize = 50;
 
@@ -36,6 +38,8 @@ struct ClassRow {
     fit: NumberMatch,
     /// Whether its JavaScript passes only the check of earlier versions.
     is_outdated: bool,
+    /// Whether another row has the same code, and the table has no number that shows whose code it is.
+    is_repeated: bool,
 }
 
 /// The checked codes of a class.
@@ -115,8 +119,8 @@ impl Class {
         points::of(self)
     }
 
-    /// The table for a gradebook: the points as numbers, their total, and a note about what has none. The column names
-    /// say how many points there can be.
+    /// The table for a gradebook: the points as numbers, their total, and a note about what needs attention. The
+    /// column names say how many points there can be.
     #[must_use]
     pub fn grades(&self) -> Vec<Vec<String>> {
         points::grades(self)
@@ -153,16 +157,25 @@ impl Class {
         self.points().into_iter().map(|cells| self.table.line(&cells))
     }
 
-    /// How many codes are valid, and which wrong answers the class gave.
+    /// How many codes are valid, why the others aren't, and which wrong answers the class gave.
     #[must_use]
     pub fn summary(&self) -> String {
-        summary::of(&self.rows)
+        summary::of(self)
     }
 }
 
 impl ClassRow {
     fn is_missing(&self) -> bool {
         self.code == Err(Problem::NotACode)
+    }
+
+    /// Whether the student handed in a code whose lesson and number can't be read.
+    fn is_unreadable(&self) -> bool {
+        self.code.is_err() && !self.is_missing()
+    }
+
+    fn lesson(&self) -> Option<&str> {
+        self.code.as_ref().ok().map(|code| &*code.lesson)
     }
 
     fn is_not_run(&self) -> bool {
@@ -182,28 +195,28 @@ impl ClassRow {
         self.code.as_ref().ok().filter(|_| self.fit == NumberMatch::Yes).map(|code| &code.number)
     }
 
+    fn verdict(&self) -> Verdict {
+        Verdict::of(&self.code, &self.checked, self.fit)
+    }
+
     fn is_valid(&self) -> bool {
-        self.result() == VALID
+        self.verdict() == Verdict::Valid
     }
 
     /// What the code says, if it earns points.
     fn counted(&self) -> Option<&Checked> {
-        self.checked.as_ref().ok().filter(|_| [VALID, UNFINISHED].contains(&&*self.result()))
+        self.checked.as_ref().ok().filter(|_| self.verdict().counts())
     }
 
+    /// Its cell in the column *result*, which scripts read.
     fn result(&self) -> String {
-        match &self.checked {
-            Err(Problem::NotACode) => MISSING.to_owned(),
-            Err(Problem::Damaged) => Problem::Damaged.to_string(),
-            _ if self.fit == NumberMatch::No => "made for another student's number".to_owned(),
-            _ if self.fit == NumberMatch::Rounded => {
-                "the spreadsheet has rounded the student's number".to_owned()
-            }
-            Err(problem) => problem.to_string(),
-            Ok(Checked { is_finished: false, .. }) => UNFINISHED.to_owned(),
-            Ok(Checked { task: Some(Task::Shown), .. }) => VALID.to_owned(),
-            Ok(Checked { is_solved: false, .. }) => "the task isn't solved by these actions".to_owned(),
-            Ok(_) => VALID.to_owned(),
+        match (self.verdict(), &self.checked) {
+            (Verdict::Valid, _) if self.is_outdated => format!("valid: {OUTDATED}"),
+            (Verdict::Copied, _) => "made for another student's number".to_owned(),
+            (Verdict::Rounded, _) => "the spreadsheet has rounded the student's number".to_owned(),
+            (Verdict::Unsolved, _) => "the task isn't solved by these actions".to_owned(),
+            (verdict @ Verdict::Missing, _) | (verdict, Ok(_)) => verdict.label().to_owned(),
+            (_, Err(problem)) => problem.to_string(),
         }
     }
 
@@ -226,13 +239,27 @@ impl ClassRow {
             self.student.clone(),
             number,
             lesson,
-            if self.is_outdated && self.is_valid() { format!("{VALID}: {OUTDATED}") } else { self.result() },
+            self.result(),
             count(Checked::questions),
             count(Checked::right),
             checked.map_or(Vec::new(), feedback).join(" | "),
             named.join(" "),
         ]
     }
+}
+
+/// How often each verdict occurs.
+fn count_verdicts(verdicts: impl IntoIterator<Item = Verdict>) -> BTreeMap<Verdict, usize> {
+    let mut counts = BTreeMap::new();
+    for verdict in verdicts {
+        *counts.entry(verdict).or_default() += 1;
+    }
+    counts
+}
+
+/// Such as "1 code" or "2 codes".
+fn number_of_codes(count: usize) -> String {
+    format!("{count} code{}", if count == 1 { "" } else { "s" })
 }
 
 /// The flaws that weren't caught, or else the wrong answers with the lesson's replies.
@@ -264,3 +291,6 @@ fn quoted_choice(question: &QuizQuestion, answer: QuizAnswer) -> Option<String> 
     let QuizAnswer::Choice(index) = answer else { return None };
     question.choices.get(usize::from(index)).map(|(_, words)| format!("“{}”", words.as_str()))
 }
+
+#[cfg(test)]
+mod tests;

@@ -2,9 +2,11 @@
 
 use lessons::LESSONS;
 
+use super::notes::note;
 use super::students::students;
-use super::{Class, ClassRow, MISSING, OUTDATED, UNFINISHED};
-use crate::{Checked, Problem, Task};
+use super::verdict::Verdict;
+use super::{Class, ClassRow};
+use crate::Checked;
 
 /// A table with a row for each student, and `right/questions` for each lesson.
 pub(super) fn of(class: &Class) -> Vec<Vec<String>> {
@@ -28,23 +30,11 @@ pub(super) fn grades(class: &Class) -> Vec<Vec<String>> {
     let mut titles = vec!["student".to_owned()];
     titles.extend(lessons.iter().map(|(name, most)| format!("{name} (of {most})")));
     titles.extend([format!("total (of {})", most_points(&lessons)), "note".to_owned()]);
+    let names: Vec<&str> = lessons.iter().map(|(name, _)| *name).collect();
     let row = |student: &Vec<&ClassRow>| {
-        let (mut cells, mut total, mut notes) = (vec![student[0].label()], 0, Vec::new());
-        for (name, _) in &lessons {
-            let (points, note) = match result(student, name) {
-                Ok(done) if !done.is_finished => (done.points(), Some(UNFINISHED)),
-                Ok(done) if is_outdated(student, done) => (done.points(), Some(OUTDATED)),
-                Ok(done) => (done.points(), (done.task == Some(Task::Shown)).then_some("solution shown")),
-                Err(why) => (0, Some(why)),
-            };
-            total += points;
-            cells.push(points.to_string());
-            notes.extend(note.map(|note| format!("{name}: {note}")));
-        }
-        let handed_in = student.iter().flat_map(|row| &row.code).map(|code| &*code.lesson);
-        let others = handed_in.filter(|name| lessons.iter().all(|(set, _)| set != name));
-        notes.extend(others.map(|name| format!("{name}: not in this homework")));
-        cells.extend([total.to_string(), notes.join("; ")]);
+        let mut cells = vec![student[0].label()];
+        cells.extend(names.iter().map(|name| result(student, name).map_or(0, Checked::points).to_string()));
+        cells.extend([total(student, &lessons).to_string(), note(student, &names)]);
         cells
     };
     [titles].into_iter().chain(students.iter().map(row)).collect()
@@ -66,7 +56,7 @@ pub(super) fn completeness(class: &Class) -> String {
         let missing: Vec<&str> = lessons
             .iter()
             .map(|(name, _)| *name)
-            .filter(|name| result(&student, name).err() == Some(MISSING))
+            .filter(|name| result(&student, name).err() == Some(Verdict::Missing.label()))
             .collect();
         if !missing.is_empty() {
             let label = student[0].label().replace(char::is_control, " ");
@@ -117,17 +107,23 @@ fn lessons(rows: &[ClassRow]) -> Vec<&str> {
     lessons
 }
 
-/// What counts for a student in a lesson: the first valid code, or else the last unfinished one. Or why there is none.
-fn result<'a>(student: &[&'a ClassRow], lesson: &str) -> Result<&'a Checked, &'static str> {
-    let codes = || student.iter().filter(|row| row.code.as_ref().is_ok_and(|code| code.lesson == lesson));
-    let counted = || codes().filter_map(|row| row.counted());
-    // Nothing tells the lesson of a damaged code.
-    let is_damaged = student.iter().any(|row| row.code == Err(Problem::Damaged));
-    let why = if codes().next().is_some() || is_damaged { "invalid" } else { MISSING };
-    let why = if codes().any(|row| row.is_not_run()) { "not run" } else { why };
-    counted().find(|done| done.is_finished).or_else(|| counted().next_back()).ok_or(why)
+/// The code that counts for a student in a lesson: the first valid one, or else the last unfinished one.
+pub(super) fn counted_row<'a>(student: &[&'a ClassRow], lesson: &str) -> Option<&'a ClassRow> {
+    let codes = || student.iter().copied().filter(|row| row.lesson() == Some(lesson));
+    codes().find(|row| row.is_valid()).or_else(|| codes().rfind(|row| row.verdict() == Verdict::Unfinished))
 }
 
-fn is_outdated(student: &[&ClassRow], done: &Checked) -> bool {
-    student.iter().any(|row| row.is_outdated && row.counted().is_some_and(|own| std::ptr::eq(own, done)))
+/// What counts for a student in a lesson, or the word that stands in the place of the points.
+fn result<'a>(student: &[&'a ClassRow], lesson: &str) -> Result<&'a Checked, &'static str> {
+    let codes = || student.iter().filter(|row| row.lesson() == Some(lesson));
+    if let Some(checked) = counted_row(student, lesson).and_then(ClassRow::counted) {
+        Ok(checked)
+    } else if codes().any(|row| row.is_not_run()) {
+        Err(Verdict::NotRun.label())
+    } else if codes().next().is_some() || student.iter().any(|row| row.is_unreadable()) {
+        // An unreadable code may be for any lesson.
+        Err("invalid")
+    } else {
+        Err(Verdict::Missing.label())
+    }
 }

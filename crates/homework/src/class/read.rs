@@ -1,6 +1,6 @@
 //! Finds the students and their codes in a table.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::ClassRow;
 use crate::number::{NumberMatch, is_number};
@@ -61,10 +61,25 @@ pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> Vec<ClassRow> {
                 code,
                 fit: if is_unknown || student.is_empty() { NumberMatch::Yes } else { fit },
                 is_outdated: false,
+                is_repeated: false,
             });
         }
     }
+    mark_repeated(&mut rows);
     rows
+}
+
+/// In a table with names and no numbers, a copied code shows only by being in more than one row.
+fn mark_repeated(rows: &mut [ClassRow]) {
+    let mut occurrences: BTreeMap<String, usize> = BTreeMap::new();
+    for code in rows.iter().flat_map(|row| &row.code) {
+        *occurrences.entry(code.to_string()).or_default() += 1;
+    }
+    for row in rows {
+        let Ok(code) = &row.code else { continue };
+        let is_owner_unknown = row.fit == NumberMatch::Yes && !code.number.is_in(&row.student);
+        row.is_repeated = is_owner_unknown && occurrences[&code.to_string()] > 1;
+    }
 }
 
 impl<'a> RowContent<'a> {

@@ -1,4 +1,4 @@
-//! The misconceptions of a class.
+//! The summary of a class: which codes need attention, and the misconceptions of the students.
 
 use std::cmp::Reverse;
 
@@ -8,33 +8,14 @@ use raft::Flaw;
 use scenario::{QuizAnswer, QuizQuestion, Scenario, flaw_does};
 
 use super::students::students;
-use super::{ClassRow, quoted_choice};
+use super::verdict::Verdict;
+use super::{Class, NOT_SET, REPEATED, count_verdicts, number_of_codes, quoted_choice};
 use crate::{Checked, Reply, Task, identity, own_name};
 
-/// How many codes are valid, and how many students chose each wrong answer.
-pub(super) fn of(rows: &[ClassRow]) -> String {
-    let valid = rows.iter().filter(|row| row.is_valid()).count();
-    let codes: Vec<&ClassRow> = rows.iter().filter(|row| !row.is_missing()).collect();
-    // A form can have several rows for a student.
-    let missing = students(rows).iter().filter(|student| student.iter().all(|row| row.is_missing())).count();
-    let unfinished = codes.iter().filter(|row| row.counted().is_some()).count() - valid;
-    let also = |count, what| if count == 0 { String::new() } else { format!(", {count} {what}") };
-    let mut lines = vec![format!(
-        "{} code{}, {} valid{}{}{}{}",
-        codes.len(),
-        if codes.len() == 1 { "" } else { "s" },
-        valid,
-        also(
-            rows.iter().filter(|row| row.is_outdated && row.is_valid()).count(),
-            "of them refused by today's stricter check"
-        ),
-        also(unfinished, "unfinished"),
-        also(
-            rows.iter().filter(|row| row.is_not_run()).count(),
-            "not run, because only check.html has a sandbox"
-        ),
-        also(missing, "missing"),
-    )];
+/// The [`overview`], and how many students chose each wrong answer.
+pub(super) fn of(class: &Class) -> String {
+    let rows = &class.rows;
+    let mut lines = vec![overview(class)];
     // What students have written has no questions.
     let asked =
         rows.iter().filter(|row| row.is_valid() && row.code.as_ref().is_ok_and(|code| code.task().is_none()));
@@ -79,6 +60,43 @@ pub(super) fn of(rows: &[ClassRow]) -> String {
         }));
     }
     lines.join("\n")
+}
+
+/// One line that accounts for every code, such as "4 codes, 1 valid, 2 made for another student, 1 damaged, 1 missing".
+fn overview(class: &Class) -> String {
+    let codes = || class.rows.iter().filter(|row| !row.is_missing());
+    let mut verdicts = count_verdicts(codes().map(|row| row.verdict()));
+    let valid = verdicts.remove(&Verdict::Valid).unwrap_or(0);
+    let outdated = codes().filter(|row| row.is_outdated && row.is_valid()).count();
+    // A form can have several rows for a student.
+    let missing =
+        students(&class.rows).iter().filter(|student| student.iter().all(|row| row.is_missing())).count();
+    let repeated = codes().filter(|row| row.is_repeated && row.verdict().counts()).count();
+    let not_set = class.assignment.as_ref().map_or(0, |assignment| {
+        let is_set = |lesson: &str| assignment.lessons.iter().any(|(name, _)| name == lesson);
+        codes().filter_map(|row| row.lesson()).filter(|lesson| !is_set(lesson)).count()
+    });
+
+    let mut line = format!("{}, {valid} valid", number_of_codes(codes().count()));
+    if outdated > 0 {
+        line += &format!(", {outdated} of them refused by today's stricter check");
+    }
+    for (verdict, count) in verdicts {
+        line += &format!(", {count} {}", verdict.label());
+        if verdict == Verdict::NotRun {
+            line += ", because only check.html has a sandbox";
+        }
+    }
+    if missing > 0 {
+        line += &format!(", {missing} {}", Verdict::Missing.label());
+    }
+    // These codes also have a verdict above, so they stand apart from the counts that add up.
+    for (count, remark) in [(repeated, REPEATED), (not_set, NOT_SET)] {
+        if count > 0 {
+            line += &format!("; {} {remark}", number_of_codes(count));
+        }
+    }
+    line
 }
 
 /// Whether a code is for the lesson with this text. Own scenarios in other words have other names, so they stay apart.
