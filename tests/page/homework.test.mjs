@@ -86,12 +86,19 @@ const TABLE = `student;code
 4713;raft1.log-three-of-five.4713.b3c81e78.2.00000000
 `;
 
+const downloadedCsv = (page) =>
+  page.getByRole("link", { name: "Download as CSV" }).evaluate(({ href }) => fetch(href).then((response) => response.text()));
+
 test("lecturers paste a table into a page, and get the results and the wrong answers of the class", async () => {
   const { page, errors } = await newPage(browser, { realFrames: true });
   await page.goto(`${site.url}check.html`);
   await page.getByLabel("Students and codes").fill(TABLE);
   await page.getByRole("button", { name: "Check" }).press("Enter");
-  await page.getByRole("status").filter({ hasText: "3 codes, 1 valid" }).waitFor();
+  await page.getByRole("status").filter({ hasText: "3 codes, 1 valid, 1 made for another student, 1 damaged" }).waitFor();
+  const notes = ["log-three-of-five: made for another student", "log-three-of-five: damaged"];
+  assert.deepEqual(await page.locator("#points td:last-child").allTextContents(), ["", ...notes]);
+  const csv = await downloadedCsv(page);
+  assert.deepEqual(csv.split("\r\n").slice(2), [`4712,0,0,${notes[0]}`, `4713,0,0,${notes[1]}`]);
   const results = await page.locator("#each tr").evaluateAll((rows) => rows.map((row) => row.cells[4].textContent));
   assert.deepEqual(results.slice(0, 3), ["result", "valid", "made for another student's number"]);
   assert.match(results[3], /damaged/);
@@ -126,8 +133,7 @@ test("lecturers choose an Excel workbook, and download the points of each studen
     ["4.712E3", "0", "0", "0", "election-one-vote: missing; log-three-of-five: missing"],
   ]);
   assert.deepEqual(await axeFindings(page), []);
-  const download = page.getByRole("link", { name: "Download as CSV" });
-  const csv = await download.evaluate(({ href }) => fetch(href).then((response) => response.text()));
+  const csv = await downloadedCsv(page);
   assert.match(csv, /\r\n"=""04711""",1,0,1,\r\n/, "points are numbers, and students keep their zeros");
   // With an empty text field, the button is for the file.
   await page.getByRole("button", { name: "Check" }).click();
