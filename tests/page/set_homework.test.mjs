@@ -182,6 +182,7 @@ test("two tabs share their work, and first answers stay whichever tab gave them"
   await checker.getByText("0 of 3 points. Missing: basics-1-crash").waitFor();
   await checker.close();
 
+  await page.getByRole("button", { name: "Back to the lesson" }).click();
   await answer(page, "No");
   await finish(page);
   await page.getByText("lesson 1 of 2 is done. You got 1 of 2 points.").waitFor();
@@ -193,6 +194,60 @@ test("two tabs share their work, and first answers stay whichever tab gave them"
   assert.match(await page.getByLabel("Hand in this code").inputValue(), /^raft1\.own-\S+\.no\.no\.\w+\+raft1\.basics-1-crash\./);
   await page.getByText("You got 1 of 3 points.").waitFor();
   assert.deepEqual(errors, []);
+});
+
+/** The lessons in the code of *Hand in what I have*, each with whether it is finished. */
+async function handInEarly(page) {
+  await page.getByRole("button", { name: "Hand in what I have" }).click();
+  await page.getByRole("dialog").waitFor();
+  const codes = (await page.getByLabel("Hand in this code").inputValue()).split("+");
+  await page.keyboard.press("Escape");
+  return codes.map((code) => `${code.split(".")[1]} ${code.includes(".unfinished.") ? "unfinished" : "finished"}`);
+}
+
+test("a student who hands in early gets a code only for the lessons that they have opened", async () => {
+  const { page, context, errors } = await newPage(browser);
+  const address = `${site.url}homework.html#do=basics-1-crash&do=election-one-vote&do=log-figure-8&number=4711`;
+  await page.goto(address);
+  await readOn(page);
+  assert.deepEqual(await handInEarly(page), ["basics-1-crash unfinished"]);
+  await finish(page);
+  assert.deepEqual(await handInEarly(page), ["basics-1-crash finished"]);
+
+  // The first tab still waits after lesson 1, but an answer in another tab shows that lesson 2 was opened.
+  const second = await context.newPage();
+  await second.goto(address);
+  await readOn(second);
+  await control(second, "show-answer").click();
+  await until(page, () => JSON.stringify({ ...localStorage }).includes('answers\\":\\"shown'));
+  await page.bringToFront();
+  assert.deepEqual(await handInEarly(page), ["basics-1-crash finished", "election-one-vote unfinished"]);
+  assert.deepEqual(errors, []);
+});
+
+test("a lesson that can't be opened gets no code, and the finished lessons can still be handed in", async () => {
+  const code = "raft1.log-three-of-five.4711.b3c81e78.5.191b22c7";
+  for (const lesson of ["~K8ksyUlV", "no-such-lesson"]) {
+    const { page, close } = await newPage(browser);
+    await page.goto(`${site.url}homework.html#do=log-three-of-five&do=${lesson}&number=4711&code=${code}`);
+    await page.locator("#state .error, .notice, .mistake").first().waitFor();
+    assert.deepEqual(await handInEarly(page), ["log-three-of-five finished"], lesson);
+    await close();
+  }
+});
+
+test("on a phone, the keyboard reaches the code through the menu, and returns from it", async () => {
+  const { page, errors } = await newPage(browser, { viewport: { width: 390, height: 664 } });
+  await page.goto(`${site.url}homework.html#do=basics-1-crash&number=4711`);
+  await holds(page, (state) => state.scenario);
+  const focused = () => page.evaluate(() => document.activeElement.id);
+  for (const key of ["Tab", "Enter", "Tab"]) await page.keyboard.press(key);
+  assert.deepEqual([await focused(), await misfits(page), await axeFindings(page)], ["early", [], []]);
+  await page.keyboard.press("Enter");
+  await page.getByText("You got 0 of 1 point.").waitFor();
+  assert.deepEqual([await focused(), await misfits(page), await axeFindings(page)], ["code", [], []]);
+  await page.keyboard.press("Escape");
+  assert.deepEqual([await focused(), errors], ["menu", []]);
 });
 
 test("on a phone, the cluster stays visible after each answer", async () => {

@@ -1,5 +1,6 @@
 // Takes a student through a homework: asks for their number, shows one lesson after another, and then the code to hand in.
 import { load as loadProgram } from "../element/program/load.js";
+import { element } from "../element/screens.js";
 import { unpack } from "../write/storage/packed.js";
 import { storeOf } from "../write/storage/saved-code.js";
 import { byId } from "./by-id.js";
@@ -33,11 +34,14 @@ export async function startHomework(homework, packedCode) {
   });
   byId("next").addEventListener("click", () => goOn(homework));
   byId("early").addEventListener("click", () => {
+    closeMenu();
     handInEarly(homework).catch(({ message }) => showError("state", `Can't make the code: ${message}. Reload the page.`));
   });
   byId("copy").addEventListener("click", () => copy(byId("code").value, byId("copy")));
+  byId("back").addEventListener("click", () => byId("done").close());
   byId("elsewhere").addEventListener("click", async () => copy(await homework.link(), byId("elsewhere")));
   byId("another").addEventListener("click", () => {
+    closeMenu();
     homework.setStudent(null);
     askForNumber(homework);
   });
@@ -45,6 +49,13 @@ export async function startHomework(homework, packedCode) {
   for (const type of ["storage", "visibilitychange"]) addEventListener(type, () => syncWithOtherTabs(homework));
   if (homework.number) showWork(homework, notice);
   else askForNumber(homework);
+}
+
+const closeMenu = () => byId("actions").togglePopover(false);
+
+/** Shows whose work this is, and how far it is. @param {Homework} homework @param {(string | Node)[]} progress */
+function showStatus({ number }, ...progress) {
+  byId("state").replaceChildren("Number ", element("span", { className: "number", title: `${number}` }, [`${number}`]), ": ", ...progress);
 }
 
 /** @param {Homework} homework */
@@ -105,17 +116,20 @@ async function showWork(homework, notice = "") {
   const { number, lessons } = homework;
   const { codes, answers } = homework.work;
   const isFinished = lessons.length <= codes.length;
-  const status = `Number ${number}: lesson ${codes.length + 1} of ${lessons.length}`;
+  const position = `lesson ${codes.length + 1} of ${lessons.length}`;
   const thisLesson = isFinished ? null : { index: codes.length, atStart: answers, answers };
   currentLesson = thisLesson;
   show("who", false);
   show("work");
   show("next", false);
-  show("done", false);
+  byId("done").close();
   show("early", !isFinished);
-  byId("state").textContent = isFinished ? `Number ${number}: all lessons are done.` : status + notice;
+  showStatus(homework, isFinished ? "all lessons are done." : position + notice);
   byId("place").replaceChildren();
-  if (!thisLesson) return showCodes(homework, codes);
+  if (!thisLesson) {
+    byId("done").open = true;
+    return showCodes(homework, codes);
+  }
   const lesson = await readLesson(lessons[codes.length]);
   if (currentLesson !== thisLesson) return;
   if (lesson.problem) return showError("state", `This link is damaged: ${lesson.problem}. Ask for it again.`);
@@ -124,7 +138,6 @@ async function showWork(homework, notice = "") {
     if (currentLesson !== thisLesson) return;
     thisLesson.answers = detail.answers;
     homework.add({ codes, answers: detail.answers });
-    show("done", false);
     syncWithOtherTabs(homework);
   });
   playground.addEventListener("complete", ({ detail }) => {
@@ -132,16 +145,16 @@ async function showWork(homework, notice = "") {
     if (currentLesson !== thisLesson) return;
     currentLesson = null;
     homework.add({ codes: [...codes, detail.code], answers: "" });
-    const done = new Text(`${status} is done.`);
-    byId("state").replaceChildren(done);
-    describePoints(homework, [detail.code]).then((points) => done.appendData(` ${points}`));
-    show("done", false);
+    const points = element("b");
+    showStatus(homework, `${position} is done. `, points);
+    describePoints(homework, [detail.code]).then((text) => points.append(text));
+    // A lesson can play to its end behind a code that was made earlier, and is now out of date.
+    byId("done").close();
     playground.addEventListener("next", () => goOn(homework));
     // A lesson goes on with its own main button.
     if (!playground.hasAttribute("write")) return;
     byId("next").textContent = codes.length + 1 < lessons.length ? "Next lesson" : "Show my code";
     show("next");
-    byId("next").scrollIntoView({ block: "nearest" });
   });
   byId("place").replaceChildren(playground);
 }
@@ -158,27 +171,35 @@ function syncWithOtherTabs(homework) {
   }
 }
 
-/** Shows a code for the finished lessons, and for the answers in the unfinished one. @param {Homework} homework */
+/** Shows a code for the finished lessons, and for the answers in the open one. @param {Homework} homework */
 async function handInEarly(homework) {
-  const { codes, answers } = homework.work;
-  const unfinished = homework.lessons[codes.length];
-  if (!unfinished) return showWork(homework);
-  const [{ unfinished_code }, { name, text = "", problem }] = await Promise.all([loadProgram(), readLesson(unfinished)]);
-  if (problem) return showError("state", `This link is damaged: ${problem}. Ask for it again.`);
-  // A task of Write Raft has no code until it is solved.
-  const partialCodes = name?.startsWith(WRITE_PREFIX) ? [] : [(await unfinished_code(name ?? text, homework.number ?? "", answers)) ?? ""];
-  if (codes.length + partialCodes.length === 0) return showError("state", "There is nothing to hand in yet: solve this exercise first.");
-  showCodes(homework, [...codes, ...partialCodes]);
-  byId("code").focus();
+  const { codes } = homework.work;
+  if (homework.lessons.length <= codes.length) return showWork(homework);
+  const partialCode = await codeOfUnfinishedLesson(homework);
+  const allCodes = partialCode ? [...codes, partialCode] : codes;
+  if (allCodes.length === 0) return showError("state", "There is nothing to hand in yet: finish this lesson or exercise first.");
+  showCodes(homework, allCodes);
+  byId("done").showModal();
 }
 
-/** Shows what to hand in, and its points. @param {Homework} homework @param {string[]} codes */
+/** The code for the answers in the first unfinished lesson, if the student has opened that lesson. @param {Homework} homework */
+async function codeOfUnfinishedLesson({ lessons, number, work: { codes, answers } }) {
+  const isOpenHere = currentLesson?.index === codes.length && Boolean(document.querySelector("raft-playground")?.state?.scenario);
+  // Answers also come from other tabs.
+  if (!isOpenHere && !answers) return undefined;
+  const [{ unfinished_code }, { name, text }] = await Promise.all([loadProgram(), readLesson(lessons[codes.length])]);
+  const lesson = name ?? text;
+  // A task of Write Raft has no code until it is solved.
+  if (!lesson || name?.startsWith(WRITE_PREFIX)) return undefined;
+  return unfinished_code(lesson, number ?? "", answers);
+}
+
+/** Fills in what to hand in, and its points. @param {Homework} homework @param {string[]} codes */
 async function showCodes(homework, codes) {
   // If other codes are shown in the meantime, this text is no longer on the page.
   const score = new Text("Counting your points …");
   byId("score").replaceChildren(score);
   byId("code").value = codes.join("+");
-  show("done");
   score.data = await describePoints(homework, codes, linkWith(homework.lessons.map((lesson) => ["do", lesson])));
 }
 

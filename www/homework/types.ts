@@ -8,6 +8,7 @@ interface SpecialElements {
   file: HTMLInputElement;
   link: HTMLInputElement;
   preview: HTMLDialogElement;
+  done: HTMLDialogElement;
   download: HTMLAnchorElement;
 }
 
