@@ -14,6 +14,7 @@ const { browser, site, stop } = await start();
 after(stop);
 
 const RUNTIME = readFileSync(createRequire(import.meta.url).resolve("scorm-again/scorm12"), "utf8");
+const END = '.frame[data-mode="finished"]';
 const LMS = `${site.url}lms/`;
 
 /** In the page of the platform. It keeps its records in the browser, so they outlast the page. */
@@ -39,12 +40,14 @@ function platform() {
   window.launch = (address, name) => {
     window.connect(name);
     frame.src = address;
+    return new Promise((resolve) => frame.addEventListener("load", () => resolve(), { once: true }));
   };
 }
 
 /** A visit to a platform that has unpacked the package. `errors` also has each call that the run-time rejects. */
 async function visit() {
-  const { page, context, errors, close } = await newPage(browser, { realFrames: true });
+  const permissions = ["clipboard-read", "clipboard-write"];
+  const { page, context, errors, close } = await newPage(browser, { realFrames: true, permissions });
   const html = `<!doctype html><title>A platform</title><iframe width=900 height=700></iframe>
     <script src=runtime.js></script><script>(${platform})()</script>`;
   const contents = files(DIST);
@@ -69,20 +72,31 @@ async function visit() {
   return { page, errors, close, launch, record, sco, lesson: sco.frameLocator("iframe") };
 }
 
-/** Plays the open lesson to its end, with the same answer to each question, and returns the code that it shows. */
+/** Plays the open lesson to its end, with the same answer to each question, and returns the code that the playground has made. */
 async function play(lesson, answer) {
   const next = lesson.locator('[data-control="next-sentence"]:visible');
   const choice = lesson.locator(".quiz").getByRole("button", { name: answer, exact: true });
-  const code = lesson.locator(".completion code");
+  const end = lesson.locator(END);
+  await lesson.locator("raft-playground").evaluate((element) => {
+    delete element.dataset.code;
+    element.addEventListener("complete", ({ detail }) => (element.dataset.code = detail.code));
+  });
   for (;;) {
-    await next.or(choice).or(code).first().waitFor();
-    if (await code.isVisible()) return code.textContent();
+    await next.or(choice).or(end).first().waitFor();
+    if (await end.isVisible()) return lesson.locator("raft-playground[data-code]").getAttribute("data-code");
     // The button may disappear when the lesson goes on by itself.
     await ((await choice.isVisible()) ? choice : next)
       .first()
       .evaluate((button) => button.click())
       .catch(() => {});
   }
+}
+
+/** The code that the button in the status line copies. */
+async function copiedCode(page, sco) {
+  await sco.getByRole("button", { name: "Copy code" }).click();
+  await sco.getByRole("button", { name: "Copied" }).waitFor();
+  return page.evaluate(() => navigator.clipboard.readText());
 }
 
 test("the first result of a lesson stays when the student repeats it", async () => {
@@ -98,6 +112,8 @@ test("the first result of a lesson stays when the student repeats it", async () 
   await launch("basics-1-crash");
   await sco.getByRole("status").filter({ hasText: "Your first result stays" }).waitFor();
   assert.notEqual(await play(lesson, "That x has no value"), code);
+  await sco.getByRole("status").filter({ hasText: "Points: 0 of 1. You have repeated this lesson." }).waitFor();
+  assert.equal(await copiedCode(page, sco), code);
   await page.reload();
   const { core, suspend_data, interactions } = await record("basics-1-crash");
   assert.deepEqual([core.lesson_status, core.score.raw, suspend_data], ["completed", "100", code]);
@@ -111,7 +127,7 @@ test("another lesson never changes a score: not the next one in the playground, 
   const first = await play(lesson, "That x is 7");
   await sco.getByRole("status").filter({ hasText: "Your result is stored. Points: 1 of 1." }).waitFor();
   await lesson.getByRole("link", { name: "Next lesson" }).click();
-  await lesson.locator(".completion").waitFor({ state: "detached" });
+  await lesson.locator(END).waitFor({ state: "detached" });
   const second = await play(lesson, "1");
   await sco.getByRole("status").filter({ hasText: "To get a score, open this lesson from the list" }).waitFor();
   await launch("basics-3-leader", "the only record");
@@ -223,11 +239,18 @@ test("students are told if their result can't be stored", async () => {
   await until(page, () => window.record("basics-1-crash").core);
   // Platforms answer this when the student's session has expired.
   await page.evaluate(() => (window.API.LMSCommit = () => "false"));
-  await play(lesson, "That x is 7");
+  const code = await play(lesson, "That x is 7");
   await sco.getByRole("status").filter({ hasText: "Copy the completion code before you leave." }).waitFor();
+  assert.equal(await copiedCode(page, sco), code);
   await page.goto(`${LMS}scorm.html?scenario=basics-1-crash`);
   await page.getByRole("status").filter({ hasText: "There is no learning platform" }).waitFor();
-  await page.frameLocator("iframe").locator("raft-playground").waitFor();
+  const codeWithoutPlatform = await play(page.frameLocator("iframe"), "That x is 7");
+  // A platform's frame may block the clipboard.
+  await page.evaluate(() => {
+    navigator.clipboard.writeText = () => Promise.reject(new Error("not allowed"));
+  });
+  await page.getByRole("button", { name: "Copy code" }).click();
+  await until(page, (code) => String(getSelection()) === code, codeWithoutPlatform);
   assert.deepEqual(errors, []);
 });
 
