@@ -7,12 +7,12 @@ import { missingMarks } from "./subjects.mjs";
 /** The window around an embed without a height. */
 const TALL = 1000;
 
-function screen(kind, width, height, more) {
+export function screen(kind, width, height, more) {
   const name = `${kind} ${width}x${height ?? "auto"}`;
   return { name, viewport: { width, height: height ?? TALL }, height, letters: 12, target: 24, folder: "", ...more };
 }
 
-const PHONE = { hasTouch: true, target: 44 };
+export const PHONE = { hasTouch: true, target: 44 };
 
 /** With `hasDetails`, the tabs of Details are visited. With `hasAllMarks`, the picture shows what each sentence is about. */
 export const SCREENS = [
@@ -33,6 +33,15 @@ export const SCREENS = [
   screen("presented", 1920, 1080, { letters: 18, presents: true }),
 ];
 
+/** Waits until the playground of a page or a frame is drawn, and installs the ruler there. */
+export async function prepare(page, screen) {
+  await ready(page);
+  await shows(page, () => true);
+  await page.evaluate(() => document.fonts.ready.then(() => {}));
+  await drawn(page);
+  await page.evaluate(installRuler, screen);
+}
+
 /** Opens a playground with these options, which a build without prerendered pages understands too. `site` is from `start`. */
 export async function enter(site, screen, options, scripts = []) {
   const { viewport, hasTouch = false, isEmbedded, height, folder } = screen;
@@ -42,17 +51,13 @@ export async function enter(site, screen, options, scripts = []) {
   const body = `<style>body { margin: 0 }</style><raft-playground ${attributes.join(" ")}></raft-playground>`;
   const visit = await (isEmbedded ? site.openPage(body, how) : site.open(`${folder}?${new URLSearchParams(options)}`, how));
   const { page } = visit;
-  await ready(page);
-  await shows(page, () => true);
-  await page.evaluate(() => document.fonts.ready.then(() => {}));
-  await drawn(page);
-  await page.evaluate(installRuler, screen);
+  await prepare(page, screen);
   if (screen.hasDrawer) await page.evaluate(() => window.ruler.press("[data-control=all-tools]"));
   return visit;
 }
 
 /** Follows one of tours.mjs. */
-async function* tour({ page, errors }, name, ...how) {
+export async function* tour({ page, errors }, name, ...how) {
   await page.evaluate(
     ([name, how]) => {
       window.tour = window.ruler.tours[name](...how);

@@ -77,10 +77,14 @@ export function toursOf({ one, pressable, mode, isOver, fitted, press, key, arri
     await arrive();
   }
 
-  /** Each step, with wrong answers, hints, the solution and its replay; if `isThorough`, also with cards and wrong moves. */
   async function* lesson(name, isThorough) {
-    before = undefined;
     await open(name);
+    yield* steps(name, isThorough);
+  }
+
+  /** Each step of the open lesson, with wrong answers, hints, the solution and its replay; if `isThorough`, also with cards and wrong moves. */
+  async function* steps(name, isThorough) {
+    before = undefined;
     let hasTried = false;
     for (let number = 1; number < MAX_STEPS; number += 1) {
       const label = `${name} ${number}`;
@@ -183,5 +187,10 @@ export function toursOf({ one, pressable, mode, isOver, fitted, press, key, arri
     yield look(label, { required });
   }
 
-  return { lesson, details, freePlay, welcome, still, rehearse, remember };
+  /** The screen of the last stop, after something around the playground has changed. */
+  async function* again(label) {
+    yield look(label);
+  }
+
+  return { lesson, steps, details, freePlay, welcome, still, again, rehearse, remember };
 }
