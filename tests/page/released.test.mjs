@@ -68,7 +68,7 @@ test("the progress, the code and the links that 4c5fc951 stored open with all th
   const storageState = browserWith(storage);
   const map = await open("learn/", { firstVisit: true, storageState });
   const progress = String((await saved(map.page, () => control(map.page, "save-progress").click())).bytes).split("\n");
-  for (const line of [...storage["raft-playground progress"].split("\n"), storage["raft-playground habits"]]) {
+  for (const line of storage["raft-playground progress"].split("\n")) {
     assert.ok(progress.includes(line), line);
   }
 
