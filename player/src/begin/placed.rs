@@ -15,7 +15,7 @@ impl Player {
         let setup = Setup { seed, compact_after, servers: world.hosts().len() as u8, ..Setup::default() };
         let mut run = Experiment::bare(setup).expect("the default setup works with any number of servers");
         for host in world.hosts() {
-            let state = ServerAction::SetState(state_of(host).into());
+            let state = ServerAction::SetState(state_of(host));
             run.act(Action::Server(host.id(), state)).expect("a server has had this state");
         }
         self.begin(run);
