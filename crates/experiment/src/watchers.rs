@@ -12,6 +12,7 @@ use crate::chronicle::Chronicle;
 use crate::cut_offs::CutOffs;
 use crate::decisions::decider;
 use crate::driver::Driver;
+use crate::extension::{Extension, ObservedStep};
 use crate::feed::{Feed, News};
 use crate::firings::Firings;
 use crate::hearing::Hearing;
@@ -42,6 +43,7 @@ pub struct Watchers {
     pub(crate) hearing: Hearing,
     pub(crate) cut_offs: CutOffs,
     pub(crate) recent: Recent,
+    pub(crate) extension: Option<Box<dyn Extension>>,
     /// The server that has decided last.
     pub(crate) decider: Option<ServerId>,
     /// The servers that have a vote.
@@ -65,6 +67,7 @@ impl Watchers {
             hearing: Hearing::default(),
             cut_offs: CutOffs::default(),
             recent: Recent::default(),
+            extension: None,
             decider: None,
             voters: ServerSet::EMPTY,
             term: Term::ZERO,
@@ -217,6 +220,18 @@ impl Watchers {
         }
     }
 
+    fn show_extension(&mut self, happened: &[Event], world: &World) {
+        let Watchers { extension: Some(extension), judges, chronicle, feed, .. } = self else { return };
+        let step = ObservedStep { world, happened, is_scripted: feed.is_scripted, judges, chronicle };
+        let moment = Moment::of(world);
+        if let Some(server) = extension.observe(&step)
+            && self.landmarks.last(Waypoint::Decision) != Some(moment)
+        {
+            self.landmarks.note(Waypoint::Decision, moment);
+            self.decider = Some(server);
+        }
+    }
+
     // ── The scenario ──
 
     fn on_action(&mut self, action: &Action, moment: Moment) {
@@ -275,6 +290,7 @@ impl Observer for Watchers {
         self.judge(happened, world);
         if !world.is_replaying() {
             self.chronicle.note(happened, self.feed.is_scripted, world, &self.judges);
+            self.show_extension(happened, world);
         }
         self.driver.saw(world, &self.judges, happened);
         self.direct(world);

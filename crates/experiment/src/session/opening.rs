@@ -7,7 +7,7 @@ use scenario::{Director, Instruction, Statement};
 use sim::{BranchId, Moment, ServerAction, Target};
 
 use super::{SavedBranch, Session, SessionError};
-use crate::{Arrival, Destination, Experiment, Ran};
+use crate::{Arrival, Destination, Experiment, Extension, Ran};
 
 /// An incremental loader that restores a session. [`Opening::go_on`] continues it.
 ///
@@ -17,6 +17,8 @@ use crate::{Arrival, Destination, Experiment, Ran};
 pub struct Opening {
     session: Session,
     experiment: Experiment,
+    /// The watcher to add if the replay has to begin again.
+    extension: Option<Box<dyn Extension>>,
     tasks: vec::IntoIter<OpeningTask>,
     /// The current task.
     task: Option<OpeningTask>,
@@ -74,6 +76,7 @@ impl Opening {
         }
         Ok(Opening {
             experiment: session.begin(Rules::default())?,
+            extension: None,
             tasks: session.tasks().into_iter(),
             earlier: session.earlier_rules(),
             session,
@@ -86,6 +89,12 @@ impl Opening {
             has_changed: false,
             skipped: Vec::new(),
         })
+    }
+
+    /// Adds a watcher to the experiment. Before [`Opening::go_on`], this saves the second replay of [`Experiment::attach`].
+    pub fn attach(&mut self, extension: Box<dyn Extension>) {
+        self.experiment.attach(extension.clone());
+        self.extension = Some(extension);
     }
 
     /// Continues by about `max_steps` events. True when it is done.
@@ -204,6 +213,9 @@ impl Opening {
         let rules = self.earlier.pop();
         self.by_time = rules.is_none();
         self.experiment = self.session.begin(rules.unwrap_or_default())?;
+        if let Some(extension) = self.extension.clone() {
+            self.experiment.attach(extension);
+        }
         self.tasks = self.session.tasks().into_iter();
         self.done = 0;
         self.branches.clear();

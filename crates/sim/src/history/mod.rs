@@ -360,6 +360,18 @@ impl<O: Observer> History<O> {
         self.track.put_actions(self.tree.actions(self.current));
     }
 
+    /// Changes the observer at the start of the history, and replays up to the cursor. The other keyframes have the old observer, so
+    /// they are dropped, and each is made again when the cursor passes it.
+    pub fn restart_observer(&mut self, change: impl FnOnce(&mut O)) {
+        let here = self.moment();
+        let mut first = self.keyframes.first().clone();
+        change(&mut first.observer);
+        self.track.put(first.world.clone(), None);
+        self.observer = first.observer.clone();
+        self.keyframes.begin_with(first, |_| false);
+        self.seek(Target::Moment(here));
+    }
+
     // ── Branches ──
 
     /// All branches, oldest first.
