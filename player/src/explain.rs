@@ -8,22 +8,19 @@
 //! | [`marks`] | what has happened since the step before: deletions, votes and refusals |
 //! | [`harm`] | which answers the run has proven wrong |
 //! | `situation` | how the cluster stands |
-//! | `narrator`, `claims` | what has come of the visitor's latest action, and why |
-//! | [`outline`] | the outcomes of a whole run, their causes, and what the caption of a figure's step says |
+//! | `narrator` | which episode of the [account](crate::account) the headline is about |
 //! | `caption` | what has just happened |
 //! | `spotlight` | what has caused an event, or broken a guarantee |
 
 pub mod belief;
 pub(crate) mod caption;
-mod claims;
 pub mod decision;
 pub mod harm;
 pub mod knowledge;
 pub mod marks;
-pub mod narrator;
-pub mod outline;
+mod narrator;
 #[cfg(test)]
-mod random_runs;
+pub(crate) mod random_runs;
 pub(crate) mod situation;
 pub(crate) mod spotlight;
 pub mod variables;

@@ -28,8 +28,8 @@
 //! | --- | --- |
 //! | `frame` | the update for each frame, and the one after each change |
 //! | `opening`, `session` | opening sessions and logs over several frames; what a session keeps besides the run |
-//! | `explain::narrator` | the headline about the visitor's latest action |
 //! | `taps`, `receipts` | what the buttons of free play do; the visitor's requests |
+//! | `explain::narrator` | the subject of the headline |
 //! | `lesson` | opening a lesson, its steps, answers, practice, reviews, and the runs that wait during *Try it* and *Show me* |
 //! | `seek`, `begin` | going to a place that a host page names; beginning another run |
 //! | `act`, `branches`, `selection`, `explain::spotlight` | acting on the world; other branches; what is selected, and explained |
@@ -40,7 +40,7 @@
 //! | `traffic` | which messages are routine, and which will arrive |
 //! | `names` | clients and values by the names that a scenario gives them |
 //! | `host_requests`, `undo`, `explain::caption`, `notices`, `progress`, `request`, `run` | state that the other modules change |
-//! | the rest of `explain` | values that are read from a run, and need no player |
+//! | [`account`], the rest of `explain` | values that are read from a run, and need no player |
 //!
 //! # Invariants
 //!
@@ -48,6 +48,7 @@
 //! - What can't be seen from the state afterwards is a [`PlayerEvent`], so that the player calls no feature of the page.
 //! - A frame only says how far time may advance, within limits. So a slow computer shows the same history.
 
+pub mod account;
 mod act;
 mod begin;
 mod branches;
@@ -95,7 +96,7 @@ pub use explain::situation::{Remark, Situation, roles};
 pub use explain::spotlight::{
     Cause, Collector, Highlight, Spotlight, Story, broken, broken_later, moment_of,
 };
-pub use explain::{belief, decision, harm, knowledge, marks, narrator, outline, variables};
+pub use explain::{belief, decision, harm, knowledge, marks, variables};
 pub use frame::OwnWrites;
 pub use host_requests::{HostRequest, StatementError, read_statement};
 pub use lesson::parse_lesson_or_text;
@@ -144,6 +145,8 @@ pub struct Player {
     pub asked: Option<scenario::Question>,
     /// The visitor's next request.
     pub request: NextRequest,
+    /// The number of the episode that the visitor has chosen as the subject, and their latest action at that time.
+    chosen_episode: Option<(u64, Option<Moment>)>,
     /// The notices for the visitor.
     pub notices: Notices,
     /// What has just happened, in words.
@@ -178,7 +181,8 @@ pub struct LessonParts {
 impl Player {
     /// A new cluster, paused shortly before its first event.
     pub fn new(setup: Setup) -> Player {
-        let run = fresh(setup);
+        let mut run = fresh(setup);
+        account::Account::attach_to(&mut run);
         Player {
             start: run.moment(),
             run,
@@ -188,6 +192,7 @@ impl Player {
             selection: None,
             cell: None,
             asked: None,
+            chosen_episode: None,
             branches: None,
             seek: None,
             events: Vec::new(),

@@ -12,6 +12,7 @@ use experiment::{Experiment, Opening, Session};
 use raft::Time;
 use scenario::Instruction;
 
+use crate::account::Account;
 use crate::event::SessionSource;
 use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
 use crate::seek::StartPosition;
@@ -122,12 +123,15 @@ impl Player {
         }
         self.stop();
         self.opening.sync(self.runs);
-        match Opening::new(session) {
-            Ok(opening) => {
-                self.opening.session = Some(Box::new(SessionReplay { source, opening, view, check }))
-            }
+        let has_account = session.scenario.setup.trace.is_none();
+        let mut opening = match Opening::new(session) {
+            Ok(opening) => opening,
             Err(error) => return self.refuse_to_open(source, &error.to_string()),
+        };
+        if has_account {
+            opening.attach(Box::new(Account::default()));
         }
+        self.opening.session = Some(Box::new(SessionReplay { source, opening, view, check }));
         self.continue_opening();
     }
 

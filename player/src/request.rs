@@ -17,8 +17,6 @@ pub struct NextRequest {
     pub client: ClientId,
     /// Whether the host page watches `C1`. Its visitor's requests must then come from that client.
     pub(crate) is_watched: Cell<bool>,
-    /// The earlier request that the visitor has tapped, and their latest action at that time.
-    pub(crate) tapped: Option<(u64, Option<sim::Moment>)>,
 }
 
 impl Default for NextRequest {
@@ -28,7 +26,6 @@ impl Default for NextRequest {
             client: World::VISITOR,
             refused: None,
             is_watched: Cell::new(false),
-            tapped: None,
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The run, where it begins, and how many events fit into a frame.
 
 use experiment::{Destination, Experiment};
-use raft::Duration;
+use raft::{ClientId, Duration};
 use sim::{BranchError, BranchId, ClusterAction, Host, Key, Moment, Operation, Setup, World};
 
 use crate::Player;
@@ -38,6 +38,12 @@ pub fn fresh(setup: Setup) -> Experiment {
 
 /// The value of `x` with which the start page and free play begin.
 pub(crate) const FIRST_VALUE: i64 = 7;
+
+/// Whether a request is the write with which the start page and free play begin.
+pub(crate) fn is_first_write(client: ClientId, operation: Operation) -> bool {
+    client == World::VISITOR
+        && matches!(operation, Operation::Set { key, value: FIRST_VALUE } if key.name() == "x")
+}
 
 /// A cluster that has a leader and keeps a value, at a quiet moment.
 pub(crate) fn with_value(setup: &Setup) -> Experiment {

@@ -38,6 +38,11 @@ pub fn seconds(at: Time) -> String {
     format!("{}.{:03}", millis / 1_000, millis % 1_000)
 }
 
+/// A length of time, to the nearest millisecond: *265 ms*.
+pub fn duration(length: raft::Duration) -> String {
+    format!("{} ms", thousands((length.as_micros() + 500) / 1_000))
+}
+
 /// The sentence for an item of the feed. On the page, every action by hand is the visitor's.
 pub fn sentence(item: &Item) -> Option<Sentence> {
     let mut sentence = item.sentence()?;

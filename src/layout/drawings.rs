@@ -143,7 +143,7 @@ impl Drawings {
             {
                 self.draw(slot, page);
                 // The logs must not lag behind the headline, or behind the quick moves of a replay.
-                if page.player.receipt_in_focus().is_some() || page.player.is_replaying_moves() {
+                if page.player.subject_receipt().is_some() || page.player.is_replaying_moves() {
                     self.draw(PaneSlot::Logs, page);
                 }
                 // This frame has enough to do, so the others can wait for another one.

@@ -1,6 +1,7 @@
 //! The headline of a run without a lesson, for the eye and for screen readers.
 
-use player::narrator::{Narration, Why};
+use player::account::Episode;
+use player::account::words::{Voice, Words, joined};
 use player::{Remark, Situation, Speed, Verbosity};
 
 use super::spoken::announcements;
@@ -11,12 +12,20 @@ use crate::features::{time, tries};
 use crate::ui::memo;
 use crate::words::{Explained, marked};
 
-/// For so much wall-clock time, the reason for an outcome stands before a suggestion takes its place.
-const SUGGESTS_AFTER_US: u64 = 9_000_000;
+/// For so long, an outcome stands alone before a suggestion joins it. At the speed *auto*, that is nine seconds.
+const SUGGESTS_AFTER: Duration = Duration::from_millis(180);
+/// A gray line that is wider than this has no room for a suggestion.
+const MAX_WIDTH_BESIDE_SUGGESTION: usize = 90;
 
-/// The narrator's headline and gray line, in words that this reader knows.
+fn narration(cx: &ViewContext) -> Words {
+    let is_beginner = cx.screen.detail(cx.player) == Detail::Values;
+    cx.player.narration(if is_beginner { Voice::Beginner } else { Voice::Visitor })
+}
+
+/// The headline and the gray line, in words that this reader knows.
 pub(super) fn words(cx: &ViewContext) -> (String, String) {
-    cx.player.narration().0.words(cx.screen.detail(cx.player) == Detail::Values, cx.player)
+    let Words { headline, detail, .. } = narration(cx);
+    (headline, detail)
 }
 
 /// The headline with the gray line, and what a screen reader announces.
@@ -32,33 +41,31 @@ pub(super) fn narrator(cx: &ViewContext) -> (Html, Html) {
         );
     }
     if let Some((headline, detail)) = of_replay(player) {
-        let spoken = (player.caption.verbosity != Verbosity::Nothing)
-            .then(|| [&headline, language::gap(), &detail].concat());
+        let spoken = spoken(player, &headline, &detail);
         return (memo(draw, (headline, detail)), announcements(player, spoken));
     }
-    let (narration, standing_us) = player.narration();
-    let (headline, why) = narration.words(cx.screen.detail(player) == Detail::Values, player);
+    let words = narration(cx);
     let spoken = match player.caption.verbosity {
+        // These listeners hear single events.
         _ if player.caption.is_about_step => None,
-        Verbosity::Everything | Verbosity::Nothing => None,
-        Verbosity::Decisions => Some([&headline, language::gap(), &why].concat()),
-        Verbosity::Changes => Some(headline.clone()),
+        Verbosity::Everything => None,
+        Verbosity::Changes => spoken(player, &words.headline, ""),
+        Verbosity::Decisions | Verbosity::Nothing => spoken(player, &words.headline, &words.detail),
     };
-    let mut detail = match (suggestion(narration, standing_us, cx), narration) {
-        (None, _) => why,
-        (Some(next), _) if player.last_action().is_none() => {
-            tr!("The gray heartbeats reset the timers. Tap a server, or try this: {next}.")
+    let mut detail = words.gray_line();
+    match suggestion(cx) {
+        Some(next) if player.last_action().is_none() => {
+            detail = tr!("The gray heartbeats reset the timers. Tap a server, or try this: {next}.");
         }
-        (Some(next), Narration(_, Why::Leads(_))) => {
-            why + language::gap() + &tr!("Next on the list to try: {next}.")
+        Some(next) if language::width(&detail) <= MAX_WIDTH_BESIDE_SUGGESTION => {
+            detail = joined([detail, tr!("Next on the list to try: {next}.")]);
         }
-        (Some(next), _) => tr!("Next on the list to try: {next}."),
-    };
+        _ => {}
+    }
     let waits_long =
-        player.speed() == Speed::SLOW && matches!(narration.1, Why::Follows(Situation::NoLeader(_)));
+        player.speed() == Speed::SLOW && matches!(Situation::of(player.world()), Situation::NoLeader(_));
     if waits_long && cx.screen.plays_by_hand(player) && !cx.is_locked(time::Command::NextDecision) {
-        detail += language::gap();
-        detail += translated("Step skips the wait.");
+        detail = joined([detail, tr!("Step skips the wait.")]);
     }
     if cx.screen.plays_by_hand(player) && !player.is_playing() {
         detail.insert_str(
@@ -66,17 +73,27 @@ pub(super) fn narrator(cx: &ViewContext) -> (Html, Html) {
             translated(if player.is_at_end_of_rerun() { "With the rule: " } else { "Paused. " }),
         );
     }
-    (memo(draw, (headline, detail)), announcements(player, spoken))
+    (memo(draw, (words.headline, detail)), announcements(player, spoken))
 }
 
-/// The words about the selected server. Its card may cover the receipts, so the gray line tells their news first.
+/// What a screen reader announces, unless that is switched off.
+fn spoken(player: &Player, headline: &str, detail: &str) -> Option<[String; 2]> {
+    (player.caption.verbosity != Verbosity::Nothing).then(|| [headline.to_owned(), detail.to_owned()])
+}
+
+/// The words about the selected server, or about its decision.
 fn of_server(sight: &Sight, player: &Player) -> (Html, Html) {
-    let request = player.request_narration(sight.opened).filter(|_| !player.shows_decision());
+    // The card may cover the receipts, so the gray line begins with what has become of a request since it was opened.
+    let has_news =
+        |episode: &&Episode| episode.request().is_some_and(|request| request.receipt.changed > sight.opened);
+    let request = player.subject().filter(has_news).filter(|_| !player.shows_decision());
     let news =
-        request.map_or_else(String::new, |narration| narration.words(false, player).0 + language::gap());
-    let is_spoken = player.caption.verbosity != Verbosity::Nothing;
-    let spoken = is_spoken.then(|| [&news, &sight.headline, language::gap(), &sight.spoken].concat());
-    (memo(draw, (sight.headline.clone(), news + &sight.detail)), announcements(player, spoken))
+        request.map_or_else(String::new, |episode| episode.words(&player.run, Voice::Visitor).headline);
+    let spoken = spoken(player, &joined([news.clone(), sight.headline.clone()]), &sight.spoken);
+    (
+        memo(draw, (sight.headline.clone(), joined([news, sight.detail.clone()]))),
+        announcements(player, spoken),
+    )
 }
 
 /// What the rule has just changed, or the moves that are playing again.
@@ -118,21 +135,12 @@ fn of_others(cx: &ViewContext) -> Option<(String, String)> {
     })
 }
 
-/// What to try next, if the cluster is calm and the gray line has nothing more to ask for.
-fn suggestion(Narration(_, why): Narration, standing_us: u64, cx: &ViewContext) -> Option<&'static str> {
+/// What to try next, if the cluster is calm, and the latest outcome has had time to be read.
+fn suggestion(cx: &ViewContext) -> Option<&'static str> {
     let player = cx.player;
-    let is_due = match why {
-        Why::Follows(_) => true,
-        Why::OnDisks(..)
-        | Why::OldTerm(..)
-        | Why::Stranded(..)
-        | Why::Unsettled(..)
-        | Why::NeedsOwnCommit(_)
-        | Why::Untold(_)
-        | Why::Down(_)
-        | Why::Flawed(_) => false,
-        _ => SUGGESTS_AFTER_US <= standing_us,
-    };
+    let is_read =
+        |episode: &Episode| episode.end.is_some_and(|end| end.at + SUGGESTS_AFTER <= player.world().now());
+    let is_due = player.subject().is_none_or(is_read) && player.account()?.open_episodes().next().is_none();
     let is_offered = player.is_free_play()
         && 3 <= player.world().hosts().len()
         && !player.is_demonstrating()

@@ -2,12 +2,13 @@
 
 use experiment::Feat;
 use player::servers::is_any_cut;
+use sim::{SettingKind, SettingUnit};
 
 use super::narrator::narrator;
 use crate::control::icon;
 use crate::features::prelude::*;
 use crate::features::shared::draw::{self, labeled_button, switch};
-use crate::features::{evidence, evidence_card, server, stage, time, tries};
+use crate::features::{evidence, evidence_card, look, server, stage, time, tries};
 
 /// The guide of a run without a lesson.
 pub(super) fn guide(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> Html {
@@ -47,6 +48,7 @@ pub(super) fn tries(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <>
             { rule }
+            { options(cx, on) }
             if !cx.is_locked(command.clone()) {
                 <button type="button" data-control={command.control().id} aria-expanded={cx.screen.tools.lists_tries.to_string()}
                     onclick={click(command, on)}>
@@ -55,6 +57,30 @@ pub(super) fn tries(cx: &ViewContext, on: &Callback<Command>) -> Html {
             }
         </>
     }
+}
+
+/// Names the options that are on, because they change what Raft does. It leads to their switches.
+fn options(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
+    let setup = cx.player.world().setup();
+    let usual = sim::Setup::default();
+    let is_on = |kind: &&SettingKind| {
+        kind.description().unit == SettingUnit::Switch
+            && setup.value(**kind).is_some()
+            && usual.value(**kind).is_none()
+    };
+    let names: Vec<&str> =
+        SettingKind::ALL.iter().filter(is_on).map(|kind| kind.description().name).collect();
+    let words = match names[..] {
+        [] => return None,
+        [name] => name.to_owned(),
+        _ => tr!("{} options", names.len()),
+    };
+    let label = tr!("Options that are on: {}", language::list(&names));
+    let open = look::Command::Open(Tab::FigureTwo);
+    let onclick = (cx.availability(open.clone()) == Availability::Enabled).then(|| click(open, on));
+    Some(html! {
+        <button type="button" class="options-on" title={label.clone()} aria-label={label} disabled={onclick.is_none()} {onclick}>{ words }</button>
+    })
 }
 
 /// The four buttons, except those that the host page has locked. *Show me*, the pause at a harm and its replay have their own.

@@ -4,12 +4,17 @@ use player::Commits;
 
 use crate::features::prelude::*;
 
-/// The narrator's words, or else the latest important event.
-pub(super) fn announcements(player: &Player, narration: Option<String>) -> Html {
+/// The headline and the gray line, or else the latest important event. Each has an element of its own, so that a screen reader announces
+/// only the one that has changed.
+pub(super) fn announcements(player: &Player, narration: Option<[String; 2]>) -> Html {
     let caption = &player.caption;
     // A new element is announced even if the text is the same.
-    let key = narration.clone().unwrap_or_else(|| caption.announcement_count().to_string());
-    html! { <div class="unseen" aria-live="polite"><p {key}>{ narration.as_deref().unwrap_or(caption.spoken()) }</p></div> }
+    let count = if narration.is_some() { 0 } else { caption.announcement_count() };
+    let texts = narration.unwrap_or_else(|| [caption.spoken().to_owned(), String::new()]);
+    let paragraph =
+        |(index, text): (usize, String)| html! { <p key={format!("{index} {count} {text}")}>{ text }</p> };
+    let paragraphs = texts.into_iter().enumerate().filter(|(_, text)| !text.is_empty()).map(paragraph);
+    html! { <div class="unseen" aria-live="polite">{ for paragraphs }</div> }
 }
 
 /// The narrator's words about a run that the reader has changed, once it has arrived. A story's clients show its outcomes themselves.

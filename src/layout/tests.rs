@@ -46,7 +46,7 @@ const OPPOSITES: [(&[&str], &[&str]); 11] = [
     (&["Nothing has happened yet."], &[" servers. S"]),
     (&["No client has sent a request yet."], &["asks to set", "Linearizable so far"]),
     (&["Client answers are no longer checked."], &["✓ Linearizability"]),
-    (&["ithout a majority", "needs a majority to win"], &["The others are still a"]),
+    (&["ithout a majority"], &["The others are still a"]),
     (&["No server is running"], &[", leader,"]),
     (&["is broken"], &["will be broken at"]),
 ];

@@ -43,6 +43,7 @@ const click = (page, control) =>
 
 /** The part of the page that changes when something is opened. Without a name here, it is the whole page. */
 const PART = {
+  "an episode and its key moments": ".drawer",
   "an event and its causes": ".drawer",
   "why not": ".drawer",
   "the three roles": async (page) => {
@@ -70,8 +71,13 @@ const PART = {
 /** Everything that can be open, with the steps that open it. */
 const OPEN = {
   "the page as it opens": async () => {},
+  "an episode and its key moments": async (page) => {
+    await click(page, "open-why");
+    await page.locator(".episodes [aria-expanded]").first().click();
+  },
   "an event and its causes": async (page) => {
     await click(page, "open-why");
+    await click(page, "list-events");
     await page.locator(".sentences [data-number], .sentences li").first().click();
   },
   "why not": (page) => page.keyboard.press("w"),

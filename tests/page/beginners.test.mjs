@@ -161,7 +161,7 @@ test("after a wrong answer, the visitor tries it as long as they like, and the l
   await pass(page, 2_000);
   assert.equal((await state(page)).now_us, now_us, "time is left to the visitor");
   await button("Play").click();
-  await shows(page, (root) => root.querySelector(".sentence").innerText.startsWith("S3 has crashed. Only 2 of 5 servers are running."));
+  await shows(page, (root) => root.querySelector(".sentence").innerText.startsWith("Only 2 of 5 servers are running."));
   assert.match(await told(), /You said: 3\./);
   await button("Back to the lesson").click();
   await holds(page, ({ digest }, there) => digest === there, there.digest);

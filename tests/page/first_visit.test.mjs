@@ -12,12 +12,8 @@ test("a new visitor sees an election within ten seconds, at the default speed, a
   const { page, errors } = await open("?seed=1");
   await pass(page, 10_000);
   await page.locator('[data-role="leader"]').waitFor();
-  await page
-    .locator(".sentences")
-    .getByText(/becomes leader of term/)
-    .first()
-    .click();
-  await appears(page, page.locator(".why .source", { hasText: "§5.2" }).locator("visible=true").first());
+  await page.locator(".episodes").getByText("won the first election").click();
+  await appears(page, page.locator(".inside-episode", { hasText: "voted for" }));
   assert.deepEqual(errors, []);
 });
 

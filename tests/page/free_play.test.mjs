@@ -37,13 +37,13 @@ test("a write on the smaller side is overwritten, and its tick survives a new vi
   const page = await play(LAPTOP);
   await control(page, "part").click();
   await control(page, "send").click();
-  await says(page, "leads now");
+  await says(page, "and needs a majority. S1 leads term 2.");
   await control(page, "send").click();
-  await says(page, "Your x←9 is committed. Your x←8 still waits at S3.");
+  await says(page, "Your write x←8 still waits at S3.");
   assert.deepEqual(await receipts(page), ["x←7✓ done", "x←8waiting at S3", "x←9✓ done"]);
   assert.match(await page.locator(".copies").last().textContent(), /x←8: 2 of 5, can't be committed/);
   await control(page, "heal-all").click();
-  await says(page, "Your x←8 was overwritten.");
+  await says(page, "Your write x←8 was overwritten.");
   assert.deepEqual(await page.locator(".logs del").allTextContents(), ["x←8 t1", "x←8 t1"]);
 
   await page.goto(page.url().replace("seed=7", "seed=11"));
@@ -65,15 +65,15 @@ test("on a phone, a stale read pauses the run, and with the rule the read waits"
   await page.locator("[data-try=stale-read] input").tap();
   await page.locator(".tries > button").tap();
   await control(page, "part").tap();
-  await says(page, "both think that they lead");
+  await says(page, "hasn't heard of the new term");
   await server(page, (await state(page)).leader).tap();
   await named(page, "Send here").tap();
   await page.locator(".knows [data-control=close]").tap();
-  await says(page, "Your x←8 is committed.");
+  await says(page, "The answer came after");
   await server(page, 3).tap();
   await named(page, "Read here").tap();
   await page.locator(".knows [data-control=close]").tap();
-  await says(page, "S3 answered “x = 7” after x←8 was done.");
+  await says(page, "S3 answered “x = 7”, although x←8 was already done.");
   assert.deepEqual([(await state(page)).playing, await page.locator("td.harmed").count()], [false, 1]);
   await named(page, "Replay with the rule").press("Enter");
   await says(page, "Split the network → Send x←8");
@@ -94,22 +94,22 @@ test("by keyboard alone, a visitor commits a value of their own, cuts a link, an
   await enter("[data-control=you]");
   assert.deepEqual(await axeFindings(page), []);
   await page.keyboard.type("42\n");
-  await says(page, "Your x←42 is committed.");
-  assert.match(await page.locator(".caption [aria-live]").textContent(), /^Your x←42 is committed/);
+  await says(page, "Your write x←42 is committed.");
+  assert.match(await page.locator(".caption [aria-live]").textContent(), /^Your write x←42 is committed/);
   await tabTo(page, "[data-link]");
   for (const key of ["ArrowDown", "ArrowDown", "Enter"]) await page.keyboard.press(key);
   assert.equal(await page.locator(".link.cut").getAttribute("data-link"), "1-4");
   await enter("[data-server='4']");
   await enter("[data-control=cut-off]");
-  await says(page, "S4 asks for votes, but can't reach a majority.");
+  await says(page, "S4 asks for votes, but can't win.");
   await enter("[data-control=heal-all]");
-  await says(page, "S4 came back with a higher term, so S3 stepped down.");
+  await says(page, "S4 couldn't hear the leader S3, so it began a higher term.");
 });
 
 test("a laptop shows ten entries with their commands", async () => {
   const page = await play(LAPTOP);
   await control(page, "send").click({ clickCount: 9 });
-  await says(page, "Your 9 writes are committed");
+  await says(page, "Your write x←16 is committed");
   const isWhole = await look(page, (root) =>
     [...root.querySelectorAll("[data-log='3'] .cell i")].map((label) => label.scrollWidth <= label.clientWidth),
   );

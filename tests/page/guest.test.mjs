@@ -108,6 +108,9 @@ test("the wheel scrolls the host page until the visitor has clicked into the pla
     for (let i = 0; i < 6; i += 1) await document.querySelector("raft-playground").run("wait 1s");
     await document.querySelector("raft-playground").pause();
   });
+  // A real click would count as clicking into the playground.
+  await page.locator("[data-control=list-events]").dispatchEvent("click");
+  await page.locator(".sentences li").nth(12).waitFor({ state: "attached" });
   await page.evaluate(() => scrollTo(0, 250));
   // All scrollable elements, and the picture.
   const places = await look(page, (root) =>

@@ -193,7 +193,7 @@ test("the focus is always visible, and never trapped", async () => {
     assert.ok(place.seen, `${place.name} shows that it has the keyboard`);
     places.add(place.name);
   }
-  for (const name of ["play", "crash", "open-why", "routine"]) assert.ok(places.has(name), `${name} of ${[...places].join(", ")}`);
+  for (const name of ["play", "crash", "open-why", "list-events"]) assert.ok(places.has(name), `${name} of ${[...places].join(", ")}`);
   assert.deepEqual(errors, []);
 });
 

@@ -64,6 +64,7 @@ const PICTURES = [
     await withoutTimerLabel(page);
     await run(page, "request C1 S1 set x 8; until S1 commit 2; wait 30ms");
     await pause(page);
+    await page.locator("[data-control=list-events]").click();
     const commit = page.locator(".sentences li", { hasText: "S1 commits entry 2" }).first();
     await appears(page, commit);
     await commit.click();

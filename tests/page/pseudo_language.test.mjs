@@ -30,7 +30,7 @@ const STATEMENT = new RegExp(
   [
     ...SWITCHES.map((name) => `^${name.replaceAll("-", "[- ]")}$|(?<=(^|口) )${name}(?=,? 口)`),
     "(^|(?<=口: ))(option|flaw|disk|clock|latency|give-up) [^口]+$|^(set|add|cas|get)$|\\b(crash|restart) (S\\d|leader)",
-    "(?<=口.*: )((from|to) [SC]\\d|[SC]\\d->[SC]\\d)( [A-Z]\\w+)?$",
+    "(?<=口.*: )((from|to) [SC]\\d|[SC]\\d->[SC]\\d)( [A-Z]\\w+)?\\.?$",
     "(?<=口: )set \\w \\d+(?=,)",
   ].join("|"),
   "g",

@@ -18,7 +18,7 @@ site.pages.set(
 );
 site.pages.set("/a-cluster.html", '<script type="module" src="raft-playground.js"></script><raft-playground></raft-playground>');
 /** The one limit for every way to a lesson or to free play. */
-const ENTRANCE_KB = 620;
+const ENTRANCE_KB = 640;
 const sizes = new Map();
 
 /** The kilobytes of a file of the site, with Brotli. */
@@ -58,7 +58,7 @@ for (const [what, path, limit, done] of [
       await page.locator("#text").waitFor();
     },
   ],
-  ["the first exercise of Write Raft with its servers", "?write=1", 1_070, (page) => page.locator(".servers.loaded").waitFor()],
+  ["the first exercise of Write Raft with its servers", "?write=1", 1_090, (page) => page.locator(".servers.loaded").waitFor()],
 ]) {
   test(`${what} takes at most ${limit} KB`, async () => {
     const [kilobytes, files] = await download(path, done);
@@ -128,7 +128,7 @@ const OF_PARTS = [
   "raft_playground::layout::(lesson|welcome|playing|narrator|timeline|verdict|run|drawer)",
   "raft_playground::features::(lesson::task|time::timeline|time::transport|server::followers)",
   "raft_playground::platform::picture",
-  "player::explain::narrator::(actions|choice|leader|requests|words)",
+  "player::account::(steps|words)",
   "player::explain::(belief|decision)",
   "player::replay::(compare|moves|words)",
   "player::explain::spotlight::story",

@@ -56,7 +56,7 @@ test("a request has a wire, travels as a hollow cell, and ends as a full one, an
   await sees('[data-log="1"] td.open', request);
   await sees(".copies", "committed");
   await sees(".receipt.answered.in-focus", request);
-  await sees(".headline", `Your ${request} is committed`);
+  await sees(".headline", `Your write ${request} is committed`);
   assert.equal(await page.locator('.client-wire, [data-log="1"] td.open').count(), 0);
   await sees(".tape", request);
   assert.deepEqual(errors, []);

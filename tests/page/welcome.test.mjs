@@ -83,7 +83,7 @@ test("in free play, a request, a timeout, a crash and a split are one click each
   await page.locator(".island").first().waitFor();
   await button("Heal all").click();
   await button("Details").click();
-  await page.locator(".drawer .sentences").waitFor();
+  await page.locator(".drawer .episodes").waitFor();
   assert.equal(await page.locator(".island").count(), 0);
   assert.deepEqual(errors, []);
 });

@@ -9,6 +9,13 @@ after(stop);
 
 const headlines = (page) => page.locator(".sentences [data-told]").allInnerTexts();
 
+/** Opens the page with the list of all events. */
+async function openEvents(query) {
+  const visit = await open(query);
+  await visit.page.locator("[data-control=list-events]").click();
+  return visit;
+}
+
 /** Runs until some entries are committed, and pauses there. */
 async function untilCommitted(page) {
   await holds(page, (state) => state.servers.some((server) => 2 < server.commit_index));
@@ -16,7 +23,7 @@ async function untilCommitted(page) {
 }
 
 test("an event leads to its moment, its causes and its effects", async () => {
-  const { page, errors } = await open("?seed=7&speed=1/2&load=250");
+  const { page, errors } = await openEvents("?seed=7&speed=1/2&load=250");
   await untilCommitted(page);
   const later = await state(page);
   await page
@@ -46,7 +53,7 @@ test("an event leads to its moment, its causes and its effects", async () => {
 });
 
 test("a short click on the timeline shows the events there at once", async () => {
-  const { page, errors } = await open("?seed=7&speed=5&load=250");
+  const { page, errors } = await openEvents("?seed=7&speed=5&load=250");
   await holds(page, ({ now_us }) => 3_000_000 <= now_us);
   await page.keyboard.press("Space");
   const tape = await page.locator("[data-tape]").boundingBox();
@@ -59,7 +66,7 @@ test("a short click on the timeline shows the events there at once", async () =>
 });
 
 test("the list follows its filters, and heartbeats are optional", async () => {
-  const { page, errors } = await open("?seed=7&speed=1/2&load=250");
+  const { page, errors } = await openEvents("?seed=7&speed=1/2&load=250");
   await untilCommitted(page);
   await page.locator('[data-menu="topic"]').selectOption("elections");
   await shows(page, (root) => !root.querySelector(".sentences").innerText.includes("commits"));
@@ -80,7 +87,7 @@ test("the list follows its filters, and heartbeats are optional", async () => {
 });
 
 test("the list does not move while it is being read", async () => {
-  const { page, errors } = await open("?seed=7&speed=1&load=100");
+  const { page, errors } = await openEvents("?seed=7&speed=1&load=100");
   await aLeader(page);
   await shows(page, (root) => 12 < root.querySelectorAll(".sentences [data-told]").length);
   await page.locator(".sentences").hover();
@@ -104,7 +111,7 @@ test("the list does not move while it is being read", async () => {
 });
 
 test("the arrow keys move between events, and Enter goes to the moment", async () => {
-  const { page, errors } = await open("?seed=7&speed=1/2&load=250");
+  const { page, errors } = await openEvents("?seed=7&speed=1/2&load=250");
   await untilCommitted(page);
   const { events } = await state(page);
   await page.locator('.sentences button[tabindex="0"]').focus();
@@ -127,6 +134,19 @@ test("the arrow keys move between events, and Enter goes to the moment", async (
   assert.ok((await state(page)).events <= events);
   assert.equal(await focused(), lines[1], "the focus stays where it was");
   assert.equal(await page.locator(".sentences button[tabindex='0']").count(), 1);
+  assert.deepEqual(errors, []);
+});
+
+test("an episode has its duration and its messages, and opens into key moments and then into events", async () => {
+  const { page, errors } = await open("?seed=7&speed=1/2&load=0");
+  const election = page.locator(".episodes > ol > li", { hasText: "S3 won the first election" });
+  await appears(page, election);
+  assert.match(await election.innerText(), /It took 185 ms\. Messages sent: \d+ \(4 × RequestVote/);
+  await election.locator("[aria-expanded]").press("Enter");
+  await election.getByRole("button", { name: "S3 starts an election for term 1." }).press("Enter");
+  await holds(page, (state) => !state.playing && state.leader === null);
+  await election.getByRole("button", { name: "All its events" }).press("Enter");
+  await appears(page, page.locator(".sentences li", { hasText: "S3 becomes leader" }));
   assert.deepEqual(errors, []);
 });
 

@@ -2,14 +2,11 @@
 
 mod events;
 
-use std::cell::Cell;
-
 use experiment::{Feed, Item, News};
 use language::translatable;
 use scenario::{Sentence, Weight};
 use sim::{Action, EventKind};
 
-use crate::explain::claims::Said;
 use crate::text;
 
 pub(crate) use events::{arrived, describe_last_step, headline_at, sentence_at};
@@ -21,10 +18,6 @@ pub struct Caption {
     pub verbosity: Verbosity,
     /// Whether the visitor has stepped or jumped here, so that the announcement is about that event.
     pub is_about_step: bool,
-    /// The wall-clock time for which this run has played.
-    pub(crate) played_us: u64,
-    /// The view updates it when it asks the narrator, so that a lesson doesn't download that.
-    pub(crate) said: Cell<Option<Said>>,
     shown: Option<Sentence>,
     /// The latest event, if the caption is still about a more important one.
     waiting: Option<Sentence>,
@@ -143,7 +136,6 @@ impl Caption {
     /// Wall-clock time has passed: captions expire, and the next announcement may be due.
     pub(crate) fn tick(&mut self, elapsed_us: u64) {
         self.is_about_step = false;
-        self.played_us += elapsed_us;
         self.shown_us += elapsed_us;
         self.silent_us += elapsed_us;
         let is_due = |(weight, _): &(Weight, String)| {

@@ -108,7 +108,7 @@ impl Decision {
             Reason::HigherTerm { .. } if self.has_stepped_down() => 4,
             Reason::FollowerMatched { .. } | Reason::CountedVote { .. } | Reason::LearnedCommit { .. } => 4,
             Reason::FollowsLeader { .. } | Reason::TookSnapshot { .. } | Reason::OpenedSession { .. } => 3,
-            Reason::HigherTerm { .. } | Reason::Applied { .. } => 2,
+            Reason::HigherTerm { .. } | Reason::Applied { .. } | Reason::SentEntries { .. } => 2,
             reason if is_decision(&reason) => 5,
             _ => 1,
         };

@@ -1,46 +1,47 @@
-//! Tells the outcome of the visitor's latest action, and why.
-//!
-//! `choice` lists what is true and worth saying, the most important first. A sentence stays for a while as long as it is in that
-//! list. Sentences are values (`claims`), so that a law can check them, and `words` prints them.
+//! The headline of a run without a lesson: which episode it is about, and what it says.
 
-mod actions;
-mod choice;
-mod leader;
-mod requests;
-mod words;
+use sim::Moment;
 
 use crate::Player;
-
-use crate::explain::claims::Said;
-pub use crate::explain::claims::{Headline, Narration, Rule, Why};
-
-/// The wall-clock time for which a sentence stands, unless the visitor acts or it stops being true.
-const MIN_STANDING_US: u64 = 1_500_000;
+use crate::account::words::{Voice, Words, headline};
+use crate::account::{Account, Episode};
 
 impl Player {
-    /// What has become of the request in focus, if that has changed after a moment.
-    pub fn request_narration(&self, since: sim::Moment) -> Option<Narration> {
-        let receipt = self.receipt_in_focus().filter(|receipt| receipt.changed > since)?;
-        requests::narrations(receipt, self).into_iter().next()
+    /// The account of the run up to the cursor. The log of another implementation has none.
+    pub fn account(&self) -> Option<&Account> {
+        Account::of(&self.run)
     }
 
-    /// What the narrator says now, and for how much wall-clock time it has been saying that.
-    pub fn narration(&self) -> (Narration, u64) {
-        let (choices, now_us, about) = (choice::narrations(self), self.caption.played_us, self.last_action());
-        let stays = |said: &Said| {
-            let is_fresh = self.is_playing() && now_us < said.since_us + MIN_STANDING_US;
-            said.about == about
-                && (said.narration == choices[0] || is_fresh && choices.contains(&said.narration))
-        };
-        let said = self.caption.said.get().filter(stays).unwrap_or(Said {
-            narration: choices[0],
-            since_us: now_us,
-            about,
-        });
-        self.caption.said.set(Some(said));
-        (said.narration, now_us - said.since_us)
+    /// When the visitor has acted last. The page's own writes don't count.
+    pub fn last_action(&self) -> Option<Moment> {
+        self.account()?.last_action()
+    }
+
+    /// Makes the episode with this number the subject, until the visitor acts again. `None` leaves the choice to the account.
+    pub fn choose_episode(&mut self, number: Option<u64>) {
+        self.chosen_episode = number.map(|number| (number, self.last_action()));
+    }
+
+    /// Makes the request with this [number](experiment::Receipt::number) the subject.
+    pub fn tap_receipt(&mut self, number: u64) {
+        let episode = self.account().and_then(|account| account.request(number));
+        self.choose_episode(episode.map(|episode| episode.number));
+    }
+
+    /// The episode that the headline, the tally and the frames in the logs are about.
+    pub fn subject(&self) -> Option<&Episode> {
+        let account = self.account()?;
+        let chosen = self.chosen_episode.filter(|(_, action)| *action == account.last_action());
+        chosen.and_then(|(number, _)| account.episode(number)).or_else(|| account.subject())
+    }
+
+    /// The request that is the subject, if one is.
+    pub fn subject_receipt(&self) -> Option<&experiment::Receipt> {
+        Some(&self.subject().filter(|episode| !episode.is_by_page())?.request()?.receipt)
+    }
+
+    /// What the headline says now.
+    pub fn narration(&self, voice: Voice) -> Words {
+        headline(self.subject(), &self.run, voice)
     }
 }
-
-#[cfg(test)]
-mod tests;

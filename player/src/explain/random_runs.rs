@@ -11,7 +11,7 @@ use sim::{
 use crate::Player;
 use crate::servers::all_servers;
 
-pub(super) fn free_play(setup: &Setup) -> Player {
+pub(crate) fn free_play(setup: &Setup) -> Player {
     let mut player = Player::new(Setup::default());
     player.welcome(setup);
     player.play_freely();
@@ -19,14 +19,14 @@ pub(super) fn free_play(setup: &Setup) -> Player {
 }
 
 /// The run at the end of some statements, which `;` separates.
-pub(super) fn after(statements: &str) -> Experiment {
+pub(crate) fn after(statements: &str) -> Experiment {
     let mut run = Experiment::new(Scenario::parse(&statements.replace("; ", "\n")).unwrap()).unwrap();
     run.run(Time::from_micros(60_000_000), 100_000, |run| run.director().has_ended());
     assert!(run.director().has_ended() && run.director().failure().is_none(), "{:?}", run.failures());
     run
 }
 
-pub(super) fn pick<T: Clone>(all: &[T], dice: &mut Dice) -> T {
+pub(crate) fn pick<T: Clone>(all: &[T], dice: &mut Dice) -> T {
     all[dice.below(all.len() as u64) as usize].clone()
 }
 
@@ -35,12 +35,12 @@ fn any_server(world: &World, dice: &mut Dice) -> ServerId {
 }
 
 /// How long the visitor watches between two taps.
-pub(super) fn pause(dice: &mut Dice) -> Duration {
+pub(crate) fn pause(dice: &mut Dice) -> Duration {
     Duration::from_millis(pick(&[0, 15, 40, 120, 350], dice))
 }
 
 /// Presses a button of free play.
-pub(super) fn tap(player: &mut Player, dice: &mut Dice) {
+pub(crate) fn tap(player: &mut Player, dice: &mut Dice) {
     let any = any_server(player.world(), dice);
     let other = any_server(player.world(), dice);
     let leader = player.world().leader().unwrap_or(any);
@@ -78,10 +78,10 @@ pub(super) fn tap(player: &mut Player, dice: &mut Dice) {
 }
 
 /// How many families [`rare_actions`] has.
-pub(super) const FAMILIES: u64 = 10;
+pub(crate) const FAMILIES: u64 = 10;
 
 /// Actions that need *Details*. A run keeps to one family, because all at once would soon leave no working cluster.
-pub(super) fn rare_actions(family: u64, world: &World, dice: &mut Dice) -> Vec<Action> {
+pub(crate) fn rare_actions(family: u64, world: &World, dice: &mut Dice) -> Vec<Action> {
     use ServerAction::*;
     let server = any_server(world, dice);
     let jump = Duration::from_millis(500);
@@ -166,7 +166,7 @@ fn any_option(dice: &mut Dice) -> Setting {
 
 /// Plays a run with the seed's family of actions, some options and, for an odd seed, a flaw. Then it calls `look` after each step of
 /// that run, with the world from before.
-pub(super) fn each_step(seed: u64, look: &mut dyn FnMut(&World, &Experiment)) {
+pub(crate) fn each_step(seed: u64, look: &mut dyn FnMut(&World, &Experiment)) {
     let dice = &mut Dice::new(seed);
     let config = if seed.is_multiple_of(3) { raft::Config::complete() } else { raft::Config::default() };
     let mut player =
@@ -192,6 +192,6 @@ pub(super) fn each_step(seed: u64, look: &mut dyn FnMut(&World, &Experiment)) {
 }
 
 /// The name of a variant.
-pub(super) fn kind(value: &dyn std::fmt::Debug) -> String {
+pub(crate) fn kind(value: &dyn std::fmt::Debug) -> String {
     format!("{value:?}").split(['(', ' ']).next().unwrap().to_owned()
 }

@@ -168,7 +168,7 @@ pub fn roles(world: &World) -> String {
 }
 
 /// The beginning of a text, if servers have crashed.
-fn have_crashed(servers: ServerSet) -> String {
+pub(crate) fn have_crashed(servers: ServerSet) -> String {
     match (servers.len(), text::servers(servers)) {
         (0, _) => String::new(),
         (1, server) => tr!("{server} has crashed.") + language::gap(),
@@ -177,7 +177,7 @@ fn have_crashed(servers: ServerSet) -> String {
 }
 
 /// Whether a follower's log ends before the leader's matchIndex for it, which never decreases (Figure 2).
-pub(super) fn has_forgotten(follower: &Host, leader: &Host) -> bool {
+pub(crate) fn has_forgotten(follower: &Host, leader: &Host) -> bool {
     let mut followers = leader.leading().into_iter().flat_map(|(_, leader)| leader.followers());
     followers.any(|(id, progress)| id == follower.id() && progress.match_index > follower.log().last_index())
 }

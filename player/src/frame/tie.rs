@@ -5,22 +5,22 @@ use raft::{Body, Message};
 use sim::Packet;
 
 use crate::Player;
+use crate::account::{Account, Election};
 
 pub(super) const REST_US: u64 = 2_000_000;
 
-/// Whether the vote of the latest term has split since the visitor's latest action, and each Yes has arrived.
+/// Whether the election that the visitor has caused is at a tie, and each Yes has arrived.
 pub(super) fn is_tied(run: &Experiment) -> bool {
-    let elections = run.chronicle().elections();
-    let Some((moment, _, term)) = elections.split else { return false };
+    let Some(episode) = Account::of(run).and_then(Account::open_election) else { return false };
+    let Some(round) = episode.election().and_then(Election::standing_tie) else { return false };
     let may_count = |packet: &Packet| match packet {
         Packet::Raft(Message { body: Body::RequestVoteReply(reply), .. }) => reply.vote_granted,
         Packet::Raft(Message { body: Body::RequestVote(_), .. }) => true,
         _ => false,
     };
     let world = run.world();
-    run.chronicle().last_action().is_some_and(|action| action <= moment)
-        && world.highest_term() == term
-        && elections.win.is_none_or(|(.., won)| won < term)
+    episode.last_action.is_some()
+        && world.highest_term() == round.term
         && world.hosts().iter().all(|host| host.disk().writing() == 0)
         && !world.flights().any(|(_, flight)| may_count(&flight.packet))
 }

@@ -33,6 +33,12 @@ impl Player {
         }
     }
 
+    /// Goes to a moment, and opens the decision that is made in it, if there is one.
+    pub fn go_to_decision(&mut self, moment: Moment) {
+        self.deselect();
+        self.start_jump(Destination::Moment(moment), Jump { opens_decision: true, ..Jump::default() });
+    }
+
     /// Another press would then start from wherever the search is.
     fn seeks_decision(&self) -> bool {
         matches!(&self.playback.motion, Motion::Jumping(jump) if jump.opens_decision)

@@ -138,7 +138,8 @@ impl Player {
             self.notify(not_found);
         }
         self.arrive(jump.before);
-        if jump.opens_decision && arrival == Arrival::There {
+        let is_decision = self.run.last_decision().is_some_and(|(moment, _)| moment == self.run.moment());
+        if jump.opens_decision && arrival == Arrival::There && is_decision {
             self.playback.decision = Some(self.here());
         }
         if jump.keeps_playing {

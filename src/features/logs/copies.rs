@@ -59,7 +59,7 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
         Some((ServerSet::from_iter([newest.id()]), newest.log().last_index().0))
     };
     let plays = (player.is_free() || player.is_hands_on_task()) && !player.has_guests();
-    let focus = if player.has_scenario() { None } else { player.receipt_in_focus() };
+    let focus = if player.has_scenario() { None } else { player.subject_receipt() };
     let entry = focus.and_then(|receipt| receipt.entries.last());
     let requested = entry.map(|entry| (world.servers_where(&|host| entry.is_in(host)), entry.index.0));
     let waits_for_members =

@@ -3,10 +3,15 @@
 use experiment::Item;
 use raft::{Rule, ServerId};
 use scenario::Topic;
+use sim::Moment;
 
 /// A filter for the list of events.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Filter {
+    /// Whether single events are listed, and not episodes.
+    pub lists_events: bool,
+    /// Only events from the first of these moments to the second.
+    pub span: Option<(Moment, Moment)>,
     /// Only events of this server.
     pub server: Option<ServerId>,
     /// Only events about this topic.
@@ -26,10 +31,13 @@ impl Filter {
     /// Whether an item passes the filter; routine events are filtered elsewhere. Broken guarantees and the
     /// text of a lesson always pass.
     pub fn admits(&self, item: &Item) -> bool {
-        item.topic().is_none_or(|topic| {
-            self.topic.is_none_or(|wanted| wanted == topic)
-                && self.server.is_none_or(|server| item.is_about(server))
-                && self.rule.is_none_or(|rule| item.follows(rule))
-        })
+        let is_in_span =
+            |(first, last): (Moment, Moment)| (first.events..=last.events).contains(&item.moment().events);
+        self.span.is_none_or(is_in_span)
+            && item.topic().is_none_or(|topic| {
+                self.topic.is_none_or(|wanted| wanted == topic)
+                    && self.server.is_none_or(|server| item.is_about(server))
+                    && self.rule.is_none_or(|rule| item.follows(rule))
+            })
     }
 }

@@ -346,6 +346,11 @@ impl Screen {
         self.is_open(Tab::Why) && self.visible(player).shows(Panel::Tab(Tab::Why))
     }
 
+    /// Whether *What happened* can list episodes. Their outlook would give away the answers of homework, and a learner's servers give no reasons.
+    pub(crate) fn offers_episodes(&self, player: &Player) -> bool {
+        player.account().is_some() && !player.hides_forecasts() && !player.has_guests()
+    }
+
     /// Opens the drawer with a panel, unless that is hidden.
     pub(crate) fn open_tab(&mut self, tab: Tab) {
         if self.panels.shows(Panel::Tab(tab)) {

@@ -20,7 +20,10 @@ commands! {
 impl CommandHandler<State> for Command {
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            Command::Routine => screen.filter.routine = !screen.filter.routine,
+            Command::Routine => {
+                screen.filter.routine = !screen.filter.routine;
+                screen.filter.lists_events = true;
+            }
             Command::Filter(filter) => screen.filter = filter,
             Command::CloseCauses => player.spotlight = Spotlight::Off,
         }

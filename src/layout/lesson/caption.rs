@@ -108,7 +108,7 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
             && is_between_steps(player)
             && !player.caption.is_about_step
             && player.caption.verbosity != Verbosity::Nothing;
-        announcements(player, is_narrated.then(|| event(cx)))
+        announcements(player, is_narrated.then(|| [event(cx), String::new()]))
     } else if player.is_hands_on_task() || is_between_steps(player) {
         spoken(player, event(cx))
     } else {

@@ -95,22 +95,26 @@ fn is_true(sentence: &str, subject: Option<ServerId>, run: &Experiment) -> bool 
         "It has every write that was saved" => subject.is_some_and(has_saved_writes),
         "S has crashed" | "S have crashed" => are(Status::Crashed),
         "S is back" | "S is running again" => host(servers[0]).server().is_some(),
-        "The leader sends it what it has missed" => {
-            has_leader && subject.is_some_and(|id| !has_saved_writes(id))
+        "The leader sends S what it has missed" => {
+            let leader = world.leader().map(host);
+            leader.is_some_and(|leader| host(servers[0]).log().end() != leader.log().end())
+        }
+        // The leader may have a newer write on its way.
+        "S has caught up" => are(Status::Follower) && host(servers[0]).log().last_index().0 + 1 >= last.0,
+        "S asks for votes, but can't win" | "S ask for votes, but can't win" => {
+            let could_win = |id: &ServerId| scenario::could_win(world, *id) == Some(true);
+            are(Status::Candidate) && !servers.iter().any(could_win)
         }
         "The cluster goes on as long as its leader reaches a majority"
         | "The others are still a majority" => has_leader && has_majority,
         "There is no leader" | "The first server whose timer runs out asks for votes" => !has_leader,
         "S asks for votes" | "S ask for votes" => are(Status::Candidate),
-        "With the votes of a majority, a candidate becomes the leader"
-        | "If the votes split, they try again" => has_majority,
+        "With the votes of a majority, a candidate becomes the leader" => has_majority,
         "The vote has split, so there is no winner" => !has_leader,
-        "Each server has only one vote" | "Random timers will break the tie" => has_majority && !has_leader,
+        "The servers will try again" => has_majority && !has_leader,
         "S has heard of a later election, and stepped down" => !are(Status::Leader),
         "Only N of N servers are running" | "Only N of N servers is running" => numbers == [running, 5],
-        "Without a majority, no new write gets through" | "A server needs a majority to win an election" => {
-            !has_majority
-        }
+        "Without a majority, nobody can win an election, and no new write gets through" => !has_majority,
         "No server is running" | "A crash by itself clears only the memory, not the disk" => running == 0,
         _ => false,
     }

@@ -1,7 +1,9 @@
-//! The list of events with their reasons, newest first.
+//! *What happened*: the episodes of the run, or else the list of events with their reasons, newest first.
 //!
 //! The list doesn't move while the visitor reads it, because they would lose their place. New items wait behind a button,
 //! or until the visitor clicks on the timeline.
+
+mod episodes;
 
 use experiment::{Item, News};
 use player::servers::all_servers;
@@ -15,7 +17,7 @@ use crate::features::shared::classes::{Extent, term_class};
 use crate::features::shared::context::Slot;
 use crate::features::shared::draw::menu;
 use crate::features::shared::filter::Filter;
-use crate::features::{Command as AnyCommand, why};
+use crate::features::{Command as AnyCommand, time, why};
 use crate::platform::find;
 use crate::platform::listener::Listener;
 use crate::ui::{self, keyed, use_stored};
@@ -26,19 +28,44 @@ use crate::words::{Explained, marked};
 pub struct State {
     /// How many times the visitor has clicked on the timeline or dragged it.
     drags: u32,
+    /// The number of the episode whose key moments are shown.
+    expanded: Option<u64>,
+    /// The run at the moment that the visitor has left for a key moment.
+    left: Option<Box<Experiment>>,
 }
 
 commands! {
     "look", "View" {
         /// Go to the moment of an event, and show its causes and effects. The number is the one in the feed, if known.
         Explain(Moment, Option<u64>) = NAVIGATION;
+        /// Show the key moments of the episode with this number, and make it the subject of the headline. `None` closes it.
+        Expand(Option<u64>);
+        /// Go to a key moment, and open its decision.
+        GoToKeyMoment(Moment) = NAVIGATION;
+        /// Go to the second moment, and list the events since the first.
+        ListEvents(Moment, Moment) = NAVIGATION;
     }
 }
 
 impl CommandHandler<State> for Command {
-    fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {
-        let Command::Explain(moment, number) = self;
-        player.go_and_explain(moment, number);
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
+        match self {
+            Command::Explain(moment, number) => player.go_and_explain(moment, number),
+            Command::Expand(number) => {
+                state.expanded = number;
+                state.left.take_if(|_| number.is_none());
+                player.choose_episode(number);
+            }
+            Command::GoToKeyMoment(moment) => {
+                state.left = Some(Box::new(state.listed_run(&player.run).clone()));
+                player.go_to_decision(moment);
+            }
+            Command::ListEvents(first, last) => {
+                screen.filter = Filter { lists_events: true, span: Some((first, last)), ..Filter::default() };
+                screen.focus(Focus::Control("list-events"));
+                player.go_to_moment(last);
+            }
+        }
     }
 }
 
@@ -47,9 +74,15 @@ impl Feature for State {
         why(&cx.for_feature(), on)
     }
 
-    fn on_event(&mut self, event: &PlayerEvent, _: &mut Player, _: &mut Screen) {
-        if let PlayerEvent::Dragged = event {
-            self.drags = self.drags.wrapping_add(1);
+    fn on_event(&mut self, event: &PlayerEvent, _: &mut Player, screen: &mut Screen) {
+        match event {
+            PlayerEvent::Dragged => self.drags = self.drags.wrapping_add(1),
+            PlayerEvent::RunBegan => {
+                self.expanded = None;
+                self.left = None;
+                screen.filter.span = None;
+            }
+            _ => {}
         }
     }
 }
@@ -141,11 +174,47 @@ impl EventList {
 
 /// The panel.
 fn why(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
+    let has_episodes = cx.screen.offers_episodes(cx.player);
+    let lists_events = !has_episodes || cx.screen.filter.lists_events;
     html! {
         <div role="group" class="why" aria-label={translated("What happened, and why")}>
-            { filters(&cx.view, on) }
+            if has_episodes {
+                { choice_of_list(&cx.view, on) }
+            }
+            if lists_events {
+                { filters(&cx.view, on) }
+            }
             { cx.view.slot(Slot::Causes, on) }
-            <Sentences listed={view(cx, cx.view.extent)} {on} />
+            if lists_events {
+                <Sentences listed={view(cx, cx.view.extent)} {on} />
+            } else {
+                { episodes::list(cx, on) }
+            }
+        </div>
+    }
+}
+
+/// The switch between the episodes and the events, and the way back from the past.
+fn choice_of_list(cx: &ViewContext, on: &Callback<AnyCommand>) -> Html {
+    let filter = cx.screen.filter;
+    let choice = |lists_events: bool, id: &'static str, label: &'static str| {
+        let onclick = click(why::Command::Filter(Filter { lists_events, span: None, ..filter }), on);
+        html! {
+            <button type="button" class="chip" data-control={id} aria-pressed={(filter.lists_events == lists_events).to_string()} {onclick}>
+                { translated(label) }
+            </button>
+        }
+    };
+    let is_in_past = cx.player.run.moment().events < cx.player.run.end().events && !cx.player.is_playing();
+    html! {
+        <div class="heading choice-of-list">
+            <div class="chips" role="group" aria-label={translated("What to list")}>
+                { choice(false, "list-episodes", translatable("Summary")) }
+                { choice(true, "list-events", translatable("All events")) }
+            </div>
+            if is_in_past && !cx.is_locked(time::Command::End) {
+                <button type="button" class="small" onclick={click(time::Command::End, on)}>{ translated("Back to the present") }</button>
+            }
         </div>
     }
 }
@@ -166,6 +235,12 @@ fn filters(cx: &ViewContext, on: &Callback<AnyCommand>) -> Html {
             <div class="chips" role="group" aria-label={translated("Servers")}>
                 for server in servers {
                     { chip(filter, server, on) }
+                }
+                if let Some((first, last)) = filter.span {
+                    <button type="button" class="chip" data-chip="span" title={translated("Show the events of the whole run")}
+                        onclick={click(why::Command::Filter(Filter { span: None, ..filter }), on)}>
+                        { format!("{}–{} s ✕", text::seconds(first.at), text::seconds(last.at)) }
+                    </button>
                 }
                 if let Some(rule) = filter.rule {
                     <button type="button" class="chip" data-chip="rule" title={translated("Show decisions by all rules")}
@@ -275,7 +350,7 @@ fn Sentences(SentencesProps { listed, on }: &SentencesProps) -> Html {
 }
 
 fn empty_text(filter: &Filter) -> &'static str {
-    if filter.server.is_none() && filter.topic.is_none() && filter.rule.is_none() {
+    if filter.server.is_none() && filter.topic.is_none() && filter.rule.is_none() && filter.span.is_none() {
         translated("Nothing has happened yet. Press play, or do something to a server.")
     } else {
         translated("The list has no events of this kind.")
@@ -382,7 +457,7 @@ mod tests {
 
     use super::*;
     use crate::features::shared::options::Options;
-    use crate::features::{Page, cluster, look, server, time};
+    use crate::features::{Page, cluster, look, server};
 
     const S1: ServerId = ServerId::new(1);
 

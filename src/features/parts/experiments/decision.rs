@@ -79,6 +79,7 @@ impl State {
             screen.enter_tab(Tab::Why);
             // It is often a heartbeat, which restarts a timer.
             screen.filter.routine = true;
+            screen.filter.lists_events = true;
             player.go_to_moment(moment);
         }
     }

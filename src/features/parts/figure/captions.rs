@@ -1,8 +1,7 @@
-//! The proposed caption of a step: what was done since the step before, and then the claims of `player::outline` about its picture.
+//! The proposed caption of a step: what was done since the step before, and then what the account says about its picture.
 
 use experiment::Feat;
-use player::decision::Decision;
-use player::outline::Claim;
+use player::account::words::joined;
 use player::servers::{is_any_cut, sides};
 use sim::{Action, ClusterAction, EventKind, Interception, LinkAction, Operation, ServerAction, TimedAction};
 
@@ -151,19 +150,49 @@ pub(super) fn sentences(happened: impl IntoIterator<Item = Told>) -> Vec<String>
     sentences
 }
 
-/// A caption with the latest of what has happened, and with claims about the cursor of a run.
-pub(super) fn caption(
-    mut happened: Vec<String>,
-    claims: &[Claim],
-    run: &Experiment,
-    decision: Option<&Decision>,
-) -> String {
-    const MAX_TOLD: usize = 6;
-    if happened.len() > MAX_TOLD {
-        happened.splice(..happened.len() - MAX_TOLD, ["…".to_owned()]);
+/// The most sentences in a proposed caption.
+pub(super) const MAX_SENTENCES: usize = 3;
+
+/// A caption with what has happened since the step before, and with the most important texts about its picture. It leaves out what the
+/// `previous` caption has said.
+pub(super) fn caption(happened: &[String], picture: &[String], previous: &str) -> String {
+    let is_new = |sentence: &String| sentences_in(previous).all(|earlier| earlier != *sentence);
+    let mut own: Vec<String> = picture.iter().flat_map(|text| sentences_in(text)).filter(is_new).collect();
+    own.truncate(MAX_SENTENCES - usize::from(!happened.is_empty()));
+    let room = MAX_SENTENCES - own.len();
+    let mut context: Vec<String> = happened.iter().flat_map(|text| sentences_in(text)).collect();
+    if context.len() > room {
+        let rest = context.split_off(room - 1);
+        context.push(in_one_sentence(&rest));
     }
-    happened.extend(claims.iter().map(|claim| claim.words(run, decision)));
-    happened.join(language::gap())
+    if context.is_empty() && own.is_empty() {
+        return tr!("Time passes.");
+    }
+    joined(context.into_iter().chain(own))
+}
+
+/// The sentences of a text in any of our languages.
+pub(super) fn sentences_in(text: &str) -> impl Iterator<Item = String> {
+    let parts = text.split_inclusive(". ").flat_map(|part| part.split_inclusive('。'));
+    parts.map(|sentence| sentence.trim().to_owned()).filter(|sentence| !sentence.is_empty())
+}
+
+/// Several short sentences as one, with semicolons. Of many, only the latest are kept.
+fn in_one_sentence(sentences: &[String]) -> String {
+    const MAX_CLAUSES: usize = 4;
+    let latest = &sentences[sentences.len().saturating_sub(MAX_CLAUSES)..];
+    let clause = |(index, sentence): (usize, &String)| {
+        let clause = sentence.trim_end_matches(['.', '。']);
+        // A name, such as S1, keeps its capital.
+        let is_word =
+            clause.chars().nth(1).is_some_and(|second| second == ' ' || second.is_ascii_lowercase());
+        if index > 0 && is_word && clause.is_char_boundary(1) {
+            clause[..1].to_lowercase() + &clause[1..]
+        } else {
+            clause.to_owned()
+        }
+    };
+    tr!("{}.", latest.iter().enumerate().map(clause).collect::<Vec<_>>().join(translated("; ")))
 }
 
 /// A title for a run that has come this far. It stands above each question, so it must not give an answer away.

@@ -1,7 +1,8 @@
 //! Editing a figure, and taking it elsewhere.
 
 use player::SessionSource;
-use player::outline::Claim;
+use player::account::words::Voice;
+use player::account::words::caption::{about_cursor, rules_off};
 
 use super::editor::Editor;
 use super::model::Step;
@@ -282,9 +283,10 @@ fn sheet_of_moment(player: &Player) -> Sheet {
     let mut caption = match player.current_line().and_then(|line| line.statement.prose()) {
         Some(text) if player.is_at_step() => lesson_line(text.as_str()),
         _ if player.is_free_play() => {
-            let since = player.last_action().unwrap_or(player.beginning());
-            let claims = [Claim::of_flaws(player.world()), Claim::at(&player.run, since, None)].concat();
-            captions::caption(Vec::new(), &claims, &player.run, None)
+            let subject = player.subject().map(|episode| episode.words(&player.run, Voice::Reader));
+            let picture = subject
+                .map_or_else(|| about_cursor(&player.run, None), |words| vec![words.headline, words.detail]);
+            captions::caption(&rules_off(player.world()), &picture, "")
         }
         _ => player::roles(player.world()),
     };

@@ -1,11 +1,9 @@
 //! A figure while it is edited.
 
-use player::outline::Outcome;
-
 use super::draft::Draft;
 use super::model::{Facts, Figure, Step};
 use super::pictures::{Still, letter};
-use super::recording::Recording;
+use super::recording::{Outcome, Recording};
 use super::script;
 use crate::features::prelude::*;
 
@@ -51,7 +49,8 @@ impl Editor {
                 .unwrap_or(recording.opening);
             let room = (MAX_PROPOSED - 1).min(MAX_STEPS.saturating_sub(figure.steps.len()));
             let frozen = has_frozen.then(|| recording.changes[cursor].moment);
-            let proposed = recording.outline.steps_after(known, frozen, room);
+            let last_change = recording.last_visible_change;
+            let proposed = recording.whole().0.steps_after(known, frozen, last_change, room);
             draft.proposed = recording.changes.last().map(|last| last.moment);
             figure.steps.extend(proposed.into_iter().map(Step::at));
         }
@@ -68,11 +67,11 @@ impl Editor {
             return Vec::new();
         }
         let steps = || self.figure.steps.iter().chain(self.figure.removed.iter().map(|(_, step)| step));
-        let outcomes = self.recording.outline.outcomes_after(self.recording.opening).iter();
-        let mut left_out: Vec<&Outcome> =
-            outcomes.filter(|outcome| steps().all(|step| step.moment != outcome.moment)).collect();
-        left_out.dedup_by_key(|outcome| outcome.moment);
-        left_out
+        self.recording
+            .outcomes
+            .iter()
+            .filter(|outcome| steps().all(|step| step.moment != outcome.moment))
+            .collect()
     }
 
     /// What keeps the figure from leaving: the first question that lacks something, with the index of its step.
@@ -105,7 +104,9 @@ impl Editor {
     pub(super) fn point_at(&mut self, change: usize) {
         self.cursor = change.min(self.recording.changes.len() - 1);
         let moment = self.recording.changes[self.cursor].moment;
-        let previous = self.figure.steps.iter().map(|step| step.moment).rfind(|other| *other < moment);
+        let steps = self.figure.steps.iter().zip(&self.facts);
+        let previous =
+            steps.map(|(step, facts)| (step.moment, &*facts.caption)).rfind(|(other, _)| *other < moment);
         self.preview = Some(Facts::of(previous, &Step::at(moment), None, &mut self.recording));
     }
 

@@ -1,7 +1,7 @@
 //! A figure: what its author has chosen, and what follows from that in the run.
 
+use player::account::words::caption::about_cursor;
 use player::decision::Decision;
-use player::outline::Claim;
 
 use super::captions::{self, Told};
 use super::own_question::{OWN, OwnQuestion};
@@ -113,17 +113,20 @@ impl Figure {
 
     /// The facts of each step.
     pub(super) fn facts(&self, recording: &mut Recording) -> Vec<Facts> {
-        let moment = |index: usize| self.steps.get(index).map(|step| step.moment);
-        let of = |(index, step): (usize, &Step)| {
-            Facts::of(index.checked_sub(1).and_then(moment), step, moment(index + 1), recording)
-        };
-        self.steps.iter().enumerate().map(of).collect()
+        let mut all: Vec<Facts> = Vec::new();
+        for (index, step) in self.steps.iter().enumerate() {
+            let previous = all.last().map(|facts| (self.steps[index - 1].moment, &*facts.caption));
+            let next = self.steps.get(index + 1).map(|step| step.moment);
+            all.push(Facts::of(previous, step, next, recording));
+        }
+        all
     }
 }
 
 impl Facts {
+    /// `before` is the moment of the previous step, with its proposed caption.
     pub(super) fn of(
-        previous: Option<Moment>,
+        before: Option<(Moment, &str)>,
         step: &Step,
         next: Option<Moment>,
         recording: &mut Recording,
@@ -131,12 +134,13 @@ impl Facts {
         /// With more sentences before the next step, a question would be a guess.
         const MAX_PREMISES: usize = 6;
         let moment = step.moment;
+        let previous = before.map(|(moment, _)| moment);
         let deeds = recording.deeds_between(moment, next.unwrap_or(moment));
         let coming = captions::sentences(deeds.iter().filter_map(|deed| deed.told.clone()));
         let sets_scene = previous.is_none() && moment == recording.opening;
         let decision = if sets_scene { None } else { recording.decision_at(moment) };
         let since = previous.unwrap_or(Moment { events: moment.events.saturating_sub(1), ..moment });
-        let mut caption = proposed_caption(previous, moment, decision.as_ref(), recording);
+        let mut caption = proposed_caption(before, moment, decision.as_ref(), recording);
         let of_lesson = step.stop.and_then(|stop| recording.stops.get(stop)?.still.clone());
         let has_clients = recording.has_clients();
 
@@ -177,39 +181,26 @@ impl Facts {
 }
 
 fn proposed_caption(
-    previous: Option<Moment>,
+    before: Option<(Moment, &str)>,
     moment: Moment,
     decision: Option<&Decision>,
     recording: &mut Recording,
 ) -> String {
-    let happened = match previous {
-        Some(previous) => captions::sentences(between(previous, moment, recording)),
+    let happened = match before {
+        Some((previous, _)) => captions::sentences(between(previous, moment, recording)),
         None => recording.rules_off.clone(),
     };
-    let since = previous.unwrap_or(moment);
-    // Any other step says too little without the state of the cluster.
-    let has_point = recording
-        .outline
-        .outcomes_after(since)
-        .iter()
-        .any(|outcome| outcome.moment == moment || outcome.cause == Some(moment));
-    let run = &recording.at(moment).run;
-    let mut claims = Claim::at(run, since, decision);
-    if !has_point {
-        let mut situation = Claim::of_situation(run);
-        situation.retain(|claim| !claims.contains(claim));
-        claims.extend(situation);
-    }
-    captions::caption(happened, &claims, run, decision)
+    let picture = about_cursor(&recording.at(moment).run, decision);
+    captions::caption(&happened, &picture, before.map_or("", |(_, caption)| caption))
 }
 
 /// The actions between two steps, and among them the lasting outcomes that have no step of their own.
 fn between(previous: Moment, moment: Moment, recording: &Recording) -> impl Iterator<Item = Told> {
-    let outcomes =
-        recording.outline.outcomes_after(previous).iter().take_while(|outcome| outcome.moment < moment);
-    let skipped = outcomes
-        .filter(|outcome| outcome.is_lasting())
-        .map(|outcome| (outcome.moment, Told::Other(outcome.sentence())));
+    let skipped = recording
+        .outcomes
+        .iter()
+        .filter(|outcome| outcome.is_lasting && previous < outcome.moment && outcome.moment < moment)
+        .map(|outcome| (outcome.moment, Told::Other(outcome.sentence.clone())));
     let deeds = recording
         .deeds_between(previous, moment)
         .iter()

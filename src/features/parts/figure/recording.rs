@@ -1,12 +1,14 @@
 //! The run that a figure is made of: a copy in which every action is the author's.
 
 use experiment::{Destination, News};
+use player::account::words::Voice;
+use player::account::words::caption::rules_off;
+use player::account::{Account, Episode, KeyMoment};
 use player::decision::Decision;
-use player::outline::{Claim, Outline};
 use player::traffic::is_routine;
-use raft::Term;
+use raft::{LogIndex, Term};
 use scenario::{Line, QuizQuestion, Scenario, Statement};
-use sim::{Action, ServerAction, TimedAction};
+use sim::{Action, ServerAction, Status, TimedAction};
 
 use super::captions::Told;
 use super::pictures::Still;
@@ -37,7 +39,13 @@ pub(super) struct Recording {
     pub(super) questions: Vec<QuizQuestion>,
     /// The start, each action and decision, and the moment at which the author has paused among messages.
     pub(super) changes: Vec<Change>,
-    pub(super) outline: Outline,
+    /// The moment at which the run ends.
+    end: Moment,
+    /// The role and the end of the log of each server, and the last moment with an action or a change of those.
+    look: Vec<(Status, (Term, LogIndex))>,
+    pub(super) last_visible_change: Moment,
+    /// The moments after the opening that deserve a step, in the order of time.
+    pub(super) outcomes: Vec<Outcome>,
     /// The calm before the author's first action.
     pub(super) opening: Moment,
     /// A sentence for each rule that is off at some time.
@@ -64,10 +72,21 @@ pub(super) struct Deed {
     pub(super) told: Option<Told>,
 }
 
+/// A key moment that deserves a step.
+#[derive(Clone)]
+pub(super) struct Outcome {
+    pub(super) moment: Moment,
+    pub(super) sentence: String,
+    /// Whether a later picture would be a riddle without it, because it has changed who leads, or what is committed.
+    pub(super) is_lasting: bool,
+}
+
 /// A moment that looks different from the one before.
 pub(super) struct Change {
     pub(super) moment: Moment,
     pub(super) leader: Option<(ServerId, Term)>,
+    /// Whether a step of the run ends at this very moment, unlike at the start or in a pause.
+    is_step: bool,
 }
 
 impl Recording {
@@ -95,10 +114,10 @@ impl Recording {
         let source = run.scenario().clone();
         let lesson = player.current_lesson().map(|lesson| lesson.name);
         let mut player = Player::new(source.setup.clone());
-        player.begin(
-            Experiment::new(Scenario::new(None, source.setup.clone(), names(&source)))
-                .map_err(|_| TOO_LONG)?,
-        );
+        let mut copy = Experiment::new(Scenario::new(None, source.setup.clone(), names(&source)))
+            .map_err(|_| TOO_LONG)?;
+        copy.attach(Box::new(Account::complete()));
+        player.begin(copy);
         let opening = player.run.moment();
         let mut recording = Recording {
             player,
@@ -109,17 +128,21 @@ impl Recording {
             questions,
             deeds: Vec::new(),
             changes: Vec::new(),
-            outline: Outline::default(),
+            end: run.moment(),
+            look: Vec::new(),
+            last_visible_change: opening,
+            outcomes: Vec::new(),
             opening,
             rules_off: Vec::new(),
             flawed_since: None,
             digests: Vec::new(),
         };
-        recording.note_change();
+        recording.note_change(false);
         recording.note_flaws();
         actions.into_iter().for_each(|timed| recording.repeat(timed));
         recording.play_to(run.moment());
         recording.opening = recording.find_opening();
+        recording.outcomes = recording.find_outcomes();
         if lesson.is_none() && author.run.moment() <= run.moment() {
             recording.note_pause(author.run.moment());
         }
@@ -128,20 +151,33 @@ impl Recording {
 
     /// The player, at this moment.
     pub(super) fn at(&mut self, moment: Moment) -> &Player {
+        let is_step = self.is_step(moment);
         let run = &mut self.player.run;
         if run.moment() != moment {
             run.seek(moment);
         }
         // A keyframe lacks the events of its step, which have the message of a decision.
-        if run.happened().is_empty() && self.outline.is_beat(moment) && run.go(Destination::Back).is_ok() {
+        if run.happened().is_empty() && is_step && run.go(Destination::Back).is_ok() {
             while run.moment().events < moment.events && run.step() {}
         }
         &self.player
     }
 
+    fn is_step(&self, moment: Moment) -> bool {
+        self.changes
+            .get(self.change_at(moment))
+            .is_some_and(|change| change.moment == moment && change.is_step)
+    }
+
+    /// The run at its end, with the account of all of it.
+    pub(super) fn whole(&mut self) -> (&Account, &Experiment) {
+        let run = &self.at(self.end).run;
+        (Account::of(run).expect("the copy has got one"), run)
+    }
+
     /// The decision that is made at this very moment.
     pub(super) fn decision_at(&mut self, moment: Moment) -> Option<Decision> {
-        if self.outline.is_beat(moment) { Decision::latest(&self.at(moment).run) } else { None }
+        if self.is_step(moment) { Decision::latest(&self.at(moment).run) } else { None }
     }
 
     /// The digest of the world, if the run has this moment. Each key that the author presses asks for it.
@@ -179,6 +215,17 @@ impl Recording {
         &self.deeds[index(from)..index(until)]
     }
 
+    fn find_outcomes(&mut self) -> Vec<Outcome> {
+        let opening = self.opening;
+        let (account, run) = self.whole();
+        let outcome = |(episode, key): (&Episode, &KeyMoment)| Outcome {
+            moment: key.moment,
+            sentence: episode.key_moment_in_words(key, run, Voice::Reader),
+            is_lasting: episode.has_lasting_effect(key),
+        };
+        account.outcomes_after(opening).into_iter().map(outcome).collect()
+    }
+
     fn find_opening(&self) -> Moment {
         use sim::ClusterAction::{GiveUp, Request};
         use sim::Setting::Flaw;
@@ -205,46 +252,68 @@ impl Recording {
         let run = &mut self.player.run;
         // It was possible in the same run.
         let _ = run.act(timed.action.clone());
-        self.outline.note(run);
         self.deeds.push(Deed { told: Told::of(&timed, run), timed });
-        self.note_change();
+        self.note_change(true);
+        self.last_visible_change = self.player.run.moment();
         self.note_flaws();
     }
 
     fn play_to(&mut self, moment: Moment) {
         while self.player.world().events() < moment.events && self.player.run.step() {
-            if self.outline.note(&self.player.run) {
-                self.note_change();
+            if has_something_to_see(&self.player.run) {
+                self.note_change(true);
+                self.note_look();
             }
         }
         self.player.run.rest_until(moment.at);
     }
 
-    fn note_change(&mut self) {
+    fn note_change(&mut self, is_step: bool) {
         let world = self.player.world();
         let moment = Moment::of(world);
         let leader = world.leader().and_then(|leader| Some((leader, world.host(leader)?.term())));
         if let Err(place) = self.changes.binary_search_by_key(&moment, |change| change.moment) {
-            self.changes.insert(place, Change { moment, leader });
+            self.changes.insert(place, Change { moment, leader, is_step });
         }
     }
 
     fn note_pause(&mut self, moment: Moment) {
         let world = self.at(moment).world();
         if world.flights().any(|(_, flight)| !is_routine(&flight.packet, world)) {
-            self.note_change();
+            self.note_change(false);
+        }
+    }
+
+    fn note_look(&mut self) {
+        let look: Vec<_> =
+            self.player.world().hosts().iter().map(|host| (host.status(), host.log().end())).collect();
+        if look != self.look {
+            self.look = look;
+            self.last_visible_change = self.player.run.moment();
         }
     }
 
     fn note_flaws(&mut self) {
-        for claim in Claim::of_flaws(self.player.world()) {
+        for sentence in rules_off(self.player.world()) {
             self.flawed_since.get_or_insert(self.player.run.moment());
-            let sentence = claim.words(&self.player.run, None);
             if !self.rules_off.contains(&sentence) {
                 self.rules_off.push(sentence);
             }
         }
     }
+}
+
+/// Whether the latest step is one at which *Step* stops, or a key moment.
+fn has_something_to_see(run: &Experiment) -> bool {
+    let now = run.moment();
+    let is_key_moment = |account: &Account| {
+        account
+            .episodes()
+            .rev()
+            .any(|episode| episode.key_moments.last().is_some_and(|key| key.moment == now))
+    };
+    run.last_decision().is_some_and(|(moment, _)| moment == now)
+        || Account::of(run).is_some_and(is_key_moment)
 }
 
 /// The `name` lines of a scenario, which its sentences rely on.

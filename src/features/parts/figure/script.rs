@@ -106,7 +106,7 @@ pub(super) fn read(recording: &mut Recording) -> Figure {
     if figure
         .steps
         .last()
-        .is_some_and(|last| last.moment < end && recording.outline.changes_after(last.moment))
+        .is_some_and(|last| last.moment < end && last.moment < recording.last_visible_change)
     {
         figure.steps.push(Step::at(end));
     }

@@ -11,6 +11,7 @@ use super::command::Edit;
 use super::editor::Editor;
 use super::model::{Facts, Step};
 use super::pictures::{self, letter};
+use super::recording::Outcome;
 use crate::control::icon;
 use crate::features::prelude::*;
 use crate::features::shared::draw::icon;
@@ -55,11 +56,11 @@ pub(super) fn view(cx: &Cx, on: &Callback<Command>) -> Html {
 fn left_out(editor: &Editor, on: &Callback<Command>) -> Html {
     const MAX_LISTED: usize = 100;
     let outcomes = editor.left_out();
-    let item = |outcome: &&player::outline::Outcome| {
+    let item = |outcome: &&Outcome| {
         let add = Do::AddAt(editor.recording.change_at(outcome.moment));
         html! {
             <button type="button" data-control="figure-add-outcome" onclick={click(add, on)}>
-                <span>{ outcome.sentence() }</span>{ " " }<small>{ format!("{} s", text::seconds(outcome.moment.at)) }</small>
+                <span>{ &outcome.sentence }</span>{ " " }<small>{ format!("{} s", text::seconds(outcome.moment.at)) }</small>
             </button>
         }
     };

@@ -1,6 +1,10 @@
 //! What the picture shows of a server's knowledge, and of its decision.
 
+use std::sync::Arc;
+
 use experiment::Heard;
+use player::account::words::Voice;
+use player::account::{Episode, Kind};
 use player::belief::{Belief, Grounds};
 use player::decision::{Comparison, Decision, Letter, Side};
 use player::knowledge::{Knowledge, Peer};
@@ -35,7 +39,7 @@ pub(crate) fn of(host: &Host, decision: Option<&Decision>, opened: Moment, playe
         let Heard { term, role, .. } = Heard::of(message, Time::ZERO);
         knowledge.heard.push(Peer { id: message.from, term, role });
     }
-    let (headline, detail) = decision.sentence();
+    let (headline, detail) = handled_message(decision, player).unwrap_or_else(|| decision.sentence());
     Sight {
         knowledge,
         opened,
@@ -48,6 +52,15 @@ pub(crate) fn of(host: &Host, decision: Option<&Decision>, opened: Moment, playe
         cells: cells(decision),
         changes: decision.changes.clone(),
     }
+}
+
+/// If the step has brought a message that the visitor has handled, *Step* says what *Play* says about it.
+fn handled_message(decision: &Decision, player: &Player) -> Option<(String, String)> {
+    let is_it = |episode: &&Arc<Episode>| {
+        matches!(episode.kind, Kind::Message(_)) && episode.end == Some(decision.moment)
+    };
+    let words = player.account()?.episodes().rfind(is_it)?.words(&player.run, Voice::Visitor);
+    Some((words.headline, words.detail))
 }
 
 /// The sight of a figure's step, if its author has chosen one. It takes a replay, so the `earlier` one stays for its moment.

@@ -25,8 +25,8 @@ fn seeds() -> impl Iterator<Item = Page> {
 }
 
 fn said(page: &Page) -> String {
-    let (headline, why) = page.player.narration().0.words(false, &page.player);
-    format!("{headline} {why}")
+    let words = page.player.narration(player::account::words::Voice::Visitor);
+    format!("{} {}", words.headline, words.gray_line())
 }
 
 #[track_caller]
@@ -76,68 +76,68 @@ fn check(feat: Feat, words: &str) {
         assert_eq!(page.screen.ticks(&page.player).iter().count(), 0, "seed {}", page.player.seed());
         press(&mut page, recipe(feat));
         says(&mut page, words);
-        assert!(page.screen.ticks(&page.player).contains(feat), "seed {}", page.player.seed());
+        until(&mut page, |page| page.screen.ticks(&page.player).contains(feat));
     }
 }
 
 #[test]
 fn a_write_is_committed() {
-    check(Feat::Commit, "Your x←8 is committed. A majority has it");
+    check(Feat::Commit, "counted copies on 3 of 5 servers, a majority");
 }
 
 #[test]
 fn a_crashed_leader_is_replaced() {
-    check(Feat::NewLeader, "has won the election");
+    check(Feat::NewLeader, "without a working leader");
 }
 
 #[test]
 fn a_split_gives_two_leaders() {
-    check(Feat::TwoLeaders, "both think that they lead");
+    check(Feat::TwoLeaders, "hasn't heard of the new term, and still leads");
 }
 
 #[test]
 fn the_write_of_the_smaller_side_is_overwritten() {
-    check(Feat::Overwritten, "Your x←8 was overwritten. It was never committed.");
+    check(Feat::Overwritten, "Your write x←8 was overwritten. It was stored only on");
 }
 
 #[test]
 fn three_candidates_split_the_vote() {
-    check(Feat::SplitVote, "The vote has split");
+    check(Feat::SplitVote, "is a tie, so it has no winner");
 }
 
 #[test]
 fn a_candidate_that_has_missed_a_write_cannot_win() {
-    check(Feat::CannotWin, "lacks x←8");
+    check(Feat::CannotWin, "lacks entry 2, so its log is too old to win");
 }
 
 #[test]
 fn a_crash_of_all_servers_loses_nothing() {
-    check(Feat::CrashAll, "Your x←8 is committed");
+    check(Feat::CrashAll, "Your write x←8 is committed");
 }
 
 #[test]
 fn a_returning_server_deposes_the_leader() {
-    check(Feat::Deposed, "came back with a higher term");
+    check(Feat::Deposed, "so it began a higher term");
 }
 
 #[test]
 fn a_repeated_request_runs_twice() {
-    check(Feat::RunsTwice, "Your x←8 has run twice");
+    check(Feat::RunsTwice, "Your write x←8 has run 2 times");
 }
 
 #[test]
 fn an_entry_that_a_majority_has_is_replaced() {
-    check(Feat::FigureEight, "A majority had your x←8");
+    check(Feat::FigureEight, "Your write x←8 was on a majority");
 }
 
 #[test]
 fn without_the_majority_rule_a_confirmed_write_is_lost() {
-    check(Feat::LostWrite, "Now it is lost");
+    check(Feat::LostWrite, "now it is lost");
 }
 
 #[test]
 fn without_the_check_a_read_is_stale() {
-    check(Feat::StaleRead, "answered “x = 7” after x←8 was done");
+    check(Feat::StaleRead, "answered “x = 7”, although x←8 was already done");
 }
 
 #[test]
@@ -146,7 +146,7 @@ fn the_first_election_is_on_the_timeline() {
         update(&mut page, time::Command::Scrub(Time::ZERO));
         until(&mut page, |page| page.player.world().now() == Time::ZERO);
         press(&mut page, &[Play]);
-        says(&mut page, "Its timer ran out, so it asked for votes, and a majority said yes");
+        says(&mut page, "for votes in term 1");
     }
 }
 
@@ -158,7 +158,7 @@ fn start_again_shows_why_an_election_starts() {
             said(&page),
             "The servers have just started, without a leader. The first server whose timer runs out asks for votes."
         );
-        says(&mut page, "Its timer ran out");
+        says(&mut page, "won the first election");
     }
 }
 
@@ -170,7 +170,7 @@ fn followers_learn_of_a_commit_later() {
     for mut page in seeds() {
         press(&mut page, &[Send]);
         until(&mut page, |page| aware(page) == 1);
-        says(&mut page, "The followers learn that one message later");
+        says(&mut page, "Your write x←8 is committed");
         until(&mut page, |page| aware(page) == 5);
     }
 }
@@ -198,7 +198,7 @@ fn a_log_gets_three_terms_while_another_stays_short() {
 fn a_follower_catches_up() {
     for mut page in seeds() {
         press(&mut page, &[Crash(First(1)), Send, Send, Send, DONE, Restart(First(1))]);
-        says(&mut page, "all that it lacked, from entry 2 on");
+        says(&mut page, "stored entries 2–4");
         assert_eq!(logs(&page), [["x←7", "x←8", "x←9", "x←10"]; 5]);
     }
 }
@@ -207,9 +207,10 @@ fn a_follower_catches_up() {
 fn writes_wait_for_a_majority() {
     for mut page in seeds() {
         press(&mut page, &[Crash(First(1)), Crash(First(2)), Crash(First(3)), Send, Send, Send, Send]);
-        says(&mut page, "Your 4 writes wait at");
+        says(&mut page, "reaches only 2 of 5 servers");
         press(&mut page, &[Restart(First(1))]);
-        says(&mut page, "Your 4 writes are committed");
+        says(&mut page, "Your write x←11 is committed");
+        until(&mut page, |page| fates(page) == [Fate::Done; 4]);
     }
 }
 
@@ -222,7 +223,7 @@ fn the_last_write_of_a_crashed_leader_stays_in_its_log_until_it_is_overwritten()
             &mut page,
             &[Pause, Send, ALONE, CrashLeader, Play, NEW_LEADER, ALONE, Send, DONE, Restart(First(0))],
         );
-        says(&mut page, "Your x←8 was overwritten");
+        says(&mut page, "Your write x←8 was overwritten");
     }
 }
 
@@ -232,7 +233,7 @@ fn terms_climb_without_a_majority() {
         let term = page.player.world().highest_term().0;
         press(&mut page, &[Crash(First(1)), Crash(First(2)), CrashLeader]);
         until(&mut page, |page| term + 2 <= page.player.world().highest_term().0);
-        assert!(said(&page).ends_with("Each new try raises the term."));
+        says(&mut page, "nobody can win an election, and no new write gets through. So far: 3 attempts");
     }
 }
 
@@ -240,7 +241,7 @@ fn terms_climb_without_a_majority() {
 fn a_write_on_each_side_gives_the_classic_scene() {
     for mut page in seeds() {
         press(&mut page, &[Split, Send, NEW_LEADER, Send, DONE]);
-        says(&mut page, "Your x←9 is committed. Your x←8 still waits at");
+        says(&mut page, "Your write x←8 still waits at");
         assert_eq!(logs(&page).iter().filter(|log| **log == ["x←7", "x←8"]).count(), 2);
         press(&mut page, &[Heal]);
         until(&mut page, |page| fates(page) == [Fate::Overwritten, Fate::Done]);
@@ -252,11 +253,12 @@ fn a_write_on_each_side_gives_the_classic_scene() {
 #[test]
 fn a_slow_first_write_after_a_split_still_goes_to_the_old_leader() {
     let mut page = visit("seed=7");
-    says(&mut page, "has won the election");
+    says(&mut page, "won the first election");
     press(&mut page, &[Split]);
-    says(&mut page, "both think that they lead");
+    says(&mut page, "and still leads term 1");
     press(&mut page, &[Send, Send]);
-    says(&mut page, "Your x←2 is committed. Your x←1 still waits at");
+    says(&mut page, "Your write x←1 still waits at");
+    assert!(said(&page).starts_with("Your write x←2 is committed."));
 }
 
 #[test]
@@ -266,7 +268,7 @@ fn ten_quick_taps_are_ten_entries_in_order() {
             update(&mut page, stage::Command::Send);
             update(&mut page, time::Command::Pass(FRAME_US));
         }
-        says(&mut page, "Your 10 writes are committed, up to x←17");
+        says(&mut page, "Your write x←17 is committed");
         assert!(logs(&page).contains(&(7..=17).map(|value| format!("x←{value}")).collect()));
     }
 }
@@ -275,7 +277,7 @@ fn ten_quick_taps_are_ten_entries_in_order() {
 fn a_read_at_a_new_leader_says_why_it_waits_and_blocks_nothing() {
     let mut page = free_play(7);
     press(&mut page, &[CrashLeader, NEW_LEADER, ReadHere(Second)]);
-    says(&mut page, "must first commit a write: send one");
+    says(&mut page, "must first commit a write. Send one.");
     press(&mut page, &[Send]);
     until(&mut page, |page| fates(page) == [Fate::Done; 2]);
 }
@@ -284,10 +286,10 @@ fn a_read_at_a_new_leader_says_why_it_waits_and_blocks_nothing() {
 fn a_follower_sends_you_on_and_without_a_leader_refuses() {
     let mut page = free_play(7);
     press(&mut page, &[SendHere(First(1))]);
-    says(&mut page, "Your x←8 is committed. S4 wasn't the leader, and sent you on to S3.");
+    says(&mut page, "The answer came after 63 ms. S4 redirected it to S3.");
     update(&mut page, cluster::Command::StartAgain);
     update(&mut page, stage::Command::Send);
-    says(&mut page, "S1 has refused your x←9");
+    says(&mut page, "Your write x←9 was refused by S1");
 }
 
 #[test]
@@ -298,7 +300,7 @@ fn a_stale_read_is_found_after_more_stranded_writes_than_there_are_clients() {
     press(&mut page, &[NEW_LEADER, Send, DONE, ReadHere(First(0))]);
     until(&mut page, |page| page.player.is_at_harm());
     assert!(page.player.run.judges().violations().is_empty(), "the checker keeps its limits");
-    assert!(said(&page).starts_with("S3 answered “x = 7” after x←43 was done"));
+    assert!(said(&page).starts_with("S3 answered “x = 7”, although x←43 was already done"));
 }
 
 #[test]
@@ -385,7 +387,7 @@ fn exactly_once_has_no_tick_without_sessions() {
     let mut page = free_play(7);
     assert!(shown(&page).contains("– Exactly Once"));
     press(&mut page, recipe(Feat::RunsTwice));
-    says(&mut page, "has run twice");
+    says(&mut page, "has run 2 times");
     assert!(shown(&page).contains("✕ Exactly Once") && shown(&page).contains("– Linearizability"));
 }
 
@@ -399,15 +401,15 @@ fn a_reader_who_changes_a_scenario_gets_the_narrator() {
     update(&mut page, lesson::Command::Next);
     until(&mut page, |page| page.player.sentence().is_some() && !page.player.is_moving());
     press(&mut page, &[CrashLeader, Play]);
-    says(&mut page, "has won the election");
-    assert!(shown(&page).contains("has won the election"));
+    says(&mut page, "won term 2");
+    assert!(shown(&page).contains("won term 2"));
 }
 
 #[test]
 fn a_server_that_restarts_while_it_is_cut_off_is_not_promised_its_entries() {
     let mut page = free_play(7);
     press(&mut page, &[Pause, CutOff(First(1)), Crash(First(1)), Play, Send, DONE, Restart(First(1))]);
-    assert!(said(&page).starts_with("The leader S3 is cut off from S4."));
+    assert_eq!(said(&page), "S4 is running again. S3 is the leader.");
 }
 
 #[test]
@@ -415,21 +417,21 @@ fn the_figure_of_each_thing_to_try_has_its_point_in_a_step() {
     let points = |feat| -> &[&str] {
         match feat {
             Feat::Commit => &["appends x←8", "commits x←8"],
-            Feat::NewLeader => &["starts an election", "It has the votes of"],
+            Feat::NewLeader => &["starts an election", "It had the votes of"],
             Feat::TwoLeaders => &["and still leads term"],
-            Feat::Overwritten => &["hasn't committed x←8", "commits x←9", "x←8 was never committed"],
-            Feat::SplitVote => &["The vote has split"],
-            Feat::CannotWin => &["but is shorter", "no majority among the running servers"],
-            Feat::CrashAll => &["No server is running", "has every committed entry"],
-            Feat::Deposed => &["can get no answer", "and steps down"],
-            Feat::RunsTwice => &["sends x←8 again", "has now run 2 times"],
+            Feat::Overwritten => &["appends x←8", "commits x←9", "so it was never committed"],
+            Feat::SplitVote => &["is a tie"],
+            Feat::CannotWin => &["but is shorter", "its log lacked entry"],
+            Feat::CrashAll => &["No server is running", "won term"],
+            Feat::Deposed => &["so it began a higher term"],
+            Feat::RunsTwice => &["sends x←8 again", "has run 2 times"],
             Feat::FigureEight => &[
-                "hasn't committed x←9",
-                "counts copies only for its own term",
-                "A majority had x←8, but it was never committed",
+                "appends x←9",
+                "counts only the copies of its own term's entries",
+                "x←8 was on a majority, yet a leader replaced it",
             ],
-            Feat::LostWrite => &["switches a rule of Raft off", "so it is lost"],
-            _ => &["switches a rule of Raft off", "That is out of date"],
+            Feat::LostWrite => &["switches a rule of Raft off", "now it is lost"],
+            _ => &["switches a rule of Raft off", "although x←8 was already done"],
         }
     };
     for &feat in Feat::ALL {

@@ -43,7 +43,7 @@ impl ReceiptsView {
         }
         let player = inputs.player;
         let (mut shown, focus, mut more) =
-            (player.receipts(), player.receipt_in_focus().map(|receipt| receipt.number), 0);
+            (player.receipts(), player.subject_receipt().map(|receipt| receipt.number), 0);
         while MAX_SHOWN < shown.len() {
             let rank = |index: &usize| {
                 let receipt = shown[*index];

@@ -6,19 +6,22 @@ use pictures::Show;
 
 /// The scenes of the designs, each with what some step must say.
 const SCENES: [(&str, &[&str]); 14] = [
-    ("eyes", &["S3 hasn't committed x←8", "S3 hasn't heard of the new term", "S2 commits x←9"]),
-    ("figure-7", &["S1 becomes leader of term 8. It has the votes of"]),
-    ("figure-8d", &["counts copies only for its own term", "A majority had x←2, but it was never committed"]),
-    ("figure-8e", &["counts copies only for its own term", "S1 commits entries 1"]),
-    ("joint", &["it needs a majority of both lists"]),
-    ("no", &["S1 refuses S5", "S2 refuses S5", "S3 refuses S5"]),
-    ("one-way", &["S3 hasn't committed x←8", "can't hear a majority"]),
-    ("overwritten", &["S3 deletes entries 2", "was never committed"]),
-    ("sides", &["S3 hasn't heard of the new term", "No side of the split has a majority"]),
-    ("snapshot", &["S1 has a snapshot"]),
-    ("stale", &["switches a rule of Raft off", "That is out of date: x←8 was done"]),
-    ("step", &["S4's log is longer, but ends in an older term", "deletes entries 2", "S1 commits x←11"]),
-    ("tie", &["S5 voted for S1. S4 voted for S2. The vote has split"]),
+    ("eyes", &["S3 reaches only 2 of 5", "S3 hasn't heard of the new term", "S2 commits x←9"]),
+    ("figure-7", &["S1 won term 8", "It had the votes of"]),
+    (
+        "figure-8d",
+        &["counts copies only for its own term", "x←2 was on a majority, yet a leader replaced it"],
+    ),
+    ("figure-8e", &["counts copies only for its own term", "x←2 is committed"]),
+    ("joint", &["needs a majority of both the old and the new members"]),
+    ("no", &["The logs of S1 and S5 are too old to win", "refuses to vote for S5"]),
+    ("one-way", &["S3 appends x←8", "can't hear the replies of a majority"]),
+    ("overwritten", &["S3 deletes x←8", "commits x←11"]),
+    ("sides", &["S2 won term 2", "Nobody can win an election until a link heals"]),
+    ("snapshot", &["S3 lacks entry 4"]),
+    ("stale", &["switches a rule of Raft off", "although x←8 was already done"]),
+    ("step", &["S4 asked for votes, too, but couldn't win", "S4 deletes x←8", "S1 commits x←11"]),
+    ("tie", &["the votes have split: 2 for S1 and 2 for S2"]),
     ("timers", &["S1 starts an election"]),
 ];
 
@@ -65,27 +68,36 @@ fn restriction() -> Page {
 
 #[test]
 fn the_figure_of_each_scene_has_its_point_in_a_step() {
+    let mut missing = Vec::new();
     for (name, points) in SCENES {
         let mut page = scene(name);
-        points.iter().for_each(|point| _ = step_with(&mut page, point));
+        let all = captions(&mut page);
+        missing.extend(
+            points
+                .iter()
+                .filter(|point| !all.concat().contains(*point))
+                .map(|point| format!("{name}: no “{point}” in {all:#?}")),
+        );
     }
+    assert!(missing.is_empty(), "{}", missing.join("\n"));
 }
 
 #[test]
 fn a_refused_vote_is_a_step_with_its_request_and_its_reason() {
     let mut page = restriction();
-    let step = step_with(&mut page, "refuses S2 its vote");
+    let step = step_with(&mut page, "refuses to vote for S2");
     let drawn = picture(&mut page, step);
     assert!(["Vote", "log behind", ">candidate<"].iter().all(|words| drawn.contains(words)), "{drawn}");
 }
 
 #[test]
-fn each_refusal_that_a_caption_counts_is_drawn() {
-    let mut page = figure_of("state S1 term 1\nstate S2 S3 S4 S5 term 1 log 1\ntimeout S1\nwait 60ms");
-    let step = step_with(&mut page, "S2, S3, S4 and S5 have refused it for its log");
-    let drawn = picture(&mut page, step);
-    let in_flight = drawn.matches("data-message").count();
-    assert!(drawn.matches("past refuses").count() + in_flight >= 4, "{drawn}");
+fn a_plain_write_shows_the_request_the_copies_the_commit_and_the_answer() {
+    let mut page = played("seed=7", "send; 300");
+    let points =
+        ["A client sends x←8", "first follower to store x←8", "commits x←8", "The answer came after"];
+    let steps = points.map(|words| step_with(&mut page, words));
+    assert!(steps.is_sorted_by(|one, next| one < next), "{:#?}", captions(&mut page));
+    assert_eq!(steps[3], captions(&mut page).len() - 1, "no late reply follows the answer");
 }
 
 #[test]
@@ -98,8 +110,7 @@ fn a_snapshot_is_seen_to_be_sent_and_installed_although_entries_follow() {
 #[test]
 fn a_server_that_catches_up_is_first_seen_with_its_short_log() {
     let mut page = played("seed=5", "crash S1; send; send; send; send; 200; restart S1; 400");
-    let [back, caught_up] =
-        ["S1 restarts", "Now S1 has the same log"].map(|words| step_with(&mut page, words));
+    let [back, caught_up] = ["S1 restarts", "S1 caught up"].map(|words| step_with(&mut page, words));
     let moment = editor(&mut page).figure.steps[back].moment;
     assert!(back < caught_up && editor(&mut page).recording.at(moment).world().hosts()[0].log().len() == 1);
 }
@@ -118,7 +129,7 @@ fn each_stop_of_step_is_on_the_timeline() {
 #[test]
 fn a_step_as_its_server_knows_it_looks_so_in_the_picture_and_for_the_reader() {
     let mut page = restriction();
-    let step = step_with(&mut page, "refuses S2 its vote");
+    let step = step_with(&mut page, "refuses to vote for S2");
     update(&mut page, Do::Edit(step, Edit::ToggleKnown));
     assert!(picture(&mut page, step).contains("as-known"));
     let mut reader = follow_link(&mut page);
@@ -138,10 +149,11 @@ fn a_step_as_its_server_knows_it_looks_so_in_the_picture_and_for_the_reader() {
 fn a_long_run_lists_each_outcome_that_is_left_out_and_a_click_adds_it() {
     let mut page =
         played("seed=7", &["timeout S1; 300; send; 100; timeout S2; 300; send; 100"; 3].join("; "));
-    let left_out: Vec<_> = editor(&mut page).left_out().into_iter().copied().collect();
-    let told =
-        [captions(&mut page), left_out.iter().map(|outcome| outcome.sentence()).collect()].concat().concat();
-    assert!((2..=7).all(|term| told.contains(&format!("becomes leader of term {term}"))), "{told}");
+    let left_out: Vec<_> = editor(&mut page).left_out().into_iter().cloned().collect();
+    let told = [captions(&mut page), left_out.iter().map(|outcome| outcome.sentence.clone()).collect()]
+        .concat()
+        .concat();
+    assert!((2..=7).all(|term| told.contains(&format!("won term {term}"))), "{told}");
     let add = Do::AddAt(editor(&mut page).recording.change_at(left_out[0].moment));
     update(&mut page, add);
     assert_eq!(
@@ -168,5 +180,21 @@ fn figure_8_ends_with_a_caption_that_its_picture_bears_out() {
     let mut page = visit("scenario=log-figure-8");
     update(&mut page, Do::Open);
     let last = captions(&mut page).pop().unwrap();
-    assert!(last.ends_with("Now S1 has the same log as S5.") && !last.contains("wait"), "{last}");
+    assert!(last.contains("S1 caught up with the leader S5") && !last.contains("wait"), "{last}");
+}
+
+#[test]
+fn a_proposed_caption_has_at_most_three_sentences_and_repeats_none_of_the_one_before() {
+    use super::super::captions::{MAX_SENTENCES, sentences_in};
+    let long_run =
+        played("seed=7", &["timeout S1; 300; send; send; crash S4; 100; restart S4; 100"; 3].join("; "));
+    for mut page in SCENES.into_iter().map(|(name, _)| scene(name)).chain([restriction(), long_run]) {
+        let all = captions(&mut page);
+        let sentences: Vec<Vec<String>> = all.iter().map(|caption| sentences_in(caption).collect()).collect();
+        assert!(sentences.iter().all(|caption| caption.len() <= MAX_SENTENCES), "{all:#?}");
+        assert!(
+            sentences.windows(2).all(|pair| pair[1].iter().all(|sentence| !pair[0].contains(sentence))),
+            "{all:#?}"
+        );
+    }
 }

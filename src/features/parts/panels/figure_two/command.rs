@@ -18,7 +18,14 @@ impl CommandHandler<State> for Command {
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         let Command::ChooseRule(server, rule) = self;
         if let Some(&Firing { moment, number, .. }) = player.run.firings().last(server, rule) {
-            screen.filter = Filter { server: Some(server), rule: Some(rule), topic: None, ..screen.filter };
+            screen.filter = Filter {
+                lists_events: true,
+                span: None,
+                server: Some(server),
+                rule: Some(rule),
+                topic: None,
+                ..screen.filter
+            };
             player.explain(moment, Some(number));
             player.go_to_event(moment);
         }

@@ -1,0 +1,262 @@
+//! The account of a run: what has happened, why, and how long it took, as a list of [`Episode`]s.
+//!
+//! The headline, *What happened*, figures and screen readers all choose from this list. Nothing else decides what a stretch of a run
+//! is about. The account is a watcher of the run, so it is in every keyframe, and is the same however a moment is reached.
+//!
+//! | module | decides |
+//! | --- | --- |
+//! | `episode` | when an episode of each kind begins and ends, and what it records |
+//! | `outlook` | whether an open episode can finish with the present links and logs |
+//! | `subject` | which episode the headline is about |
+//! | `steps` | which moments become the steps of a figure |
+//! | [`words`] | how all of that is said |
+
+mod counts;
+mod episode;
+mod leadership;
+mod outlook;
+mod steps;
+mod subject;
+pub mod words;
+
+use std::sync::Arc;
+
+use experiment::{Experiment, Extension, ObservedStep};
+use raft::{Reason, ServerId, Time};
+use sim::{EventKind, Moment};
+
+pub use counts::{MessageCounts, MessageKind};
+use episode::actions::Actions;
+pub use episode::actions::{Author, Deed, Effect};
+pub use episode::election::{Campaign, Election, ElectionOutcome, Round};
+pub use episode::membership::MembershipChange;
+pub use episode::message::{Delivery, HandledMessage};
+pub use episode::repair::Repair;
+pub use episode::request::{Commit, Request};
+pub use episode::{Cause, Episode, KeyMoment, Kind, Milestone};
+use leadership::Leaders;
+pub use outlook::{Hindrance, Obstacle, Outlook, Remedy};
+
+/// How many closed episodes an account keeps, besides the open ones.
+const MAX_CLOSED: usize = 64;
+/// Only a visitor who holds message after message gets this many open episodes.
+const MAX_OPEN: usize = 128;
+
+/// The episodes of a run up to a moment.
+#[derive(Clone, PartialEq)]
+pub struct Account {
+    /// In the order in which they began. Keyframes share the episodes that haven't changed.
+    episodes: Vec<Arc<Episode>>,
+    /// How many episodes have begun.
+    count: u64,
+    /// How many elections have been won.
+    wins: u64,
+    is_bounded: bool,
+    /// The latest step.
+    now: Moment,
+    /// All messages before the step that is being read.
+    sent: MessageCounts,
+    actions: Actions,
+    leaders: Leaders,
+    /// How many violations the judges had found before this step.
+    violations: usize,
+}
+
+/// A run is printed with all its watchers, and the episodes would only repeat its events.
+impl std::fmt::Debug for Account {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(formatter, "Account of {} episodes", self.count)
+    }
+}
+
+impl Default for Account {
+    /// The account of servers that have just started, and so need an election.
+    fn default() -> Account {
+        let mut account = Account {
+            episodes: Vec::new(),
+            count: 0,
+            wins: 0,
+            is_bounded: true,
+            now: Moment { events: 0, at: Time::ZERO },
+            sent: MessageCounts::default(),
+            actions: Actions::default(),
+            leaders: Leaders::default(),
+            violations: 0,
+        };
+        account.begin(Kind::Election(Election::without_leader(Time::ZERO)), Cause::Start);
+        account
+    }
+}
+
+impl Account {
+    /// An account that keeps all episodes, for the limited run of a figure.
+    pub fn complete() -> Account {
+        Account { is_bounded: false, ..Account::default() }
+    }
+
+    /// The account at the cursor of a run. The log of another implementation has none.
+    pub fn of(run: &Experiment) -> Option<&Account> {
+        run.extension()
+    }
+
+    /// Gives a run its account, unless it has one.
+    pub(crate) fn attach_to(run: &mut Experiment) {
+        if Account::of(run).is_none() && run.world().setup().trace.is_none() {
+            run.attach(Box::new(Account::default()));
+        }
+    }
+
+    /// The episodes, in the order in which they began.
+    pub fn episodes(&self) -> impl DoubleEndedIterator<Item = &Arc<Episode>> + Clone {
+        self.episodes.iter()
+    }
+
+    /// The episode with this [number](Episode::number), unless it was dropped.
+    pub fn episode(&self, number: u64) -> Option<&Episode> {
+        self.episodes().map(Arc::as_ref).find(|episode| episode.number == number)
+    }
+
+    /// The episodes that haven't ended, the latest first.
+    pub fn open_episodes(&self) -> impl Iterator<Item = &Episode> {
+        self.episodes().rev().map(Arc::as_ref).filter(|episode| episode.is_open())
+    }
+
+    /// How many old episodes were dropped to save memory.
+    pub fn dropped(&self) -> u64 {
+        self.count - self.episodes.len() as u64
+    }
+
+    /// How many elections have been won since the start of the run.
+    pub fn wins(&self) -> u64 {
+        self.wins
+    }
+
+    /// All messages that were sent since the start of the run.
+    pub fn messages(&self) -> MessageCounts {
+        self.sent
+    }
+
+    /// The messages that were sent during an episode, whether or not they belong to it.
+    pub fn messages_during(&self, episode: &Episode) -> MessageCounts {
+        episode.sent_at_end.unwrap_or(self.sent).since(episode.sent_at_start)
+    }
+
+    fn begin(&mut self, kind: Kind, cause: Cause) -> &mut Episode {
+        let last_action = match &cause {
+            Cause::Action(deed) => deed.by_visitor(),
+            Cause::Episode { number } => self.episode(*number).and_then(|episode| episode.last_action),
+            Cause::Start | Cause::Timer => None,
+        };
+        self.count += 1;
+        self.episodes.push(Arc::new(Episode {
+            number: self.count,
+            start: self.now,
+            end: None,
+            cause,
+            last_action,
+            key_moments: Vec::new(),
+            kind,
+            sent_at_start: self.sent,
+            sent_at_end: None,
+        }));
+        Arc::make_mut(self.episodes.last_mut().expect("it was just added"))
+    }
+
+    /// Lets `change` update each episode that `is_it`. It returns whether the episode ends with this step.
+    fn update(&mut self, is_it: &dyn Fn(&Episode) -> bool, change: &mut dyn FnMut(&mut Episode) -> bool) {
+        for episode in self.episodes.iter_mut().filter(|episode| is_it(episode)) {
+            let episode = Arc::make_mut(episode);
+            if change(episode) {
+                episode.close(self.now, self.sent);
+            }
+        }
+    }
+
+    /// Records something that is over within this step.
+    fn record(&mut self, kind: Kind, cause: Cause) {
+        let (now, sent) = (self.now, self.sent);
+        self.begin(kind, cause).close(now, sent);
+    }
+
+    /// Later violations of a property usually follow from its first one.
+    fn note_violations(&mut self, step: &ObservedStep) {
+        let violations = step.judges.violations();
+        for index in std::mem::replace(&mut self.violations, violations.len())..violations.len() {
+            if violations[..index].iter().all(|earlier| earlier.property != violations[index].property) {
+                self.record(Kind::Violation { index }, self.actions.cause_of_step(self.now));
+            }
+        }
+    }
+
+    /// Drops old episodes: first the page's own writes, and then the oldest.
+    fn drop_oldest(&mut self) {
+        for (is_open, max) in [(false, MAX_CLOSED), (true, MAX_OPEN)] {
+            while self.episodes().filter(|episode| episode.is_open() == is_open).count() > max {
+                // A lone election can stay open for ever, and must not be forgotten.
+                let may_go = |episode: &Episode| {
+                    episode.is_open() == is_open && !(is_open && episode.election().is_some())
+                };
+                let candidates = self.episodes().enumerate().filter(|(_, episode)| may_go(episode));
+                let oldest = candidates.min_by_key(|(_, episode)| (!episode.is_by_page(), episode.latest()));
+                let Some((index, _)) = oldest else { break };
+                self.episodes.remove(index);
+            }
+        }
+    }
+}
+
+/// Whether an event can begin or end an episode. Heartbeats and their replies are only counted.
+fn is_eventful(event: &EventKind) -> bool {
+    match event {
+        EventKind::Explained { reason, .. } => {
+            !matches!(reason, Reason::SentHeartbeat { .. } | Reason::MatchedLeader { .. })
+        }
+        EventKind::Sent { packet, .. }
+        | EventKind::Arrived { packet, .. }
+        | EventKind::Lost { packet, .. } => packet.client().is_some(),
+        _ => true,
+    }
+}
+
+impl Extension for Account {
+    /// *Step* also stops where a leader sends a new entry, and where a message arrives that the visitor has handled.
+    fn observe(&mut self, step: &ObservedStep<'_>) -> Option<ServerId> {
+        let action = match &step.happened.first()?.kind {
+            EventKind::Acted(action) => Some(action),
+            _ => None,
+        };
+        self.now = Moment::of(step.world);
+        let deed = action.and_then(|action| self.note_action(action, step));
+        let mut stop = self.note_messages(deed.as_ref(), step);
+        let is_eventful = step.happened.iter().any(|event| is_eventful(&event.kind));
+        if is_eventful {
+            let was_led = self.leaders;
+            self.note_failures(step);
+            self.note_elections(deed.as_ref(), step);
+            self.note_membership(deed.as_ref(), step);
+            self.note_repairs(&was_led, step);
+            stop = stop.or(self.note_requests(deed.as_ref(), step));
+        }
+        self.note_violations(step);
+        if self.is_bounded && self.episodes.len() > MAX_CLOSED && (is_eventful || stop.is_some()) {
+            self.drop_oldest();
+        }
+        self.sent.count(step);
+        stop
+    }
+
+    fn duplicate(&self) -> Box<dyn Extension> {
+        Box::new(self.clone())
+    }
+}
+
+/// The reasons that the servers have given in a step.
+fn reasons<'a>(step: &ObservedStep<'a>) -> impl Iterator<Item = (ServerId, Reason)> + Clone + 'a {
+    step.happened.iter().filter_map(|event| match event.kind {
+        EventKind::Explained { server, reason } => Some((server, reason)),
+        _ => None,
+    })
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,234 @@
+//! Actions: who has done them, which of them are episodes, and which one is the cause of a later change.
+
+use experiment::{ObservedStep, is_decision};
+use raft::{Reason, ServerId, ServerSet};
+use sim::{
+    Action, Client, ClusterAction, EventKind, Host, LinkAction, MessageAction, Moment, ServerAction, Setup,
+    World,
+};
+
+use super::{Cause, Kind};
+use crate::account::leadership::heard_leader;
+use crate::account::{Account, reasons};
+use crate::run::is_first_write;
+use crate::servers::{all_servers, available, cut, listeners};
+
+/// An action with its moment and its author.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Deed {
+    /// The moment after it.
+    pub moment: Moment,
+    /// What was done.
+    pub action: Action,
+    /// Who has done it.
+    pub author: Author,
+}
+
+/// Who has done an action.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Author {
+    /// The visitor, or the host page for them.
+    Visitor,
+    /// A line of the scenario.
+    Scenario,
+    /// The page, which sends a few writes so that there is something to see.
+    Page,
+}
+
+/// What an action has done at once.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[expect(missing_docs, reason = "each variant explains its fields")]
+pub enum Effect {
+    /// There is nothing to add to the action itself.
+    None,
+    /// A server has decided something because of it.
+    Decided { server: ServerId, reason: Reason },
+    /// These followers can't hear the leader, although a majority can.
+    CannotHear { followers: ServerSet, leader: ServerId },
+    /// These followers hear the leader, but their replies don't reach it.
+    CannotReply { followers: ServerSet, leader: ServerId },
+    /// The only cut links are between followers.
+    BetweenFollowers,
+    /// No link is cut any more.
+    AllHealed,
+    /// The last server that was running has crashed.
+    AllCrashed,
+}
+
+/// What the account remembers of the actions so far.
+#[derive(Clone, PartialEq, Default, Debug)]
+pub(crate) struct Actions {
+    /// The latest action.
+    latest: Option<Deed>,
+    /// When the visitor has acted last.
+    by_visitor: Option<Moment>,
+    /// The latest request. If its client is busy, its episode begins later.
+    pub(crate) latest_request: Option<Deed>,
+    connections: [Connections; Setup::MAX_SERVERS as usize],
+}
+
+/// How a server takes part in the cluster, and which action has last changed that.
+#[derive(Clone, PartialEq, Default, Debug)]
+struct Connections {
+    is_down: bool,
+    lacks_majority: bool,
+    cut_from: ServerSet,
+    cut_to: ServerSet,
+    changed_by: Option<Deed>,
+}
+
+impl Deed {
+    pub(crate) fn by_visitor(&self) -> Option<Moment> {
+        (self.author == Author::Visitor).then_some(self.moment)
+    }
+}
+
+impl Actions {
+    /// Whether the latest action has handled a single message.
+    pub(crate) fn is_about_message(&self) -> bool {
+        self.latest.as_ref().is_some_and(|deed| matches!(deed.action, Action::Message(..)))
+    }
+
+    /// The action of this step, if it is one.
+    pub(crate) fn cause_of_step(&self, now: Moment) -> Cause {
+        self.latest.clone().filter(|deed| deed.moment == now).map_or(Cause::Timer, Cause::Action)
+    }
+
+    /// The action that has last stopped or started a server, changed its links, or taken or restored its majority.
+    pub(crate) fn last_to_change(&self, server: ServerId) -> Cause {
+        self.connections[usize::from(server.number()) - 1]
+            .changed_by
+            .clone()
+            .map_or(Cause::Timer, Cause::Action)
+    }
+
+    fn note_connections(&mut self, deed: &Deed, world: &World) {
+        for (host, known) in world.hosts().iter().zip(&mut self.connections) {
+            let id = host.id();
+            let others = |is_cut: &dyn Fn(ServerId) -> bool| {
+                world.servers_where(&|other| other.id() != id && is_cut(other.id()))
+            };
+            let now = Connections {
+                is_down: host.server().is_none() || host.is_paused(),
+                lacks_majority: !world.reaches_majority(id),
+                cut_from: others(&|other| world.link(other, id).cut),
+                cut_to: others(&|other| world.link(id, other).cut),
+                changed_by: known.changed_by.clone(),
+            };
+            if now != *known {
+                *known = Connections { changed_by: Some(deed.clone()), ..now };
+            }
+        }
+    }
+
+    /// Whether a button has recorded this action besides its own (`taps.rs`).
+    fn is_part_of_tap(&self, action: &Action, step: &ObservedStep) -> bool {
+        let now = step.world.now();
+        let same_instant = self.latest.as_ref().filter(|latest| latest.moment.at == now);
+        match (action, same_instant.map(|latest| &latest.action)) {
+            (Action::Cluster(ClusterAction::GiveUp(client)), _) => Client::is_one_shot(*client),
+            (Action::Message(_, MessageAction::Drop), Some(Action::Server(_, ServerAction::CrashSynced))) => {
+                true
+            }
+            (
+                Action::Message(_, MessageAction::Deliver),
+                Some(Action::Cluster(ClusterAction::Request { .. })),
+            ) => step.happened.iter().any(
+                |event| matches!(&event.kind, EventKind::Arrived { packet, .. } if packet.client().is_some()),
+            ),
+            _ => false,
+        }
+    }
+}
+
+impl Account {
+    /// When the visitor has acted last.
+    pub fn last_action(&self) -> Option<Moment> {
+        self.actions.by_visitor
+    }
+
+    /// Returns the action as a deed, unless it only sets the scene or belongs to the action before it.
+    pub(crate) fn note_action(&mut self, action: &Action, step: &ObservedStep) -> Option<Deed> {
+        let sets_scene = matches!(action, Action::Server(_, ServerAction::SetState(_)));
+        if sets_scene || self.actions.is_part_of_tap(action, step) {
+            return None;
+        }
+        let deed = Deed { moment: self.now, action: action.clone(), author: self.author_of(action, step) };
+        self.actions.latest = Some(deed.clone());
+        self.actions.by_visitor = deed.by_visitor().or(self.actions.by_visitor);
+        let has_changed_members =
+            || reasons(step).any(|(_, reason)| matches!(reason, Reason::ChangedMembership { .. }));
+        match action {
+            // These have episodes of their own kinds.
+            Action::Cluster(ClusterAction::Request { .. }) => {
+                self.actions.latest_request = Some(deed.clone())
+            }
+            Action::Cluster(ClusterAction::ChangeMembership { .. }) if has_changed_members() => {}
+            Action::Message(..) => {}
+            _ => {
+                self.actions.note_connections(&deed, step.world);
+                let kind = Kind::Action { action: action.clone(), effect: effect_of(action, step) };
+                self.record(kind, Cause::Action(deed.clone()));
+            }
+        }
+        Some(deed)
+    }
+
+    fn author_of(&self, action: &Action, step: &ObservedStep) -> Author {
+        match *action {
+            _ if step.is_scripted => Author::Scenario,
+            Action::Cluster(ClusterAction::Request { client: World::START_PAGE, .. }) => Author::Page,
+            Action::Cluster(ClusterAction::Request { client, operation, .. })
+                if self.actions.latest.is_none() && is_first_write(client, operation) =>
+            {
+                Author::Page
+            }
+            _ => Author::Visitor,
+        }
+    }
+
+    pub(crate) fn note_failures(&mut self, step: &ObservedStep) {
+        for event in step.happened {
+            if let EventKind::Stopped { server, .. } | EventKind::CouldNotRead { server, .. } = event.kind {
+                self.record(
+                    Kind::Failure { server, event: event.kind.clone() },
+                    self.actions.cause_of_step(self.now),
+                );
+            }
+        }
+    }
+}
+
+fn effect_of(action: &Action, step: &ObservedStep) -> Effect {
+    match action {
+        Action::Links(_, LinkAction::Cut | LinkAction::Heal)
+        | Action::Cluster(ClusterAction::Partition(_)) => effect_of_links(step.world),
+        Action::Server(_, ServerAction::Crash | ServerAction::CrashSynced)
+            if step.world.hosts().iter().all(|host| host.server().is_none()) =>
+        {
+            Effect::AllCrashed
+        }
+        _ => {
+            let decisions = reasons(step).filter(|(_, reason)| is_decision(reason));
+            decisions.last().map_or(Effect::None, |(server, reason)| Effect::Decided { server, reason })
+        }
+    }
+}
+
+fn effect_of_links(world: &World) -> Effect {
+    if cut(world).next().is_none() {
+        return Effect::AllHealed;
+    }
+    let Some(leader) = heard_leader(world).map(Host::id) else { return Effect::None };
+    let deaf = available(world, all_servers(world)).difference(listeners(world, leader));
+    let mute = listeners(world, leader).difference(world.peers(leader));
+    if !deaf.is_empty() {
+        Effect::CannotHear { followers: deaf, leader }
+    } else if !mute.is_empty() {
+        Effect::CannotReply { followers: mute, leader }
+    } else if cut(world).all(|(from, to)| from != leader && to != leader) {
+        Effect::BetweenFollowers
+    } else {
+        Effect::None
+    }
+}

@@ -1,0 +1,367 @@
+//! Elections and step-downs.
+//!
+//! An election opens when no majority hears a leader, or when a server asks for votes. It closes with a win, or when the leader has
+//! prevailed: a majority hears it, and nobody challenges it any more.
+
+use experiment::ObservedStep;
+use raft::{Duration, Reason, Refusal, ServerId, ServerSet, Term, Time};
+use sim::{Action, ClusterAction, EventKind, Host, ServerAction, Status, World};
+
+use super::actions::Deed;
+use super::{Cause, Episode, Kind, Milestone};
+use crate::account::leadership::{Leaders, heard_leader, is_challenger};
+use crate::account::outlook::{self, Obstacle};
+use crate::account::{Account, reasons};
+
+/// How many rounds an election keeps. Its totals include the earlier ones.
+const MAX_ROUNDS: usize = 6;
+
+/// An election, which can take several terms.
+#[derive(Clone, PartialEq, Default, Debug)]
+pub struct Election {
+    /// Its latest rounds.
+    pub rounds: Vec<Round>,
+    /// In how many terms a server has asked for votes.
+    pub terms: u32,
+    /// How often a server has asked for votes, not counting pre-votes.
+    pub campaigns: u32,
+    /// How often a server has asked for pre-votes.
+    pub pre_votes: u32,
+    /// How many rounds were ties.
+    pub ties: u32,
+    /// The server that has last asked for votes or pre-votes.
+    pub last_candidate: Option<ServerId>,
+    /// The latest campaign that couldn't win because of its log.
+    pub stale_campaign: Option<Campaign>,
+    /// The server that has asked for votes because it couldn't hear a leader whom a majority did hear.
+    pub deaf_candidate: Option<ServerId>,
+    /// The leader that has stepped down for one of its terms.
+    pub deposed: Option<ServerId>,
+    /// `None` while it is open.
+    pub outcome: Option<ElectionOutcome>,
+    /// For how long no majority has heard a leader, until `leaderless_since`.
+    leaderless: Duration,
+    leaderless_since: Option<Time>,
+    /// Whether it was blocked after the latest action.
+    was_blocked: bool,
+}
+
+/// How an election has ended.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[expect(missing_docs, reason = "each variant explains its fields")]
+pub enum ElectionOutcome {
+    /// The leader has counted these votes, its own included, among so many voters.
+    Won { leader: ServerId, term: Term, votes: ServerSet, voters: u32 },
+    /// The leader of this term has stayed.
+    Prevailed { leader: ServerId, term: Term },
+}
+
+/// The campaigns of one term.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Round {
+    /// The term.
+    pub term: Term,
+    /// In the order in which they began.
+    pub campaigns: Vec<Campaign>,
+    /// Whether at least two candidates could have won, and the votes have split so that none can (§5.2).
+    pub is_tie: bool,
+}
+
+/// One candidate's attempt in one term.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Campaign {
+    /// The server that asks for votes.
+    pub candidate: ServerId,
+    /// What kept it from winning when it began, whatever the timers do.
+    pub obstacle: Option<Obstacle>,
+    /// The servers that have voted for it, including itself.
+    pub granted: ServerSet,
+    /// The servers that have refused because its log is behind (§5.4.1).
+    pub refused_for_log: ServerSet,
+    /// The servers that have refused because they had already voted in this term.
+    pub refused_for_vote: ServerSet,
+}
+
+impl Election {
+    pub(crate) fn without_leader(since: Time) -> Election {
+        Election { leaderless_since: Some(since), ..Election::default() }
+    }
+
+    /// For how long no majority has heard a leader, until `now` if that is still so.
+    pub fn leaderless(&self, now: Time) -> Duration {
+        let ongoing = self.leaderless_since.map_or(0, |since| now.since(since).as_micros());
+        Duration::from_micros(self.leaderless.as_micros() + ongoing)
+    }
+
+    /// Whether no majority hears a leader at the moment.
+    pub fn is_leaderless(&self) -> bool {
+        self.leaderless_since.is_some()
+    }
+
+    /// The latest round, if it is a tie and no later term has begun.
+    pub fn standing_tie(&self) -> Option<&Round> {
+        self.rounds.last().filter(|round| round.is_tie && self.outcome.is_none())
+    }
+
+    fn set_leaderless(&mut self, is_leaderless: bool, now: Time) {
+        self.leaderless = self.leaderless(now);
+        self.leaderless_since = is_leaderless.then_some(now);
+    }
+
+    fn campaign_mut(&mut self, candidate: ServerId, term: Term) -> Option<&mut Campaign> {
+        let round = self.rounds.iter_mut().find(|round| round.term == term)?;
+        round.campaigns.iter_mut().find(|campaign| campaign.candidate == candidate)
+    }
+
+    /// Returns whether it is the first campaign of its term.
+    fn add_campaign(&mut self, candidate: ServerId, term: Term, world: &World) -> bool {
+        let campaign = Campaign {
+            candidate,
+            obstacle: world.host(candidate).and_then(|host| outlook::of_candidate(host, world)),
+            granted: ServerSet::from_iter([candidate]),
+            refused_for_log: ServerSet::EMPTY,
+            refused_for_vote: ServerSet::EMPTY,
+        };
+        self.campaigns += 1;
+        if let Some(Obstacle::LogBehind { .. }) = campaign.obstacle {
+            self.stale_campaign = Some(campaign);
+        }
+        let index = self.rounds.partition_point(|round| round.term < term);
+        if let Some(round) = self.rounds.get_mut(index).filter(|round| round.term == term) {
+            // A server that has lost its term can stand in it again.
+            round.campaigns.retain(|earlier| earlier.candidate != candidate);
+            round.campaigns.push(campaign);
+            return false;
+        }
+        self.terms += 1;
+        self.rounds.insert(index, Round { term, campaigns: vec![campaign], is_tie: false });
+        if self.rounds.len() > MAX_ROUNDS {
+            self.rounds.remove(0);
+        }
+        true
+    }
+
+    /// Returns the term of the latest round, if it has just become a tie.
+    fn find_tie(&mut self, world: &World) -> Option<Term> {
+        let round = self.rounds.last_mut().filter(|round| !round.is_tie)?;
+        let term = round.term;
+        let can_still_win = |campaign: &Campaign| {
+            let Some(candidate) = world.host(campaign.candidate) else { return false };
+            let has_vote_left = |voter: &Host| outlook::may_vote_for(voter, campaign.candidate, term);
+            let undecided =
+                outlook::willing_voters(candidate, world).intersection(world.servers_where(&has_vote_left));
+            candidate.membership().is_quorum(campaign.granted.union(undecided))
+        };
+        let is_rival = |campaign: &&Campaign| {
+            let stands = |host: &Host| host.status() == Status::Candidate && host.term() == term;
+            let has_chance = |host: &Host| stands(host) && outlook::of_candidate(host, world).is_none();
+            campaign.obstacle.is_none() && world.host(campaign.candidate).is_some_and(has_chance)
+        };
+        round.is_tie = round.campaigns.iter().filter(is_rival).count() >= 2
+            && !round.campaigns.iter().any(can_still_win);
+        self.ties += u32::from(round.is_tie);
+        round.is_tie.then_some(term)
+    }
+}
+
+fn is_open_election(episode: &Episode) -> bool {
+    episode.is_open() && episode.election().is_some()
+}
+
+/// Whether an event can change who leads, or which servers count.
+fn may_change_leader(event: &EventKind) -> bool {
+    use Reason::*;
+    match event {
+        EventKind::Explained { reason, .. } => matches!(
+            reason,
+            HigherTerm { .. }
+                | StartedElection { .. }
+                | StartedPreVote { .. }
+                | GrantedVote { .. }
+                | RefusedVote { .. }
+                | BecameLeader { .. }
+                | FollowsLeader { .. }
+                | LostQuorum { .. }
+                | LeftCluster { .. }
+                | Resigned { .. }
+                | ChangedMembership { .. }
+        ),
+        EventKind::Acted(_) | EventKind::Stopped { .. } | EventKind::CouldNotRead { .. } => true,
+        _ => false,
+    }
+}
+
+impl Account {
+    /// The election that is going on.
+    pub fn open_election(&self) -> Option<&Episode> {
+        self.open_episodes().find(|episode| episode.election().is_some())
+    }
+
+    pub(crate) fn note_elections(&mut self, deed: Option<&Deed>, step: &ObservedStep) {
+        if !step.happened.iter().any(|event| may_change_leader(&event.kind)) {
+            return;
+        }
+        let world = step.world;
+        if let Some(deed) = deed {
+            self.join_election(deed, world);
+        }
+        let mut cause = self.actions.cause_of_step(self.now);
+        for (server, reason) in reasons(step) {
+            if let Some(step_down) = self.note_step_down(server, reason) {
+                cause = step_down;
+            }
+            self.note_vote(server, reason, world);
+        }
+
+        let heard = heard_leader(world);
+        if heard.is_none() && self.open_election().is_none() {
+            self.begin_election(cause, deed, world);
+        }
+        let now = self.now;
+        self.update_election(&mut |election, marks| {
+            election.set_leaderless(heard.is_none(), now.at);
+            marks.extend(election.find_tie(world).map(|term| Milestone::Tie { term }));
+            let has_prevailed =
+                |leader: &&Host| !world.hosts().iter().any(|host| is_challenger(host, leader));
+            election.outcome = heard
+                .filter(has_prevailed)
+                .map(|leader| ElectionOutcome::Prevailed { leader: leader.id(), term: leader.term() });
+            election.was_blocked = outlook::of_election(world).is_blocked();
+        });
+        self.leaders = Leaders::of(world);
+    }
+
+    /// Changes the open election. `change` can add milestones, and ends the election by setting its outcome.
+    fn update_election(&mut self, change: &mut dyn FnMut(&mut Election, &mut Vec<Milestone>)) {
+        let now = self.now;
+        self.update(&is_open_election, &mut |episode| {
+            let Kind::Election(election) = &mut episode.kind else { return false };
+            let mut milestones = Vec::new();
+            change(election, &mut milestones);
+            let is_over = election.outcome.is_some();
+            milestones.into_iter().for_each(|milestone| episode.mark(now, milestone));
+            is_over
+        });
+    }
+
+    fn begin_election(&mut self, cause: Cause, deed: Option<&Deed>, world: &World) {
+        let was_blocked = outlook::of_election(world).is_blocked();
+        let episode = self.begin(Kind::Election(Election { was_blocked, ..Election::default() }), cause);
+        if let Some(deed) = deed {
+            episode.join(deed);
+        }
+    }
+
+    /// Without a leader, every fault and repair matters to the election. Beside a working leader, only those do that change its outlook.
+    fn join_election(&mut self, deed: &Deed, world: &World) {
+        let Some(election) = self.open_election().and_then(Episode::election) else { return };
+        let joins = match deed.action {
+            Action::Message(..)
+            | Action::Cluster(ClusterAction::Request { .. } | ClusterAction::GiveUp(_)) => false,
+            Action::Server(_, ServerAction::TimeOut | ServerAction::Campaign) => true,
+            _ => {
+                election.is_leaderless()
+                    || heard_leader(world).is_none()
+                    || election.was_blocked != outlook::of_election(world).is_blocked()
+            }
+        };
+        if joins {
+            self.update(&is_open_election, &mut |episode| {
+                episode.join(deed);
+                false
+            });
+        }
+    }
+
+    /// Records it if a leader has stepped down, and returns that as the cause of what follows.
+    fn note_step_down(&mut self, server: ServerId, reason: Reason) -> Option<Cause> {
+        use Reason::{HigherTerm, LeftCluster, LostQuorum, Resigned};
+        if !matches!(reason, HigherTerm { .. } | LostQuorum { .. } | LeftCluster { .. } | Resigned { .. }) {
+            return None;
+        }
+        let term = self.leaders.take_term(server)?;
+        // A leader that was cut off long ago isn't deposed by the election that happens to be going on.
+        let was_latest = self.leaders.heard.is_none_or(|(heard, _)| heard == server);
+        let election = self.open_election().filter(|_| was_latest).map(|episode| episode.number);
+        let cause = match (reason, election, self.actions.cause_of_step(self.now)) {
+            (HigherTerm { .. }, Some(number), _) => {
+                self.update_election(&mut |election, _| election.deposed = Some(server));
+                Cause::Episode { number }
+            }
+            (_, _, Cause::Action(deed)) => Cause::Action(deed),
+            (LeftCluster { .. }, ..) => self.cause_of_removal(),
+            _ => self.actions.last_to_change(server),
+        };
+        self.record(Kind::StepDown { leader: server, term, reason }, cause);
+        Some(Cause::Episode { number: self.count })
+    }
+
+    fn note_vote(&mut self, server: ServerId, reason: Reason, world: &World) {
+        let now = self.now;
+        let decided = Milestone::Decided { server, reason };
+        match reason {
+            Reason::StartedElection { .. } | Reason::StartedPreVote { .. } => {
+                self.note_campaign(server, reason, world)
+            }
+            Reason::GrantedVote { candidate, term, pre_vote: false, .. } => {
+                self.update_election(&mut |election, _| {
+                    if let Some(campaign) = election.campaign_mut(candidate, term) {
+                        campaign.granted.insert(server);
+                    }
+                })
+            }
+            Reason::RefusedVote { candidate, term, because, pre_vote: false } => {
+                self.update_election(&mut |election, marks| {
+                    let Some(campaign) = election.campaign_mut(candidate, term) else { return };
+                    if let Refusal::LogBehind { .. } = because {
+                        marks.extend(campaign.refused_for_log.is_empty().then(|| decided.clone()));
+                        campaign.refused_for_log.insert(server);
+                    } else if let Refusal::AlreadyVoted { .. } = because {
+                        campaign.refused_for_vote.insert(server);
+                    }
+                })
+            }
+            Reason::BecameLeader { term, voters: votes, of: voters, .. } => {
+                self.wins += 1;
+                // Late votes can make a second winner, of an earlier term, after the election has closed.
+                if self.open_election().is_none() {
+                    self.begin_election(self.actions.cause_of_step(now), None, world);
+                }
+                self.update_election(&mut |election, _| {
+                    election.set_leaderless(false, now.at);
+                    election.outcome = Some(ElectionOutcome::Won { leader: server, term, votes, voters });
+                });
+            }
+            _ => {}
+        }
+    }
+
+    fn note_campaign(&mut self, candidate: ServerId, reason: Reason, world: &World) {
+        let now = self.now;
+        let is_deaf = self
+            .leaders
+            .heard
+            .is_some_and(|(leader, _)| leader != candidate && world.link(leader, candidate).cut);
+        if self.open_election().is_none() {
+            match self.actions.cause_of_step(now) {
+                Cause::Action(deed) => self.begin_election(Cause::Action(deed.clone()), Some(&deed), world),
+                _ if is_deaf => self.begin_election(self.actions.last_to_change(candidate), None, world),
+                timer => self.begin_election(timer, None, world),
+            }
+        }
+        self.update_election(&mut |election, marks| {
+            election.last_candidate = Some(candidate);
+            if is_deaf {
+                election.deaf_candidate = Some(candidate);
+            }
+            let is_news = match reason {
+                Reason::StartedElection { term, .. } => election.add_campaign(candidate, term, world),
+                _ => {
+                    election.pre_votes += 1;
+                    election.pre_votes == 1
+                }
+            };
+            marks.extend(is_news.then_some(Milestone::Decided { server: candidate, reason }));
+        });
+    }
+}

@@ -1,0 +1,76 @@
+//! Changes of the members (§6, thesis 4.1), from the leader's first entry until the last one is committed.
+
+use experiment::ObservedStep;
+use raft::{Change, LogIndex, Membership, Reason, ServerId, Term};
+use sim::{Action, ClusterAction};
+
+use super::actions::Deed;
+use super::{Cause, Episode, Kind, Milestone};
+use crate::account::{Account, reasons};
+
+/// A change that a leader has accepted.
+#[derive(Clone, PartialEq, Debug)]
+pub struct MembershipChange {
+    /// What was asked for.
+    pub change: Change,
+    /// The leader that has appended its latest entry.
+    pub leader: ServerId,
+    /// The configuration in that entry.
+    pub membership: Membership,
+    /// Whether its last entry is committed. It also ends if another entry is committed in that place.
+    pub is_committed: bool,
+    pub(in crate::account) index: LogIndex,
+    term: Term,
+}
+
+fn is_open_change(episode: &Episode) -> bool {
+    episode.is_open() && matches!(episode.kind, Kind::Membership(_))
+}
+
+impl Account {
+    pub(crate) fn note_membership(&mut self, deed: Option<&Deed>, step: &ObservedStep) {
+        let now = self.now;
+        for (leader, reason) in reasons(step) {
+            let Reason::ChangedMembership { index, membership, leaves_joint } = reason else { continue };
+            let term = step.world.host(leader).map_or(Term::ZERO, sim::Host::term);
+            let decided = Milestone::Decided { server: leader, reason };
+            match deed.map(|deed| (deed, &deed.action)) {
+                Some((deed, &Action::Cluster(ClusterAction::ChangeMembership { change, .. })))
+                    if !leaves_joint =>
+                {
+                    let change =
+                        MembershipChange { change, leader, membership, is_committed: false, index, term };
+                    self.begin(Kind::Membership(change), Cause::Action(deed.clone())).mark(now, decided);
+                }
+                // The second half of a joint change follows by itself.
+                _ => self.update(&is_open_change, &mut |episode| {
+                    let Kind::Membership(change) = &mut episode.kind else { return false };
+                    if change.membership.without_outgoing() == membership {
+                        *change = MembershipChange { leader, membership, index, term, ..*change };
+                        episode.mark(now, decided.clone());
+                    }
+                    false
+                }),
+            }
+        }
+        if !reasons(step).any(|(_, reason)| matches!(reason, Reason::Committed { .. })) {
+            return;
+        }
+        let (committed_term, committed_index) = step.chronicle.committed();
+        self.update(&is_open_change, &mut |episode| {
+            let Kind::Membership(change) = &mut episode.kind else { return false };
+            if step.judges.is_committed(change.index, change.term) {
+                change.is_committed = !change.membership.is_joint();
+                change.is_committed
+            } else {
+                change.index <= committed_index || change.term < committed_term
+            }
+        });
+    }
+
+    /// The change that has made a leader leave the cluster.
+    pub(crate) fn cause_of_removal(&self) -> Cause {
+        let change = self.episodes().rfind(|episode| matches!(episode.kind, Kind::Membership(_)));
+        change.map_or(Cause::Timer, |episode| episode.cause.clone())
+    }
+}

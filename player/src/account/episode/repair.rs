@@ -1,0 +1,157 @@
+//! Repairs of logs (§5.3, §7).
+//!
+//! A repair runs from when a leader can reach a follower that has missed entries, until the follower has all entries that the leader
+//! had then. Sending the newest entry to a follower that keeps up isn't a repair.
+
+use std::ops::RangeInclusive;
+
+use experiment::ObservedStep;
+use raft::{LogIndex, Reason, ServerId, Term};
+use sim::{Host, World};
+
+use super::{Cause, Episode, Kind, Milestone};
+use crate::account::leadership::Leaders;
+use crate::account::{Account, reasons};
+
+/// A leader brings a follower's log up to date.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Repair {
+    /// The server whose log is repaired.
+    pub follower: ServerId,
+    /// The server that repairs it.
+    pub leader: ServerId,
+    /// How often the follower has refused, because the entry before the new ones didn't match.
+    pub refusals: u32,
+    /// The entries that the follower has deleted.
+    pub deleted: Option<RangeInclusive<LogIndex>>,
+    /// The entries that the follower has stored.
+    pub stored: Option<RangeInclusive<LogIndex>>,
+    /// The last index of the snapshot that the follower has installed.
+    pub snapshot: Option<LogIndex>,
+    /// Whether the follower has caught up. A repair also ends if the leader steps down, or can no longer reach it.
+    pub is_complete: bool,
+    /// The term and the index of the leader's last entry when the repair began.
+    target: (Term, LogIndex),
+    leader_term: Term,
+}
+
+impl Repair {
+    /// Reads one decision of the follower. Returns whether it is a key moment.
+    fn note(&mut self, reason: Reason) -> bool {
+        let extend = |range: &mut Option<RangeInclusive<LogIndex>>, first: LogIndex, last: LogIndex| {
+            let earlier = range.take().unwrap_or(first..=last);
+            *range = Some(first.min(*earlier.start())..=last.max(*earlier.end()));
+        };
+        match reason {
+            Reason::RefusedMismatch { .. } => {
+                self.refusals += 1;
+                self.refusals == 1
+            }
+            Reason::DeletedConflict { from, last, .. } => {
+                extend(&mut self.deleted, from, last);
+                true
+            }
+            Reason::AppendedEntries { first, last, .. } => {
+                extend(&mut self.stored, first, last);
+                false
+            }
+            Reason::InstalledSnapshot { index, .. } => {
+                self.snapshot = Some(index);
+                true
+            }
+            _ => false,
+        }
+    }
+}
+
+/// By Log Matching, a log that has this entry also has all before it (§5.3).
+fn has_entry(host: &Host, (term, index): (Term, LogIndex)) -> bool {
+    index <= host.log().base_index() || host.log().term_at(index) == Some(term)
+}
+
+fn open_repair(episode: &Episode) -> Option<&Repair> {
+    if let Kind::Repair(repair) = &episode.kind { Some(repair).filter(|_| episode.is_open()) } else { None }
+}
+
+impl Account {
+    /// `before` says who was leading before this step.
+    pub(in crate::account) fn note_repairs(&mut self, before: &Leaders, step: &ObservedStep) {
+        let world = step.world;
+        let is_same_leader = before.heard == self.leaders.heard;
+        let newly_reached =
+            if is_same_leader { self.leaders.peers.difference(before.peers) } else { self.leaders.peers };
+        // A lost message, or a new entry that conflicts with an old one, shows itself only in the follower's decision.
+        for (server, reason) in reasons(step) {
+            if matches!(
+                reason,
+                Reason::RefusedMismatch { .. }
+                    | Reason::DeletedConflict { .. }
+                    | Reason::InstalledSnapshot { .. }
+            ) {
+                self.begin_repair(server, Cause::Timer, true, world);
+            }
+        }
+        self.continue_repairs(step);
+        for follower in newly_reached.iter() {
+            let cause = match self
+                .episodes()
+                .rfind(|episode| episode.end == Some(self.now) && episode.election().is_some())
+            {
+                Some(election) if self.actions.cause_of_step(self.now) == Cause::Timer => {
+                    Cause::Episode { number: election.number }
+                }
+                _ => self.actions.cause_of_step(self.now),
+            };
+            self.begin_repair(follower, cause, false, world);
+        }
+    }
+
+    /// Begins a repair if the follower needs one, or `is_under_way` because it has just refused or replaced entries.
+    fn begin_repair(&mut self, follower: ServerId, cause: Cause, is_under_way: bool, world: &World) {
+        let Some((leader, leader_term)) = self.leaders.heard else { return };
+        let Some((source, host)) = world.host(leader).zip(world.host(follower)) else { return };
+        let target = source.log().end();
+        let is_served = self.leaders.peers.contains(follower) && source.membership().all().contains(follower);
+        let has_repair = self
+            .episodes()
+            .filter_map(|episode| open_repair(episode))
+            .any(|repair| repair.follower == follower);
+        if !is_served || has_repair || follower == leader || has_entry(host, target) && !is_under_way {
+            return;
+        }
+        let repair = Repair {
+            follower,
+            leader,
+            refusals: 0,
+            deleted: None,
+            stored: None,
+            snapshot: None,
+            is_complete: false,
+            target,
+            leader_term,
+        };
+        let deed = if let Cause::Action(deed) = &cause { Some(deed.clone()) } else { None };
+        let episode = self.begin(Kind::Repair(repair), cause);
+        if let Some(deed) = deed {
+            episode.join(&deed);
+        }
+    }
+
+    fn continue_repairs(&mut self, step: &ObservedStep) {
+        let now = self.now;
+        let Leaders { heard, peers, .. } = self.leaders;
+        self.update(&|episode| open_repair(episode).is_some(), &mut |episode| {
+            let Kind::Repair(repair) = &mut episode.kind else { return false };
+            let server = repair.follower;
+            let own = reasons(step).filter(|(by, _)| *by == server).map(|(_, reason)| reason);
+            let key_reasons: Vec<Reason> = own.filter(|reason| repair.note(*reason)).collect();
+            repair.is_complete = step.world.host(server).is_some_and(|host| has_entry(host, repair.target));
+            let can_go_on = heard == Some((repair.leader, repair.leader_term)) && peers.contains(server);
+            let is_over = repair.is_complete || !can_go_on;
+            key_reasons
+                .into_iter()
+                .for_each(|reason| episode.mark(now, Milestone::Decided { server, reason }));
+            is_over
+        });
+    }
+}

@@ -1,0 +1,237 @@
+//! The requests of clients. The chronicle decides the fate of each, and the episode adds how it got there.
+
+use experiment::{Fate, ObservedStep, Receipt};
+use raft::{LogIndex, Reason, ServerId, ServerSet};
+use sim::{Action, ClusterAction, Moment};
+
+use super::actions::Deed;
+use super::{Cause, Episode, Kind, Milestone};
+use crate::account::{Account, outlook, reasons};
+
+/// A write or a read.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Request {
+    /// What was asked, and what has become of it.
+    pub receipt: Receipt,
+    /// The first commit of one of its entries.
+    pub commit: Option<Commit>,
+    /// The followers that its leader has sent the entry to.
+    pub sent_to: ServerSet,
+    /// How often its leader has sent the entry to a follower again, before it was committed.
+    pub resends: u32,
+    /// The servers that have stored the entry at some time.
+    pub stored_by: ServerSet,
+    /// The leader that has replaced the entry with one of its own log.
+    pub replaced_by: Option<ServerId>,
+    /// Whether it was blocked after the latest step.
+    was_blocked: bool,
+}
+
+/// How a write was committed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Commit {
+    /// When that was.
+    pub moment: Moment,
+    /// The leader that has committed it.
+    pub leader: ServerId,
+    /// The index of its entry.
+    pub index: LogIndex,
+    /// The voters that the leader knew to have it.
+    pub holders: ServerSet,
+    /// The number of all voters.
+    pub voters: u32,
+}
+
+impl Request {
+    /// Whether something has happened to it that a client would mind: it was lost, overwritten, out of date, or ran twice.
+    pub fn is_harmed(&self) -> bool {
+        let receipt = &self.receipt;
+        matches!(receipt.fate, Fate::Lost | Fate::Stale | Fate::Overwritten)
+            || receipt.runs() > 1
+            || self.was_replaced_after_majority()
+    }
+
+    /// Whether a majority had it, and yet a leader has replaced it, as in Figure 8.
+    pub fn was_replaced_after_majority(&self) -> bool {
+        self.receipt.has_lost_majority() && self.receipt.runs() == 0
+    }
+
+    /// A write without an answer may still be committed, unless no log has ever had it.
+    fn is_settled(&self) -> bool {
+        match self.receipt.fate {
+            Fate::Waiting => false,
+            Fate::NoAnswer => self.receipt.entries.is_empty(),
+            _ => true,
+        }
+    }
+
+    /// Reads one decision. Returns whether it is a key moment.
+    fn note(&mut self, server: ServerId, reason: Reason, now: Moment, step: &ObservedStep) -> bool {
+        let Some(host) = step.world.host(server) else { return false };
+        let entries = || self.receipt.entries.iter();
+        let has_among =
+            |first, last| entries().any(|entry| (first..=last).contains(&entry.index) && entry.is_in(host));
+        let is_uncommitted = self.commit.is_none();
+        match reason {
+            Reason::AppendedCommand { index, .. } if has_among(index, index) => {
+                self.sent_to = ServerSet::EMPTY;
+                self.stored_by.insert(server);
+                true
+            }
+            Reason::SentEntries { to, first, last } if has_among(first, last) => {
+                let is_new = self.sent_to.insert(to);
+                self.resends += u32::from(!is_new && is_uncommitted);
+                is_new && self.sent_to.len() == 1 && is_uncommitted
+            }
+            Reason::AppendedEntries { first, last, .. } if has_among(first, last) => {
+                self.stored_by.insert(server) && self.stored_by.len() == 2 && is_uncommitted
+            }
+            Reason::Committed { index, holders, of: voters, .. } if is_uncommitted => {
+                let entry =
+                    entries().find(|entry| entry.index <= index && (entry.is_committed || entry.is_in(host)));
+                self.commit = entry.map(|entry| Commit {
+                    moment: now,
+                    leader: server,
+                    index: entry.index,
+                    holders,
+                    voters,
+                });
+                self.commit.is_some()
+            }
+            Reason::WithheldCommit { index, .. } => is_uncommitted && has_among(index, index),
+            Reason::DeletedConflict { .. } if self.receipt.changed == now && is_uncommitted => {
+                let is_first = self.replaced_by.is_none();
+                self.replaced_by = host.server().and_then(raft::Server::leader).or(self.replaced_by);
+                is_first
+            }
+            // A read that is served in the same step hasn't waited.
+            Reason::BeganRead { .. }
+                if reasons(step).any(|(_, reason)| matches!(reason, Reason::ServedRead { .. })) =>
+            {
+                false
+            }
+            Reason::RefusedCommand { client, .. }
+            | Reason::RefusedInTransfer { client, .. }
+            | Reason::DelayedRead { client, .. }
+            | Reason::BeganRead { client, .. }
+            | Reason::ServedRead { client, .. }
+            | Reason::SkippedDuplicate { client, .. } => {
+                client == self.receipt.client && self.receipt.is_open(step.world)
+            }
+            _ => false,
+        }
+    }
+}
+
+impl Account {
+    /// The episode of the request with this [number](Receipt::number).
+    pub fn request(&self, number: u64) -> Option<&Episode> {
+        self.episodes().rev().map(AsRef::as_ref).find(|episode: &&Episode| {
+            episode.request().is_some_and(|request| request.receipt.number == number)
+        })
+    }
+
+    /// Returns the leader, if it has sent the entry of a request to a follower for the first time.
+    pub(crate) fn note_requests(&mut self, deed: Option<&Deed>, step: &ObservedStep) -> Option<ServerId> {
+        let now = self.now;
+        let latest = step.chronicle.receipts().next_back()?;
+        let is_new =
+            latest.asked == now && latest.entries.is_empty() && self.request(latest.number).is_none();
+        if is_new {
+            self.begin_request(latest);
+        }
+        // An action that begins no request repeats one, or waits behind it.
+        let repeater = match deed.map(|deed| &deed.action) {
+            Some(Action::Cluster(ClusterAction::Request { client, .. })) if !is_new => Some(*client),
+            _ => None,
+        };
+        let changed: Vec<u64> = step
+            .chronicle
+            .receipts()
+            .filter(|receipt| receipt.changed == now)
+            .map(|receipt| receipt.number)
+            .collect();
+        let may_change = |episode: &Episode| {
+            episode
+                .request()
+                .is_some_and(|request| episode.is_open() || changed.contains(&request.receipt.number))
+        };
+        let mut sender = None;
+        self.update(&may_change, &mut |episode| update_request(episode, deed, repeater, &mut sender, step));
+        sender
+    }
+
+    fn begin_request(&mut self, receipt: &Receipt) {
+        let deed = self.actions.latest_request.clone();
+        let request = Request {
+            receipt: receipt.clone(),
+            commit: None,
+            sent_to: ServerSet::EMPTY,
+            resends: 0,
+            stored_by: ServerSet::EMPTY,
+            replaced_by: None,
+            was_blocked: false,
+        };
+        let now = self.now;
+        let episode = self.begin(Kind::Request(request), deed.map_or(Cause::Timer, Cause::Action));
+        let Receipt { client, operation, server, .. } = *receipt;
+        episode.mark(
+            now,
+            Milestone::Acted(Action::Cluster(ClusterAction::Request {
+                client,
+                via: Some(server),
+                operation,
+            })),
+        );
+    }
+}
+
+/// Brings a request up to date with a step. Returns whether it is settled.
+fn update_request(
+    episode: &mut Episode,
+    deed: Option<&Deed>,
+    repeater: Option<raft::ClientId>,
+    sender: &mut Option<ServerId>,
+    step: &ObservedStep,
+) -> bool {
+    let now = Moment::of(step.world);
+    let Kind::Request(request) = &mut episode.kind else { return false };
+    // The chronicle has dropped it, so nothing more will be known.
+    let Some(receipt) = step.chronicle.receipt(request.receipt.number) else { return true };
+    request.receipt.clone_from(receipt);
+    let mut milestones = Vec::new();
+    for (server, reason) in reasons(step) {
+        let sent_before = request.sent_to.len();
+        if request.note(server, reason, now, step) {
+            milestones.push(Milestone::Decided { server, reason });
+        }
+        if request.sent_to.len() > sent_before {
+            *sender = Some(server);
+        }
+    }
+    let is_settled = request.is_settled();
+    let is_blocked =
+        !is_settled && outlook::of_request(receipt, step.chronicle.committed(), step.world).is_some();
+    let is_unblocked = std::mem::replace(&mut request.was_blocked, is_blocked) && !is_blocked;
+    let is_repeated = repeater == Some(receipt.client) && receipt.is_open(step.world);
+    for milestone in milestones {
+        // A leader withholds a commit again with each confirmation.
+        let is_repetition = |earlier: &Milestone| match (earlier, &milestone) {
+            (
+                Milestone::Decided { server, reason: Reason::WithheldCommit { .. } },
+                Milestone::Decided { server: same, reason: Reason::WithheldCommit { .. } },
+            ) => server == same,
+            _ => false,
+        };
+        if !episode.key_moments.iter().any(|key| is_repetition(&key.milestone)) {
+            episode.mark(now, milestone);
+        }
+    }
+    if let Some(deed) = deed.filter(|_| is_repeated || is_unblocked) {
+        episode.join(deed);
+    }
+    if !is_settled {
+        episode.reopen();
+    }
+    is_settled
+}

@@ -1,0 +1,51 @@
+//! Who leads, as far as the cluster is concerned.
+
+use raft::{ServerId, ServerSet, Term};
+use sim::{Host, Setup, Status, World};
+
+use crate::servers::listeners;
+
+/// Who was leading at some moment.
+#[derive(Clone, Copy, PartialEq, Default, Debug)]
+pub(super) struct Leaders {
+    /// For each server that thinks that it leads, its term.
+    terms: [Option<Term>; Setup::MAX_SERVERS as usize],
+    /// The leader that a majority hears, with its term.
+    pub(super) heard: Option<(ServerId, Term)>,
+    /// The servers that this leader can exchange messages with.
+    pub(super) peers: ServerSet,
+}
+
+impl Leaders {
+    pub(super) fn of(world: &World) -> Leaders {
+        let heard = heard_leader(world);
+        let term_as_leader = |host: &Host| host.leading().map(|_| host.term());
+        Leaders {
+            terms: std::array::from_fn(|index| world.hosts().get(index).and_then(term_as_leader)),
+            heard: heard.map(|leader| (leader.id(), leader.term())),
+            peers: heard.map_or(ServerSet::EMPTY, |leader| world.peers(leader.id())),
+        }
+    }
+
+    /// Notes that a server no longer leads, and returns the term that it has led.
+    pub(super) fn take_term(&mut self, server: ServerId) -> Option<Term> {
+        self.terms[usize::from(server.number()) - 1].take()
+    }
+}
+
+/// The leader whose heartbeats a majority would accept. [`World::leader`] also returns one that is cut off.
+pub(super) fn heard_leader(world: &World) -> Option<&Host> {
+    let is_heard = |leader: &&Host| {
+        let accepting = world.servers_where(&|host| host.term() <= leader.term());
+        leader.leading().is_some()
+            && !leader.is_paused()
+            && leader.membership().is_quorum(listeners(world, leader.id()).intersection(accepting))
+    };
+    world.hosts().iter().filter(is_heard).max_by_key(|leader| leader.term())
+}
+
+/// Whether a server asks for votes, or has a term that would depose the leader.
+pub(super) fn is_challenger(host: &Host, leader: &Host) -> bool {
+    let is_active = host.server().is_some() && !host.is_paused();
+    is_active && (host.status() == Status::Candidate || host.term() > leader.term())
+}

@@ -1,0 +1,348 @@
+//! Whether an open episode can finish with the present links and logs, and what would unblock it.
+//!
+//! The outlook isn't stored, because it is about the present. It never promises success: a blocked episode can't finish until
+//! something is done, but one that isn't blocked may still take long.
+
+use experiment::{Experiment, Fate, Receipt};
+use raft::{Body, Flaw, LogIndex, Message, Role, ServerId, ServerSet, Term};
+use sim::{Host, Packet, World};
+
+use super::episode::{Episode, Kind};
+use super::leadership::{heard_leader, is_challenger};
+use crate::explain::situation::has_forgotten;
+use crate::servers::{all_servers, available, has_quorum, is_any_cut, is_unresponsive, listeners};
+use crate::traffic::will_arrive;
+
+/// What stands between an open episode and its end.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct Outlook {
+    /// In an election without a leader, the servers whose links and logs allow them to win.
+    pub able: ServerSet,
+    /// What is in the way, for each server that it concerns.
+    pub hindrances: Vec<Hindrance>,
+    /// What has to be done first; `None` if the episode isn't blocked.
+    pub remedy: Option<Remedy>,
+}
+
+/// An obstacle of one server.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Hindrance {
+    /// The server.
+    pub server: ServerId,
+    /// What is in its way.
+    pub obstacle: Obstacle,
+}
+
+/// What keeps a server from winning an election, answering a request, or repairing a log.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[expect(missing_docs, reason = "each variant explains its fields")]
+pub enum Obstacle {
+    /// It can exchange messages with only so many of the voters, including itself.
+    TooFew { reached: u32, voters: u32 },
+    /// Too many voters have a newer log, and one of those ends with this entry (§5.4.1).
+    LogBehind { index: LogIndex, term: Term },
+    /// The voters still hear their leader, so they ignore its requests (thesis 9.6).
+    Ignored,
+    /// The leader's messages reach a majority, but too few replies can come back.
+    NoReplies,
+    /// It is paused.
+    Paused,
+    /// The leader has the entry, but may not commit it by counting copies, because it is from an earlier term (§5.4.2).
+    EarlierTerm,
+    /// The leader lacks the entry, and has no entry of its own term that would replace it.
+    LacksEntry,
+    /// The leader can't answer a read until it has committed an entry of its own term (§8).
+    NoCommitInTerm,
+    /// It still has an entry that can never be committed, and can't hear the leader that would replace it.
+    KeepsDoomedEntry,
+    /// The follower has lost entries that it had confirmed, and this leader sends those again only in a snapshot (Figure 2).
+    LostEntries,
+}
+
+/// What would unblock an episode.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Remedy {
+    /// Healing a link.
+    Heal,
+    /// Restarting or resuming a server.
+    Restart,
+    /// Either of those might do.
+    HealOrRestart,
+    /// Sending a new write.
+    Write,
+    /// Another leader.
+    NewLeader,
+    /// Releasing the message.
+    Release,
+}
+
+impl Outlook {
+    /// Whether the episode can't finish until something is done.
+    pub fn is_blocked(&self) -> bool {
+        self.remedy.is_some()
+    }
+
+    fn blocked(server: ServerId, obstacle: Obstacle, remedy: Remedy) -> Outlook {
+        Outlook {
+            able: ServerSet::EMPTY,
+            hindrances: vec![Hindrance { server, obstacle }],
+            remedy: Some(remedy),
+        }
+    }
+
+    fn waiting_for(remedy: Remedy) -> Outlook {
+        Outlook { remedy: Some(remedy), ..Outlook::default() }
+    }
+}
+
+impl Episode {
+    /// Its outlook at the cursor of its run. Nothing is in the way of an episode that has ended.
+    pub fn outlook(&self, run: &Experiment) -> Outlook {
+        let world = run.world();
+        let outlook = match &self.kind {
+            _ if !self.is_open() => None,
+            Kind::Election(_) => Some(of_election(world)),
+            Kind::Request(request) => of_request(&request.receipt, run.chronicle().committed(), world),
+            Kind::Repair(repair) => {
+                world.host(repair.follower).zip(world.host(repair.leader)).and_then(|(follower, leader)| {
+                    has_forgotten(follower, leader)
+                        .then(|| Outlook::blocked(follower.id(), Obstacle::LostEntries, Remedy::NewLeader))
+                })
+            }
+            Kind::Membership(change) => {
+                let proposer = world.host(change.leader).filter(|host| host.leading().is_some());
+                proposer.and_then(|leader| without_majority(leader, Some(change.index), world))
+            }
+            Kind::Message(message) => world.flight(message.id).and_then(|flight| match flight.packet.to() {
+                _ if flight.held.is_some() => Some(Outlook::waiting_for(Remedy::Release)),
+                sim::Endpoint::Server(to) if flight.waits => {
+                    Some(Outlook::blocked(to, Obstacle::Paused, Remedy::Restart))
+                }
+                _ => None,
+            }),
+            Kind::StepDown { .. } | Kind::Action { .. } | Kind::Failure { .. } | Kind::Violation { .. } => {
+                None
+            }
+        };
+        outlook.unwrap_or_default()
+    }
+}
+
+/// What would let more servers talk to each other.
+fn reconnection(world: &World) -> Remedy {
+    let all = all_servers(world);
+    match (is_any_cut(world) && has_quorum(world, all), available(world, all) != all) {
+        (true, true) => Remedy::HealOrRestart,
+        (true, false) => Remedy::Heal,
+        (false, _) => Remedy::Restart,
+    }
+}
+
+/// The servers that exchange messages with a server, itself included. Those of another cluster refuse them.
+fn partners(server: ServerId, world: &World) -> ServerSet {
+    world.peers(server).difference(world.servers_where(&|host| world.are_in_two_clusters(server, host.id())))
+}
+
+/// The messages that a server is going to get: those on their way, and those that only wait for their sender's disk.
+fn coming_to(server: ServerId, world: &World) -> impl Iterator<Item = &Message> {
+    let flying =
+        world.flights().filter(|(_, flight)| will_arrive(flight, world)).filter_map(|(_, flight)| {
+            match &flight.packet {
+                Packet::Raft(message) => Some(message),
+                _ => None,
+            }
+        });
+    let unsent = world
+        .hosts()
+        .iter()
+        .flat_map(Host::unsent)
+        .filter(move |message| !world.link(message.from, server).cut);
+    flying.chain(unsent).filter(move |message| message.to == server)
+}
+
+fn too_few(host: &Host, world: &World) -> Obstacle {
+    let members = host.membership();
+    let voters = members.voters.union(members.outgoing);
+    Obstacle::TooFew { reached: partners(host.id(), world).intersection(voters).len(), voters: voters.len() }
+}
+
+// ── Elections ──
+
+/// The servers that can exchange messages with a candidate, and don't refuse it for its log (§5.4.1).
+pub(super) fn willing_voters(candidate: &Host, world: &World) -> ServerSet {
+    let accepts_log = |voter: &Host| {
+        let has = |flaw| voter.server().is_some_and(|server| server.state().config().flaws.has(flaw));
+        if has(Flaw::SkipElectionRestriction) {
+            true
+        } else if has(Flaw::CompareLogByIndexOnly) {
+            voter.log().last_index() <= candidate.log().last_index()
+        } else {
+            voter.log().end() <= candidate.log().end()
+        }
+    };
+    partners(candidate.id(), world).intersection(world.servers_where(&accepts_log))
+}
+
+/// Whether a server hasn't given its vote of this term to another candidate (§5.2).
+pub(super) fn may_vote_for(voter: &Host, candidate: ServerId, term: Term) -> bool {
+    voter.term() < term || voter.term() == term && voter.vote().is_none_or(|vote| vote == candidate)
+}
+
+/// What keeps a server from winning a new term, whatever the timers do.
+pub(super) fn of_candidate(candidate: &Host, world: &World) -> Option<Obstacle> {
+    if !candidate.membership().is_quorum(partners(candidate.id(), world)) {
+        return Some(too_few(candidate, world));
+    }
+    let willing = willing_voters(candidate, world);
+    if candidate.membership().is_quorum(willing) {
+        return None;
+    }
+    let unwilling = partners(candidate.id(), world).difference(willing);
+    let (term, index) = unwilling.iter().filter_map(|id| Some(world.host(id)?.log().end())).min()?;
+    Some(Obstacle::LogBehind { index, term })
+}
+
+/// Whether the votes that a candidate has already got, or that are on their way, can still make it win its current term.
+fn has_votes_coming(host: &Host, world: &World) -> bool {
+    let Some(Role::Candidate(candidate)) = host.server().map(raft::Server::role) else { return false };
+    let may_vote = world.servers_where(&|voter| may_vote_for(voter, host.id(), host.term()));
+    let mut votes = candidate.granted().union(willing_voters(host, world).intersection(may_vote));
+    for message in coming_to(host.id(), world).filter(|message| message.term == host.term()) {
+        if matches!(message.body, Body::RequestVoteReply(reply) if reply.vote_granted) {
+            votes.insert(message.from);
+        }
+    }
+    !candidate.is_pre_vote() && host.membership().is_quorum(votes)
+}
+
+/// Whether a server ever asks for votes. One that has been removed may, until its removal is committed (thesis 4.2.2).
+fn may_stand(host: &Host) -> bool {
+    let has_timer = host.server().is_some_and(|server| server.deadline().is_some());
+    has_timer && !host.is_paused() && !host.is_witness()
+}
+
+pub(super) fn of_election(world: &World) -> Outlook {
+    if let Some(leader) = heard_leader(world) {
+        return beside_leader(leader, world);
+    }
+    let mut outlook = Outlook::default();
+    for host in world.hosts().iter().filter(|host| may_stand(host)) {
+        match of_candidate(host, world).filter(|_| !has_votes_coming(host, world)) {
+            Some(obstacle) => outlook.hindrances.push(Hindrance { server: host.id(), obstacle }),
+            None => _ = outlook.able.insert(host.id()),
+        }
+    }
+    outlook.remedy = outlook.able.is_empty().then(|| reconnection(world));
+    outlook
+}
+
+/// Beside a working leader, an election goes on for as long as its challengers can neither hear that leader nor disturb it.
+fn beside_leader(leader: &Host, world: &World) -> Outlook {
+    let followers = listeners(world, leader.id());
+    let config = world.setup().config;
+    let are_loyal = config.pre_vote || config.leader_stickiness || config.sticky_until_timeout;
+    let reaches_followers = |host: &Host| !listeners(world, host.id()).intersection(followers).is_empty();
+    // A follower that doesn't hear the leader is the next challenger.
+    let mut outsiders = world.hosts().iter().filter(|host| may_stand(host) && !followers.contains(host.id()));
+    let challengers = world.hosts().iter().filter(|host| is_challenger(host, leader));
+    let needs_no_follower =
+        |host: &Host| host.membership().is_quorum(willing_voters(host, world).difference(followers));
+    let may_end = challengers.clone().any(|host| followers.contains(host.id()) || needs_no_follower(host))
+        || !are_loyal && outsiders.any(reaches_followers);
+    let hindrance = |host: &Host| {
+        let obstacle = of_candidate(host, world).or((are_loyal && !may_end).then_some(Obstacle::Ignored))?;
+        Some(Hindrance { server: host.id(), obstacle })
+    };
+    Outlook {
+        able: ServerSet::EMPTY,
+        hindrances: challengers.filter_map(hindrance).collect(),
+        remedy: (!may_end).then(|| reconnection(world)),
+    }
+}
+
+// ── Requests ──
+
+/// Whether a leader can still hear from a majority that has stored the entry at `index`. A read has no entry.
+fn without_majority(leader: &Host, index: Option<LogIndex>, world: &World) -> Option<Outlook> {
+    let id = leader.id();
+    let mut confirmers = partners(id, world);
+    for (follower, progress) in leader.leading().into_iter().flat_map(|(_, leader)| leader.followers()) {
+        if index.is_some_and(|index| index <= progress.match_index) {
+            confirmers.insert(follower);
+        }
+    }
+    for reply in coming_to(id, world).filter(|message| matches!(message.body, Body::AppendEntriesReply(_))) {
+        confirmers.insert(reply.from);
+    }
+    if leader.is_paused() {
+        Some(Outlook::blocked(id, Obstacle::Paused, Remedy::Restart))
+    } else if leader.membership().is_quorum(confirmers) {
+        None
+    } else if leader.membership().is_quorum(listeners(world, id)) {
+        Some(Outlook::blocked(id, Obstacle::NoReplies, Remedy::Heal))
+    } else {
+        Some(Outlook::blocked(id, too_few(leader, world), reconnection(world)))
+    }
+}
+
+/// `committed` is the term and the index of the latest committed entry.
+pub(super) fn of_request(receipt: &Receipt, committed: (Term, LogIndex), world: &World) -> Option<Outlook> {
+    let outlook = match receipt.fate {
+        Fate::Waiting => of_waiting(receipt, world),
+        _ => of_unanswered(receipt, committed, world),
+    };
+    // The write that it needs may already be on its way, or about to be redirected.
+    let is_client_busy =
+        || world.flights().any(|(_, flight)| flight.packet.client().is_some() && will_arrive(flight, world));
+    outlook.filter(|outlook| outlook.remedy != Some(Remedy::Write) || !is_client_busy())
+}
+
+fn of_waiting(receipt: &Receipt, world: &World) -> Option<Outlook> {
+    let host = world.host(receipt.server)?;
+    let is_coming =
+        |flight: &sim::Flight| flight.packet.client() == Some(receipt.client) && will_arrive(flight, world);
+    let flaws = world.setup().flaws();
+    let is_read = receipt.operation.is_read();
+    let skips_majority = flaws.has(if is_read { Flaw::ReadWithoutQuorum } else { Flaw::CommitWithoutQuorum });
+    let is_retried = !sim::Client::is_one_shot(receipt.client)
+        && heard_leader(world).is_some_and(|leader| leader.id() != host.id());
+    if world.flights().any(|(_, flight)| is_coming(flight))
+        || skips_majority && !host.is_paused()
+        || is_retried
+    {
+        return None;
+    }
+    if world
+        .flights()
+        .any(|(_, flight)| flight.packet.client() == Some(receipt.client) && flight.held.is_some())
+    {
+        return Some(Outlook::waiting_for(Remedy::Release));
+    }
+    if host.is_paused() {
+        return Some(Outlook::blocked(host.id(), Obstacle::Paused, Remedy::Restart));
+    }
+    host.leading()?;
+    let needs_commit =
+        is_read && host.log().last_term() < host.term() && !flaws.has(Flaw::ReadBeforeOwnCommit);
+    without_majority(host, receipt.entries.last().map(|entry| entry.index), world)
+        .or(needs_commit.then(|| Outlook::blocked(host.id(), Obstacle::NoCommitInTerm, Remedy::Write)))
+}
+
+/// A write that will get no answer is settled when it is committed, or when no log has it any more.
+fn of_unanswered(receipt: &Receipt, committed: (Term, LogIndex), world: &World) -> Option<Outlook> {
+    let Some(leader) = heard_leader(world) else { return Some(Outlook::waiting_for(Remedy::NewLeader)) };
+    let holders = world.servers_where(&|host| receipt.entries.iter().any(|entry| entry.is_in(host)));
+    if receipt.entries.iter().all(|entry| entry.is_superseded(committed)) {
+        let is_out_of_reach = |id: &ServerId| is_unresponsive(world, *id) || world.link(leader.id(), *id).cut;
+        let holder = holders.iter().find(is_out_of_reach)?;
+        let remedy = if is_unresponsive(world, holder) { Remedy::Restart } else { Remedy::Heal };
+        Some(Outlook::blocked(holder, Obstacle::KeepsDoomedEntry, remedy))
+    } else if leader.log().last_term() == leader.term() {
+        // The entry that will settle it is already there.
+        without_majority(leader, Some(leader.log().last_index()), world)
+    } else if holders.contains(leader.id()) {
+        Some(Outlook::blocked(leader.id(), Obstacle::EarlierTerm, Remedy::Write))
+    } else {
+        Some(Outlook::blocked(leader.id(), Obstacle::LacksEntry, Remedy::Write))
+    }
+}

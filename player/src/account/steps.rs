@@ -1,0 +1,179 @@
+//! Which key moments become the steps of a figure: outcomes first, and then what has led to them.
+
+use raft::Reason;
+use sim::Moment;
+
+use super::{Account, Cause, Effect, ElectionOutcome, Episode, KeyMoment, Kind, Milestone};
+
+/// Details only fill up a short figure, to this many steps after the first.
+const SHORT: usize = 5;
+
+/// How much a figure needs a step, the most needed first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Need {
+    /// The author has asked for it.
+    Wanted,
+    /// A guarantee breaks, or a client comes to harm.
+    Harm,
+    /// A figure must not break off before its last outcome.
+    Ending,
+    ChangeOfLeader,
+    /// The decision that explains harm or a surprising winner.
+    Turn,
+    /// Any other outcome, or a commit.
+    Outcome,
+    /// The way to an outcome.
+    Detail,
+    /// It would look like the step before or after it.
+    None,
+}
+
+impl Episode {
+    /// Whether a key moment changes who leads, or what is committed.
+    pub fn has_lasting_effect(&self, key: &KeyMoment) -> bool {
+        matches!(key.milestone, Milestone::Decided { reason: Reason::Committed { .. }, .. })
+            || self.need_of(key) == Need::ChangeOfLeader
+    }
+
+    fn need_of(&self, key: &KeyMoment) -> Need {
+        let is_caused_by_action = matches!(self.cause, Cause::Action(_));
+        match (&self.kind, &key.milestone) {
+            (Kind::Request(request), milestone) => match milestone {
+                Milestone::Outcome if request.is_harmed() => Need::Harm,
+                Milestone::Decided { reason: Reason::DeletedConflict { .. }, .. } if self.is_open() => {
+                    Need::Harm
+                }
+                Milestone::Decided { reason: Reason::WithheldCommit { .. }, .. } if request.is_harmed() => {
+                    Need::Harm
+                }
+                Milestone::Decided { reason: Reason::WithheldCommit { .. }, .. } => Need::Turn,
+                Milestone::Decided {
+                    reason: Reason::AppendedCommand { .. } | Reason::ServedRead { .. },
+                    ..
+                } if request.is_harmed() || self.is_open() => Need::Turn,
+                Milestone::Decided { reason: Reason::Committed { .. }, .. } => Need::Outcome,
+                Milestone::Outcome if request.commit.is_none() => Need::Outcome,
+                Milestone::Acted(_) => Need::None,
+                _ => Need::Detail,
+            },
+            (Kind::Violation { .. }, _) => Need::Harm,
+            (Kind::Election(election), milestone) => match milestone {
+                Milestone::Outcome if matches!(election.outcome, Some(ElectionOutcome::Won { .. })) => {
+                    Need::ChangeOfLeader
+                }
+                Milestone::Decided { reason: Reason::RefusedVote { .. }, .. }
+                    if election.stale_campaign.is_some() =>
+                {
+                    Need::Turn
+                }
+                Milestone::Outcome | Milestone::Tie { .. } => Need::Outcome,
+                _ => Need::Detail,
+            },
+            (Kind::StepDown { .. }, _) if self.is_side_effect() => Need::Detail,
+            (Kind::Repair(repair), Milestone::Outcome) if !repair.is_complete => Need::None,
+            (Kind::Repair(repair), Milestone::Outcome) if repair.deleted.is_some() => Need::Turn,
+            (Kind::Repair(_), Milestone::Outcome | Milestone::Acted(_)) if is_caused_by_action => {
+                Need::Outcome
+            }
+            (Kind::Repair(_), Milestone::Decided { reason: Reason::InstalledSnapshot { .. }, .. }) => {
+                Need::Outcome
+            }
+            (Kind::Action { effect: Effect::AllCrashed, .. }, _) => Need::Turn,
+            (Kind::Repair(_) | Kind::Action { .. }, _) => Need::Detail,
+            (Kind::Message(message), _) if message.action == sim::MessageAction::Drop => Need::None,
+            (_, Milestone::Outcome) => Need::Outcome,
+            _ => Need::Detail,
+        }
+    }
+}
+
+impl Account {
+    /// The key moments after a moment, each with its episode and how much a figure needs it.
+    fn needs_after(&self, moment: Moment) -> Vec<(Need, &Episode, &KeyMoment)> {
+        let mut all = Vec::new();
+        // The leaders that a write has been stuck at. Further writes there show nothing new.
+        let mut stuck = Vec::new();
+        for episode in self.episodes() {
+            let mut has_refusal = false;
+            let mut has_tie = false;
+            for key in episode.key_moments.iter().filter(|key| key.moment > moment) {
+                // A second tie or refusal in one episode shows nothing new.
+                let need = episode.need_of(key);
+                let is_repetition = match &key.milestone {
+                    &Milestone::Decided { server, reason: Reason::AppendedCommand { term, .. } }
+                        if need == Need::Turn =>
+                    {
+                        let is_known = stuck.contains(&(server, term));
+                        stuck.push((server, term));
+                        is_known
+                    }
+                    Milestone::Tie { .. } => std::mem::replace(&mut has_tie, true),
+                    Milestone::Decided { reason: Reason::RefusedVote { .. }, .. } => {
+                        std::mem::replace(&mut has_refusal, true)
+                    }
+                    _ => false,
+                };
+                all.push((if is_repetition { need.max(Need::Detail) } else { need }, episode.as_ref(), key));
+            }
+        }
+        all
+    }
+
+    /// At most `room` moments after the first step of a figure, in the order of time. The author may have `wanted` one. `last_change`
+    /// is the last moment that looks different from the one before it.
+    pub fn steps_after(
+        &self,
+        first: Moment,
+        wanted: Option<Moment>,
+        last_change: Moment,
+        room: usize,
+    ) -> Vec<Moment> {
+        let needs = self.needs_after(first).into_iter().filter(|(need, ..)| *need != Need::None);
+        let mut candidates: Vec<(Need, Moment)> = needs.map(|(need, _, key)| (need, key.moment)).collect();
+        // A repair that nobody has caused is only the aftermath of an outcome.
+        let is_aftermath = |episode: &Episode| {
+            episode.is_side_effect()
+                || matches!(episode.kind, Kind::Repair(_)) && episode.cause == Cause::Timer
+        };
+        let outcomes =
+            self.episodes().filter(|episode| !is_aftermath(episode)).filter_map(|episode| episode.end);
+        let is_unfinished = self.open_episodes().any(|episode| episode.start > first);
+        let ending = outcomes.chain(is_unfinished.then_some(last_change)).max();
+        candidates.extend(ending.map(|moment| (Need::Ending, moment)));
+        candidates.extend(wanted.map(|moment| (Need::Wanted, moment)));
+        candidates.retain(|(_, moment)| *moment > first);
+        candidates.sort_unstable();
+
+        let mut steps = Vec::new();
+        for (need, moment) in candidates {
+            let limit = if need == Need::Detail { room.min(SHORT) } else { room };
+            if steps.len() < limit
+                && let Err(index) = steps.binary_search(&moment)
+            {
+                steps.insert(index, moment);
+            }
+        }
+        steps
+    }
+
+    /// The key moments after a moment that deserve a step, in the order of time, and at most one for each moment.
+    pub fn outcomes_after(&self, moment: Moment) -> Vec<(&Episode, &KeyMoment)> {
+        let mut all = self.needs_after(moment);
+        all.retain(|(need, ..)| *need < Need::Detail);
+        all.sort_unstable_by_key(|(need, episode, key)| (key.moment, *need, episode.number));
+        all.dedup_by_key(|(.., key)| key.moment);
+        all.into_iter().map(|(_, episode, key)| (episode, key)).collect()
+    }
+
+    /// The episode that a figure's step at this moment is about.
+    pub fn episode_at(&self, moment: Moment) -> Option<&Episode> {
+        let need = |episode: &Episode| {
+            let here = episode.key_moments.iter().filter(|key| key.moment == moment);
+            // A client's harm says more than the name of the property, and what an action has done says more than the action.
+            let is_general = matches!(episode.kind, Kind::Violation { .. } | Kind::Action { .. });
+            Some((here.map(|key| episode.need_of(key)).min()?, is_general))
+        };
+        let needs = self.episodes().filter_map(|episode| Some((need(episode)?, episode.as_ref())));
+        needs.min_by_key(|(need, _)| *need).map(|(_, episode)| episode)
+    }
+}

@@ -1,0 +1,185 @@
+//! The account in words. This is the only place that words an episode, so that the headline, *What happened* and figures agree.
+//!
+//! The words of an episode that has ended depend on nothing else, and so stay true. Those of an open one include its outlook.
+//! `present` adds what only holds at the cursor.
+
+pub mod caption;
+mod election;
+pub mod facts;
+mod others;
+mod plain;
+mod present;
+mod request;
+
+use experiment::Experiment;
+use language::{gap, tr, translated};
+use raft::{Flaw, ServerId};
+use scenario::{Sentence, flaw_does, narrate, narrate_verdict};
+use sim::{Event, EventKind, World};
+
+use super::{Episode, Hindrance, Kind, Obstacle, Outlook, Remedy};
+pub(crate) use present::headline;
+
+/// What is said about an episode.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct Words {
+    /// One sentence, which fits one line of a laptop and two of a phone.
+    pub headline: String,
+    /// The deciding reason, or the outlook.
+    pub detail: String,
+    /// How far an open episode has come. This keeps changing, so screen readers don't announce it.
+    pub progress: String,
+}
+
+/// Who is spoken to.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Voice {
+    /// The visitor, who has sent the requests and can take advice.
+    Visitor,
+    /// A visitor who doesn't know terms and logs yet.
+    Beginner,
+    /// The reader of a figure, who has done nothing.
+    Reader,
+}
+
+impl Words {
+    fn new(headline: String, detail: String) -> Words {
+        Words { headline, detail, progress: String::new() }
+    }
+
+    fn of_sentence(sentence: Sentence) -> Words {
+        Words::new(tr!("{}.", sentence.headline), sentence.detail)
+    }
+
+    fn of_event(kind: EventKind) -> Words {
+        narrate(&Event { at: raft::Time::ZERO, step: 0, kind }).map(Words::of_sentence).unwrap_or_default()
+    }
+
+    /// The gray line below the headline.
+    pub fn gray_line(&self) -> String {
+        joined([self.detail.clone(), self.progress.clone()])
+    }
+}
+
+impl Episode {
+    /// What has happened in it and why, or how it stands at the cursor of its run.
+    pub fn words(&self, run: &Experiment, voice: Voice) -> Words {
+        let speaker = Speaker { episode: self, run, world: run.world(), outlook: self.outlook(run), voice };
+        match voice {
+            Voice::Beginner => speaker.for_beginner(),
+            Voice::Visitor | Voice::Reader => speaker.words(),
+        }
+    }
+}
+
+/// An episode, with all that is needed to word it.
+struct Speaker<'a> {
+    episode: &'a Episode,
+    run: &'a Experiment,
+    world: &'a World,
+    outlook: Outlook,
+    voice: Voice,
+}
+
+impl Speaker<'_> {
+    fn words(&self) -> Words {
+        match &self.episode.kind {
+            Kind::Election(election) => self.election(election),
+            Kind::Request(request) => self.request(request),
+            Kind::Repair(repair) => self.repair(repair),
+            &Kind::StepDown { leader, term, reason } => others::step_down(leader, term, reason),
+            Kind::Membership(change) => self.membership(change),
+            Kind::Action { action, effect } => self.action(action, *effect),
+            Kind::Message(message) => self.message(message),
+            Kind::Failure { event, .. } => Words::of_event(event.clone()),
+            Kind::Violation { index } => {
+                Words::of_sentence(narrate_verdict(&self.run.judges().violations()[*index]))
+            }
+        }
+    }
+
+    /// How long the episode has taken.
+    fn duration(&self) -> String {
+        crate::text::duration(self.episode.duration(self.world.now()))
+    }
+
+    /// What keeps a request, a repair or a change of members from finishing. Empty if nothing does.
+    fn obstacle(&self) -> String {
+        let advice = |advice: String| if self.voice == Voice::Reader { String::new() } else { advice };
+        match (self.outlook.hindrances.first(), self.outlook.remedy) {
+            (Some(&Hindrance { server, obstacle }), Some(Remedy::Write)) => {
+                joined([obstacle_of(server, obstacle, self.world), advice(tr!("Send one."))])
+            }
+            (Some(&Hindrance { server, obstacle }), _) => obstacle_of(server, obstacle, self.world),
+            (None, Some(Remedy::Release)) => {
+                tr!("The message is held, and arrives only when it is released.")
+            }
+            (None, _) => String::new(),
+        }
+    }
+}
+
+/// *2 of 5 servers*. Learners and removed servers don't count, so where there are any, it says *voters*.
+fn share(count: u32, voters: u32, world: &World) -> String {
+    if voters as usize == world.hosts().len() {
+        tr!("{count} of {voters} servers")
+    } else {
+        tr!("{count} of {voters} voters")
+    }
+}
+
+fn obstacle_of(server: ServerId, obstacle: Obstacle, world: &World) -> String {
+    match obstacle {
+        Obstacle::TooFew { reached, voters } if 2 * reached > voters => {
+            tr!(
+                "{server} needs a majority of both the old and the new members, and reaches only one of those."
+            )
+        }
+        Obstacle::TooFew { reached, voters } => {
+            tr!(
+                "{server} reaches only {}, itself included, and needs a majority.",
+                share(reached, voters, world)
+            )
+        }
+        Obstacle::LogBehind { index, .. } => {
+            tr!("{server} lacks entry {index}, so its log is too old to win.")
+        }
+        Obstacle::Ignored => tr!("The others still hear their leader, so they ignore {server}."),
+        Obstacle::NoReplies => {
+            tr!("The messages of {server} arrive, but it can't hear the replies of a majority.")
+        }
+        Obstacle::Paused => tr!("{server} is paused."),
+        Obstacle::EarlierTerm => {
+            tr!("{server} has it, but may commit an entry of an earlier term only together with a new write.")
+        }
+        Obstacle::LacksEntry => {
+            tr!("The leader {server} doesn't have it, so a new write will take its place.")
+        }
+        Obstacle::NoCommitInTerm => {
+            tr!("A new leader may have missed a commit, so {server} must first commit a write.")
+        }
+        Obstacle::KeepsDoomedEntry => tr!("{server} still has it, but it can never be committed."),
+        Obstacle::LostEntries => {
+            tr!(
+                "{server} has lost entries that it had confirmed. This leader sends those again only in a snapshot."
+            )
+        }
+    }
+}
+
+/// Why Raft has gone wrong: the `likely` flaw if it is on, or else any other.
+fn why_broken(likely: Flaw, world: &World) -> String {
+    match world.setup().flaws().iter().min_by_key(|flaw| *flaw != likely) {
+        Some(flaw) => with_rule_off(flaw),
+        None => tr!("Raft is safe only with all of its rules, and with disks that keep their data."),
+    }
+}
+
+fn with_rule_off(flaw: Flaw) -> String {
+    tr!("With the rule off, {}.", translated(flaw_does(flaw)))
+}
+
+/// Some sentences as one text, without those that are empty.
+pub fn joined(sentences: impl IntoIterator<Item = String>) -> String {
+    sentences.into_iter().filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(gap())
+}

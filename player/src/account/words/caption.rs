@@ -1,0 +1,115 @@
+//! What the caption of a figure's step says about its picture.
+
+use experiment::Experiment;
+use language::{tr, translated};
+use raft::Reason;
+use scenario::flaw_does;
+use sim::World;
+
+use super::present::old_leader;
+use super::{Speaker, Voice, Words, election};
+use crate::account::{Account, Episode, Kind, Milestone};
+use crate::decision::Decision;
+use crate::servers::all_servers;
+use crate::text::servers;
+use crate::{Remark, Situation};
+
+/// Texts about the cursor of a run, the most important first. `decision` is the one that is made at this very moment, if any.
+pub fn about_cursor(run: &Experiment, decision: Option<&Decision>) -> Vec<String> {
+    let account = Account::of(run);
+    let key_episode = account.and_then(|account| account.episode_at(run.moment()));
+    let mut texts = match (key_episode, decision) {
+        (Some(episode), _) => about_key_moment(episode, run, decision),
+        (None, Some(decision)) => <[String; 2]>::from(decision.sentence()).into(),
+        (None, None) => Vec::new(),
+    };
+    // Without a key moment, a step is about what is still going on.
+    if key_episode.is_none() || texts.is_empty() {
+        let open = account.and_then(|account| {
+            account.open_episodes().max_by_key(|episode| episode.outlook(run).is_blocked())
+        });
+        let standing =
+            open.map_or_else(|| how_it_stands(run.world()), |episode| episode.words(run, Voice::Reader));
+        // What stands in the way matters more than the numbers of a routine decision.
+        if open.is_some_and(|episode| episode.outlook(run).is_blocked()) {
+            texts.clear();
+        }
+        texts.extend([standing.headline, standing.detail]);
+    }
+    texts.retain(|text| !text.is_empty());
+    texts
+}
+
+fn about_key_moment(episode: &Episode, run: &Experiment, decision: Option<&Decision>) -> Vec<String> {
+    let speaker =
+        Speaker { episode, run, world: run.world(), outlook: episode.outlook(run), voice: Voice::Reader };
+    let here = || episode.key_moments.iter().filter(|key| key.moment == run.moment());
+    let Some(last) = here().next_back() else { return Vec::new() };
+    let Words { headline, detail, .. } = speaker.words();
+    match (&last.milestone, &episode.kind) {
+        // The caption begins with what was done, so this only adds what follows from it.
+        (Milestone::Outcome, Kind::Action { .. }) => Vec::from_iter((!detail.is_empty()).then_some(detail)),
+        (Milestone::Outcome, Kind::Election(_)) => {
+            [headline, detail].into_iter().chain(old_leader(run.world())).collect()
+        }
+        (Milestone::Tie { .. }, Kind::Election(election)) if let Some(round) = election.standing_tie() => {
+            let Words { headline, detail, .. } = election::tie(round);
+            vec![headline, detail]
+        }
+        (&Milestone::Decided { reason, .. }, kind) if !episode.is_harm() => {
+            let decided = here().filter(|key| matches!(key.milestone, Milestone::Decided { .. }));
+            let mut texts: Vec<String> =
+                decided.map(|key| episode.key_moment_in_words(key, run, Voice::Reader)).collect();
+            texts.push(match (reason, kind) {
+                (Reason::Committed { .. }, Kind::Request(request)) => speaker.majority_had_it(request),
+                (
+                    Reason::AppendedCommand { .. }
+                    | Reason::SentEntries { .. }
+                    | Reason::AppendedEntries { .. },
+                    _,
+                ) => speaker.obstacle(),
+                (Reason::StartedElection { .. } | Reason::StartedPreVote { .. }, _)
+                    if speaker.outlook.is_blocked() =>
+                {
+                    detail
+                }
+                _ => decision
+                    .filter(|decision| decision.main().reason == reason)
+                    .map(|decision| decision.sentence().1)
+                    .unwrap_or_default(),
+            });
+            texts
+        }
+        _ => vec![headline, detail],
+    }
+}
+
+/// The situation, with its detail unless that predicts something or speaks to a visitor.
+fn how_it_stands(world: &World) -> Words {
+    let situation = Situation::of(world);
+    let detail = match situation {
+        Situation::Led(.., Remark::Crashed(_)) => {
+            tr!("The cluster goes on as long as its leader reaches a majority.")
+        }
+        Situation::TwoLeaders(..) | Situation::Led(.., Remark::Cut | Remark::Forgetful(_)) => {
+            situation.detail()
+        }
+        _ => String::new(),
+    };
+    Words::new(tr!("{}.", situation.headline()), detail)
+}
+
+/// A sentence for each rule that is off now.
+pub fn rules_off(world: &World) -> Vec<String> {
+    let sentence = |flaw| {
+        let having = world.servers_where(&|host| world.setup().of(host.id()).config.flaws.has(flaw));
+        let does = translated(flaw_does(flaw));
+        if having == all_servers(world) {
+            Some(tr!("This run switches a rule of Raft off: {}.", does))
+        } else {
+            (!having.is_empty())
+                .then(|| tr!("This run switches a rule of Raft off on {}: {}.", servers(having), does))
+        }
+    };
+    world.setup().flaws().iter().filter_map(sentence).collect()
+}

@@ -1,0 +1,284 @@
+//! Elections in words.
+
+use language::tr;
+use raft::{Role, ServerId, ServerSet, Term};
+use sim::{Host, Status, World};
+
+use super::{Speaker, Voice, Words, joined, obstacle_of, share};
+use crate::Situation;
+use crate::account::leadership::heard_leader;
+use crate::account::{Account, Cause, Election, ElectionOutcome, Hindrance, Obstacle, Remedy, Round};
+use crate::explain::situation::have_crashed;
+use crate::text::{duration, servers};
+
+impl Speaker<'_> {
+    pub(super) fn election(&self, election: &Election) -> Words {
+        match election.outcome {
+            Some(ElectionOutcome::Won { leader, term, votes, voters }) => {
+                self.win(election, leader, term, self.why_won(election, leader, term, votes, voters))
+            }
+            Some(ElectionOutcome::Prevailed { leader, .. }) => self.without_winner(election, leader),
+            None => {
+                let words = match heard_leader(self.world) {
+                    Some(leader) => self.beside_leader(leader),
+                    None if self.outlook.is_blocked() => self.blocked(),
+                    None => match self.tie(election) {
+                        Some(round) => tie(round),
+                        None => self.under_way(),
+                    },
+                };
+                let attempts = election.campaigns + election.pre_votes;
+                let is_dragging = attempts > 2 && self.outlook.is_blocked();
+                let progress =
+                    is_dragging.then(|| tr!("So far: {attempts} attempts in {}.", self.duration()));
+                Words { progress: progress.unwrap_or_default(), ..words }
+            }
+        }
+    }
+
+    fn win(&self, election: &Election, leader: ServerId, term: Term, reason: String) -> Words {
+        let now = self.world.now();
+        let leaderless = election.leaderless(now);
+        if self.episode.cause == Cause::Start && term == Term::ZERO.next() {
+            Words::new(
+                tr!("{leader} won the first election, for term {term}, after {}.", self.duration()),
+                reason,
+            )
+        } else if leaderless == self.episode.duration(now) && leaderless.as_micros() > 0 {
+            Words::new(
+                tr!("{leader} won term {term}, after {} without a working leader.", self.duration()),
+                reason,
+            )
+        } else {
+            Words::new(tr!("{leader} won term {term}, {} after the election began.", self.duration()), reason)
+        }
+    }
+
+    /// The deciding reason. Timers get the credit only if nothing else has decided.
+    fn why_won(
+        &self,
+        election: &Election,
+        leader: ServerId,
+        term: Term,
+        votes: ServerSet,
+        voters: u32,
+    ) -> String {
+        let stale = election.stale_campaign.filter(|campaign| campaign.candidate != leader);
+        let tie = election.rounds.iter().find(|round| round.is_tie && round.term.next() == term);
+        if let Some(campaign) = stale
+            && let Some(Obstacle::LogBehind { index, .. }) = campaign.obstacle
+        {
+            tr!(
+                "{} asked for votes, too, but couldn't win: its log lacked entry {index}.",
+                campaign.candidate
+            )
+        } else if let Some(round) = tie {
+            tr!("Term {} was a tie. After that, {leader} got a majority in a new term.", round.term)
+        } else if let (Some(deposed), Some(candidate)) = (election.deposed, election.deaf_candidate) {
+            tr!(
+                "{candidate} couldn't hear the leader {deposed}, so it began a higher term. That made {deposed} step down."
+            )
+        } else if let Some(deposed) = election.deposed {
+            tr!("The leader {deposed} stepped down when it saw a higher term.")
+        } else if votes.len() == 1 {
+            tr!("A single server is its own majority.")
+        } else {
+            tr!("It had the votes of {}: {} of {voters}, a majority.", servers(votes), votes.len())
+        }
+    }
+
+    fn without_winner(&self, election: &Election, leader: ServerId) -> Words {
+        let leaderless = election.leaderless(self.world.now());
+        match election.last_candidate {
+            None => Words::new(
+                tr!("A majority hears the leader {leader} again."),
+                tr!("No server asked for votes during those {}.", duration(leaderless)),
+            ),
+            Some(candidate) if election.campaigns == 0 => Words::new(
+                tr!("{candidate} timed out, but {leader} stayed the leader."),
+                tr!(
+                    "With pre-vote, {candidate} first asked whether it could win, and so never raised the term."
+                ),
+            ),
+            Some(candidate) => Words::new(
+                tr!("{candidate} timed out, but {leader} stayed the leader."),
+                tr!("{leader} never accepted a higher term, so it had no reason to step down."),
+            ),
+        }
+    }
+
+    /// The candidates that are running, of the highest term among these servers.
+    fn candidates_among(&self, among: ServerSet) -> (ServerSet, Term) {
+        let stands = |host: &Host| {
+            among.contains(host.id()) && host.status() == Status::Candidate && !host.is_paused()
+        };
+        let term =
+            self.world.hosts().iter().filter(|host| stands(host)).map(Host::term).max().unwrap_or_default();
+        (self.world.servers_where(&|host| stands(host) && host.term() == term), term)
+    }
+
+    /// The candidates that can win, with their term, and those that can't.
+    pub(super) fn candidates(&self) -> ((ServerSet, Term), ServerSet) {
+        let hindered: ServerSet = self.outlook.hindrances.iter().map(|hindrance| hindrance.server).collect();
+        let hopeless = self
+            .world
+            .servers_where(&|host| host.status() == Status::Candidate && hindered.contains(host.id()));
+        (self.candidates_among(self.world.servers_where(&|host| !hindered.contains(host.id()))), hopeless)
+    }
+
+    /// The latest round, while it is a tie that all its candidates are still in.
+    pub(super) fn tie<'e>(&self, election: &'e Election) -> Option<&'e Round> {
+        let ((candidates, term), _) = self.candidates();
+        election.standing_tie().filter(|round| round.term == term && candidates.len() > 1)
+    }
+
+    fn is_pre_vote(&self, candidate: ServerId) -> bool {
+        matches!(self.world.server(candidate).map(raft::Server::role), Some(Role::Candidate(role)) if role.is_pre_vote())
+    }
+
+    fn in_vain(&self, candidates: ServerSet) -> String {
+        if candidates.iter().all(|candidate| self.is_pre_vote(candidate)) {
+            tr!("The pre-vote of {} can't succeed.", servers(candidates))
+        } else {
+            in_vain(candidates)
+        }
+    }
+
+    fn ask_for_votes(&self, candidates: ServerSet, term: Term) -> String {
+        let is_pre_vote = |candidate| self.is_pre_vote(candidate);
+        match candidates.len() {
+            1 if candidates.iter().all(is_pre_vote) => {
+                tr!("{} asks whether it could win an election.", servers(candidates))
+            }
+            _ if candidates.iter().any(is_pre_vote) => tr!("{}.", Situation::Election(candidates).headline()),
+            1 => tr!("{} asks for votes in term {term}.", servers(candidates)),
+            _ => tr!("{} ask for votes in term {term}.", servers(candidates)),
+        }
+    }
+
+    fn beside_leader(&self, leader: &Host) -> Words {
+        let ((candidates, term), hopeless) = self.candidates();
+        let still_leads = tr!("{} still leads.", leader.id());
+        if !candidates.is_empty() {
+            Words::new(self.ask_for_votes(candidates, term), still_leads)
+        } else if !hopeless.is_empty() {
+            Words::new(self.in_vain(hopeless), joined([self.hindrances_of(hopeless), still_leads]))
+        } else {
+            let ahead =
+                self.world.servers_where(&|host| host.server().is_some() && host.term() > leader.term());
+            Words::new(tr!("A higher term has begun on {}.", servers(ahead)), still_leads)
+        }
+    }
+
+    pub(super) fn blocked(&self) -> Words {
+        let situation = Situation::of(self.world);
+        let headline = match (situation, self.outlook.remedy) {
+            (Situation::TooFew(0, _), _) => {
+                return Words::new(tr!("{}.", situation.headline()), situation.detail());
+            }
+            (Situation::TooFew(..), _) => {
+                let detail =
+                    tr!("Without a majority, nobody can win an election, and no new write gets through.");
+                return Words::new(tr!("{}.", situation.headline()), detail);
+            }
+            (_, Some(Remedy::Heal)) => tr!("Nobody can win an election until a link heals."),
+            _ => tr!("Nobody can win until a link heals or a server is back."),
+        };
+        Words::new(headline, self.hindrances_of(ServerSet::first(sim::Setup::MAX_SERVERS)))
+    }
+
+    /// An election without a leader, which some server can win.
+    pub(super) fn under_way(&self) -> Words {
+        let ((candidates, term), hopeless) = self.candidates();
+        let is_behind = |hindrance: &&Hindrance| matches!(hindrance.obstacle, Obstacle::LogBehind { .. });
+        let behind: ServerSet =
+            self.outlook.hindrances.iter().filter(is_behind).map(|hindrance| hindrance.server).collect();
+        let only = || tr!("Only {} can win.", servers(self.outlook.able));
+        if !candidates.is_empty() {
+            let rule = || tr!("With the votes of a majority, a candidate becomes the leader.");
+            let detail = if behind.is_empty() { rule() } else { self.hindrances_of(behind) };
+            Words::new(self.ask_for_votes(candidates, term), detail)
+        } else if !hopeless.is_empty() {
+            Words::new(self.in_vain(hopeless), joined([self.hindrances_of(hopeless), only()]))
+        } else {
+            let timers = tr!("The first server whose timer runs out asks for votes.");
+            let next = if behind.is_empty() { timers } else { joined([self.hindrances_of(behind), only()]) };
+            if let Some(step_down) = self.causing_step_down() {
+                return Words::new(step_down.headline, joined([step_down.detail, next]));
+            }
+            // A figure's caption begins with the crash.
+            let is_untold = |host: &Host| host.server().is_none() && self.voice != Voice::Reader;
+            Words::new(self.no_leader(), have_crashed(self.world.servers_where(&is_untold)) + &next)
+        }
+    }
+
+    /// The words about the step-down that has left the cluster without a leader, until the visitor does something else.
+    fn causing_step_down(&self) -> Option<Words> {
+        let Cause::Episode { number } = self.episode.cause else { return None };
+        let account = Account::of(self.run)?;
+        let cause = account.episode(number).filter(|cause| account.last_action() <= Some(cause.start))?;
+        Some(cause.words(self.run, self.voice))
+    }
+
+    pub(super) fn no_leader(&self) -> String {
+        match self.world.leader().and_then(|leader| self.world.host(leader)) {
+            Some(leader) if leader.is_paused() => tr!("{}.", Situation::PausedLeader(leader.id()).headline()),
+            Some(leader) => tr!("No majority follows the leader {} any more.", leader.id()),
+            None if self.world.highest_term() == Term::ZERO => {
+                tr!("The servers have just started, without a leader.")
+            }
+            None => tr!("There is no leader."),
+        }
+    }
+
+    /// Why these servers can't win, in one sentence for each kind of obstacle.
+    fn hindrances_of(&self, among: ServerSet) -> String {
+        let of_kind = |is_it: fn(Obstacle) -> bool| -> Vec<Hindrance> {
+            let all = self.outlook.hindrances.iter().copied();
+            all.filter(|hindrance| among.contains(hindrance.server) && is_it(hindrance.obstacle)).collect()
+        };
+        let groups = [
+            of_kind(|obstacle| matches!(obstacle, Obstacle::LogBehind { .. })),
+            of_kind(|obstacle| matches!(obstacle, Obstacle::TooFew { .. })),
+            of_kind(|obstacle| obstacle == Obstacle::Ignored),
+        ];
+        joined(groups.iter().filter_map(|group| sentence_of(group, self.world)))
+    }
+}
+
+fn sentence_of(group: &[Hindrance], world: &World) -> Option<String> {
+    let reached = |hindrance: &&Hindrance| {
+        if let Obstacle::TooFew { reached, .. } = hindrance.obstacle { reached } else { 0 }
+    };
+    let &Hindrance { server, obstacle } = group.iter().max_by_key(reached)?;
+    let names = servers(group.iter().map(|hindrance| hindrance.server).collect());
+    Some(match obstacle {
+        Obstacle::LogBehind { .. } if group.len() > 1 => tr!("The logs of {names} are too old to win."),
+        Obstacle::TooFew { reached, voters } if group.len() > 1 && 2 * reached <= voters => {
+            tr!("{names} each reach at most {}.", share(reached, voters, world))
+        }
+        _ => obstacle_of(server, obstacle, world),
+    })
+}
+
+pub(super) fn in_vain(candidates: ServerSet) -> String {
+    match candidates.len() {
+        1 => tr!("{} asks for votes, but can't win.", servers(candidates)),
+        _ => tr!("{} ask for votes, but can't win.", servers(candidates)),
+    }
+}
+
+pub(super) fn tie(round: &Round) -> Words {
+    let shares: Vec<String> = round
+        .campaigns
+        .iter()
+        .map(|campaign| tr!("{} for {}", campaign.granted.len(), campaign.candidate))
+        .collect();
+    Words::new(
+        tr!("Term {} is a tie, so it has no winner.", round.term),
+        tr!(
+            "Each server votes only once, and the votes have split: {}. A new term can break the tie.",
+            language::list(&shares)
+        ),
+    )
+}

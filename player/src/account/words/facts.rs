@@ -1,0 +1,187 @@
+//! What the list of episodes adds to their words: the cause, the numbers, and a sentence for each key moment.
+
+use experiment::Experiment;
+use language::{list, tr};
+use raft::{Reason, ServerId};
+use sim::{Action, ClusterAction, EventKind};
+
+use super::{Voice, Words, joined};
+use crate::account::{
+    Account, Campaign, Cause, Election, ElectionOutcome, Episode, KeyMoment, Kind, MessageCounts,
+    MessageKind, Milestone, Obstacle, Request, Round,
+};
+use crate::text::{self, duration, operation, servers, thousands};
+
+impl Episode {
+    /// Its cause and its numbers, one line each.
+    pub fn facts(&self, account: &Account, run: &Experiment) -> Vec<String> {
+        let mut facts = Vec::from_iter(self.cause_in_words(account, run));
+        match &self.kind {
+            Kind::Election(election) => facts.extend(of_election(election, run)),
+            Kind::Request(request) => facts.extend(self.of_request(request)),
+            _ => {}
+        }
+        facts
+    }
+
+    fn cause_in_words(&self, account: &Account, run: &Experiment) -> Option<String> {
+        let cause = match (&self.cause, &self.kind) {
+            // These are their own cause.
+            (_, Kind::Action { .. } | Kind::Request(_) | Kind::Message(_) | Kind::Membership(_)) => {
+                return None;
+            }
+            (Cause::Start | Cause::Timer, _) => return None,
+            (Cause::Action(deed), _) => Words::of_event(EventKind::Acted(deed.action.clone())),
+            (Cause::Episode { number }, _) => account.episode(*number)?.words(run, Voice::Reader),
+        };
+        Some(tr!("Cause: {}", cause.headline))
+    }
+
+    fn of_request(&self, request: &Request) -> impl Iterator<Item = String> {
+        let Request { stored_by, resends, commit, .. } = *request;
+        let committed = commit.map(|commit| {
+            tr!(
+                "{} committed it as entry {} after {}, when it knew that {} had stored it.",
+                commit.leader,
+                commit.index,
+                duration(commit.moment.at.since(self.start.at)),
+                servers(commit.holders)
+            )
+        });
+        let stored = (commit.is_none() && !stored_by.is_empty())
+            .then(|| tr!("Servers that have stored it: {}.", servers(stored_by)));
+        let sent_again = (resends > 0)
+            .then(|| tr!("Copies that the leader sent again, for lack of a confirmation: {resends}."));
+        [committed, stored, sent_again].into_iter().flatten()
+    }
+
+    /// One sentence about one of its key moments.
+    pub fn key_moment_in_words(&self, key: &KeyMoment, run: &Experiment, voice: Voice) -> String {
+        match key.milestone {
+            Milestone::Acted(Action::Cluster(ClusterAction::Request {
+                operation: request,
+                via: Some(server),
+                ..
+            })) => {
+                let name = if request.is_read() { tr!("a read") } else { operation(request) };
+                tr!("A client sends {} to {server}.", name)
+            }
+            Milestone::Acted(ref action) => Words::of_event(EventKind::Acted(action.clone())).headline,
+            Milestone::Decided { server, reason } => {
+                let of_request = self.request().and_then(|request| about_request(request, server, reason));
+                of_request.unwrap_or_else(|| tr!("{}.", text::reason(server, reason).headline))
+            }
+            Milestone::Tie { term } => tr!("The votes of term {term} split, so nobody can win it."),
+            Milestone::Outcome => self.words(run, voice).headline,
+        }
+    }
+}
+
+/// The list of events names a client and a serial number here, which the visitor has never seen.
+fn about_request(request: &Request, server: ServerId, reason: Reason) -> Option<String> {
+    let write = operation(request.receipt.operation);
+    Some(match reason {
+        Reason::AppendedCommand { index, .. } => {
+            tr!("{server} appends {write} to its log, as entry {index}.")
+        }
+        Reason::SentEntries { .. } => tr!("{server} begins to send copies of {write} to its followers."),
+        Reason::AppendedEntries { .. } => tr!("{server} is the first follower to store {write}."),
+        Reason::Committed { .. } => tr!("{server} commits {write}."),
+        Reason::DeletedConflict { .. } => {
+            tr!("{server} deletes {write}, because it conflicts with the leader's log.")
+        }
+        Reason::RefusedCommand { .. } | Reason::RefusedInTransfer { .. } => {
+            tr!("{server} refuses the request.")
+        }
+        Reason::DelayedRead { .. } | Reason::BeganRead { .. } => {
+            tr!("{server} gets the read, and doesn't answer it yet.")
+        }
+        Reason::ServedRead { .. } => tr!("{server} answers the read."),
+        _ => return None,
+    })
+}
+
+fn of_election(election: &Election, run: &Experiment) -> Vec<String> {
+    let mut facts = vec![tr!(
+        "Time without a leader that a majority could hear: {}.",
+        duration(election.leaderless(run.world().now()))
+    )];
+    if election.campaigns > 1 {
+        let Election { terms, campaigns, ties, .. } = election;
+        facts.push(tr!("Terms: {terms}. Attempts: {campaigns}. Ties: {ties}."));
+    }
+    if election.pre_votes > 0 {
+        facts.push(tr!("Rounds of pre-votes: {}.", election.pre_votes));
+    }
+    facts.extend(election.rounds.iter().map(|round| of_round(round, election.outcome)));
+    facts
+}
+
+fn of_round(round: &Round, outcome: Option<ElectionOutcome>) -> String {
+    let term = round.term;
+    let title = match outcome {
+        Some(ElectionOutcome::Won { leader, term: won, .. }) if won == term => {
+            tr!("Term {term}, won by {leader}:")
+        }
+        _ if round.is_tie => tr!("Term {term}, a tie:"),
+        _ => tr!("Term {term}:"),
+    };
+    joined([title].into_iter().chain(round.campaigns.iter().flat_map(of_campaign)))
+}
+
+fn of_campaign(campaign: &Campaign) -> [String; 4] {
+    let Campaign { candidate, granted, refused_for_log, refused_for_vote, obstacle } = *campaign;
+    let unless_empty =
+        |set: raft::ServerSet, words: String| if set.is_empty() { String::new() } else { words };
+    [
+        match granted.len() {
+            1 => tr!("{candidate} got only its own vote."),
+            _ => tr!("{} voted for {candidate}.", servers(granted)),
+        },
+        unless_empty(
+            refused_for_log,
+            tr!("{} refused {candidate} because of its log.", servers(refused_for_log)),
+        ),
+        unless_empty(
+            refused_for_vote,
+            tr!("{} had already voted, and refused {candidate}.", servers(refused_for_vote)),
+        ),
+        match obstacle {
+            Some(Obstacle::LogBehind { index, .. }) => tr!("{candidate} lacked entry {index}."),
+            Some(Obstacle::TooFew { reached, voters }) => {
+                tr!("{candidate} reached only {reached} of {voters} voters.")
+            }
+            _ => String::new(),
+        },
+    ]
+}
+
+impl MessageCounts {
+    /// The total, and then each kind that occurs: *9 messages: 4 RequestVote, …*.
+    pub fn in_words(self) -> String {
+        let kinds = MessageKind::ALL.into_iter().filter(|kind| self.of(*kind) > 0);
+        let parts: Vec<String> =
+            kinds.map(|kind| format!("{} × {}", thousands(self.of(kind)), kind.name())).collect();
+        match self.total() {
+            0 => tr!("No message was sent."),
+            total => tr!("Messages sent: {} ({}).", thousands(total), list(&parts)),
+        }
+    }
+}
+
+impl MessageKind {
+    fn name(self) -> String {
+        match self {
+            MessageKind::PreVote => tr!("pre-vote request or reply"),
+            MessageKind::VoteRequest => "RequestVote".to_owned(),
+            MessageKind::VoteReply => tr!("reply to RequestVote"),
+            MessageKind::Entries => tr!("AppendEntries with entries"),
+            MessageKind::EntriesReply => tr!("AppendEntries reply with news for the leader"),
+            MessageKind::Heartbeat => tr!("heartbeat"),
+            MessageKind::HeartbeatReply => tr!("AppendEntries reply without news"),
+            MessageKind::Snapshot => tr!("InstallSnapshot or its reply"),
+            MessageKind::Handover => "TimeoutNow".to_owned(),
+            MessageKind::Client => tr!("client request or answer"),
+        }
+    }
+}

@@ -1,0 +1,206 @@
+//! Repairs, step-downs, changes of members, actions and messages in words.
+
+use std::ops::RangeInclusive;
+
+use language::{tr, translated};
+use raft::{LogIndex, Reason, ServerId, Term};
+use scenario::entry_range;
+use sim::{
+    Action, Endpoint, EventKind, LossCause, MessageAction, Packet, ServerAction, Setting, SettingUnit,
+};
+
+use super::{Speaker, Voice, Words, joined, with_rule_off};
+use crate::account::{Delivery, Effect, HandledMessage, MembershipChange, Repair};
+use crate::text::{self, configuration, servers};
+
+impl Speaker<'_> {
+    pub(super) fn repair(&self, repair: &Repair) -> Words {
+        let Repair { follower, leader, refusals, .. } = *repair;
+        let refused = match refusals {
+            0 => String::new(),
+            1 => tr!("It refused once, because their logs didn't match."),
+            _ => tr!("It refused {refusals} times, because their logs didn't match."),
+        };
+        if self.outlook.is_blocked() {
+            return Words::new(tr!("{leader} can't repair the log of {follower}."), self.obstacle());
+        }
+        if self.episode.is_open() {
+            let rule =
+                tr!("{leader} looks for the last entry that they share, and sends all entries after it.");
+            return Words::new(tr!("{follower} is catching up with the leader {leader}."), rule);
+        }
+        if !repair.is_complete {
+            return Words::new(tr!("The repair of {follower}'s log was interrupted."), refused);
+        }
+        let range = |range: &RangeInclusive<LogIndex>| entry_range(*range.start(), *range.end());
+        let snapshot = repair
+            .snapshot
+            .map(|index| tr!("{leader} had compacted its log, so it sent a snapshot up to entry {index}."));
+        let entries = match (&repair.deleted, &repair.stored) {
+            (Some(deleted), Some(stored)) => {
+                tr!("{follower} deleted its {}, and stored the leader's {}.", range(deleted), range(stored))
+            }
+            (_, Some(stored)) => tr!("{follower} stored {}.", range(stored)),
+            (_, None) => String::new(),
+        };
+        let detail = joined([refused, snapshot.unwrap_or_default(), entries]);
+        match self.episode.start == self.episode.latest() {
+            true => Words::new(tr!("{follower} caught up with the leader {leader}."), detail),
+            false => Words::new(
+                tr!("{follower} caught up with the leader {leader} in {}.", self.duration()),
+                detail,
+            ),
+        }
+    }
+
+    pub(super) fn membership(&self, change: &MembershipChange) -> Words {
+        let members = configuration(change.membership.without_outgoing());
+        if self.episode.is_open() {
+            let rule = match change.membership.is_joint() {
+                true => {
+                    tr!("For now, each decision needs a majority of both the old and the new members (§6).")
+                }
+                false => {
+                    tr!("A change of members is an entry in the log. It counts as soon as it is stored (§6).")
+                }
+            };
+            let detail = if self.outlook.is_blocked() { self.obstacle() } else { rule };
+            Words::new(tr!("{} is changing the members to {members}.", change.leader), detail)
+        } else if change.is_committed {
+            let voters = change.membership.voters;
+            let majority = tr!("A majority is now {} of {}.", raft::majority(voters), voters.len());
+            let committed = tr!("The change was committed after {}.", self.duration());
+            Words::new(tr!("The members have changed to {members}."), joined([committed, majority]))
+        } else {
+            Words::new(tr!("The change of members was overwritten."), tr!("It was never committed."))
+        }
+    }
+
+    pub(super) fn action(&self, action: &Action, effect: Effect) -> Words {
+        let only = |headline| Words::new(headline, String::new());
+        match (action, effect) {
+            (_, Effect::AllCrashed) => Words::new(
+                tr!("The last server has crashed."),
+                tr!("No server is running, but their disks keep the logs."),
+            ),
+            (&Action::Server(server, ServerAction::Crash | ServerAction::CrashSynced), _) => {
+                only(tr!("{server} has crashed."))
+            }
+            (&Action::Server(server, ServerAction::Restart), Effect::Decided { .. }) => {
+                only(tr!("{server} is running again."))
+            }
+            (
+                &Action::Server(server, ServerAction::TimeOut),
+                Effect::Decided {
+                    reason: Reason::StartedElection { .. } | Reason::StartedPreVote { .. },
+                    ..
+                },
+            ) => only(tr!("{server} was forced to time out.")),
+            (&Action::Server(server, ServerAction::Pause), _) => Words::new(
+                tr!("{server} is paused."),
+                tr!("Unlike a crash, a pause keeps its memory, and its messages wait for it."),
+            ),
+            (&Action::Set(Setting::Flaw(flaw, true)), _) if self.voice == Voice::Reader => {
+                Words::new(tr!("A rule of Raft is off."), with_rule_off(flaw))
+            }
+            (&Action::Set(Setting::Flaw(flaw, true)), _) => {
+                Words::new(tr!("A rule of Raft is off. Can you make that do harm?"), with_rule_off(flaw))
+            }
+            (Action::Set(Setting::Flaw(_, false)), _) => {
+                Words::new(tr!("The rule is on again."), tr!("That doesn't undo any harm that is done."))
+            }
+            (Action::Set(setting), _) if let Some(words) = switch(*setting) => words,
+            (_, Effect::CannotHear { followers, leader }) => Words::new(
+                tr!("{} can't hear the leader {leader}.", servers(followers)),
+                tr!("When a follower hears no heartbeats, its timer runs out, and it asks for votes."),
+            ),
+            (_, Effect::CannotReply { followers, leader }) => Words::new(
+                tr!("The leader {leader} can't hear {}.", servers(followers)),
+                tr!("The heartbeats still arrive, so no timer runs out. Only the answers are lost."),
+            ),
+            (_, Effect::BetweenFollowers) => Words::new(
+                tr!("A link is cut, but the leader doesn't need it."),
+                tr!("Followers talk to each other only in an election."),
+            ),
+            (_, Effect::AllHealed) => only(tr!("All links work again.")),
+            (_, Effect::Decided { server, reason }) => Words::of_sentence(text::reason(server, reason)),
+            (_, Effect::None) => Words::of_event(EventKind::Acted(action.clone())),
+        }
+    }
+
+    pub(super) fn message(&self, message: &HandledMessage) -> Words {
+        let name = name_of(&message.packet);
+        let changed_nothing = || tr!("{name} changed nothing.");
+        match message.delivery {
+            None if message.action == MessageAction::Hold => {
+                Words::new(tr!("{name} is held."), tr!("It arrives only when it is released."))
+            }
+            None if message.action == MessageAction::Duplicate => {
+                Words::new(tr!("{name} is on its way twice."), self.obstacle())
+            }
+            None => Words::new(tr!("{name} is on its way."), self.obstacle()),
+            Some(Delivery::Lost { cause: LossCause::ReceiverCrashed }) => {
+                Words::new(tr!("{name} was lost."), tr!("Its receiver wasn't running."))
+            }
+            Some(Delivery::Lost { .. }) => Words::new(
+                tr!("{name} was lost."),
+                tr!("Raft expects that: servers send again, or time out."),
+            ),
+            Some(Delivery::Decided { server, reason }) => {
+                let decision = Words::of_sentence(text::reason(server, reason));
+                Words::new(tr!("{name} has arrived."), joined([decision.headline, decision.detail]))
+            }
+            Some(Delivery::Ignored { server }) => {
+                Words::new(changed_nothing(), tr!("{server} ignored it, because it was out of date."))
+            }
+            Some(Delivery::NothingNew { server, matched, last }) => {
+                let had = match matched {
+                    LogIndex::ZERO => tr!("It brought {server} no entry."),
+                    _ => tr!("{server} already had entry {matched}."),
+                };
+                let kept = (matched < last)
+                    .then(|| tr!("Nothing conflicted, so it kept {}.", entry_range(matched.next(), last)));
+                Words::new(tr!("{name} changed no log."), joined([had, kept.unwrap_or_default()]))
+            }
+            Some(Delivery::Arrived) => {
+                Words::new(tr!("{name} has arrived."), tr!("No server had anything to decide."))
+            }
+        }
+    }
+}
+
+pub(super) fn step_down(leader: ServerId, term: Term, reason: Reason) -> Words {
+    match reason {
+        Reason::HigherTerm { from, new, .. } => Words::new(
+            tr!("{leader} saw a higher term, and stepped down."),
+            tr!("It was leading term {term} when a message from {from} brought term {new}."),
+        ),
+        Reason::LostQuorum { .. } => Words::new(
+            tr!("{leader} stepped down, because it couldn't hear a majority."),
+            tr!("The option check-quorum makes a leader do that."),
+        ),
+        _ => Words::of_sentence(text::reason(leader, reason)),
+    }
+}
+
+/// An option that is switched on or off.
+fn switch(setting: Setting) -> Option<Words> {
+    let (kind, value) = setting.parts()?;
+    let option = Some(kind.description()).filter(|option| option.unit == SettingUnit::Switch)?;
+    Some(match value {
+        Some(_) => Words::new(
+            tr!("The option {} is on.", option.name),
+            tr!("With {}, {}.", option.name, translated(option.sentence)),
+        ),
+        None => Words::new(tr!("The option {} is off.", option.name), String::new()),
+    })
+}
+
+/// A message as the subject of a sentence.
+fn name_of(packet: &Packet) -> String {
+    match (packet.from(), packet.to()) {
+        (Endpoint::Server(from), Endpoint::Server(to)) => tr!("The message from {from} to {to}"),
+        (Endpoint::Server(from), Endpoint::Client(_)) => tr!("The answer from {from}"),
+        (Endpoint::Client(_), to) => tr!("The request to {}", text::endpoint(to)),
+    }
+}

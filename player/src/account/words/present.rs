@@ -1,0 +1,124 @@
+//! The headline: the words of one episode, and what else is worth knowing at the cursor.
+
+use experiment::{Experiment, Fate};
+use language::{tr, width};
+use sim::{Host, Status, World};
+
+use super::{Speaker, Voice, Words, joined};
+use crate::account::{Account, Author, ElectionOutcome, Episode, Kind, Obstacle};
+use crate::{Remark, Situation};
+
+/// How many letters fit into the gray line.
+const MAX_DETAIL: usize = 140;
+
+/// The words above the cluster. Without a subject, they say how the cluster stands.
+pub(crate) fn headline(subject: Option<&Episode>, run: &Experiment, voice: Voice) -> Words {
+    let situation = Situation::of(run.world());
+    let Some(episode) = subject else {
+        let headline = match situation {
+            Situation::Led(leader, ..) if voice == Voice::Beginner => tr!("{} is the leader.", leader),
+            _ => tr!("{}.", situation.headline()),
+        };
+        return Words::new(headline, how_it_stands(situation, voice));
+    };
+    let mut words = episode.words(run, voice);
+    if episode.is_open() || episode.is_harm() {
+        return words;
+    }
+    if let Some(reminder) = reminder(episode, run, voice) {
+        let both = joined([words.detail, reminder.clone()]);
+        words.detail = if width(&both) <= MAX_DETAIL { both } else { reminder };
+    } else if words.detail.is_empty() && matches!(episode.kind, Kind::Action { .. }) {
+        words.detail = after_action(situation, voice);
+    }
+    words
+}
+
+fn how_it_stands(situation: Situation, voice: Voice) -> String {
+    let is_about_logs = matches!(
+        situation,
+        Situation::Led(
+            ..,
+            Remark::Conflict(..) | Remark::Behind(_) | Remark::Forgetful(_) | Remark::Unaware(_)
+        ) | Situation::TwoLeaders(..)
+    );
+    if voice == Voice::Beginner && is_about_logs { String::new() } else { situation.detail() }
+}
+
+/// An action that has started no episode has left the cluster as it was.
+fn after_action(situation: Situation, voice: Voice) -> String {
+    match situation {
+        Situation::Led(.., Remark::Crashed(_)) => {
+            tr!("The cluster goes on as long as its leader reaches a majority.")
+        }
+        Situation::Led(leader, .., Remark::None | Remark::Cut) => tr!("{} is the leader.", leader),
+        Situation::Led(leader, ..) if voice == Voice::Beginner => tr!("{} is the leader.", leader),
+        Situation::Led(..) => situation.detail(),
+        _ => joined([tr!("{}.", situation.headline()), how_it_stands(situation, voice)]),
+    }
+}
+
+/// What the visitor could miss beside an episode that has ended.
+fn reminder(subject: &Episode, run: &Experiment, voice: Voice) -> Option<String> {
+    if voice == Voice::Beginner {
+        return None;
+    }
+    let account = Account::of(run)?;
+    let others = account.episodes().rev().filter(|other| other.number != subject.number);
+    let of_request = others
+        .filter(|other| other.author() == Some(Author::Visitor))
+        .find_map(|other| unfinished_request(other, account, run));
+    of_request.or_else(|| about_leaders(subject, run))
+}
+
+fn unfinished_request(episode: &Episode, account: &Account, run: &Experiment) -> Option<String> {
+    let receipt = &episode.request()?.receipt;
+    let speaker =
+        Speaker { episode, run, world: run.world(), outlook: episode.outlook(run), voice: Voice::Visitor };
+    let name = || speaker.name(receipt.operation);
+    let hindrance =
+        speaker.outlook.hindrances.first().map(|hindrance| (hindrance.server, hindrance.obstacle));
+    match (receipt.fate, hindrance) {
+        (Fate::Untold, _) if account.last_action() <= episode.end => {
+            Some(tr!("{} is committed, too, but you weren't told. What if you ask again?", name()))
+        }
+        (Fate::Waiting, Some(_)) => Some(tr!("{} still waits at {}.", name(), receipt.server)),
+        (_, Some((leader, Obstacle::EarlierTerm))) => Some(tr!(
+            "{} is from an earlier term. {leader} commits it only with a new write: send one.",
+            name()
+        )),
+        (_, Some((leader, Obstacle::LacksEntry))) => {
+            Some(tr!("{} isn't in the log of {leader}. A new write will take its place: send one.", name()))
+        }
+        _ => None,
+    }
+}
+
+fn about_leaders(subject: &Episode, run: &Experiment) -> Option<String> {
+    let world = run.world();
+    let leader = world.host(world.leader()?)?;
+    let has_won =
+        matches!(subject.election().and_then(|election| election.outcome), Some(ElectionOutcome::Won { .. }));
+    // After all servers have restarted, none of them knows what is committed.
+    let has_values = |host: &Host| host.key_value().iter().next().is_some();
+    let has_no_values =
+        !world.hosts().iter().any(has_values) && run.chronicle().committed().1 > leader.last_commit_index();
+    match subject.kind {
+        Kind::Election(_) if has_won && has_no_values && leader.log().last_term() < leader.term() => Some(
+            tr!("The entries are still on the disks. The values return with the next commit: send a write."),
+        ),
+        Kind::Election(_) => old_leader(world),
+        Kind::StepDown { .. } => Some(tr!("{} leads term {}.", leader.id(), leader.term())),
+        _ => None,
+    }
+}
+
+/// That a leader of an earlier term hasn't noticed the latest one.
+pub(super) fn old_leader(world: &World) -> Option<String> {
+    let latest = world.leader()?;
+    let is_old = |host: &&Host| {
+        host.status() == Status::Leader && Some(host.term()) < world.host(latest).map(Host::term)
+    };
+    let old = world.hosts().iter().find(is_old)?;
+    Some(tr!("{} hasn't heard of the new term, and still leads term {}.", old.id(), old.term()))
+}

@@ -1,0 +1,190 @@
+//! Requests in words.
+
+use experiment::{Fate, Receipt};
+use language::tr;
+use raft::{Flaw, Reason};
+use sim::{Answer, Key, Operation, Packet};
+
+use super::{Speaker, Voice, Words, joined, share, why_broken};
+use crate::account::leadership::heard_leader;
+use crate::account::{Author, Milestone, Request};
+use crate::names::is_refused;
+use crate::text::{operation, servers};
+
+impl Speaker<'_> {
+    /// The request as the subject of a sentence.
+    pub(super) fn name(&self, request: Operation) -> String {
+        let is_own = self.voice != Voice::Reader && self.episode.author() == Some(Author::Visitor);
+        // Beginners see values as the picture shows them.
+        let write = match request {
+            Operation::Set { key, value } if self.voice == Voice::Beginner => format!("{key}={value}"),
+            _ => operation(request),
+        };
+        match (is_own, request.is_read()) {
+            (true, true) => tr!("Your read"),
+            (true, false) => tr!("Your write {write}"),
+            (false, true) => tr!("The read"),
+            (false, false) => tr!("The write {write}"),
+        }
+    }
+
+    pub(super) fn request(&self, request: &Request) -> Words {
+        let receipt = &request.receipt;
+        let name = self.name(receipt.operation);
+        let server = receipt.server;
+        if receipt.runs() > 1 {
+            return Words::new(
+                tr!("{name} has run {} times.", receipt.runs()),
+                tr!("To a leader, a repeated request looks new. It takes sessions to prevent that (§8)."),
+            );
+        }
+        if request.was_replaced_after_majority() {
+            return Words::new(
+                tr!("{name} was on a majority, yet a leader replaced it."),
+                tr!("That is why a leader counts only the copies of its own term's entries (Figure 8)."),
+            );
+        }
+        match receipt.fate {
+            Fate::Waiting if self.outlook.is_blocked() => {
+                let successor = heard_leader(self.world).filter(|leader| leader.id() != server);
+                let meanwhile = successor.map(|leader| tr!("{} leads term {}.", leader.id(), leader.term()));
+                Words::new(
+                    tr!("{name} waits at {server}."),
+                    joined([self.obstacle(), meanwhile.unwrap_or_default()]),
+                )
+            }
+            Fate::Waiting => self.request_under_way(request, &name),
+            Fate::Done if receipt.operation.is_read() => Words::new(
+                tr!("{name} has its answer: {}.", state(receipt.operation.key(), receipt.value())),
+                joined([
+                    tr!("{server} answered after {}, without adding an entry.", self.duration()),
+                    redirect(receipt),
+                ]),
+            ),
+            Fate::Done => Words::new(tr!("{name} is committed."), self.how_committed(request)),
+            Fate::Refused => Words::new(tr!("{name} was refused by {server}."), self.why_refused(receipt)),
+            Fate::Untold => Words::new(
+                tr!("{name} is committed, but got no answer."),
+                tr!("A real client can't know that, so it would ask again."),
+            ),
+            Fate::Overwritten => Words::new(tr!("{name} was overwritten."), why_overwritten(request)),
+            Fate::Lost => Words::new(
+                tr!("{name} was confirmed, and now it is lost."),
+                why_broken(Flaw::CommitWithoutQuorum, self.world),
+            ),
+            Fate::Stale => Words::new(
+                tr!(
+                    "{server} answered “{}”, although {} was already done.",
+                    state(receipt.operation.key(), receipt.value()),
+                    operation(receipt.missed.unwrap_or(receipt.operation))
+                ),
+                why_broken(Flaw::ReadWithoutQuorum, self.world),
+            ),
+            _ => {
+                let unknown =
+                    || tr!("Without an answer, a client can't know what has become of its request.");
+                let obstacle = self.obstacle();
+                Words::new(
+                    tr!("{name} will get no answer."),
+                    if obstacle.is_empty() { unknown() } else { obstacle },
+                )
+            }
+        }
+    }
+
+    fn request_under_way(&self, request: &Request, name: &str) -> Words {
+        let receipt = &request.receipt;
+        let server = receipt.server;
+        let is_own_request =
+            |packet: &Packet| matches!(packet, Packet::Request { client, .. } if *client == receipt.client);
+        let leader =
+            self.world.host(server).filter(|host| receipt.entries.iter().any(|entry| entry.is_in(host)));
+        let is_travelling = self.world.flights().any(|(_, flight)| is_own_request(&flight.packet));
+        let mut words = if request.commit.is_some() {
+            Words::new(tr!("{name} is committed."), self.majority_had_it(request))
+        } else if is_travelling {
+            let is_down = self.world.server(server).is_none();
+            let detail = if is_down { tr!("{server} isn't running.") } else { redirect(receipt) };
+            Words::new(tr!("{name} is on its way to {server}."), detail)
+        } else if leader.is_some_and(|host| host.leading().is_some()) {
+            // A leader has only one AppendEntries in flight for each follower, unless pipelining is on.
+            let members = leader.map(|host| host.membership().all()).unwrap_or_default();
+            let waiting =
+                self.world.peers(server).intersection(members).without(server).difference(request.sent_to);
+            let progress = (!waiting.is_empty()).then(|| {
+                tr!(
+                    "It waits for an earlier reply from {} before it sends the entry there.",
+                    servers(waiting)
+                )
+            });
+            let detail = tr!("{server} commits it once a majority has stored it.");
+            Words {
+                progress: progress.unwrap_or_default(),
+                ..Words::new(tr!("{name} is in the leader's log."), detail)
+            }
+        } else if receipt.operation.is_read() {
+            let rule =
+                tr!("A read adds no entry. Before it answers, a leader must be sure that it still leads.");
+            Words::new(tr!("{name} has no answer yet."), rule)
+        } else {
+            Words::new(tr!("{name} has no answer yet."), String::new())
+        };
+        if self.episode.is_by_page() && self.voice != Voice::Reader {
+            words.detail = tr!("The playground has sent it, so that the cluster has a value to keep.");
+        }
+        words
+    }
+
+    fn how_committed(&self, request: &Request) -> String {
+        let receipt = &request.receipt;
+        let has_changed_nothing =
+            receipt.answer.is_some_and(|(_, answer)| is_refused(receipt.operation, answer));
+        let outcome = match has_changed_nothing {
+            true => tr!("It has changed nothing, because the value wasn't the expected one."),
+            false => self.majority_had_it(request),
+        };
+        joined([outcome, tr!("The answer came after {}.", self.duration()), redirect(receipt)])
+    }
+
+    pub(super) fn majority_had_it(&self, request: &Request) -> String {
+        let Some(commit) = request.commit else { return String::new() };
+        let count = commit.holders.len();
+        let voters = commit.voters;
+        if voters == 1 {
+            tr!("A single server is its own majority.")
+        } else if 2 * count > voters {
+            tr!("{} counted copies on {}, a majority.", commit.leader, share(count, voters, self.world))
+        } else {
+            tr!("{} committed it with copies on only {}.", commit.leader, share(count, voters, self.world))
+        }
+    }
+
+    fn why_refused(&self, receipt: &Receipt) -> String {
+        let is_handover = |milestone: &Milestone| {
+            matches!(milestone, Milestone::Decided { reason: Reason::RefusedInTransfer { .. }, .. })
+        };
+        if let Some((_, Answer::NoSession)) = receipt.answer {
+            tr!("A write has no effect once its session has expired.")
+        } else if self.episode.key_moments.iter().any(|key| is_handover(&key.milestone)) {
+            tr!("A leader takes no requests while it hands over to another server.")
+        } else {
+            tr!("Only a leader can take a request.")
+        }
+    }
+}
+
+fn why_overwritten(request: &Request) -> String {
+    let never_committed =
+        tr!("It was stored only on {}, so it was never committed.", servers(request.stored_by));
+    let replaced = request.replaced_by.map(|leader| tr!("The log of the leader {leader} has replaced it."));
+    joined([never_committed, replaced.unwrap_or_default()])
+}
+
+fn redirect(receipt: &Receipt) -> String {
+    let follower = receipt.redirected_by.filter(|follower| *follower != receipt.server);
+    follower.map_or_else(String::new, |follower| tr!("{follower} redirected it to {}.", receipt.server))
+}
+
+fn state(key: Key, value: Option<i64>) -> String {
+    value.map_or_else(|| tr!("{key} has no value"), |value| format!("{key} = {value}"))
+}
