@@ -2,7 +2,7 @@
 //!
 //! `clusters` keeps different clusters apart, `clocks` aligns the clocks, `leaders` finds who led, `health` and `contact` find
 //! each server's troubles, `gaps` the times between leaders, `spells` and `outage` those in which servers say that they have
-//! none, and `elections` the failed elections. `causes` has the causes that lines spell out, `recovery` finds their ends, and
+//! none, and `elections` the failed elections. `causes` has the causes that lines spell out, `causes::recovery` finds their ends, and
 //! `complaints` ranks all errors. `losses` names the cause of each change of leader, and `insights` and `errors` have the
 //! sentences.
 //!
@@ -11,6 +11,7 @@
 //! - No step looks at all troubles for each leader, because the logs of a month have thousands of both. Steps query the
 //!   `TroubleIndex` by time instead.
 
+mod activity;
 mod causes;
 mod clocks;
 mod clusters;
@@ -24,7 +25,6 @@ mod insights;
 mod leaders;
 mod losses;
 mod outage;
-mod recovery;
 mod spells;
 mod troubles;
 mod voters;

@@ -20,6 +20,7 @@ mod roster;
 mod segment;
 mod shutdown;
 mod split;
+mod steps;
 mod thin;
 mod unwrap;
 mod wordings;
@@ -94,7 +95,7 @@ struct UsefulLine {
     /// What the line calls its own server, as indexes into `words`.
     own: Vec<usize>,
     clues: Vec<Clue<usize>>,
-    step: Option<shutdown::Step>,
+    step: Option<pattern::Step>,
 }
 
 /// The logs of a cluster.

@@ -1,14 +1,16 @@
 //! The causes that lines spell out: what we say about each, whom it concerns, and how serious it is.
 
+mod recovery;
+
 use std::collections::BTreeMap;
 
-use super::health::{sealed_since, takes_part};
-use super::recovery::{Ending, LastMention};
+use super::activity::{sealed_since, takes_part};
 use super::{Analysis, distinct, shortened};
 use crate::clue::Cause::{self, *};
 use crate::clue::{ClueKind, Remark, between};
 use crate::model::{Episode, EpisodeKind, InsightKind};
 use crate::time::{MINUTE, Millis, SECOND};
+use recovery::{Ending, LastMention};
 
 /// Lines that name the same cause are about the same trouble, unless they are further apart than this.
 const MAX_PAUSE: Millis = 10 * MINUTE;

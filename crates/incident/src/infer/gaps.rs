@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::health::takes_part;
+use super::activity::takes_part;
 use super::leaders::Tenure;
 use super::{Analysis, lines, shortened};
 use crate::clue::ClueKind::*;

@@ -1,13 +1,14 @@
 //! What happened to single servers: stops, freezes, slow disks, lost data, and changes of membership.
 
+use super::activity::{is_sealed, sealed_since, takes_part};
 use super::causes::NamedCause;
 use super::leaders::Tenure;
 use super::spells::is_sign;
 use super::{Analysis, count, lines};
 use crate::clue::ClueKind::*;
 use crate::clue::{Cause, Delay, LinkError, Proof, Remark, between};
-use crate::model::{Episode, EpisodeKind, Severity};
-use crate::read::{LAST_MOMENTS, Library};
+use crate::model::{Episode, EpisodeKind};
+use crate::read::Library;
 use crate::time::{Millis, SECOND, at_least, duration};
 
 /// A server writes its lines about starting or stopping within this time.
@@ -39,25 +40,6 @@ pub(super) fn troubles(analysis: &Analysis, tenures: &[Tenure]) -> Vec<Episode> 
         }
     }
     all
-}
-
-/// Whether a line shows that its server takes part in Raft. Some other lines come while it starts or stops.
-pub(super) fn takes_part(proof: &Proof) -> bool {
-    !matches!(
-        proof.kind,
-        Starts
-            | Stops
-            | Dies
-            | Follows
-            | HasLed
-            | LostData
-            | Knows
-            | Adds
-            | Removes
-            | Uses(_)
-            | Misses(_)
-            | Waits(..)
-    )
 }
 
 fn is_running(proof: &Proof) -> bool {
@@ -292,23 +274,6 @@ fn stop(analysis: &Analysis, server: usize, life: &[Proof], start: Option<&Proof
         perhaps_to: until,
         ..Episode::new(EpisodeKind::Stopped, server, (from, to), format!("{how}{end}."), lines)
     })
-}
-
-/// When the process of a Vault started in this time, if it stayed sealed for longer than auto-unseal needs.
-pub(super) fn sealed_since(analysis: &Analysis, server: usize, from: Millis, to: Millis) -> Option<Millis> {
-    // A start that fails has the same lines.
-    let has_failed = |at: Millis| {
-        let near = analysis.remarks_between(at - 2 * SECOND, at + LAST_MOMENTS).iter();
-        near.filter(|remark| remark.by == Some(server))
-            .any(|remark| matches!(remark.kind, Complains(alarm) if alarm.severity == Severity::Fatal))
-    };
-    let starts =
-        analysis.remarks_between(from + 1, to - 5 * SECOND).iter().filter(|remark| is_sealed(remark, server));
-    starts.filter_map(|remark| remark.at).find(|at| !has_failed(*at))
-}
-
-fn is_sealed(remark: &Remark, server: usize) -> bool {
-    remark.by == Some(server) && matches!(remark.kind, Names(Cause::Sealed | Cause::StartsSealed))
 }
 
 /// Slow writes, freezes, and what else was late.

@@ -1,9 +1,9 @@
 //! Why a leader was lost.
 
+use super::activity::sealed_since;
 use super::causes::{NamedCause, Scope};
 use super::elections::Candidacy;
 use super::gaps::Succession;
-use super::health::sealed_since;
 use super::{Analysis, distinct, lines};
 use crate::clue::ClueKind::*;
 use crate::clue::{Cause, Delay, Proof, Remark, VoteAnswer, between};

@@ -1,8 +1,8 @@
 //! The times in which servers say that they have no leader. Each is judged by the lines up to its own end, so that nothing
 //! later erases it.
 
+use super::activity::takes_part;
 use super::gaps::Succession;
-use super::health::takes_part;
 use super::losses::{Diagnosis, ask_for_logs, stopped};
 use super::spells::{MAX_SILENCE, MIN_DURATION, Spell, Spells, is_sign};
 use super::{Analysis, distinct, lines};

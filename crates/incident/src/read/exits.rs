@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use super::line::Origin;
-use super::shutdown::Step;
+use super::pattern::Step;
 use super::{UsefulLine, alarm, complaint, prefix, products};
 use crate::clue::{Alarm, Clue, ClueKind, Weight};
 use crate::model::Severity;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::finder::{Finder, Meaning};
 use super::line::Reason;
 use super::pattern::Mention;
-use super::shutdown::Step;
+use super::pattern::Step;
 use super::{ClusterLogs, RaftGroup, UsefulLine, alarm, complaint, exits, line, prefix, shutdown};
 use crate::clue::{Clue, ClueKind};
 use crate::model::Severity;

@@ -2,7 +2,7 @@
 
 use super::alarm::Alarms;
 use super::pattern::{Hit, Library, Pattern};
-use super::shutdown::{self, StepWording};
+use super::steps::{self, StepWording};
 use super::wordings::{self, Wording};
 use super::{etcd, hashicorp};
 
@@ -43,7 +43,7 @@ impl Finder {
         let mut known: Vec<_> = of(Library::Etcd, etcd::PATTERNS)
             .chain(of(Library::Hashicorp, hashicorp::PATTERNS))
             .chain(causes.iter().map(|wording| (wording.0, Meaning::Cause(wording))))
-            .chain(shutdown::STEPS.iter().map(|wording| (wording.0, Meaning::Step(wording))))
+            .chain(steps::STEPS.iter().map(|wording| (wording.0, Meaning::Step(wording))))
             .chain(wordings::ROUTINE.iter().map(|words| (*words, Meaning::Routine)))
             .collect();
         let mut slots = vec![0; 1 << 14];

@@ -2,9 +2,21 @@
 
 use std::ops::Range;
 
-use super::shutdown::Step;
 use crate::clue::{Clue, ClueKind, LinkError};
 use crate::time::{Millis, go_duration};
+
+/// The part that a line plays in a shutdown.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Step {
+    /// An operator or a supervisor tells the process to stop.
+    Request,
+    /// The process says that it has finished its shutdown.
+    Completion,
+    /// A supervisor says that the process has ended without an error.
+    CleanExit,
+    /// systemd has started the process.
+    Start,
+}
 
 /// The implementations of Raft whose logs are read.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

@@ -3,7 +3,9 @@
 
 use super::exits::{LAST_MOMENTS, is_of_process, time};
 use super::line::Origin;
-use super::{UsefulLine, alarm, complaint, prefix, products};
+use super::pattern::Step;
+use super::steps::is_of_systemd;
+use super::{UsefulLine, complaint, prefix, products};
 use crate::clue::{Alarm, Cause, Clue, ClueKind, Weight};
 use crate::model::Severity;
 use crate::time::{Millis, SECOND};
@@ -15,59 +17,9 @@ const EXIT_TIME: Millis = 15 * SECOND;
 /// k3s logs hundreds of errors while it shuts down.
 const MAX_LINES: usize = 2_000;
 
-/// The part that a line plays in a shutdown.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Step {
-    /// An operator or a supervisor tells the process to stop.
-    Request,
-    /// The process says that it has finished its shutdown.
-    Completion,
-    /// A supervisor says that the process has ended without an error.
-    CleanExit,
-    /// systemd has started the process.
-    Start,
-}
-
-/// The words of a step, and a check of the whole line.
-pub(super) type StepWording = (&'static str, Step, fn(&str) -> bool);
-
-#[rustfmt::skip]
-pub(super) const STEPS: &[StepWording] = &[
-    ("Stopping ", Step::Request, is_of_systemd),
-    // Nomad, and Consul as text and as JSON.
-    ("Caught signal", Step::Request, has_stop_signal), ("Caught: signal", Step::Request, has_stop_signal), ("\"Caught\"", Step::Request, has_stop_signal),
-    // etcd and rqlite.
-    ("received signal", Step::Request, has_stop_signal), ("signal, shutting down", Step::Request, has_stop_signal),
-    // TiKV.
-    ("receive signal ", Step::Request, |line| line.contains("stopping server")),
-    ("Vault shutdown triggered", Step::Request, |_| true),
-    ("shutdown complete", Step::Completion, |line| line.contains("agent")),
-    ("closed etcd server", Step::Completion, |_| true),
-    ("vault is sealed", Step::Completion, |line| line.contains("core")),
-    ("rqlite server stopped", Step::Completion, |_| true),
-    ("Deactivated successfully", Step::CleanExit, products::is_unit), (".service: Succeeded", Step::CleanExit, products::is_unit),
-    ("Stopped ", Step::CleanExit, |line| is_of_systemd(line) && products::is_unit(line)),
-    ("main process exited", Step::CleanExit, |line| alarm::exit(line).is_none()),
-    (" exited with code ", Step::CleanExit, |line| alarm::exit(line).is_none()),
-    ("Started ", Step::Start, |line| is_of_systemd(line) && products::may_be_unit(line)),
-];
-
 /// k3s logs one of these as a fatal error when it is told to stop.
 const CANCELLATIONS: [&str; 4] =
     ["context canceled", "controllers exited", "leaderelection lost", "leader election lost"];
-
-fn is_of_systemd(line: &str) -> bool {
-    match prefix::program(line) {
-        Some(program) => program == "systemd",
-        // `journalctl -o cat` prints no prefixes.
-        None => line.contains(".service"),
-    }
-}
-
-/// SIGHUP only reloads the configuration.
-fn has_stop_signal(line: &str) -> bool {
-    line.contains("interrupt") || line.contains("terminated")
-}
 
 /// Whether a line is written by the process that `end` is about, or by systemd about that process.
 fn is_of_same_process(line: &str, end: &str) -> bool {

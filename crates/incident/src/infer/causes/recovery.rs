@@ -1,11 +1,11 @@
 //! Whether the logs show that a named cause has ended.
 
-use super::Analysis;
-use super::causes::{Scope, row};
-use super::health::takes_part;
+use super::{Scope, row};
 use crate::clue::Cause::{self, *};
 use crate::clue::ClueKind::{Answers, Counts, Ends, Follows, Reaches, Removes, SeesLeader, Serves, Starts};
 use crate::clue::{Proof, Remark, between};
+use crate::infer::Analysis;
+use crate::infer::activity::takes_part;
 use crate::read::Library;
 use crate::time::{MINUTE, Millis, SECOND};
 
