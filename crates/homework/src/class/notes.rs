@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use super::points::counted_row;
 use super::verdict::Verdict;
 use super::{ClassRow, NOT_SET, OUTDATED, REPEATED, count_verdicts, number_of_codes};
 use crate::Task;
@@ -70,4 +69,10 @@ fn why_no_code(unreadable: &[Verdict], lacking: usize) -> String {
     }
     reasons.extend(count_verdicts(unreadable.iter().copied()).keys().map(|verdict| verdict.label()));
     reasons.join(" or ")
+}
+
+/// The code that counts for a student in a lesson: the first valid one, or else the last unfinished one.
+pub(super) fn counted_row<'a>(student: &[&'a ClassRow], lesson: &str) -> Option<&'a ClassRow> {
+    let codes = || student.iter().copied().filter(|row| row.lesson() == Some(lesson));
+    codes().find(|row| row.is_valid()).or_else(|| codes().rfind(|row| row.verdict() == Verdict::Unfinished))
 }

@@ -2,7 +2,7 @@
 
 use lessons::LESSONS;
 
-use super::notes::note;
+use super::notes::{counted_row, note};
 use super::students::students;
 use super::verdict::Verdict;
 use super::{Class, ClassRow};
@@ -105,12 +105,6 @@ fn lessons(rows: &[ClassRow]) -> Vec<&str> {
         }
     }
     lessons
-}
-
-/// The code that counts for a student in a lesson: the first valid one, or else the last unfinished one.
-pub(super) fn counted_row<'a>(student: &[&'a ClassRow], lesson: &str) -> Option<&'a ClassRow> {
-    let codes = || student.iter().copied().filter(|row| row.lesson() == Some(lesson));
-    codes().find(|row| row.is_valid()).or_else(|| codes().rfind(|row| row.verdict() == Verdict::Unfinished))
 }
 
 /// What counts for a student in a lesson, or the word that stands in the place of the points.
