@@ -47,7 +47,7 @@ impl Player {
     /// Replaces the run, resets the state that belonged to the old one, and returns the old one.
     pub(crate) fn replace_run(&mut self, mut run: Experiment, reading: Reading) -> Experiment {
         Account::attach_to(&mut run);
-        self.chosen_episode = None;
+        self.caption.chosen_episode = None;
         (self.start, self.runs, self.reading) = (run.moment(), self.runs + 1, reading);
         (self.undo, self.branches, self.spotlight, self.cell, self.asked) = Default::default();
         (self.playback.remainder, self.playback.quiet_us) = (0, 0);

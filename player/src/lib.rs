@@ -145,8 +145,6 @@ pub struct Player {
     pub asked: Option<scenario::Question>,
     /// The visitor's next request.
     pub request: NextRequest,
-    /// The number of the episode that the visitor has chosen as the subject, and their latest action at that time.
-    chosen_episode: Option<(u64, Option<Moment>)>,
     /// The notices for the visitor.
     pub notices: Notices,
     /// What has just happened, in words.
@@ -192,7 +190,6 @@ impl Player {
             selection: None,
             cell: None,
             asked: None,
-            chosen_episode: None,
             branches: None,
             seek: None,
             events: Vec::new(),

@@ -71,7 +71,13 @@ const controlValues = (page) =>
 const CLICKED = {
   "open-world": ['[data-flaw="vote-twice"] .says', '[data-dial="loss"] [type="range"]', ".load summary", '[data-control="lossy"]'],
   "open-space-time": ['[data-control="strip-zoom-in"]'],
-  "open-why": [".episodes [aria-expanded]", '[data-control="list-events"]', '[type="checkbox"]', '[data-chip="S2"]', ".sentences li >> nth=2"],
+  "open-why": [
+    ".episodes [aria-expanded]",
+    '[data-control="list-events"]',
+    '[type="checkbox"]',
+    '[data-chip="S2"]',
+    ".sentences li >> nth=2",
+  ],
   2: [".card summary", '.card [data-control="pause-server"]', '.card [data-control="close"]'],
   "": [
     ".logs tbody th",

@@ -25,7 +25,11 @@ for (const seed of sampleOf(SEEDS, 4)) {
 }
 
 test("a walk never follows a link to another site", async () => {
-  const { problem } = await repeat(visitor, ["open /?speed=1&panels=all 1280x800", "wait 2000", "click [data-control=list-events]", "press Shift+E"], HOW);
+  const { problem } = await repeat(
+    visitor,
+    ["open /?speed=1&panels=all 1280x800", "wait 2000", "click [data-control=list-events]", "press Shift+E"],
+    HOW,
+  );
   assert.equal(problem, null);
   await visitor.run(() => addEventListener("click", (event) => (window.isKept = event.defaultPrevented), { capture: true }));
   assert.ok(await take(visitor, "click .sentences a.source"), "there is a link to the paper");

@@ -8,6 +8,7 @@ use sim::{Action, Branch, BranchError, BranchId, Event, History, Moment, Refused
 
 use crate::chronicle::Chronicle;
 use crate::destination::Seek;
+use crate::extension::Extension;
 use crate::landmarks::Waypoint;
 use crate::outcome::failures;
 use crate::{
@@ -457,5 +458,21 @@ impl<W: Watch> Experiment<W> {
 
     pub(crate) fn has_next_by(&self, until: Time) -> bool {
         self.next_at().is_some_and(|at| at <= until)
+    }
+}
+
+impl Experiment {
+    /// Adds a watcher, or replaces the one that was added before. The run is replayed up to the cursor, so the result doesn't depend
+    /// on when this is called.
+    pub fn attach(&mut self, extension: Box<dyn Extension>) {
+        self.leave();
+        self.history.restart_observer(|watchers| watchers.extension = Some(extension));
+    }
+
+    /// The added watcher at the cursor, if it has this type.
+    #[must_use]
+    pub fn extension<E: Extension>(&self) -> Option<&E> {
+        let extension: &dyn std::any::Any = self.watch().extension.as_deref()?;
+        extension.downcast_ref()
     }
 }

@@ -9,13 +9,13 @@ use check::Judges;
 use raft::ServerId;
 use sim::{Event, World};
 
-use crate::{Chronicle, Experiment};
+use crate::Chronicle;
 
 /// An additional watcher. Its state must depend only on the steps that it is shown.
 ///
-/// The bounds keep the auto traits of [`Experiment`].
+/// The bounds keep the auto traits of [`Experiment`](crate::Experiment).
 pub trait Extension: Any + Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
-    /// Reads one step. If it returns a server, the step counts as a [decision](Experiment::last_decision) of that server.
+    /// Reads one step. If it returns a server, the step counts as a [decision](crate::Experiment::last_decision) of that server.
     fn observe(&mut self, step: &ObservedStep<'_>) -> Option<ServerId>;
 
     /// A copy for a keyframe.
@@ -40,21 +40,5 @@ pub struct ObservedStep<'a> {
 impl Clone for Box<dyn Extension> {
     fn clone(&self) -> Self {
         self.duplicate()
-    }
-}
-
-impl Experiment {
-    /// Adds a watcher, or replaces the one that was added before. The run is replayed up to the cursor, so the result doesn't depend
-    /// on when this is called.
-    pub fn attach(&mut self, extension: Box<dyn Extension>) {
-        self.leave();
-        self.history.restart_observer(|watchers| watchers.extension = Some(extension));
-    }
-
-    /// The added watcher at the cursor, if it has this type.
-    #[must_use]
-    pub fn extension<E: Extension>(&self) -> Option<&E> {
-        let extension: &dyn Any = self.watch().extension.as_deref()?;
-        extension.downcast_ref()
     }
 }

@@ -19,7 +19,7 @@ impl Player {
 
     /// Makes the episode with this number the subject, until the visitor acts again. `None` leaves the choice to the account.
     pub fn choose_episode(&mut self, number: Option<u64>) {
-        self.chosen_episode = number.map(|number| (number, self.last_action()));
+        self.caption.chosen_episode = number.map(|number| (number, self.last_action()));
     }
 
     /// Makes the request with this [number](experiment::Receipt::number) the subject.
@@ -31,7 +31,7 @@ impl Player {
     /// The episode that the headline, the tally and the frames in the logs are about.
     pub fn subject(&self) -> Option<&Episode> {
         let account = self.account()?;
-        let chosen = self.chosen_episode.filter(|(_, action)| *action == account.last_action());
+        let chosen = self.caption.chosen_episode.filter(|(_, action)| *action == account.last_action());
         chosen.and_then(|(number, _)| account.episode(number)).or_else(|| account.subject())
     }
 

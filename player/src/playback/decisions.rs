@@ -35,7 +35,6 @@ impl Player {
 
     /// Goes to a moment, and opens the decision that is made in it, if there is one.
     pub fn go_to_decision(&mut self, moment: Moment) {
-        self.deselect();
         self.start_jump(Destination::Moment(moment), Jump { opens_decision: true, ..Jump::default() });
     }
 

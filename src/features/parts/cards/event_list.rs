@@ -58,6 +58,7 @@ impl CommandHandler<State> for Command {
             }
             Command::GoToKeyMoment(moment) => {
                 state.left = Some(Box::new(state.listed_run(&player.run).clone()));
+                player.deselect();
                 player.go_to_decision(moment);
             }
             Command::ListEvents(first, last) => {
