@@ -41,8 +41,11 @@ fn listed() -> [(&'static str, LogFiles, &'static [&'static str]); 5] {
 #[test]
 fn all_advice_that_can_destroy_data_is_listed_and_begins_with_a_copy() {
     let listed = listed();
-    for entry in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/src/infer")).unwrap() {
-        let source = fs::read_to_string(entry.unwrap().path()).unwrap();
+    let folders = ["infer", "infer/causes"].map(|name| format!("{}/src/{name}", env!("CARGO_MANIFEST_DIR")));
+    let paths =
+        folders.iter().flat_map(|folder| fs::read_dir(folder).unwrap()).map(|entry| entry.unwrap().path());
+    for path in paths.filter(|path| path.is_file()) {
+        let source = fs::read_to_string(path).unwrap();
         for text in source
             .lines()
             .flat_map(|line| line.split('"').skip(1).step_by(2))
