@@ -81,7 +81,7 @@ impl Speaker<'_> {
         match (action, effect) {
             (_, Effect::AllCrashed) => Words::new(
                 tr!("The last server has crashed."),
-                tr!("No server is running, but their disks keep the logs."),
+                tr!("A crash by itself clears only the memory, not the disk."),
             ),
             (&Action::Server(server, ServerAction::Crash | ServerAction::CrashSynced), _) => {
                 only(tr!("{server} has crashed."))

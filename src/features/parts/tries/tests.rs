@@ -422,7 +422,7 @@ fn the_figure_of_each_thing_to_try_has_its_point_in_a_step() {
             Feat::Overwritten => &["appends x←8", "commits x←9", "so it was never committed"],
             Feat::SplitVote => &["is a tie"],
             Feat::CannotWin => &["but is shorter", "its log lacked entry"],
-            Feat::CrashAll => &["No server is running", "won term"],
+            Feat::CrashAll => &["clears only the memory, not the disk", "won term"],
             Feat::Deposed => &["so it began a higher term"],
             Feat::RunsTwice => &["sends x←8 again", "has run 2 times"],
             Feat::FigureEight => &[
