@@ -132,7 +132,7 @@ fn obstacle_of(server: ServerId, obstacle: Obstacle, world: &World) -> String {
     match obstacle {
         Obstacle::TooFew { reached, voters } if 2 * reached > voters => {
             tr!(
-                "{server} needs a majority of both the old and the new members, and reaches only one of those."
+                "{server} needs a majority of both the old and the new members. It can't reach both majorities."
             )
         }
         Obstacle::TooFew { reached, voters } => {
@@ -150,7 +150,7 @@ fn obstacle_of(server: ServerId, obstacle: Obstacle, world: &World) -> String {
         }
         Obstacle::Paused => tr!("{server} is paused."),
         Obstacle::EarlierTerm => {
-            tr!("{server} has it, but may commit an entry of an earlier term only together with a new write.")
+            tr!("The entry is from an earlier term, so {server} can't commit it until there is a new write.")
         }
         Obstacle::LacksEntry => {
             tr!("The leader {server} doesn't have it, so a new write will take its place.")

@@ -51,7 +51,7 @@ impl Episode {
         let stored = (commit.is_none() && !stored_by.is_empty())
             .then(|| tr!("Servers that have stored it: {}.", servers(stored_by)));
         let sent_again = (resends > 0)
-            .then(|| tr!("Copies that the leader sent again, for lack of a confirmation: {resends}."));
+            .then(|| tr!("A follower's confirmation hadn't come back, so the leader resent the entry. Resends: {resends}."));
         [committed, stored, sent_again].into_iter().flatten()
     }
 
@@ -103,7 +103,7 @@ fn about_request(request: &Request, server: ServerId, reason: Reason) -> Option<
 
 fn of_election(election: &Election, run: &Experiment) -> Vec<String> {
     let mut facts = vec![tr!(
-        "Time without a leader that a majority could hear: {}.",
+        "For {}, no leader could reach a majority.",
         duration(election.leaderless(run.world().now()))
     )];
     if election.campaigns > 1 {

@@ -113,7 +113,7 @@ impl Speaker<'_> {
                 self.world.peers(server).intersection(members).without(server).difference(request.sent_to);
             let progress = (!waiting.is_empty()).then(|| {
                 tr!(
-                    "It waits for an earlier reply from {} before it sends the entry there.",
+                    "The leader sends the entry to {} once its previous message is answered.",
                     servers(waiting)
                 )
             });
