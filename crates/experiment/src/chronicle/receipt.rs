@@ -86,13 +86,18 @@ pub struct RequestEntry {
     /// Whether a state machine has executed it.
     pub is_executed: bool,
     pub(super) holders: ServerSet,
+    /// The client and the serial number of its command. With a flaw or a wiped disk, a term can have two leaders, and then the index and
+    /// the term no longer identify an entry.
+    pub(super) origin: Option<(ClientId, u64)>,
 }
 
 impl RequestEntry {
     /// Whether a server's log has it. What a snapshot has replaced is unknown.
     #[must_use]
     pub fn is_in(self, host: &Host) -> bool {
+        let is_other_request = |entry: &raft::Entry| matches!(&entry.command, raft::Command::Client(command) if self.origin.is_some_and(|origin| origin != (command.client, command.serial)));
         host.log().term_at(self.index) == Some(self.term)
+            && !host.log().entry(self.index).is_some_and(is_other_request)
     }
 
     /// Whether it can't be committed after this [commit](super::Chronicle::committed): another entry is committed at its index, or
@@ -169,7 +174,12 @@ impl Receipt {
     pub(super) fn update(&mut self, committed: (Term, LogIndex), world: &World, judges: &Judges) {
         for entry in &mut self.entries {
             entry.holders = world.servers_where(&|host| entry.is_in(host));
-            entry.is_committed |= entry.is_executed || judges.is_committed(entry.index, entry.term);
+            let has_committed = |host: &Host| {
+                entry.index <= host.last_commit_index() && entry.is_in(host)
+                    || entry.index <= host.log().base_index()
+            };
+            entry.is_committed |= entry.is_executed
+                || judges.is_committed(entry.index, entry.term) && world.hosts().iter().any(has_committed);
             let is_majority = |host: &Host| entry.is_in(host) && host.membership().is_quorum(entry.holders);
             if !entry.had_majority && world.hosts().iter().any(is_majority) {
                 // It has come back, so earlier deletions no longer count.

@@ -70,7 +70,12 @@ impl Requests {
             EventKind::Explained { server, reason } => match reason {
                 Reason::AppendedCommand { client, serial, index, term } => {
                     if let Some(receipt) = self.of(client, serial) {
-                        receipt.add_entry(RequestEntry { index, term, ..RequestEntry::default() });
+                        receipt.add_entry(RequestEntry {
+                            index,
+                            term,
+                            origin: Some((client, serial)),
+                            ..RequestEntry::default()
+                        });
                     }
                 }
                 Reason::DeletedConflict { from, .. } => self.on_deletion(server, from, now),
