@@ -32,7 +32,7 @@ pub use episode::election::{Campaign, Election, ElectionOutcome, Round};
 pub use episode::membership::MembershipChange;
 pub use episode::message::{Delivery, HandledMessage};
 pub use episode::repair::Repair;
-pub use episode::request::{Commit, Request};
+pub use episode::request::{Commit, Confirmation, Request};
 pub use episode::{Cause, Episode, KeyMoment, Kind, Milestone};
 use leadership::Leaders;
 pub use outlook::{Hindrance, Obstacle, Outlook, Remedy};
@@ -99,10 +99,17 @@ impl Account {
         run.extension()
     }
 
+    /// A new account for a run with this setup. The log of another implementation lacks the reasons that an account is made from.
+    pub(crate) fn for_setup(setup: &sim::Setup) -> Option<Box<dyn Extension>> {
+        setup.trace.is_none().then(|| Box::new(Account::default()) as _)
+    }
+
     /// Gives a run its account, unless it has one.
     pub(crate) fn attach_to(run: &mut Experiment) {
-        if Account::of(run).is_none() && run.world().setup().trace.is_none() {
-            run.attach(Box::new(Account::default()));
+        if Account::of(run).is_none()
+            && let Some(account) = Account::for_setup(run.world().setup())
+        {
+            run.attach(account);
         }
     }
 
@@ -226,11 +233,13 @@ impl Extension for Account {
             _ => None,
         };
         self.now = Moment::of(step.world);
+        self.sent.count_received(step);
         let deed = action.and_then(|action| self.note_action(action, step));
         let mut stop = self.note_messages(deed.as_ref(), step);
         let is_eventful = step.happened.iter().any(|event| is_eventful(&event.kind));
         if is_eventful {
             let was_led = self.leaders;
+            self.actions.note_writes(step);
             self.note_failures(step);
             self.note_elections(deed.as_ref(), step);
             self.note_membership(deed.as_ref(), step);
@@ -241,7 +250,7 @@ impl Extension for Account {
         if self.is_bounded && self.episodes.len() > MAX_CLOSED && (is_eventful || stop.is_some()) {
             self.drop_oldest();
         }
-        self.sent.count(step);
+        self.sent.count_sent_and_lost(step);
         stop
     }
 

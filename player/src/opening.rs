@@ -123,13 +123,13 @@ impl Player {
         }
         self.stop();
         self.opening.sync(self.runs);
-        let has_account = session.scenario.setup.trace.is_none();
+        let account = Account::for_setup(&session.scenario.setup);
         let mut opening = match Opening::new(session) {
             Ok(opening) => opening,
             Err(error) => return self.refuse_to_open(source, &error.to_string()),
         };
-        if has_account {
-            opening.attach(Box::new(Account::default()));
+        if let Some(account) = account {
+            opening.attach(account);
         }
         self.opening.session = Some(Box::new(SessionReplay { source, opening, view, check }));
         self.continue_opening();

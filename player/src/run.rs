@@ -39,10 +39,22 @@ pub fn fresh(setup: Setup) -> Experiment {
 /// The value of `x` with which the start page and free play begin.
 pub(crate) const FIRST_VALUE: i64 = 7;
 
-/// Whether a request is the write with which the start page and free play begin.
-pub(crate) fn is_first_write(client: ClientId, operation: Operation) -> bool {
-    client == World::VISITOR
-        && matches!(operation, Operation::Set { key, value: FIRST_VALUE } if key.name() == "x")
+/// Whether a request is the write that the page sends after so many `earlier` ones. The start page and free play begin with the first.
+pub(crate) fn is_own_write(client: ClientId, operation: Operation, earlier: i64) -> bool {
+    let sender = if earlier == 0 { World::VISITOR } else { World::START_PAGE };
+    client == sender
+        && matches!(operation, Operation::Set { key, value } if key.name() == "x" && value == FIRST_VALUE + earlier)
+}
+
+/// Whether an action is one that the page takes by itself. Only the first action of a run can be the page's first write.
+pub(crate) fn is_by_page(action: &sim::Action, may_be_first: bool) -> bool {
+    match *action {
+        sim::Action::Cluster(ClusterAction::GiveUp(client)) => client == World::START_PAGE,
+        sim::Action::Cluster(ClusterAction::Request { client, operation, .. }) => {
+            client == World::START_PAGE || may_be_first && is_own_write(client, operation, 0)
+        }
+        _ => false,
+    }
 }
 
 /// A cluster that has a leader and keeps a value, at a quiet moment.

@@ -1,11 +1,21 @@
 //! Questions about all servers and links of a world.
 
-use raft::{Membership, ServerId, ServerSet};
+use raft::{LogIndex, Membership, ServerId, ServerSet, Term};
 use sim::{Host, Links, World};
 
 /// All servers, including crashed ones.
 pub fn all_servers(world: &World) -> ServerSet {
     world.hosts().iter().map(Host::id).collect()
+}
+
+/// A server's index in an array that has an element for each server.
+pub(crate) fn index_of(server: ServerId) -> usize {
+    usize::from(server.number()) - 1
+}
+
+/// Whether a log has the entry with this term and index. By Log Matching, it then also has all entries before it (§5.3).
+pub(crate) fn has_entry(host: &Host, (term, index): (Term, LogIndex)) -> bool {
+    index <= host.log().base_index() || host.log().term_at(index) == Some(term)
 }
 
 /// The links that are cut: from one server to another.

@@ -6,7 +6,7 @@ use raft::{
     AppendOutcome, Body, Command, InstallOutcome, Membership, ServerId, ServerSet, Time, VotePurpose,
 };
 use scenario::{ScenarioErrors, Sentence};
-use sim::{Answer, Ask, Endpoint, EventKind, Flight, Operation, Packet};
+use sim::{Answer, Ask, Endpoint, EventKind, Operation, Packet};
 
 /// Shortens a text so that it can be quoted.
 pub fn short(text: &str) -> String {
@@ -43,11 +43,12 @@ pub fn duration(length: raft::Duration) -> String {
     format!("{} ms", thousands((length.as_micros() + 500) / 1_000))
 }
 
-/// The sentence for an item of the feed. On the page, every action by hand is the visitor's.
+/// The sentence for an item of the feed. It says so if an action is the visitor's.
 pub fn sentence(item: &Item) -> Option<Sentence> {
     let mut sentence = item.sentence()?;
     if let News::Happened(event) = &item.news
-        && let EventKind::Acted(_) = &event.kind
+        && let EventKind::Acted(action) = &event.kind
+        && !crate::run::is_by_page(action, true)
         && !item.is_of_log
         && !item.is_scripted
     {
@@ -129,8 +130,7 @@ pub fn endpoint(endpoint: Endpoint) -> String {
 }
 
 /// A message in a short text: *AppendEntries from S3 to S2, term 3, 1 entry*.
-pub fn message(flight: &Flight) -> String {
-    let packet = &flight.packet;
+pub fn packet(packet: &Packet) -> String {
     let (from, to) = (endpoint(packet.from()), endpoint(packet.to()));
     let what = match packet {
         Packet::Raft(message) => tr!("term {}, {}", message.term, summary(&message.body)),

@@ -147,7 +147,7 @@ const CLAIMS = [
   [/^Your write x←1 is committed/, "S1 value x 1"],
   [/^Your write y←2 waits at S1/, "S1 leads and S1 value y none"],
   [/^Your write y←2 is committed/, "S1 value y 2"],
-  [/^The message from S1 to S2 was lost/, "not message S1->S2 RequestVote"],
+  [/^The RequestVote from S1 to S2 was lost/, "not message S1->S2 RequestVote"],
   [/^S1 caught up with the leader S5/, "S5 leads and S1 is follower and logs equal"],
   [/^Your write x←4 is committed/, "majority entry 3 term 4 and C1 answered"],
   [/S1 and S3 have different logs|^S3 rejects a message/, "S1 entry 3 term 3 and S3 entry 3 term 2"],

@@ -141,8 +141,10 @@ test("an episode has its duration and its messages, and opens into key moments a
   const { page, errors } = await open("?seed=7&speed=1/2&load=0");
   const election = page.locator(".episodes > ol > li", { hasText: "S3 won the first election" });
   await appears(page, election);
-  assert.match(await election.innerText(), /It took 185 ms\. Messages sent: \d+ \(4 × RequestVote/);
+  assert.match(await election.innerText(), /185 ms, \d+ messages/);
   await election.locator("[aria-expanded]").press("Enter");
+  await election.locator(".counts summary").press("Enter");
+  assert.match(await election.innerText(), /\(RequestVote\)\s+4\s/);
   await election.getByRole("button", { name: "S3 starts an election for term 1." }).press("Enter");
   await holds(page, (state) => !state.playing && state.leader === null);
   await election.getByRole("button", { name: "All its events" }).press("Enter");

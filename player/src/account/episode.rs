@@ -10,7 +10,7 @@ pub(super) mod request;
 use raft::{Duration, Reason, ServerId, Term, Time};
 use sim::{Action, EventKind, Moment};
 
-use super::counts::MessageCounts;
+use super::counts::{MessageCounts, MessageKind};
 use actions::{Author, Deed, Effect};
 use election::Election;
 use membership::MembershipChange;
@@ -68,8 +68,8 @@ pub enum Kind {
     Request(Request),
     /// A leader brings a follower's log up to date.
     Repair(Repair),
-    /// The leader of a term becomes a follower for this reason.
-    StepDown { leader: ServerId, term: Term, reason: Reason },
+    /// The leader of a term becomes a follower for this reason. A higher term comes with a message.
+    StepDown { leader: ServerId, term: Term, reason: Reason, message: Option<MessageKind> },
     /// The members of the cluster change.
     Membership(MembershipChange),
     /// An action on a server, a link or a setting, with its immediate effect.

@@ -3,7 +3,7 @@
 use raft::{ServerId, ServerSet, Term};
 use sim::{Host, Setup, Status, World};
 
-use crate::servers::listeners;
+use crate::servers::{index_of, listeners};
 
 /// Who was leading at some moment.
 #[derive(Clone, Copy, PartialEq, Default, Debug)]
@@ -29,7 +29,7 @@ impl Leaders {
 
     /// Notes that a server no longer leads, and returns the term that it has led.
     pub(super) fn take_term(&mut self, server: ServerId) -> Option<Term> {
-        self.terms[usize::from(server.number()) - 1].take()
+        self.terms[index_of(server)].take()
     }
 }
 

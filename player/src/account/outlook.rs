@@ -248,7 +248,8 @@ fn beside_leader(leader: &Host, world: &World) -> Outlook {
     let needs_no_follower =
         |host: &Host| host.membership().is_quorum(willing_voters(host, world).difference(followers));
     let may_end = challengers.clone().any(|host| followers.contains(host.id()) || needs_no_follower(host))
-        || !are_loyal && outsiders.any(reaches_followers);
+        || !are_loyal && outsiders.any(reaches_followers)
+        || may_give_up(leader, world);
     let hindrance = |host: &Host| {
         let obstacle = of_candidate(host, world).or((are_loyal && !may_end).then_some(Obstacle::Ignored))?;
         Some(Hindrance { server: host.id(), obstacle })
@@ -258,6 +259,17 @@ fn beside_leader(leader: &Host, world: &World) -> Outlook {
         hindrances: challengers.filter_map(hindrance).collect(),
         remedy: (!may_end).then(|| reconnection(world)),
     }
+}
+
+/// With check-quorum, a leader steps down if by its own clock it hasn't heard a majority for an election timeout (thesis 6.2).
+fn may_give_up(host: &Host, world: &World) -> bool {
+    let Some((state, leader)) = host.leading() else { return false };
+    let now = host.local_time(world.now());
+    let silent = leader
+        .followers()
+        .filter(|(_, progress)| now.since(progress.heard) >= state.config().election_timeout_min);
+    let heard = partners(host.id(), world).difference(silent.map(|(follower, _)| follower).collect());
+    state.config().check_quorum && !host.membership().is_quorum(heard)
 }
 
 // ── Requests ──

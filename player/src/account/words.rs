@@ -6,6 +6,7 @@
 pub mod caption;
 mod election;
 pub mod facts;
+mod messages;
 mod others;
 mod plain;
 mod present;
@@ -87,7 +88,9 @@ impl Speaker<'_> {
             Kind::Election(election) => self.election(election),
             Kind::Request(request) => self.request(request),
             Kind::Repair(repair) => self.repair(repair),
-            &Kind::StepDown { leader, term, reason } => others::step_down(leader, term, reason),
+            &Kind::StepDown { leader, term, reason, message } => {
+                others::step_down(leader, term, reason, message)
+            }
             Kind::Membership(change) => self.membership(change),
             Kind::Action { action, effect } => self.action(action, *effect),
             Kind::Message(message) => self.message(message),

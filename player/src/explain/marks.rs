@@ -5,6 +5,7 @@ use experiment::{Experiment, Response};
 use raft::{Entry, LogIndex, Reason, Refusal, ServerId, ServerSet, Term};
 use sim::{Host, Moment, Status};
 
+use crate::servers::has_entry;
 use crate::{Player, Scene};
 
 /// The part of a run that is news.
@@ -213,11 +214,10 @@ impl Marks<'_> {
         let Reason::RefusedMismatch { prev_log_index, prev_log_term, .. } = refusal.reason else {
             return false;
         };
-        let has_it = |host: &Host| {
-            prev_log_index <= host.log().base_index()
-                || host.log().term_at(prev_log_index) == Some(prev_log_term)
-        };
-        self.run.world().host(refusal.server).is_some_and(has_it)
+        self.run
+            .world()
+            .host(refusal.server)
+            .is_some_and(|host| has_entry(host, (prev_log_term, prev_log_index)))
     }
 
     /// The leader whose snapshot a server has installed.

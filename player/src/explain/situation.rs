@@ -50,6 +50,8 @@ pub enum Remark {
     Crashed(ServerSet),
     /// A link is cut.
     Cut,
+    /// The leader is the only server, so it sends no heartbeats.
+    Alone,
     /// Nothing is wrong.
     None,
 }
@@ -142,6 +144,7 @@ impl Situation {
                 have_crashed(crashed) + &tr!("The others are still a majority.")
             }
             Situation::Led(_, _, Remark::Cut) => tr!("Not all links work, but its side has a majority."),
+            Situation::Led(_, _, Remark::Alone) => tr!("A single server is its own majority."),
             Situation::Led(_, _, Remark::None) => {
                 tr!("The gray dots are its heartbeats. What if it crashes?")
             }
@@ -217,6 +220,7 @@ fn remark(leader: &Host, crashed: ServerSet, world: &World) -> Remark {
         None if !sides(world).is_empty() => Remark::Cut,
         None if !crashed.is_empty() => Remark::Crashed(crashed),
         None if is_any_cut(world) => Remark::Cut,
+        None if world.hosts().len() == 1 => Remark::Alone,
         None => Remark::None,
     }
 }
@@ -313,7 +317,8 @@ mod tests {
             Remark::Forgetful(follower) => then(follower).log().last_index() < committed,
             Remark::Crashed(servers) => servers == crashed && (1..=2).contains(&crashed.len()),
             Remark::Cut => has_cut,
-            Remark::None => crashed.is_empty() && !has_cut,
+            Remark::Alone => world.hosts().len() == 1,
+            Remark::None => crashed.is_empty() && !has_cut && world.hosts().len() > 1,
         }
     }
 

@@ -8,7 +8,7 @@ use raft::{Duration, Time};
 use scenario::Instruction;
 use sim::{Action, ClusterAction, Operation, World};
 
-use crate::run::FIRST_VALUE;
+use crate::run::is_own_write;
 use crate::{Player, Scene};
 
 /// From an answer or an election to the next write: long enough to see the result.
@@ -26,9 +26,8 @@ impl OwnWrites {
     pub fn accepts(&mut self, instruction: &Instruction) -> bool {
         match *instruction {
             Instruction::GiveUp(client) => client == World::START_PAGE,
-            Instruction::Request { client, operation: Operation::Set { key, value }, .. } => {
-                let sender = if self.count == 0 { World::VISITOR } else { World::START_PAGE };
-                let is_own = client == sender && key.name() == "x" && value == FIRST_VALUE + self.count;
+            Instruction::Request { client, operation, .. } => {
+                let is_own = is_own_write(client, operation, self.count);
                 self.count += i64::from(is_own);
                 is_own
             }

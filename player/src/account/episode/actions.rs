@@ -1,7 +1,7 @@
 //! Actions: who has done them, which of them are episodes, and which one is the cause of a later change.
 
 use experiment::{ObservedStep, is_decision};
-use raft::{Reason, ServerId, ServerSet};
+use raft::{DiskWrite, Reason, ServerId, ServerSet, Term};
 use sim::{
     Action, Client, ClusterAction, EventKind, Host, LinkAction, MessageAction, Moment, ServerAction, Setup,
     World,
@@ -10,8 +10,8 @@ use sim::{
 use super::{Cause, Kind};
 use crate::account::leadership::heard_leader;
 use crate::account::{Account, reasons};
-use crate::run::is_first_write;
-use crate::servers::{all_servers, available, cut, listeners};
+use crate::run::is_by_page;
+use crate::servers::{all_servers, available, cut, index_of, listeners};
 
 /// An action with its moment and its author.
 #[derive(Clone, PartialEq, Debug)]
@@ -53,6 +53,8 @@ pub enum Effect {
     AllHealed,
     /// The last server that was running has crashed.
     AllCrashed,
+    /// A server has crashed before its vote for this candidate was on its disk (§5.2).
+    LostVote { server: ServerId, candidate: ServerId },
 }
 
 /// What the account remembers of the actions so far.
@@ -65,6 +67,8 @@ pub(crate) struct Actions {
     /// The latest request. If its client is busy, its episode begins later.
     pub(crate) latest_request: Option<Deed>,
     connections: [Connections; Setup::MAX_SERVERS as usize],
+    /// The term and the candidate of the vote that each server has last asked its disk to write.
+    votes: [Option<(Term, ServerId)>; Setup::MAX_SERVERS as usize],
 }
 
 /// How a server takes part in the cluster, and which action has last changed that.
@@ -96,10 +100,29 @@ impl Actions {
 
     /// The action that has last stopped or started a server, changed its links, or taken or restored its majority.
     pub(crate) fn last_to_change(&self, server: ServerId) -> Cause {
-        self.connections[usize::from(server.number()) - 1]
-            .changed_by
-            .clone()
-            .map_or(Cause::Timer, Cause::Action)
+        self.connections[index_of(server)].changed_by.clone().map_or(Cause::Timer, Cause::Action)
+    }
+
+    pub(crate) fn note_writes(&mut self, step: &ObservedStep) {
+        for event in step.happened {
+            match event.kind {
+                EventKind::Wrote { server, write: DiskWrite::Vote { term, voted_for } } => {
+                    self.votes[index_of(server)] = voted_for.map(|candidate| (term, candidate))
+                }
+                EventKind::Acted(Action::Server(server, _)) if step.world.server(server).is_none() => {
+                    self.votes[index_of(server)] = None
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn lost_vote(&self, action: &Action, world: &World) -> Option<Effect> {
+        let &Action::Server(server, ServerAction::Crash) = action else { return None };
+        let (term, candidate) = self.votes[index_of(server)]?;
+        let host = world.host(server)?;
+        let is_on_disk = host.term() > term || host.term() == term && host.vote() == Some(candidate);
+        (!is_on_disk).then_some(Effect::LostVote { server, candidate })
     }
 
     fn note_connections(&mut self, deed: &Deed, world: &World) {
@@ -167,7 +190,9 @@ impl Account {
             Action::Message(..) => {}
             _ => {
                 self.actions.note_connections(&deed, step.world);
-                let kind = Kind::Action { action: action.clone(), effect: effect_of(action, step) };
+                let effect =
+                    self.actions.lost_vote(action, step.world).unwrap_or_else(|| effect_of(action, step));
+                let kind = Kind::Action { action: action.clone(), effect };
                 self.record(kind, Cause::Action(deed.clone()));
             }
         }
@@ -175,15 +200,12 @@ impl Account {
     }
 
     fn author_of(&self, action: &Action, step: &ObservedStep) -> Author {
-        match *action {
-            _ if step.is_scripted => Author::Scenario,
-            Action::Cluster(ClusterAction::Request { client: World::START_PAGE, .. }) => Author::Page,
-            Action::Cluster(ClusterAction::Request { client, operation, .. })
-                if self.actions.latest.is_none() && is_first_write(client, operation) =>
-            {
-                Author::Page
-            }
-            _ => Author::Visitor,
+        if step.is_scripted {
+            Author::Scenario
+        } else if is_by_page(action, self.actions.latest.is_none()) {
+            Author::Page
+        } else {
+            Author::Visitor
         }
     }
 

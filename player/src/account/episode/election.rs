@@ -5,13 +5,13 @@
 
 use experiment::ObservedStep;
 use raft::{Duration, Reason, Refusal, ServerId, ServerSet, Term, Time};
-use sim::{Action, ClusterAction, EventKind, Host, ServerAction, Status, World};
+use sim::{Action, ClusterAction, EventKind, Host, Packet, ServerAction, Status, World};
 
 use super::actions::Deed;
 use super::{Cause, Episode, Kind, Milestone};
 use crate::account::leadership::{Leaders, heard_leader, is_challenger};
 use crate::account::outlook::{self, Obstacle};
-use crate::account::{Account, reasons};
+use crate::account::{Account, MessageKind, reasons};
 
 /// How many rounds an election keeps. Its totals include the earlier ones.
 const MAX_ROUNDS: usize = 6;
@@ -207,7 +207,7 @@ impl Account {
         }
         let mut cause = self.actions.cause_of_step(self.now);
         for (server, reason) in reasons(step) {
-            if let Some(step_down) = self.note_step_down(server, reason) {
+            if let Some(step_down) = self.note_step_down(server, reason, step) {
                 cause = step_down;
             }
             self.note_vote(server, reason, world);
@@ -274,7 +274,7 @@ impl Account {
     }
 
     /// Records it if a leader has stepped down, and returns that as the cause of what follows.
-    fn note_step_down(&mut self, server: ServerId, reason: Reason) -> Option<Cause> {
+    fn note_step_down(&mut self, server: ServerId, reason: Reason, step: &ObservedStep) -> Option<Cause> {
         use Reason::{HigherTerm, LeftCluster, LostQuorum, Resigned};
         if !matches!(reason, HigherTerm { .. } | LostQuorum { .. } | LeftCluster { .. } | Resigned { .. }) {
             return None;
@@ -292,7 +292,14 @@ impl Account {
             (LeftCluster { .. }, ..) => self.cause_of_removal(),
             _ => self.actions.last_to_change(server),
         };
-        self.record(Kind::StepDown { leader: server, term, reason }, cause);
+        let message = step.happened.iter().find_map(|event| match (&event.kind, reason) {
+            (
+                EventKind::Arrived { packet: packet @ Packet::Raft(message), .. },
+                HigherTerm { from, new, .. },
+            ) if message.from == from && message.term == new => Some(MessageKind::of(packet, step.world)),
+            _ => None,
+        });
+        self.record(Kind::StepDown { leader: server, term, reason, message }, cause);
         Some(Cause::Episode { number: self.count })
     }
 

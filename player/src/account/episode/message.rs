@@ -7,7 +7,7 @@ use sim::{Action, Endpoint, EventKind, LossCause, MessageAction, MessageId, Pack
 
 use super::actions::{Author, Deed};
 use super::{Cause, Episode, Kind};
-use crate::account::Account;
+use crate::account::{Account, MessageKind};
 
 /// A message that was handled by hand.
 #[derive(Clone, PartialEq, Debug)]
@@ -16,6 +16,8 @@ pub struct HandledMessage {
     pub id: MessageId,
     /// Its content.
     pub packet: Packet,
+    /// Its kind, when it was first handled.
+    pub kind: MessageKind,
     /// What was last done to it.
     pub action: MessageAction,
     /// `None` while it is on its way.
@@ -86,7 +88,13 @@ impl Account {
         };
         let is_it = |episode: &Episode| open_message(episode).is_some_and(|message| message.id == id);
         if !self.episodes().any(|episode| is_it(episode)) {
-            let message = HandledMessage { id, packet: packet.clone(), action, delivery: None };
+            let message = HandledMessage {
+                id,
+                packet: packet.clone(),
+                kind: MessageKind::of(packet, step.world),
+                action,
+                delivery: None,
+            };
             self.begin(Kind::Message(message), Cause::Action(deed.clone()));
         }
         self.update(&is_it, &mut |episode| {

@@ -7,11 +7,12 @@ use std::ops::RangeInclusive;
 
 use experiment::ObservedStep;
 use raft::{LogIndex, Reason, ServerId, Term};
-use sim::{Host, World};
+use sim::World;
 
 use super::{Cause, Episode, Kind, Milestone};
 use crate::account::leadership::Leaders;
 use crate::account::{Account, reasons};
+use crate::servers::has_entry;
 
 /// A leader brings a follower's log up to date.
 #[derive(Clone, PartialEq, Debug)]
@@ -62,11 +63,6 @@ impl Repair {
             _ => false,
         }
     }
-}
-
-/// By Log Matching, a log that has this entry also has all before it (§5.3).
-fn has_entry(host: &Host, (term, index): (Term, LogIndex)) -> bool {
-    index <= host.log().base_index() || host.log().term_at(index) == Some(term)
 }
 
 fn open_repair(episode: &Episode) -> Option<&Repair> {

@@ -1,7 +1,7 @@
 //! The requests of clients. The chronicle decides the fate of each, and the episode adds how it got there.
 
 use experiment::{Fate, ObservedStep, Receipt};
-use raft::{LogIndex, Reason, ServerId, ServerSet};
+use raft::{LogIndex, ReadProof, Reason, ServerId, ServerSet};
 use sim::{Action, ClusterAction, Moment};
 
 use super::actions::Deed;
@@ -23,8 +23,35 @@ pub struct Request {
     pub stored_by: ServerSet,
     /// The leader that has replaced the entry with one of its own log.
     pub replaced_by: Option<ServerId>,
+    /// How the leader that has answered a read knew that it still led.
+    pub confirmation: Option<Confirmation>,
     /// Whether it was blocked after the latest step.
     was_blocked: bool,
+}
+
+/// How a leader has made sure that it still leads, before it answers a read (§8).
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Confirmation {
+    /// These followers have replied to a message that it sent after the read had arrived.
+    Replies(ServerSet),
+    /// Its lease was still valid (thesis 6.4.1).
+    Lease,
+    /// It hasn't, because of a flaw.
+    Skipped,
+}
+
+impl Confirmation {
+    fn of(proof: ReadProof, leader: &sim::Host) -> Option<Confirmation> {
+        Some(match proof {
+            ReadProof::Round(round) => {
+                let (_, leader) = leader.leading()?;
+                let replied = leader.followers().filter(|(_, progress)| progress.round >= round);
+                Confirmation::Replies(replied.map(|(follower, _)| follower).collect())
+            }
+            ReadProof::Lease { .. } => Confirmation::Lease,
+            ReadProof::Nothing => Confirmation::Skipped,
+        })
+    }
 }
 
 /// How a write was committed.
@@ -110,11 +137,16 @@ impl Request {
             {
                 false
             }
+            Reason::ServedRead { client, proof, .. }
+                if client == self.receipt.client && self.receipt.is_open(step.world) =>
+            {
+                self.confirmation = Confirmation::of(proof, host);
+                true
+            }
             Reason::RefusedCommand { client, .. }
             | Reason::RefusedInTransfer { client, .. }
             | Reason::DelayedRead { client, .. }
             | Reason::BeganRead { client, .. }
-            | Reason::ServedRead { client, .. }
             | Reason::SkippedDuplicate { client, .. } => {
                 client == self.receipt.client && self.receipt.is_open(step.world)
             }
@@ -170,6 +202,7 @@ impl Account {
             resends: 0,
             stored_by: ServerSet::EMPTY,
             replaced_by: None,
+            confirmation: None,
             was_blocked: false,
         };
         let now = self.now;

@@ -1,7 +1,7 @@
 //! The property test: random runs with all actions, options and flaws.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
+
 use std::sync::Arc;
 
 use experiment::{Experiment, Fate};
@@ -297,7 +297,7 @@ impl Findings {
     }
 }
 
-fn check_runs(seeds: Range<u64>) {
+fn check_runs(seeds: impl Iterator<Item = u64>) {
     let mut findings = Findings::default();
     seeds.for_each(|seed| findings.check_run(seed));
     assert!(findings.errors.is_empty(), "{:#?}", findings.errors);
@@ -309,7 +309,8 @@ fn check_runs(seeds: Range<u64>) {
 
 #[test]
 fn the_account_of_a_random_run_agrees_with_its_events_however_it_is_reached_and_each_lie_is_noticed() {
-    check_runs(0..60);
+    // In run 330, a leader's clock jumps while it is challenged. In run 443, two leaders of one term write at the same index.
+    check_runs((0..60).chain([330, 443]));
 }
 
 #[test]

@@ -11,8 +11,8 @@ use sim::{
 use super::elections::{self, accepted_leader};
 use super::record::Step;
 use crate::account::{
-    Account, Cause, Delivery, Episode, HandledMessage, Kind, MembershipChange, MessageKind, Milestone,
-    Repair, Request,
+    Account, Cause, Confirmation, Delivery, Episode, HandledMessage, Kind, MembershipChange, MessageKind,
+    Milestone, Repair, Request,
 };
 use crate::names::operation_in;
 
@@ -110,13 +110,20 @@ impl Reader<'_> {
         let first = self.at(self.episode.start);
         let (name, is_true) = match &self.episode.kind {
             Kind::Election(_) => ("election", true),
-            Kind::Request(request) => ("request", self.has_commit(request) && self.has_fate(request)),
+            Kind::Request(request) => (
+                "request",
+                self.has_commit(request) && self.has_fate(request) && self.has_confirmation(request),
+            ),
             Kind::Repair(repair) => ("repair", self.has_repair(repair)),
-            Kind::StepDown { leader, term, reason } => {
+            Kind::StepDown { leader, term, reason, message } => {
                 let before = self.steps[first.moment.events as usize - 1].world.host(*leader);
                 let has_led =
                     before.is_some_and(|host| host.status() == Status::Leader && host.term() == *term);
-                ("step-down", has_led && first.reasons().any(|said| said == (*leader, *reason)))
+                let has_message = message.is_some() == matches!(reason, Reason::HigherTerm { .. });
+                (
+                    "step-down",
+                    has_led && has_message && first.reasons().any(|said| said == (*leader, *reason)),
+                )
             }
             Kind::Membership(change) => ("membership", self.has_change(change)),
             Kind::Action { action, .. } => ("action", first.action() == Some(action)),
@@ -172,6 +179,8 @@ impl Reader<'_> {
     /// What is sent in the step of the outcome already belongs to what follows.
     fn has_counts(&self) -> bool {
         let steps = self.during().iter().filter(|step| Some(step.moment) != self.episode.end);
+        let lost =
+            steps.clone().flat_map(Step::kinds).filter(|kind| matches!(kind, EventKind::Lost { .. })).count();
         let sent: Vec<&Packet> = steps
             .flat_map(Step::kinds)
             .filter_map(|kind| {
@@ -184,12 +193,23 @@ impl Reader<'_> {
                 .count() as u64
         };
         let told = self.account.messages_during(self.episode);
+        let has_share = |host: &Host| {
+            let end = sim::Endpoint::Server(host.id());
+            let is_received =
+                |kind: &&EventKind| matches!(kind, EventKind::Arrived { packet, .. } if packet.to() == end);
+            told.sent_by(host.id()) == sent.iter().filter(|packet| packet.from() == end).count() as u64
+                && told.received_by(host.id())
+                    == self.during()[1..].iter().flat_map(Step::kinds).filter(is_received).count() as u64
+        };
         told.total() == sent.len() as u64
+            && told.lost == lost as u64
+            && self.during()[0].world.hosts().iter().all(has_share)
             && told.of(MessageKind::VoteReply)
                 == count(|body| matches!(body, Body::RequestVoteReply(reply) if !reply.pre_vote))
             && told.of(MessageKind::VoteRequest)
                 + told.of(MessageKind::VoteReply)
-                + told.of(MessageKind::PreVote)
+                + told.of(MessageKind::PreVoteRequest)
+                + told.of(MessageKind::PreVoteReply)
                 == count(|body| matches!(body, Body::RequestVote(_) | Body::RequestVoteReply(_)))
             && told.of(MessageKind::Entries)
                 == count(|body| matches!(body, Body::AppendEntries(sent) if !sent.entries.is_empty()))
@@ -216,6 +236,15 @@ impl Reader<'_> {
         };
         let seen = self.steps[self.episode.start.events as usize..].iter().find_map(commits_it);
         write.is_read() || seen == request.commit.map(|commit| (commit.moment, commit.leader, commit.holders))
+    }
+
+    /// Each follower that is said to have confirmed a read has got a message through to a leader during that read.
+    fn has_confirmation(&self, request: &Request) -> bool {
+        let Some(Confirmation::Replies(followers)) = request.confirmation else { return true };
+        followers.iter().all(|follower| {
+let is_reply = |kind: &EventKind| matches!(kind, EventKind::Arrived { packet: Packet::Raft(reply), .. } if reply.from == follower);
+self.during().iter().flat_map(Step::kinds).any(is_reply)
+})
     }
 
     fn has_fate(&self, request: &Request) -> bool {

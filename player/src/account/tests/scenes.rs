@@ -49,7 +49,7 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
         (
             "one-write",
             "Request 284799-357472",
-            "Your write x←1 is committed. S3 counted copies on 2 of 3 servers, a majority. The answer came after 73 ms.",
+            "Your write x←1 is committed. S3 knew that a majority had stored it: 2 of 3 servers. The answer came after 73 ms.",
         ),
         (
             "timeout-beside-leader",
@@ -80,7 +80,7 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
             "nobody-can-win",
             "Request 284799-358385, Election 358385-",
             "Nobody can win an election until a link heals. S1 lacks entry 1, so its log is too old to win. \
-             S2, S3, S4 and S5 each reach at most 2 of 5 servers. So far: 15 attempts in 1,000 ms.",
+             None of S2, S3, S4 and S5 can reach more than 2 of 5 servers. So far: 15 attempts in 1,000 ms.",
         ),
         (
             "check-quorum",
@@ -102,7 +102,7 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
         (
             "late-message",
             "Request 284799-366518, Message 309269-503861, Request 366518-419023, Request 419023-470214",
-            "The message from S3 to S1 changed no log. S1 already had entry 1. Nothing conflicted, so it kept entries 2–3.",
+            "The AppendEntries from S3 to S1 changed no log. S1 already had entry 1. Nothing conflicted, so it kept entries 2–3.",
         ),
         (
             "stale-read",

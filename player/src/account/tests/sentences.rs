@@ -48,11 +48,13 @@ const CASES: &[(&str, &str)] = &[
         "partition S3 S4 S5 | S1 S2; replace S1 S2 S3 via S3; wait 50ms",
         "needs a majority of both the old and the new members",
     ),
+    ("request C12 S3 get x; until C12 answered", "confirmed that it still leads."),
     ("compact S1", "S1 takes a snapshot up to entry 1."),
 ];
 
 /// Runs with rare sentences on the way.
-const OTHER_RUNS: [&str; 4] = [
+const OTHER_RUNS: [&str; 5] = [
+    "servers 3; elect S1; timeout S2; crash S2",
     "servers 5; elect S1; partition S1 S2 S3 | S4 S5; timeout S4; wait 30ms; crash S4",
     "servers 3; elect S1; request C11 set x 1; until C11 answered; partition S1 | S2 S3; remove S2 via S1; until S2 S3 term 2; \
      wait 400ms; request C12 S2 set x 2; until C12 answered",
@@ -125,4 +127,27 @@ fn each_sentence_that_the_headline_can_say_is_said_in_some_run() {
         all.iter().filter(|template| !said.iter().any(|text| fits(template, text))).collect();
     assert!(all.len() > 120 && never_said.is_empty(), "{never_said:#?}");
     assert!(!said.iter().any(|text| fits("{leader} has won a prize.", text)));
+}
+
+#[test]
+fn the_list_says_which_message_deposed_a_leader_and_that_a_crash_erased_a_vote() {
+    for (statements, words) in [
+        ("timeout S1; until S3 is follower", "when the RequestVote from S1 brought term 2."),
+        ("timeout S1; crash S1", "Its vote for S1 wasn't on its disk yet"),
+    ] {
+        let player = case(statements, &mut |_| {});
+        let mut episodes = player.account().unwrap().episodes();
+        assert!(
+            episodes.any(|episode| episode.words(&player.run, Voice::Visitor).detail.contains(words)),
+            "{statements}"
+        );
+    }
+}
+
+#[test]
+fn a_single_server_sends_no_heartbeats_and_the_first_write_is_not_the_visitors() {
+    let player = free_play(&sim::Setup { servers: 1, ..sim::Setup::default() });
+    assert_eq!(text(&player, Voice::Visitor), "S1 leads term 1. A single server is its own majority.");
+    let mut sentences = player.run.feed().latest(true).filter_map(crate::text::sentence);
+    assert!(sentences.all(|sentence| !sentence.detail.contains("You did this")));
 }

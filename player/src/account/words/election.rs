@@ -255,7 +255,7 @@ fn sentence_of(group: &[Hindrance], world: &World) -> Option<String> {
     Some(match obstacle {
         Obstacle::LogBehind { .. } if group.len() > 1 => tr!("The logs of {names} are too old to win."),
         Obstacle::TooFew { reached, voters } if group.len() > 1 && 2 * reached <= voters => {
-            tr!("{names} each reach at most {}.", share(reached, voters, world))
+            tr!("None of {names} can reach more than {}.", share(reached, voters, world))
         }
         _ => obstacle_of(server, obstacle, world),
     })

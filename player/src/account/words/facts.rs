@@ -1,16 +1,16 @@
 //! What the list of episodes adds to their words: the cause, the numbers, and a sentence for each key moment.
 
 use experiment::Experiment;
-use language::{list, tr};
+use language::tr;
 use raft::{Reason, ServerId};
 use sim::{Action, ClusterAction, EventKind};
 
 use super::{Voice, Words, joined};
 use crate::account::{
-    Account, Campaign, Cause, Election, ElectionOutcome, Episode, KeyMoment, Kind, MessageCounts,
-    MessageKind, Milestone, Obstacle, Request, Round,
+    Account, Campaign, Cause, Effect, Election, ElectionOutcome, Episode, KeyMoment, Kind, Milestone,
+    Obstacle, Request, Round,
 };
-use crate::text::{self, duration, operation, servers, thousands};
+use crate::text::{self, duration, operation, servers};
 
 impl Episode {
     /// Its cause and its numbers, one line each.
@@ -19,6 +19,14 @@ impl Episode {
         match &self.kind {
             Kind::Election(election) => facts.extend(of_election(election, run)),
             Kind::Request(request) => facts.extend(self.of_request(request)),
+            &Kind::Action {
+                effect: Effect::Decided { server, reason: reason @ Reason::Started { .. } },
+                ..
+            } => {
+                let restart = Words::of_sentence(text::reason(server, reason));
+                facts.push(joined([restart.headline, restart.detail]));
+            }
+            Kind::Message(message) => facts.push(tr!("{}.", text::packet(&message.packet))),
             _ => {}
         }
         facts
@@ -154,34 +162,4 @@ fn of_campaign(campaign: &Campaign) -> [String; 4] {
             _ => String::new(),
         },
     ]
-}
-
-impl MessageCounts {
-    /// The total, and then each kind that occurs: *9 messages: 4 RequestVote, …*.
-    pub fn in_words(self) -> String {
-        let kinds = MessageKind::ALL.into_iter().filter(|kind| self.of(*kind) > 0);
-        let parts: Vec<String> =
-            kinds.map(|kind| format!("{} × {}", thousands(self.of(kind)), kind.name())).collect();
-        match self.total() {
-            0 => tr!("No message was sent."),
-            total => tr!("Messages sent: {} ({}).", thousands(total), list(&parts)),
-        }
-    }
-}
-
-impl MessageKind {
-    fn name(self) -> String {
-        match self {
-            MessageKind::PreVote => tr!("pre-vote request or reply"),
-            MessageKind::VoteRequest => "RequestVote".to_owned(),
-            MessageKind::VoteReply => tr!("reply to RequestVote"),
-            MessageKind::Entries => tr!("AppendEntries with entries"),
-            MessageKind::EntriesReply => tr!("AppendEntries reply with news for the leader"),
-            MessageKind::Heartbeat => tr!("heartbeat"),
-            MessageKind::HeartbeatReply => tr!("AppendEntries reply without news"),
-            MessageKind::Snapshot => tr!("InstallSnapshot or its reply"),
-            MessageKind::Handover => "TimeoutNow".to_owned(),
-            MessageKind::Client => tr!("client request or answer"),
-        }
-    }
 }

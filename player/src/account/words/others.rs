@@ -5,12 +5,10 @@ use std::ops::RangeInclusive;
 use language::{tr, translated};
 use raft::{LogIndex, Reason, ServerId, Term};
 use scenario::entry_range;
-use sim::{
-    Action, Endpoint, EventKind, LossCause, MessageAction, Packet, ServerAction, Setting, SettingUnit,
-};
+use sim::{Action, Endpoint, EventKind, LossCause, MessageAction, ServerAction, Setting, SettingUnit};
 
 use super::{Speaker, Voice, Words, joined, with_rule_off};
-use crate::account::{Delivery, Effect, HandledMessage, MembershipChange, Repair};
+use crate::account::{Delivery, Effect, HandledMessage, MembershipChange, MessageKind, Repair};
 use crate::text::{self, configuration, servers};
 
 impl Speaker<'_> {
@@ -83,6 +81,10 @@ impl Speaker<'_> {
                 tr!("The last server has crashed."),
                 tr!("A crash by itself clears only the memory, not the disk."),
             ),
+            (_, Effect::LostVote { server, candidate }) if self.voice != Voice::Beginner => Words::new(
+                tr!("{server} has crashed."),
+                tr!("Its vote for {candidate} wasn't on its disk yet, so the crash erased that vote."),
+            ),
             (&Action::Server(server, ServerAction::Crash | ServerAction::CrashSynced), _) => {
                 only(tr!("{server} has crashed."))
             }
@@ -124,12 +126,12 @@ impl Speaker<'_> {
             ),
             (_, Effect::AllHealed) => only(tr!("All links work again.")),
             (_, Effect::Decided { server, reason }) => Words::of_sentence(text::reason(server, reason)),
-            (_, Effect::None) => Words::of_event(EventKind::Acted(action.clone())),
+            (_, Effect::None | Effect::LostVote { .. }) => Words::of_event(EventKind::Acted(action.clone())),
         }
     }
 
     pub(super) fn message(&self, message: &HandledMessage) -> Words {
-        let name = name_of(&message.packet);
+        let name = name_of(message);
         let changed_nothing = || tr!("{name} changed nothing.");
         match message.delivery {
             None if message.action == MessageAction::Hold => {
@@ -169,11 +171,11 @@ impl Speaker<'_> {
     }
 }
 
-pub(super) fn step_down(leader: ServerId, term: Term, reason: Reason) -> Words {
+pub(super) fn step_down(leader: ServerId, term: Term, reason: Reason, message: Option<MessageKind>) -> Words {
     match reason {
-        Reason::HigherTerm { from, new, .. } => Words::new(
+        Reason::HigherTerm { from, new, .. } if let Some(message) = message => Words::new(
             tr!("{leader} saw a higher term, and stepped down."),
-            tr!("It was leading term {term} when a message from {from} brought term {new}."),
+            tr!("It was leading term {term} when the {} from {from} brought term {new}.", message.name()),
         ),
         Reason::LostQuorum { .. } => Words::new(
             tr!("{leader} stepped down, because it couldn't hear a majority."),
@@ -197,9 +199,9 @@ fn switch(setting: Setting) -> Option<Words> {
 }
 
 /// A message as the subject of a sentence.
-fn name_of(packet: &Packet) -> String {
+fn name_of(HandledMessage { packet, kind, .. }: &HandledMessage) -> String {
     match (packet.from(), packet.to()) {
-        (Endpoint::Server(from), Endpoint::Server(to)) => tr!("The message from {from} to {to}"),
+        (Endpoint::Server(from), Endpoint::Server(to)) => tr!("The {} from {from} to {to}", kind.name()),
         (Endpoint::Server(from), Endpoint::Client(_)) => tr!("The answer from {from}"),
         (Endpoint::Client(_), to) => tr!("The request to {}", text::endpoint(to)),
     }

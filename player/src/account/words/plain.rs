@@ -9,6 +9,7 @@ use super::{Speaker, Words};
 use crate::Situation;
 use crate::account::{Election, ElectionOutcome, Kind};
 use crate::explain::situation::have_crashed;
+use crate::servers::has_entry;
 
 impl Speaker<'_> {
     pub(super) fn for_beginner(&self) -> Words {
@@ -72,11 +73,10 @@ impl Speaker<'_> {
     /// Leader Completeness (§5.4), if there is a write to keep. By Log Matching, the last committed entry is enough.
     fn has_all(&self, leader: ServerId) -> String {
         let (term, index) = self.run.chronicle().committed();
-        let has_last =
-            |host: &sim::Host| index <= host.log().base_index() || host.log().term_at(index) == Some(term);
+
         let holds = index.0 > 0
             && self.run.judges().violations().is_empty()
-            && self.world.host(leader).is_some_and(has_last);
+            && self.world.host(leader).is_some_and(|host| has_entry(host, (term, index)));
         if holds { tr!("It has every write that was saved.") } else { String::new() }
     }
 }

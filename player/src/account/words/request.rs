@@ -7,7 +7,7 @@ use sim::{Answer, Key, Operation, Packet};
 
 use super::{Speaker, Voice, Words, joined, share, why_broken};
 use crate::account::leadership::heard_leader;
-use crate::account::{Author, Milestone, Request};
+use crate::account::{Author, Confirmation, Milestone, Request};
 use crate::names::is_refused;
 use crate::text::{operation, servers};
 
@@ -58,6 +58,7 @@ impl Speaker<'_> {
                 tr!("{name} has its answer: {}.", state(receipt.operation.key(), receipt.value())),
                 joined([
                     tr!("{server} answered after {}, without adding an entry.", self.duration()),
+                    how_confirmed(request),
                     redirect(receipt),
                 ]),
             ),
@@ -153,7 +154,7 @@ impl Speaker<'_> {
         if voters == 1 {
             tr!("A single server is its own majority.")
         } else if 2 * count > voters {
-            tr!("{} counted copies on {}, a majority.", commit.leader, share(count, voters, self.world))
+            tr!("{} knew that a majority had stored it: {}.", commit.leader, share(count, voters, self.world))
         } else {
             tr!("{} committed it with copies on only {}.", commit.leader, share(count, voters, self.world))
         }
@@ -170,6 +171,17 @@ impl Speaker<'_> {
         } else {
             tr!("Only a leader can take a request.")
         }
+    }
+}
+
+fn how_confirmed(request: &Request) -> String {
+    match request.confirmation {
+        Some(Confirmation::Replies(followers)) if !followers.is_empty() => {
+            tr!("First, {} confirmed that it still leads.", servers(followers))
+        }
+        Some(Confirmation::Lease) => tr!("Its lease was still valid, so it asked no follower."),
+        Some(Confirmation::Skipped) => tr!("It didn't check that it still leads."),
+        Some(Confirmation::Replies(_)) | None => String::new(),
     }
 }
 

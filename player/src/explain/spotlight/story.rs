@@ -132,7 +132,7 @@ fn effects_of(run: &Experiment, moment: Moment) -> Vec<Cause> {
     let step = |link: Connection| {
         let flight = link.message.and_then(|id| run.world().flight(id));
         let words = match (link.moment, flight) {
-            (None, Some(flight)) => text::message(flight),
+            (None, Some(flight)) => text::packet(&flight.packet),
             _ => headline_at(run.feed(), link.moment, None).unwrap_or_else(|| arrived(&link)),
         };
         Cause { moment: link.moment, message: link.message, ends: [link.from, link.to], words }

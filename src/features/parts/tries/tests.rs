@@ -82,7 +82,7 @@ fn check(feat: Feat, words: &str) {
 
 #[test]
 fn a_write_is_committed() {
-    check(Feat::Commit, "counted copies on 3 of 5 servers, a majority");
+    check(Feat::Commit, "a majority had stored it: 3 of 5 servers");
 }
 
 #[test]

@@ -126,7 +126,7 @@ fn label(MessageView { flight, words, is_twice, is_plain, ends: [from, to], .. }
     let what = if *is_plain {
         tr!("“{words}” from {from} to {to}")
     } else {
-        tr!("“{words}”: {}", text::message(flight))
+        tr!("“{words}”: {}", text::packet(&flight.packet))
     };
     what + translated(state)
 }

@@ -1,7 +1,7 @@
 //! The episodes of the run, newest first. One of them can be opened into its numbers and its key moments.
 
 use player::account::words::Voice;
-use player::account::{Account, Episode, KeyMoment};
+use player::account::{Account, Episode, KeyMoment, MessageCounts};
 
 use super::State;
 use crate::features::event_list::Command::{Expand, GoToKeyMoment, ListEvents};
@@ -49,10 +49,26 @@ pub(super) fn list(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
                     { translated("Earlier parts of the run are no longer listed.") }{ language::gap() }
                 }
                 { tr!("The whole run has lasted {}.", text::duration(run.world().now().since(Time::ZERO))) }{ language::gap() }
-                { tr!("Elections won: {}.", text::thousands(account.wins())) }{ language::gap() }
-                { account.messages().in_words() }
+                { tr!("Elections won: {}.", text::thousands(account.wins())) }
             </p>
+            { counts(account.messages(), run) }
         </div>
+    }
+}
+
+/// A number of messages, which opens into a table by kind and by server.
+fn counts(counts: MessageCounts, run: &Experiment) -> Html {
+    html! {
+        if counts.total() > 0 {
+            <details class="counts">
+                <summary>{ tr!("{} in this time, by kind and by server", counts.total_in_words()) }</summary>
+                <dl>
+                    for (name, count) in counts.rows(player::servers::all_servers(run.world())) {
+                        <div><dt>{ name }</dt><dd>{ count }</dd></div>
+                    }
+                </dl>
+            </details>
+        }
     }
 }
 
@@ -104,9 +120,8 @@ impl List<'_> {
     /// How long an episode has taken, and how many messages were sent meanwhile.
     fn length(&self, episode: &Episode) -> String {
         let duration = text::duration(episode.duration(self.run.world().now()));
-        let time =
-            if episode.is_open() { tr!("Going on for {duration}.") } else { tr!("It took {duration}.") };
-        time + language::gap() + &self.account.messages_during(episode).in_words()
+        let messages = self.account.messages_during(episode).total_in_words();
+        if episode.is_open() { tr!("{duration} so far, {messages}") } else { tr!("{duration}, {messages}") }
     }
 
     fn inside(&self, episode: &Episode) -> Html {
@@ -130,6 +145,7 @@ impl List<'_> {
                     <p>{ fact }</p>
                 }
                 <ol aria-label={translated("Key moments")}>{ for episode.key_moments.iter().map(key_moment) }</ol>
+                { counts(self.account.messages_during(episode), self.run) }
                 if self.may_navigate {
                     <button type="button" class="small" onclick={click(events, self.on)}>{ translated("All its events") }</button>
                 }

@@ -1,0 +1,71 @@
+//! The kinds of messages and their counts in words.
+
+use language::{tr, translatable, translated};
+use raft::ServerSet;
+
+use crate::account::{MessageCounts, MessageKind};
+use crate::text::thousands;
+
+impl MessageCounts {
+    /// The number of all messages: *9 messages*.
+    pub fn total_in_words(&self) -> String {
+        match self.total() {
+            1 => tr!("1 message"),
+            total => tr!("{} messages", thousands(total)),
+        }
+    }
+
+    /// The rows of a table, each with a name and a count: the kinds that were sent, the losses, and the share of each server.
+    pub fn rows(&self, servers: ServerSet) -> Vec<(String, String)> {
+        let kinds = MessageKind::ALL.map(|kind| (kind.plural(), self.of(kind)));
+        let losses = [
+            (translated("Lost on the way"), self.lost),
+            (translated("Of those, dropped by hand"), self.dropped),
+        ];
+        let counts = kinds.into_iter().chain(losses).filter(|(_, count)| *count > 0);
+        let of_server = |server| {
+            tr!("sent {}, received {}", thousands(self.sent_by(server)), thousands(self.received_by(server)))
+        };
+        counts
+            .map(|(name, count)| (name.to_owned(), thousands(count)))
+            .chain(servers.iter().map(|server| (server.to_string(), of_server(server))))
+            .collect()
+    }
+}
+
+impl MessageKind {
+    /// What a sentence calls one such message.
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            MessageKind::PreVoteRequest => translated("pre-vote request"),
+            MessageKind::PreVoteReply => translated("pre-vote reply"),
+            MessageKind::VoteRequest => "RequestVote",
+            MessageKind::VoteReply => translated("RequestVote reply"),
+            MessageKind::Entries => "AppendEntries",
+            MessageKind::EntriesReply | MessageKind::HeartbeatReply => translated("AppendEntries reply"),
+            MessageKind::Heartbeat => translated("heartbeat"),
+            MessageKind::Snapshot => "InstallSnapshot",
+            MessageKind::SnapshotReply => translated("InstallSnapshot reply"),
+            MessageKind::Handover => "TimeoutNow",
+            MessageKind::Request | MessageKind::Answer => translated("message"),
+        }
+    }
+
+    fn plural(self) -> &'static str {
+        translated(translatable(match self {
+            MessageKind::PreVoteRequest => "Requests for a pre-vote",
+            MessageKind::PreVoteReply => "Replies to pre-vote requests",
+            MessageKind::VoteRequest => "Requests for a vote (RequestVote)",
+            MessageKind::VoteReply => "Replies to vote requests",
+            MessageKind::Entries => "AppendEntries with entries",
+            MessageKind::EntriesReply => "Replies that confirm entries or refuse",
+            MessageKind::Heartbeat => "Heartbeats",
+            MessageKind::HeartbeatReply => "Replies that confirm nothing new",
+            MessageKind::Snapshot => "Parts of a snapshot (InstallSnapshot)",
+            MessageKind::SnapshotReply => "Replies to snapshots",
+            MessageKind::Handover => "Requests to take over (TimeoutNow)",
+            MessageKind::Request => "Requests from clients",
+            MessageKind::Answer => "Answers to clients",
+        }))
+    }
+}
