@@ -4,7 +4,7 @@
 //! prevailed: a majority hears it, and nobody challenges it any more.
 
 use experiment::ObservedStep;
-use raft::{Duration, Reason, Refusal, ServerId, ServerSet, Term, Time};
+use raft::{Duration, ElectionCause, Reason, Refusal, ServerId, ServerSet, Term, Time};
 use sim::{Action, ClusterAction, EventKind, Host, Packet, ServerAction, Status, World};
 
 use super::actions::Deed;
@@ -74,6 +74,8 @@ pub struct Campaign {
     pub candidate: ServerId,
     /// What kept it from winning when it began, whatever the timers do.
     pub obstacle: Option<Obstacle>,
+    /// The length of its election timeout, if that is what has started the campaign.
+    pub timeout: Option<Duration>,
     /// The servers that have voted for it, including itself.
     pub granted: ServerSet,
     /// The servers that have refused because its log is behind (§5.4.1).
@@ -114,9 +116,13 @@ impl Election {
     }
 
     /// Returns whether it is the first campaign of its term.
-    fn add_campaign(&mut self, candidate: ServerId, term: Term, world: &World) -> bool {
+    fn add_campaign(&mut self, candidate: ServerId, term: Term, cause: ElectionCause, world: &World) -> bool {
         let campaign = Campaign {
             candidate,
+            timeout: match cause {
+                ElectionCause::NoLeader { timeout } | ElectionCause::NoWinner { timeout } => Some(timeout),
+                _ => None,
+            },
             obstacle: world.host(candidate).and_then(|host| outlook::of_candidate(host, world)),
             granted: ServerSet::from_iter([candidate]),
             refused_for_log: ServerSet::EMPTY,
@@ -362,7 +368,9 @@ impl Account {
                 election.deaf_candidate = Some(candidate);
             }
             let is_news = match reason {
-                Reason::StartedElection { term, .. } => election.add_campaign(candidate, term, world),
+                Reason::StartedElection { term, cause } => {
+                    election.add_campaign(candidate, term, cause, world)
+                }
                 _ => {
                     election.pre_votes += 1;
                     election.pre_votes == 1

@@ -69,7 +69,7 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
         (
             "tie",
             "Election 325505-577804",
-            "S1 won term 3, after 252 ms without a working leader. Term 2 was a tie. After that, S1 got a majority in a new term.",
+            "S1 won term 3, after 252 ms without a working leader. Term 2 was a tie. After that, the random timer of S1 ran out first.",
         ),
         (
             "stale-candidate",
@@ -204,4 +204,20 @@ fn a_figure_spends_its_steps_on_harm_and_on_changes_of_the_leader_first() {
     let steps = account.steps_after(first, None, player.run.moment(), 5);
     let times: Vec<u64> = steps.iter().map(|moment| moment.at.as_micros()).collect();
     assert_eq!(times, [669_968, 1_559_702, 2_207_772, 2_517_896, 2_661_893]);
+}
+
+#[test]
+fn the_facts_explain_a_late_copy_and_never_give_a_later_win_as_a_cause() {
+    let player = played("write-then-timeout");
+    let account = player.account().unwrap();
+    let facts = account
+        .episodes()
+        .flat_map(|episode| episode.facts(account, &player.run))
+        .collect::<Vec<_>>()
+        .join(" ");
+    assert!(
+        facts.contains("The first copy left") && facts.contains("Cause: another server began an election."),
+        "{facts}"
+    );
+    assert!(!facts.contains("Cause: S1 won"), "{facts}");
 }

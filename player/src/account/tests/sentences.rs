@@ -53,7 +53,8 @@ const CASES: &[(&str, &str)] = &[
 ];
 
 /// Runs with rare sentences on the way.
-const OTHER_RUNS: [&str; 5] = [
+const OTHER_RUNS: [&str; 6] = [
+    "servers 2; timeout S1; timeout S2; wait 60ms; timeout S1; until a leader",
     "servers 3; elect S1; timeout S2; crash S2",
     "servers 5; elect S1; partition S1 S2 S3 | S4 S5; timeout S4; wait 30ms; crash S4",
     "servers 3; elect S1; request C11 set x 1; until C11 answered; partition S1 | S2 S3; remove S2 via S1; until S2 S3 term 2; \

@@ -65,6 +65,10 @@ impl Speaker<'_> {
     ) -> String {
         let stale = election.stale_campaign.filter(|campaign| campaign.candidate != leader);
         let tie = election.rounds.iter().find(|round| round.is_tie && round.term.next() == term);
+        let first =
+            election.rounds.iter().find(|round| round.term == term).and_then(|round| round.campaigns.first());
+        let was_first_to_time_out =
+            first.is_some_and(|first| first.candidate == leader && first.timeout.is_some());
         if let Some(campaign) = stale
             && let Some(Obstacle::LogBehind { index, .. }) = campaign.obstacle
         {
@@ -72,6 +76,10 @@ impl Speaker<'_> {
                 "{} asked for votes, too, but couldn't win: its log lacked entry {index}.",
                 campaign.candidate
             )
+        } else if let Some(round) = tie
+            && was_first_to_time_out
+        {
+            tr!("Term {} was a tie. After that, the random timer of {leader} ran out first.", round.term)
         } else if let Some(round) = tie {
             tr!("Term {} was a tie. After that, {leader} got a majority in a new term.", round.term)
         } else if let (Some(deposed), Some(candidate)) = (election.deposed, election.deaf_candidate) {

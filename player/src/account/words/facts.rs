@@ -40,6 +40,10 @@ impl Episode {
             }
             (Cause::Start | Cause::Timer, _) => return None,
             (Cause::Action(deed), _) => Words::of_event(EventKind::Acted(deed.action.clone())),
+            // The outcome of that election comes only later.
+            (Cause::Episode { .. }, Kind::StepDown { .. }) => {
+                return Some(tr!("Cause: another server began an election."));
+            }
             (Cause::Episode { number }, _) => account.episode(*number)?.words(run, Voice::Reader),
         };
         Some(tr!("Cause: {}", cause.headline))
@@ -60,7 +64,21 @@ impl Episode {
             .then(|| tr!("Servers that have stored it: {}.", servers(stored_by)));
         let sent_again = (resends > 0)
             .then(|| tr!("A follower's confirmation hadn't come back, so the leader resent the entry. Resends: {resends}."));
-        [committed, stored, sent_again].into_iter().flatten()
+        [self.delay_of_copies(), committed, stored, sent_again].into_iter().flatten()
+    }
+
+    /// How long an entry has waited in the leader's log, which explains why two equal writes take different times.
+    fn delay_of_copies(&self) -> Option<String> {
+        let time_of = |is_it: fn(&Reason) -> bool| {
+            let key = self
+                .key_moments
+                .iter()
+                .find(|key| matches!(&key.milestone, Milestone::Decided { reason, .. } if is_it(reason)))?;
+            Some(key.moment.at)
+        };
+        let appended = time_of(|reason| matches!(reason, Reason::AppendedCommand { .. }))?;
+        let delay = time_of(|reason| matches!(reason, Reason::SentEntries { .. }))?.since(appended);
+        (delay.as_millis() > 0).then(|| tr!("The first copy left {} after the entry was appended. By default, a leader waits for a follower's previous reply before it sends more.", duration(delay)))
     }
 
     /// One sentence about one of its key moments.
@@ -110,10 +128,11 @@ fn about_request(request: &Request, server: ServerId, reason: Reason) -> Option<
 }
 
 fn of_election(election: &Election, run: &Experiment) -> Vec<String> {
-    let mut facts = vec![tr!(
-        "For {}, no leader could reach a majority.",
-        duration(election.leaderless(run.world().now()))
-    )];
+    let leaderless = election.leaderless(run.world().now());
+    let mut facts = vec![match leaderless.as_micros() {
+        0 => tr!("No time has passed without a working leader."),
+        _ => tr!("For {}, no leader could reach a majority.", duration(leaderless)),
+    }];
     if election.campaigns > 1 {
         let Election { terms, campaigns, ties, .. } = election;
         facts.push(tr!("Terms: {terms}. Attempts: {campaigns}. Ties: {ties}."));
@@ -137,11 +156,14 @@ fn of_round(round: &Round, outcome: Option<ElectionOutcome>) -> String {
     joined([title].into_iter().chain(round.campaigns.iter().flat_map(of_campaign)))
 }
 
-fn of_campaign(campaign: &Campaign) -> [String; 4] {
-    let Campaign { candidate, granted, refused_for_log, refused_for_vote, obstacle } = *campaign;
+fn of_campaign(campaign: &Campaign) -> [String; 5] {
+    let Campaign { candidate, granted, refused_for_log, refused_for_vote, obstacle, timeout } = *campaign;
     let unless_empty =
         |set: raft::ServerSet, words: String| if set.is_empty() { String::new() } else { words };
     [
+        timeout
+            .map(|timeout| tr!("The timer of {candidate} ran out after {}.", duration(timeout)))
+            .unwrap_or_default(),
         match granted.len() {
             1 => tr!("{candidate} got only its own vote."),
             _ => tr!("{} voted for {candidate}.", servers(granted)),

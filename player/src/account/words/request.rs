@@ -164,10 +164,13 @@ impl Speaker<'_> {
         let is_handover = |milestone: &Milestone| {
             matches!(milestone, Milestone::Decided { reason: Reason::RefusedInTransfer { .. }, .. })
         };
+        let was_taken = |milestone: &Milestone| matches!(milestone, Milestone::Decided { server, reason: Reason::BeganRead { .. } | Reason::DelayedRead { .. } } if *server == receipt.server);
         if let Some((_, Answer::NoSession)) = receipt.answer {
             tr!("A write has no effect once its session has expired.")
         } else if self.episode.key_moments.iter().any(|key| is_handover(&key.milestone)) {
             tr!("A leader takes no requests while it hands over to another server.")
+        } else if self.episode.key_moments.iter().any(|key| was_taken(&key.milestone)) {
+            tr!("{} stepped down before it could answer.", receipt.server)
         } else {
             tr!("Only a leader can take a request.")
         }

@@ -155,7 +155,10 @@ pub(super) fn label(host: &Host, standing: Standing, inputs: StageInputs<'_>) ->
     if let Some(Role::Candidate(candidate)) = role(host)
         && inputs.has_counts
     {
-        parts.push(votes(candidate.granted().len(), candidate.is_pre_vote()));
+        parts.push(votes(
+            candidate.granted().union(ServerSet::from_iter([id])).len(),
+            candidate.is_pre_vote(),
+        ));
     }
     parts.extend(lease(world, host).map(|_| tr!("has a lease")));
     parts.extend((is_cut_off(world, id) && inputs.alone.is_none()).then(|| tr!("cut off")));
