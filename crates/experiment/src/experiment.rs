@@ -25,8 +25,8 @@ pub struct Experiment<W = Watchers> {
     /// The new records of the last step.
     pub(crate) happened: Vec<Event>,
     pub(crate) pending_seek: Option<Seek>,
-    /// The timelines of other branches, up to their ends.
-    timelines: Vec<(BranchId, Timeline)>,
+    /// What was known at the end of each branch when the cursor left it.
+    ends: Vec<BranchEnd>,
 }
 
 /// The result of [`Experiment::run`]: why it returned.
@@ -110,7 +110,7 @@ impl Experiment {
     ///
     /// If there is no such branch.
     pub fn timeline_of(&self, branch: BranchId) -> Result<&Timeline, BranchError> {
-        let left = self.timelines.iter().find(|(left, _)| *left == branch).map(|(_, timeline)| timeline);
+        let left = self.ends.iter().find(|end| end.branch == branch).map(|end| &end.timeline);
         match left {
             Some(timeline) if branch != self.branch().id() || !self.is_at_end() => Ok(timeline),
             _ if branch == self.branch().id() => Ok(self.history.observer().timeline()),
@@ -272,7 +272,7 @@ impl Experiment {
     /// If there is no such branch, the cursor is on it, or another branch starts from it.
     pub fn delete(&mut self, branch: BranchId) -> Result<(), BranchError> {
         self.history.delete(branch)?;
-        self.timelines.retain(|(left, _)| *left != branch);
+        self.ends.retain(|end| end.branch != branch);
         Ok(())
     }
 
@@ -285,8 +285,8 @@ impl Experiment {
         }
         let (branch, timeline) = (self.branch().id(), self.history.observer().timeline().clone());
         let there: Vec<BranchId> = self.history.branches().iter().map(Branch::id).collect();
-        self.timelines.retain(|(left, _)| *left != branch && there.contains(left));
-        self.timelines.push((branch, timeline));
+        self.ends.retain(|end| end.branch != branch && there.contains(&end.branch));
+        self.ends.push(BranchEnd { branch, timeline, extension: self.watch().extension.clone() });
     }
 }
 
@@ -301,7 +301,7 @@ impl<W: Watch> Experiment<W> {
     }
 
     fn of(history: History<W>) -> Experiment<W> {
-        Experiment { history, happened: Vec::new(), pending_seek: None, timelines: Vec::new() }
+        Experiment { history, happened: Vec::new(), pending_seek: None, ends: Vec::new() }
     }
 
     // ── Here ──
@@ -466,6 +466,7 @@ impl Experiment {
     /// on when this is called.
     pub fn attach(&mut self, extension: Box<dyn Extension>) {
         self.leave();
+        self.ends.iter_mut().for_each(|end| end.extension = None);
         self.history.restart_observer(|watchers| watchers.extension = Some(extension));
     }
 
@@ -475,4 +476,22 @@ impl Experiment {
         let extension: &dyn std::any::Any = self.watch().extension.as_deref()?;
         extension.downcast_ref()
     }
+
+    /// The added watcher at the end of the branch. `None` also if the cursor hasn't been there since the watcher was attached.
+    #[must_use]
+    pub fn extension_at_end<E: Extension>(&self) -> Option<&E> {
+        if self.is_at_end() {
+            return self.extension();
+        }
+        let end = self.ends.iter().find(|end| end.branch == self.branch().id())?;
+        let extension: &dyn std::any::Any = end.extension.as_deref()?;
+        extension.downcast_ref()
+    }
+}
+
+#[derive(Clone, Debug)]
+struct BranchEnd {
+    branch: BranchId,
+    timeline: Timeline,
+    extension: Option<Box<dyn Extension>>,
 }
