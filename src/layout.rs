@@ -7,12 +7,14 @@
 //! Each step of each lesson fits a phone, a laptop, a projector and a course page, and the main button keeps its place.
 //! `tests/page/layout` checks this, because a fault in one of 500 steps isn't found by looking.
 
+mod account;
 mod bar;
 mod drawer;
 mod drawings;
 mod frame;
 mod inspector;
 mod lesson;
+mod more;
 mod narrator;
 mod playing;
 mod run;

@@ -99,6 +99,11 @@ impl Account {
         run.extension()
     }
 
+    /// The account at the end of the branch, which also has the episodes after the cursor.
+    pub fn at_end_of(run: &Experiment) -> Option<&Account> {
+        run.extension_at_end().or_else(|| Account::of(run))
+    }
+
     /// A new account for a run with this setup. The log of another implementation lacks the reasons that an account is made from.
     pub(crate) fn for_setup(setup: &sim::Setup) -> Option<Box<dyn Extension>> {
         setup.trace.is_none().then(|| Box::new(Account::default()) as _)
@@ -158,6 +163,7 @@ impl Account {
         self.episodes.push(Arc::new(Episode {
             number: self.count,
             start: self.now,
+            term: self.leaders.heard.map(|(_, term)| term),
             end: None,
             cause,
             last_action,

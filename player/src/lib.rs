@@ -105,12 +105,12 @@ pub use opening::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarant
 pub use playback::Speed;
 pub use progress::{LearningProgress, ReviewItem, Reviews, TestRecord};
 pub use reading::{
-    ANSWER_FIRST, ANSWER_SEPARATOR, Named, Prompt, Quiz, QuizStage, Reading, TaskLine, TaskState,
+    ANSWER_FIRST, ANSWER_SEPARATOR, Mention, Named, Prompt, Quiz, QuizStage, Reading, TaskLine, TaskState,
 };
 pub use refusal::{LOCKED, Unavailable};
 pub use replay::TurningPoint;
 pub use request::NextRequest;
-pub use run::fresh;
+pub use run::{fresh, is_by_page};
 pub use scene::{Audience, Scene};
 pub use seek::{Pin, Place, StartPosition};
 pub use selection::{LogCell, Selected};

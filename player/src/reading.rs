@@ -25,7 +25,7 @@ use crate::undo::Undo;
 
 pub use completion::ANSWER_SEPARATOR;
 pub(crate) use completion::SHOWN;
-pub use named::Named;
+pub use named::{Mention, Named};
 pub use position::Prompt;
 pub use questions::ANSWER_FIRST;
 pub(crate) use questions::link_reasons;

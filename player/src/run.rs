@@ -47,7 +47,7 @@ pub(crate) fn is_own_write(client: ClientId, operation: Operation, earlier: i64)
 }
 
 /// Whether an action is one that the page takes by itself. Only the first action of a run can be the page's first write.
-pub(crate) fn is_by_page(action: &sim::Action, may_be_first: bool) -> bool {
+pub fn is_by_page(action: &sim::Action, may_be_first: bool) -> bool {
     match *action {
         sim::Action::Cluster(ClusterAction::GiveUp(client)) => client == World::START_PAGE,
         sim::Action::Cluster(ClusterAction::Request { client, operation, .. }) => {

@@ -4,13 +4,13 @@ mod cells;
 mod columns;
 mod command;
 mod copies;
+mod deleted;
 mod matches;
 pub(crate) mod panel;
 mod reasons;
 mod roster;
 mod sight;
 mod still;
-mod struck;
 mod table;
 
 use crate::features::prelude::*;
@@ -19,6 +19,7 @@ use panel::Logs;
 use table::Table;
 
 pub use command::Command;
+pub(crate) use deleted::deleted_rows;
 pub(crate) use reasons::foot_lines;
 pub(crate) use still::StillLogs;
 

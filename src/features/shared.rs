@@ -24,6 +24,7 @@ pub mod dial;
 pub(crate) mod draw;
 pub(crate) mod earlier_figures;
 pub(crate) mod editor;
+pub(crate) mod episodes;
 pub(crate) mod feature;
 pub mod filter;
 pub mod keys;

@@ -3,8 +3,8 @@
 //! `picture` composes the stage from `inputs`, which decide what this visitor sees. `geometry` says where things stand, and
 //! `servers`, `clients`, `messages` and `network` draw them. Only Figure 4 and incidents draw servers in their own way.
 //!
-//! `geometry` fits a ring or a row into the room that is left, and a label takes the first free place in the `Space`. What has changed
-//! since the step before comes from `player::marks` and `player::harm`, and never from a sentence.
+//! `geometry` fits a ring or a row into the room that is left, `focus` chooses the labels that belong to the sentence above the
+//! picture, and `label` gives the first few of them a free place in the `Space`.
 
 mod beside;
 mod clients;
@@ -12,12 +12,13 @@ mod command;
 mod focus;
 mod geometry;
 mod inputs;
+mod label;
 mod legend;
 mod messages;
 mod network;
 mod picture;
 mod servers;
-mod sight;
+
 mod still;
 
 use player::Dropped;
@@ -61,8 +62,7 @@ pub struct State {
     seated_by: Vec<ServerSet>,
     /// Whether seats have changed since the room for the servers has.
     glides: bool,
-    /// For how long this reader has watched timers.
-    timers_seen_us: u64,
+
     /// The message that the visitor dropped last, and on which branch.
     dropped: Option<(Dropped, BranchId)>,
 }
@@ -75,11 +75,6 @@ pub enum Tool {
     /// A line cuts the links that it crosses. Selecting two servers cuts the link between them.
     Cut(Option<ServerId>),
 }
-
-/// The label of a timer stays until the reader has watched timers run for this long.
-const TIMER_LABEL_US: u64 = 10_000_000;
-/// The line of the preferences that says so.
-const MET_TIMERS: &str = "met timers";
 
 impl Feature for State {
     fn begin_run(&mut self) {
@@ -115,23 +110,8 @@ impl Feature for State {
         self.traffic.record(run.happened());
     }
 
-    fn tick(&mut self, elapsed_us: u64, player: &mut Player, screen: &mut Screen) {
+    fn tick(&mut self, _: u64, player: &mut Player, _: &mut Screen) {
         self.traffic.now = player.world().now();
-        if self.timers_seen_us < TIMER_LABEL_US && player.is_moving() && inputs::has_timers(player, screen) {
-            self.timers_seen_us += elapsed_us;
-            screen.preferences.has_changed |= TIMER_LABEL_US <= self.timers_seen_us;
-        }
-    }
-
-    fn preferences(&self, _: &Player, _: &Screen, lines: &mut Vec<String>) {
-        lines.extend((TIMER_LABEL_US <= self.timers_seen_us).then(|| MET_TIMERS.to_owned()));
-    }
-
-    fn restore_preference(&mut self, line: &str, _: &mut Player, _: &mut Screen) -> bool {
-        if line == MET_TIMERS {
-            self.timers_seen_us = TIMER_LABEL_US;
-        }
-        line == MET_TIMERS
     }
 }
 

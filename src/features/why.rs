@@ -15,8 +15,15 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     pane: Pane::lazy(Follows::Events, LazyFeature::EventList).unless(Player::waits_for_answer),
 };
 
-/// It has no state: the screen has the filter, and the player has the causes.
+/// The visit to an episode. The screen has the filter, and the player has the causes.
 #[derive(Default)]
-pub struct State;
+pub struct State {
+    /// Whether time was passing when the visitor left the present for an episode.
+    was_playing: bool,
+}
 
-impl Feature for State {}
+impl Feature for State {
+    fn begin_run(&mut self) {
+        *self = State::default();
+    }
+}

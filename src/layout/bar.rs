@@ -1,13 +1,15 @@
 //! The bar above the frame: where the run belongs, its title, whether all guarantees hold, and the way to the tools.
 
 use super::screens;
+use crate::control::icon;
 use crate::features::prelude::*;
-use crate::features::shared::draw::labeled_button;
+use crate::features::shared::draw::{self, labeled_button};
 use crate::features::{figure, help, look, share};
 
 /// The bar. On the site, its header has *Share* and *Help*.
 fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (player, has_tools) = (cx.player, cx.screen.detail(cx.player) == Detail::Tools);
+    let by_hand = screens::of_playing().filter(|_| cx.screen.plays_by_hand(player));
     let title = player.scenario_title().map_or_else(|| tr!("Playground"), lesson_line);
     let title = html! { <b class="played">{ title }</b> };
     let is_figure =
@@ -22,22 +24,27 @@ fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
             } else {
                 { title }
             }
-            if let Some(playing) = playing {
+            if by_hand.is_some() {
+                <h2>{ translated("What happened") }</h2>
+            } else if let Some(playing) = playing {
                 { (playing.sizes)(cx, on) }
             }
             <span class="grow" />
+            if let Some(playing) = by_hand {
+                { (playing.named_controls)(cx, on) }
+                { (playing.signs)(cx, on) }
+            }
             if let Some(playing) = playing {
-                { (playing.tries)(cx, on) }
                 { (playing.verdict)(cx, on) }
             }
             if is_figure && !has_tools && cx.screen.location.site.is_some() && cx.screen.offers_figure(player) {
                 { labeled_button(figure::Command::Open, translatable("Edit figure"), on) }
             }
-            if player.student().is_none() && (player.has_scenario() || !has_tools) {
+            if player.student().is_none() && (player.has_scenario() || !has_tools) && by_hand.is_none() {
                 { button(look::Command::Present, None, on) }
             }
             { toggle(cx, has_tools, on) }
-            if cx.screen.location.site.is_none() {
+            if cx.screen.location.site.is_none() && by_hand.is_none() {
                 { button(share::Command::Open, None, on) }
                 { button(help::Command::Toggle, None, on) }
             }
@@ -87,7 +94,12 @@ fn toggle(cx: &ViewContext, is_open: bool, on: &Callback<Command>) -> Html {
         // A host page that names only a few panels has chosen them for good.
         if cx.screen.open_panel() != Tab::Logs {
             <button type="button" data-control={control.id} title={translated(control.about())} aria-expanded={is_open.to_string()}
-                onclick={click(command, on)}>{ translated(control.label) }</button>
+                onclick={click(command, on)}>
+                <span class="of-tools">{ translated(control.label) }</span>
+                // Without room for the account, this button leads to it.
+                if cx.screen.plays_by_hand(cx.player) { <span class="of-account">{ translated("What happened") }</span> }
+                { draw::icon(if is_open { icon::CLOSE } else { icon::FORWARD }) }
+            </button>
         }
     }
 }

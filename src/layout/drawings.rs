@@ -29,9 +29,11 @@ pub(crate) enum PaneSlot {
     Header,
     Card,
     Panel,
+    Account,
+    More,
 }
 
-const SLOTS: [PaneSlot; 7] = [
+const SLOTS: [PaneSlot; 9] = [
     PaneSlot::Stage,
     PaneSlot::Logs,
     PaneSlot::Entry,
@@ -39,13 +41,15 @@ const SLOTS: [PaneSlot; 7] = [
     PaneSlot::Header,
     PaneSlot::Card,
     PaneSlot::Panel,
+    PaneSlot::Account,
+    PaneSlot::More,
 ];
 
 /// The panes that are drawn in the same frame.
 const TURNS: [&[PaneSlot]; 3] = [
     &[PaneSlot::Logs, PaneSlot::Entry],
     &[PaneSlot::Timeline, PaneSlot::Header, PaneSlot::Card],
-    &[PaneSlot::Panel],
+    &[PaneSlot::Panel, PaneSlot::Account, PaneSlot::More],
 ];
 
 /// The wall-clock time in which each has its turn.
@@ -66,12 +70,27 @@ impl PaneSlot {
                     .then_some(("entry", tray::ENTRY));
             }
             PaneSlot::Timeline => ("tape", screens::of_playing()?.timeline),
+            PaneSlot::Account => {
+                return has_account(cx).then_some(("account", screens::of_playing()?.account));
+            }
+            PaneSlot::More => {
+                return cx.screen.plays_by_hand(cx.player).then_some(("more", screens::of_playing()?.more));
+            }
             PaneSlot::Header => ("header", bar::PANE),
             PaneSlot::Card => ("card", tray::PANE),
             PaneSlot::Panel => of(Some(cx.screen.open_panel()).filter(|tab| *tab != Tab::Logs)?),
         };
         cx.screen.visible(cx.player).has(name).then_some((name, pane))
     }
+}
+
+/// Whether free play has *What happened* beside the cluster, if there is room. A class only watches.
+pub(super) fn has_account(cx: &ViewContext) -> bool {
+    let panels = cx.screen.panels;
+    cx.screen.plays_by_hand(cx.player)
+        && !cx.player.is_presenting
+        && panels.shows(Panel::Tab(Tab::Why))
+        && panels.shows(Panel::Header)
 }
 
 /// A cache of the panes as they were last drawn.

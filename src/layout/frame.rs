@@ -1,7 +1,7 @@
 //! The one frame for the start page, lessons, free play, presenting and embedding. Its children are the areas of one grid, which
 //! `www/styles/playground/frame.css` arranges by the room that it has.
 
-use super::drawings::{Drawings, PaneSlot};
+use super::drawings::{Drawings, PaneSlot, has_account};
 use super::{screens, spoken};
 use crate::features::lesson::desk::deciding;
 use crate::features::lesson::step::live;
@@ -31,7 +31,14 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     } else {
         (popup(cx, card), entry)
     };
-    let size = format!("--rows:{};--foot-lines:{}", player.world().hosts().len(), logs::foot_lines(cx));
+    // A server doesn't see the other logs, and they would give its decision away.
+    let has_logs = shows_logs(cx) && deciding(player).is_none();
+    let deleted_rows = if has_logs { logs::deleted_rows(cx).len() } else { 0 };
+    let size = format!(
+        "--rows:{};--foot-lines:{}",
+        player.world().hosts().len() + deleted_rows,
+        logs::foot_lines(cx)
+    );
     // A prerendered frame has no style property. `xtask/site/places.mjs` writes a rule for each such attribute.
     let prerendered = (!cfg!(target_arch = "wasm32")).then(|| size.clone());
     let wrong = player.mistaken_guest().map(|(server, _)| server.number().to_string());
@@ -48,13 +55,22 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
             }
             { cluster(cx, drawings.show(PaneSlot::Stage, cx), beside) }
             { popup }
-            // A server doesn't see the other logs, and they would give its decision away.
-            if shows_logs(cx) && deciding(player).is_none() {
+            if has_logs {
                 <div class="board">{ drawings.show(PaneSlot::Logs, cx) }</div>
+            } else {
+                // Yew can't insert the board before an empty component whose next sibling goes away in the same frame.
+                <div hidden=true />
             }
             { after_logs }
             if let Some(playing) = screens::of_playing() {
                 { (playing.playback)(cx, drawings.show(PaneSlot::Timeline, cx), on) }
+            }
+            if cx.screen.plays_by_hand(player) {
+                <div class="more-menu">{ drawings.show(PaneSlot::More, cx) }</div>
+            }
+            // It comes last, so that the keyboard reaches all else before its many rows.
+            if has_account(cx) {
+                <div class="account">{ drawings.show(PaneSlot::Account, cx) }</div>
             }
         </div>
     }
@@ -80,6 +96,9 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
         (player.has_guests(), "guests"),
         (has_desk || shows_logs(cx), "with-board"),
         (has_desk, "with-desk"),
+        (has_account(cx), "with-account"),
+        (has_drawer && cx.screen.has_sheet(player), "with-sheet"),
+        (has_drawer && matches!(cx.screen.open_panel(), Tab::World | Tab::Cluster), "with-cluster-tools"),
         (has_drawer, "with-drawer"),
         (has_drawer && cx.screen.open_panel() == Tab::Roles, "with-roles"),
         (has_card(cx), "with-card"),
@@ -94,13 +113,17 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
     classes!("frame", kind, detail, states.map(|(holds, class)| holds.then_some(class)).to_vec())
 }
 
-/// A lesson without entries has no use for the logs, and neither has a learner's election.
+/// A lesson without entries has no use for the logs, and neither has a learner's election, or free play before its first request.
 pub(crate) fn shows_logs(cx: &ViewContext) -> bool {
     let player = cx.player;
+    let waits_for_entry = player.has_guests()
+        || cx.screen.plays_by_hand(player)
+            && !player.shows.host_panels
+            && player.run.chronicle().receipts().next().is_none();
     let has_use =
         !player.has_scenario() || cx.screen.detail(player) == Detail::Tools || player.expects_entries();
     has_use
-        && (!player.has_guests() || player.has_entry())
+        && (!waits_for_entry || player.has_entry())
         && cx.screen.visible(player).shows(Panel::Tab(Tab::Logs))
 }
 

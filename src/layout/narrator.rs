@@ -29,7 +29,7 @@ pub(super) fn words(cx: &ViewContext) -> (String, String) {
 }
 
 /// The headline with the gray line, and what a screen reader announces.
-pub(super) fn narrator(cx: &ViewContext) -> (Html, Html) {
+pub(super) fn narrator(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
     let player = cx.player;
     if let Some(sight) = &cx.screen.tools.sight {
         return of_server(sight, player);
@@ -53,14 +53,9 @@ pub(super) fn narrator(cx: &ViewContext) -> (Html, Html) {
         Verbosity::Decisions | Verbosity::Nothing => spoken(player, &words.headline, &words.detail),
     };
     let mut detail = words.gray_line();
-    match suggestion(cx) {
-        Some(next) if player.last_action().is_none() => {
-            detail = tr!("The gray heartbeats reset the timers. Tap a server, or try this: {next}.");
-        }
-        Some(next) if language::width(&detail) <= MAX_WIDTH_BESIDE_SUGGESTION => {
-            detail = joined([detail, tr!("Next on the list to try: {next}.")]);
-        }
-        _ => {}
+    let next = suggestion(cx).filter(|_| language::width(&detail) <= MAX_WIDTH_BESIDE_SUGGESTION);
+    if next.is_some() && player.last_action().is_none() {
+        detail = tr!("The gray dots are heartbeats, which reset the timers.");
     }
     let waits_long =
         player.speed() == Speed::SLOW && matches!(Situation::of(player.world()), Situation::NoLeader(_));
@@ -73,7 +68,11 @@ pub(super) fn narrator(cx: &ViewContext) -> (Html, Html) {
             translated(if player.is_at_end_of_rerun() { "With the rule: " } else { "Paused. " }),
         );
     }
-    (memo(draw, (words.headline, detail)), announcements(player, spoken))
+    let drawn = match cx.screen.plays_by_hand(player) {
+        true => memo(draw_calm, (words.headline, detail, next.filter(|_| player.is_playing()), on.clone())),
+        false => memo(draw, (words.headline, detail)),
+    };
+    (drawn, announcements(player, spoken))
 }
 
 /// What a screen reader announces, unless that is switched off.
@@ -157,6 +156,24 @@ fn draw((headline, detail): &(String, String)) -> Html {
             <div class="headline" data-caption="">{ headline }</div>
             <p class="detail">{ marked(detail) }</p>
         </Explained>
+    }
+}
+
+/// Without the tools, no word is underlined except the link to the next thing to try.
+fn draw_calm(
+    (headline, detail, next, on): &(String, String, Option<&'static str>, Callback<Command>),
+) -> Html {
+    html! {
+        <div>
+            <div class="headline" data-caption="">{ headline }</div>
+            <p class="detail">
+                { detail }
+                if let Some(next) = next {
+                    { language::gap() }
+                    <button type="button" class="next-try" onclick={click(tries::Command::Toggle, on)}>{ tr!("Try next: {next}") }</button>
+                }
+            </p>
+        </div>
     }
 }
 

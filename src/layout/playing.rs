@@ -1,6 +1,5 @@
 //! Free play: a request, a timeout, a crash and a split are one click each.
 
-use experiment::Feat;
 use player::servers::is_any_cut;
 use sim::{SettingKind, SettingUnit};
 
@@ -8,11 +7,11 @@ use super::narrator::narrator;
 use crate::control::icon;
 use crate::features::prelude::*;
 use crate::features::shared::draw::{self, labeled_button, switch};
-use crate::features::{evidence, evidence_card, look, server, stage, time, tries};
+use crate::features::{evidence, evidence_card, look, server, stage, time};
 
 /// The guide of a run without a lesson.
 pub(super) fn guide(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> Html {
-    let (has_caption, (headline, spoken)) = (cx.screen.panels.shows(Panel::Caption), narrator(cx));
+    let (has_caption, (headline, spoken)) = (cx.screen.panels.shows(Panel::Caption), narrator(cx, on));
     html! {
         <>
             <div class={if has_caption { "caption" } else { "no-caption" }}>
@@ -32,31 +31,15 @@ pub(super) fn guide(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
     }
 }
 
-/// For the bar: the switch of a rule that is off, and the button for the things to try.
-pub(super) fn tries(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    if !cx.screen.plays_by_hand(cx.player) {
-        return Html::default();
-    }
+/// For the bar: the switch of a rule that is off, and the options that are on.
+pub(super) fn signs(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let rule = cx.player.world().setup().flaws().iter().next().map(|flaw| {
         let (command, refusal) = cx.checked(evidence::Command::Switch(flaw, false));
         let label =
             html! { <span title={translated(scenario::flaw_does(flaw))}>{ translated("Rule") }</span> };
         switch(command, false, refusal, label, on)
     });
-    let (command, count) =
-        (tries::Command::Toggle, tr!("{} of {}", cx.screen.ticks(cx.player).iter().count(), Feat::ALL.len()));
-    html! {
-        <>
-            { rule }
-            { options(cx, on) }
-            if !cx.is_locked(command.clone()) {
-                <button type="button" data-control={command.control().id} aria-expanded={cx.screen.tools.lists_tries.to_string()}
-                    onclick={click(command, on)}>
-                    <span data-short={translated("To try")}><span>{ translated("Things to try") }</span></span><span class="ticks">{ count }</span>
-                </button>
-            }
-        </>
-    }
+    html! { <>{ rule }{ options(cx, on) }</> }
 }
 
 /// Names the options that are on, because they change what Raft does. It leads to their switches.

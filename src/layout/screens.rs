@@ -5,7 +5,7 @@
 
 use std::cell::Cell;
 
-use super::{drawer, lesson, narrator, playing, run, timeline, verdict, welcome};
+use super::{account, drawer, lesson, more, narrator, playing, run, timeline, verdict, welcome};
 use crate::features::prelude::*;
 use crate::features::shared::context::Narrate;
 use crate::features::shared::part::{DownloadError, entry};
@@ -30,7 +30,10 @@ pub(super) struct PlayingViews {
     actions: View,
     narrator: Narrate,
 
-    pub(super) tries: View,
+    pub(super) signs: View,
+    pub(super) named_controls: View,
+    pub(super) more: Pane,
+    pub(super) account: Pane,
     pub(super) sizes: View,
     pub(super) verdict: View,
     pub(super) timeline: Pane,
@@ -42,7 +45,10 @@ const PLAYING: PlayingViews = PlayingViews {
     actions: playing::actions,
     narrator: narrator::words,
 
-    tries: playing::tries,
+    signs: playing::signs,
+    named_controls: more::named_by_host,
+    more: more::PANE,
+    account: account::PANE,
     sizes: run::sizes,
     verdict: verdict::verdict,
     timeline: timeline::PANE,

@@ -33,6 +33,7 @@ const OPPOSITES: [(&[&str], &[&str]); 11] = [
     (
         &[
             "✓ safe",
+            "✓ No guarantee broken",
             "All checked guarantees hold so far",
             "Every decision follows Raft",
             "Everything went as predicted",
@@ -111,7 +112,7 @@ impl Found {
     fn look(&mut self, page: &Page, when: &str) {
         let texts = texts(page);
         let has = |text: &str, words: &str| match words.strip_suffix('$') {
-            Some(end) => text.ends_with(end),
+            Some(end) => text.ends_with(end) && !text.starts_with("✓ No guarantee") || text == end,
             // A broken link is no broken guarantee, and a paused leader is not running.
             None => {
                 text.contains(words) && !text.contains("link between") && !text.contains(", paused, leader,")

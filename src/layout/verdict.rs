@@ -73,10 +73,14 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
         (Some(first), _) => ("broken", format!("✕ {}", first.short)),
         (None, _) if let Some((short, _)) = doubt => ("unread", short.to_owned()),
         (None, Some(_)) => ("safe", tr!("✓ safe so far")),
+
         (None, None) => ("safe", tr!("✓ safe")),
     };
     let name = html! {
         <>
+            if class == "safe" && later.is_empty() && cx.screen.plays_by_hand(player) {
+                <span class="in-full">{ translated("✓ No guarantee broken") }</span>
+            }
             <span data-verdict={class}>{ short }</span>
             if let Some(next) = later.first() {
                 <span class="later">{ tr!("✕ {} at {}", next.short, text::seconds(next.at)) }</span>

@@ -4,10 +4,12 @@ use lessons::Path;
 use player::Audience;
 
 use super::spoken::narrated;
+use crate::control::icon;
 use crate::features::lesson::review::due;
 use crate::features::lesson::step::live;
 use crate::features::prelude::*;
-use crate::features::time;
+use crate::features::shared::draw;
+use crate::features::{server, time};
 use crate::words::Looks;
 
 const RAFT: &str = translatable(
@@ -65,6 +67,16 @@ fn caption(cx: &ViewContext) -> String {
     }
 }
 
+/// It keeps its place and the focus while there is no leader.
+fn crash_the_leader(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let onclick = cx.player.world().leader().map(|leader| click(server::Command::CrashOne(leader), on));
+    html! {
+        <button type="button" class="invites" aria-disabled={onclick.is_none().then_some("true")} {onclick}>
+            { draw::icon(icon::CRASH) }{ translated("Crash the leader") }
+        </button>
+    }
+}
+
 /// The caption below the cluster, with the button that pauses it.
 fn narration(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let player = cx.player;
@@ -73,6 +85,7 @@ fn narration(cx: &ViewContext, on: &Callback<Command>) -> Html {
         <>
             <div class="narration">
                 <p aria-hidden={player.has_changed_run().then_some("true")}>{ Looks::of(player.world()).text(&words) }</p>
+                { crash_the_leader(cx, on) }
                 { button(if player.is_playing() { time::Command::Pause } else { time::Command::Play }, None, on) }
             </div>
             <div class="unseen" aria-live={live(player)}>

@@ -106,8 +106,9 @@ fn the_first_file_names_nothing_of_a_part_but_its_commands_and_entries() {
 
 #[test]
 fn the_frame_reaches_the_views_of_a_kind_of_screen_only_through_their_tables() {
-    const VIEWS: [&str; 8] =
-        ["lesson", "welcome", "playing", "narrator", "timeline", "verdict", "run", "drawer"];
+    const VIEWS: [&str; 10] = [
+        "account", "more", "lesson", "welcome", "playing", "narrator", "timeline", "verdict", "run", "drawer",
+    ];
     let is_view =
         |path: &Names| matches!(&path[..], [top, name, ..] if top == "layout" && VIEWS.contains(&&**name));
     let users = APP.iter().filter(|(path, module)| !is_view(path) && module.uses.iter().any(is_view));

@@ -88,15 +88,15 @@ async fn a_write_on_the_smaller_side_of_a_split_is_overwritten() {
     let page = Page::open(&[("seed", "7"), ("speed", "1")]).await;
     page.until("a leader appears", |state| state["leader"].is_u64()).await;
     page.click("[data-control='send']").await;
-    page.until_drawn("the first write is done", ".receipt.answered").await;
+    page.until_drawn("the first write is done", ".client.served").await;
     page.click("[data-control='part']").await;
     page.click("[data-control='send']").await;
     page.until("two lead", |state| servers(state).filter(|server| server["role"] == "leader").count() == 2)
         .await;
     page.click("[data-control='send']").await;
-    page.until_drawn("one waits, and the next is done", ".receipt.pending + .receipt.answered").await;
+    page.until_drawn("the next write is done", ".client.served").await;
     page.click("[data-control='heal-all']").await;
-    page.until_drawn("it is overwritten", ".receipt.struck").await;
+    page.until_drawn("it is overwritten", ".episode.harmed").await;
     page.until("all have the other write", |state| servers(state).all(|server| server["machine"]["x"] == 3))
         .await;
     page.close().await;

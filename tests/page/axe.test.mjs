@@ -73,7 +73,8 @@ const OPEN = {
   "the page as it opens": async () => {},
   "an episode and its key moments": async (page) => {
     await click(page, "open-why");
-    await page.locator(".episodes [aria-expanded]").first().click();
+    await page.locator(".episode-list > li > button").last().click();
+    await page.locator(".inside-episode summary").click();
   },
   "an event and its causes": async (page) => {
     await click(page, "open-why");
@@ -104,7 +105,7 @@ const OPEN = {
     await openPanel(page, "cluster");
   },
   "the Clients panel": async (page) => {
-    await page.keyboard.press("G");
+    for (const key of ["End", "G"]) await page.keyboard.press(key);
     await page.locator(".history").waitFor();
   },
   "a follower's card, with all actions": async (page) => {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { savedBy } from "./figures.mjs";
 import { test } from "./test.mjs";
-import { appears, axeFindings, control, look, named, ready, shows, start } from "./visit.mjs";
+import { inMore, appears, axeFindings, control, look, named, ready, shows, start } from "./visit.mjs";
 
 const site = await start();
 after(site.stop);
@@ -31,7 +31,7 @@ async function edit(how) {
   await ready(page);
   await page.evaluate((text) => void document.querySelector("raft-playground").run(text), LOST_WRITE);
   await appears(page, page.locator(".narrator", { hasText: "overwritten" }));
-  await control(page, "make-figure").click();
+  await (await inMore(page, "[data-control=make-figure]")).click();
   await opened(page);
   return page;
 }
@@ -122,7 +122,7 @@ test("Back closes the editor, and an edited figure is offered again, also in a l
   await page.getByLabel("Caption of step (a)").fill("Mine");
   await page.goBack();
   await appears(page, page.locator(".narrator", { hasText: "overwritten" }));
-  await control(page, "make-figure").click();
+  await (await inMore(page, "[data-control=make-figure]")).click();
   await opened(page);
   assert.equal((await captions(page))[0], "Mine");
 

@@ -72,7 +72,7 @@ const CLICKED = {
   "open-world": ['[data-flaw="vote-twice"] .says', '[data-dial="loss"] [type="range"]', ".load summary", '[data-control="lossy"]'],
   "open-space-time": ['[data-control="strip-zoom-in"]'],
   "open-why": [
-    ".episodes [aria-expanded]",
+    ".episode-list > li > button",
     '[data-control="list-events"]',
     '[type="checkbox"]',
     '[data-chip="S2"]',

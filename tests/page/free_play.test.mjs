@@ -2,12 +2,13 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { test } from "./test.mjs";
-import { appears, axeFindings, control, drawn, look, named, ready, start, state, until } from "./visit.mjs";
+import { appears, axeFindings, control, drawn, holds, inMore, look, named, ready, start, state, until } from "./visit.mjs";
 
 const site = await start();
 after(site.stop);
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
+const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true };
 
 /** S3 leads. */
 async function play(how) {
@@ -23,7 +24,6 @@ const says = (page, words) =>
     words,
     { frameMs: 100 },
   );
-const receipts = (page) => page.locator(".receipt").allTextContents();
 const server = (page, number) => page.locator(`[data-server="${number}"]`);
 
 async function tabTo(page, selector) {
@@ -40,11 +40,12 @@ test("a write on the smaller side is overwritten, and its tick survives a new vi
   await says(page, "and needs a majority. S1 leads term 2.");
   await control(page, "send").click();
   await says(page, "Your write x←8 still waits at S3.");
-  assert.deepEqual(await receipts(page), ["x←7✓ done", "x←8waiting at S3", "x←9✓ done"]);
+  assert.equal(await page.locator(".client .outcome").textContent(), "x←9 ✓");
+  await appears(page, page.locator(".episode-list > :last-child", { hasText: "Your write x←8 waits at S3." }));
   assert.match(await page.locator(".copies").last().textContent(), /x←8: 2 of 5, can't be committed/);
   await control(page, "heal-all").click();
   await says(page, "Your write x←8 was overwritten.");
-  assert.deepEqual(await page.locator(".logs del").allTextContents(), ["x←8 t1", "x←8 t1"]);
+  assert.deepEqual(await page.locator(".deleted-row").allTextContents(), ["✕ Deleted from S3, S4 x←8 term 1"]);
 
   await page.goto(page.url().replace("seed=7", "seed=11"));
   await ready(page);
@@ -52,7 +53,7 @@ test("a write on the smaller side is overwritten, and its tick survives a new vi
   const places = () =>
     look(page, (root) => [...root.querySelectorAll(".server .body, .logs tbody tr")].map((one) => one.getBoundingClientRect().top));
   const closed = await places();
-  await control(page, "things-to-try").click();
+  await (await inMore(page, "[data-control=things-to-try]")).click();
   await appears(page, page.locator("[data-try=overwritten].ticked"));
   await drawn(page);
   for (const [index, top] of (await places()).entries()) assert.ok(Math.abs(top - closed[index]) < 2, `${top}, ${closed[index]}`);
@@ -61,7 +62,7 @@ test("a write on the smaller side is overwritten, and its tick survives a new vi
 
 test("on a phone, a stale read pauses the run, and with the rule the read waits", async () => {
   const page = await play({ viewport: { width: 390, height: 664 }, hasTouch: true });
-  await control(page, "things-to-try").tap();
+  await (await inMore(page, "[data-control=things-to-try]")).tap();
   await page.locator("[data-try=stale-read] input").tap();
   await page.locator(".tries > button").tap();
   await control(page, "part").tap();
@@ -122,8 +123,8 @@ test("the bar of an embed is one whole row at every width", async () => {
   for (const width of [358, 565, 640, 760, 965, 1250, 1500]) {
     await page.setViewportSize({ width, height: 800 });
     await drawn(page);
-    const [first, last] = [await page.locator("[data-menu=servers]").boundingBox(), await control(page, "help").boundingBox()];
-    assert.ok(0 <= first.x && last.x + last.width <= width && last.y < first.y + first.height, `${width} px`);
+    const [bar, last] = [await page.locator(".top").boundingBox(), await control(page, "all-tools").boundingBox()];
+    assert.ok(last.x + last.width <= width && bar.height < 2 * last.height, `${width} px`);
   }
 });
 
@@ -170,4 +171,62 @@ test("the caption and the four buttons stay the same elements while the card of 
   await page.locator(".popup.requests").getByRole("button", { name: "Close" }).click();
   await page.locator(".popup.requests").waitFor({ state: "detached" });
   for (const handle of before) assert.ok(await handle.evaluate((element) => element.isConnected), await handle.textContent());
+});
+
+test("choosing an episode goes there, and one click returns to the present", async () => {
+  const page = await play(LAPTOP);
+  await control(page, "crash").click();
+  await says(page, "won term 2");
+  const rows = page.locator(".account .episode-list > li");
+  const [count, { now_us }] = [await rows.count(), await state(page)];
+  await rows.first().locator("> button").click();
+  await says(page, "won the first election");
+  assert.equal(await rows.count(), count, "the later episodes stay in the list");
+  assert.equal(await page.locator(".tape .episode").count(), 3, "and on the timeline: two elections and a write");
+  await page.getByRole("button", { name: "Back to the present" }).click();
+  await holds(page, (state, now_us) => state.playing && state.now_us >= now_us, now_us);
+});
+
+test("a phone has at most ten controls outside the picture and the logs, whether time runs or not", async () => {
+  const page = await play(PHONE);
+  const controls = page.locator(":is(a, button, select, summary, [role=slider], [role=button]):not(.stage *, .logs *, .skip *):visible");
+  for (const next of ["pause", "play"]) {
+    assert.ok((await controls.count()) <= 10, String(await controls.allTextContents()));
+    await control(page, next).tap();
+  }
+});
+
+test("on a phone, Details is a sheet, and the browser's Back closes it or a card before it leaves free play", async () => {
+  const { page } = await site.open("", { ...PHONE, firstVisit: true });
+  await control(page, "let-me-play").tap();
+  await control(page, "all-tools").tap();
+  await page.locator(".drawer .episode-list").waitFor();
+  const { height } = page.viewportSize();
+  assert.ok((await page.locator(".top").boundingBox()).y <= 0.2 * height);
+  assert.ok((await page.locator(".panel").boundingBox()).height > height / 2);
+  await page.goBack();
+  await page.locator(".by-hand").waitFor();
+  for (const close of [() => page.goBack(), () => control(page, "close").tap()]) {
+    // The servers glide back from their row.
+    await page.locator('[data-server="2"]').press("Enter");
+    await appears(page, page.locator(".with-inspector"));
+    await close();
+    await page.locator(".by-hand:not(.with-inspector)").waitFor();
+  }
+  await page.goBack();
+  await appears(page, page.locator(".welcome"));
+});
+
+test("an element without a height fits the window down to 420 pixels, and a control that the host names stays out of the menu", async () => {
+  const { page } = await site.openPage('<raft-playground seed=1 controls="all again"></raft-playground>', { firstVisit: true });
+  await ready(page);
+  for (const [height, expected] of [
+    [900, 680],
+    [664, 664],
+    [300, 420],
+  ]) {
+    await page.setViewportSize({ width: 390, height });
+    assert.equal((await page.locator("raft-playground").boundingBox()).height, expected);
+  }
+  assert.deepEqual([await control(page, "again").isVisible(), await control(page, "things-to-try").isVisible()], [true, false]);
 });

@@ -71,7 +71,8 @@ test("in a lesson, the ruler finds each fault that can be seen, and no other", a
 
 test("the ruler finds a legend that sticks out of the logs", async () => {
   const { page } = await enter(site, screenNamed("laptop 1366x650"), { seed: 1 });
-  await page.evaluate(() => window.ruler.press(".server").then(window.ruler.fitted));
+  for (const target of ["[data-control=send]", ".server"])
+    await page.evaluate((target) => window.ruler.press(target).then(window.ruler.fitted), target);
   await assertFinds(page, [[".logs .legend { translate: 20px }", /sticks out: the legend/]]);
 });
 

@@ -194,9 +194,9 @@ async function actions() {
     await page.goto(`${site.url}?seed=${seed}&load=0&start=1s&autoplay=true`);
     await page.waitForFunction(() => document.querySelector("raft-playground").state?.leader, null, { timeout: 60_000 });
     const steps = [
-      ["send", ".receipt.answered.in-focus", answered],
+      ["send", ".client.served", answered],
       ["crash", ".server.leader", elected],
-      ["send", ".receipt.answered.in-focus", answered],
+      ["send", ".client.served", answered],
     ];
     for (const [control, goal, times] of IS_BRIEF ? steps.slice(0, 1) : steps) {
       const [first, last, terms] = await page.evaluate(timeClick, [control, goal]);

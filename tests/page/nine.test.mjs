@@ -70,8 +70,8 @@ test("a ninth server takes its place in the ring, and can be partitioned like th
   await page.locator('[data-control="pause"]').click();
   for (const key of ["z", "9", "1", "z"]) await page.keyboard.press(key);
   assert.equal((await state(page)).cut.length, 2 * 2 * 7);
-  await page.locator(".island-name", { hasText: "7 of 9" }).waitFor();
-  await page.locator(".island-name", { hasText: "2 of 9" }).waitFor();
+  await page.locator('.island[aria-label*="7 of 9"]').waitFor();
+  await page.locator('.island[aria-label*="2 of 9"]').waitFor();
   assert.match(await page.locator('[data-server="9"]').getAttribute("aria-label"), /^S9, follower, term/);
   assert.deepEqual(errors, []);
 });

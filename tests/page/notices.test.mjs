@@ -7,22 +7,22 @@ import { aLeader, look, notice, start } from "./visit.mjs";
 const { open, stop } = await start();
 after(stop);
 
-/** Where everything is that can be clicked on the stage, in the card, and below. */
-const places = (page) =>
-  look(page, (root) =>
-    [...root.querySelectorAll(".frame, .server .body, .tools button, .card button, .quiz button, .bottom button, [role=tab]")].map(
-      (one) => {
+const places = (page, selector) =>
+  look(
+    page,
+    (root, selector) =>
+      [...root.querySelectorAll(selector)].map((one) => {
         const { x, y, width, height } = one.getBoundingClientRect();
         return [x, y, x + width, y + height].map(Math.round);
-      },
-    ),
+      }),
+    selector,
   );
 
 for (const [width, height] of [
   [1280, 800],
   [390, 844],
 ]) {
-  test(`at ${width} pixels a notice moves nothing, covers nothing that is needed next, and goes with the next thing`, async () => {
+  test(`at ${width} pixels a notice leaves the playback in its place, covers no headline and no control, and goes with the next thing`, async () => {
     const { page, errors } = await open("?seed=1&speed=1", { viewport: { width, height } });
     await aLeader(page);
     await page.keyboard.press("Space");
@@ -31,13 +31,16 @@ for (const [width, height] of [
       [["2", "d"], "Select a message first"],
     ]) {
       for (const key of keys.slice(0, -1)) await page.keyboard.press(key);
-      const before = await places(page);
+      const before = await places(page, ".bottom button");
       await page.keyboard.press(keys.at(-1));
       const told = notice(page, words);
       await told.waitFor();
-      assert.deepEqual(await places(page), before);
+      assert.deepEqual(await places(page, ".bottom button"), before);
       const { x, y, width, height } = await told.boundingBox();
-      const [, ...controls] = before;
+      const controls = await places(
+        page,
+        ".headline, .server .body, .top :is(button, select, summary), .card-top button, .bottom button, [role=tab]",
+      );
       const isOver = ([left, top, right, bottom]) => left < x + width && x < right && top < y + height && y < bottom;
       assert.deepEqual(controls.filter(isOver), []);
       assert.equal(await page.locator(`[role="status"]`, { hasText: words }).count(), 1, "a screen reader says it once");

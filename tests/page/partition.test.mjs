@@ -40,8 +40,8 @@ test("with shortcuts alone the leader is separated from the majority, which elec
   for (const key of ["z", leader, other, "z"]) await page.keyboard.press(String(key));
   assert.deepEqual(await cut(page), between([leader, other]));
   assert.equal(await page.locator(".island").count(), 2);
-  await page.locator(".island-name", { hasText: "majority" }).waitFor();
-  await page.locator(".island-name", { hasText: `S${leader} can't commit` }).waitFor();
+  await page.locator('.island[aria-label$="majority"]').waitFor();
+  await page.locator(`.island[aria-label$="S${leader} can't commit"]`).waitFor();
   await holds(
     page,
     (state, [leader, other]) => {

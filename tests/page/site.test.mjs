@@ -5,7 +5,7 @@ import { basename, dirname } from "node:path";
 import { after } from "node:test";
 import { DIST, serveFolder } from "./serve.mjs";
 import { test } from "./test.mjs";
-import { axeFindings, control, holds, inHeader, named, newPage, onServer, ready, shows, start, state } from "./visit.mjs";
+import { inMore, axeFindings, control, holds, inHeader, named, newPage, onServer, ready, shows, start, state } from "./visit.mjs";
 
 const { browser, site, open, openPage, stop } = await start();
 after(stop);
@@ -135,7 +135,7 @@ test("the shared bar follows the place, leaves its middle to the playground, and
     assert.deepEqual(await bar(page), APART);
   }
   await page.setViewportSize(PHONE);
-  await page.getByRole("button", { name: "Menu", exact: true }).click();
+  await (await inMore(page, ".site-menu")).click();
   await Promise.all([page.waitForEvent("load"), page.getByRole("link", { name: "中文" }).click()]);
   assert.equal(page.url(), `${site.url}zh/playground/`);
   assert.deepEqual(errors, []);

@@ -10,7 +10,7 @@ after(stop);
 async function freePlay(viewport) {
   const visit = await open("", { viewport, firstVisit: true });
   await named(visit.page, "Let me play").click();
-  await shows(visit.page, (root) => root.querySelector(".playing .client.served"));
+  await shows(visit.page, (root) => root.querySelector(".playing .you-button"));
   await drawn(visit.page);
   return visit;
 }
@@ -55,7 +55,7 @@ test("a request has a wire, travels as a hollow cell, and ends as a full one, an
   await sees(".copies", "1 of 5, needs 3");
   await sees('[data-log="1"] td.open', request);
   await sees(".copies", "committed");
-  await sees(".receipt.answered.in-focus", request);
+  await sees(".client.served", request);
   await sees(".headline", `Your write ${request} is committed`);
   assert.equal(await page.locator('.client-wire, [data-log="1"] td.open').count(), 0);
   await sees(".tape", request);
@@ -91,8 +91,8 @@ test("while the cluster runs, the first tab stop leads to the main button, and n
   }
 });
 
-test("two quick clicks send two requests, each with a receipt", async () => {
+test("two quick clicks send two requests, each with an episode", async () => {
   const { page } = await freePlay({ width: 390, height: 664 });
   await named(page, "Send a request").dblclick();
-  assert.equal(await page.locator(".receipt.pending").count(), 2);
+  assert.equal(await page.locator(".episode-list > li:has(.unfinished)", { hasText: "Your write" }).count(), 2);
 });

@@ -294,10 +294,17 @@ export async function unfoldWorld(page) {
 /** Opens a lesson as a host page does. */
 export const openLesson = (page, name) => page.evaluate((name) => document.querySelector("raft-playground").open(name), name);
 
+/** A control in the menu *More* of free play, which is opened for it. */
+export async function inMore(page, selector) {
+  if (!(await page.locator(".more-menu [open]").count())) await page.locator(".more-menu summary").click();
+  return page.locator(`.more-menu ${selector}`);
+}
+
 /** Follows a link of the site's header, which is in a menu on a phone. */
 export async function inHeader(page, name) {
   const menu = page.locator("#site > button");
   if (await menu.isVisible()) await menu.click();
+  else if (await page.locator("#site.shares-menu nav:not(:visible)").count()) await (await inMore(page, ".site-menu")).click();
   await page.locator(`#site [data-control="${name}"]`).click();
 }
 

@@ -69,7 +69,7 @@ test("writes flow on the start page, also after the leader has crashed, until it
 test("in free play, a request, a timeout, a crash and a split are one click each, and the tools wait in their drawer", async () => {
   const { page, errors, button } = await firstVisit();
   await button("Let me play").click();
-  for (const part of [".tape", "[data-menu=speed]", ".logs"]) await page.locator(part).waitFor();
+  for (const part of [".tape", ".more-menu", ".logs"]) await page.locator(part).waitFor();
   assert.equal(await page.locator(".drawer").count(), 0);
   await button("Send a request").click();
   await holds(page, ({ servers }) => servers.every(({ log }) => log.length > 1));

@@ -139,11 +139,11 @@ test("the arrow keys move between events, and Enter goes to the moment", async (
 
 test("an episode has its duration and its messages, and opens into key moments and then into events", async () => {
   const { page, errors } = await open("?seed=7&speed=1/2&load=0");
-  const election = page.locator(".episodes > ol > li", { hasText: "S3 won the first election" });
+  const election = page.locator(".episode-list > li", { hasText: "S3 won the election for term 1" });
   await appears(page, election);
   assert.match(await election.innerText(), /185 ms, \d+ messages/);
-  await election.locator("[aria-expanded]").press("Enter");
-  await election.locator(".counts summary").press("Enter");
+  await election.locator("> button").press("Enter");
+  await election.locator("summary").press("Enter");
   assert.match(await election.innerText(), /\(RequestVote\)\s+4\s/);
   await election.getByRole("button", { name: "S3 starts an election for term 1." }).press("Enter");
   await holds(page, (state) => !state.playing && state.leader === null);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { sampleOf } from "../sweep.mjs";
 import { test } from "./test.mjs";
-import { newPage, pass, start, state, until } from "./visit.mjs";
+import { inMore, newPage, pass, start, state, until } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -21,6 +21,7 @@ async function student(path, viewport, removed) {
   const expect = async (condition) => assert.ok(await page.evaluate(isTrue, condition), condition);
   const labels = [];
   const press = async (name, within = "") => {
+    if (name === "again") await inMore(page, "button");
     const button = page.locator(`${within} [data-control="${name}"]:visible`).first();
     labels.push(await button.textContent());
     await button.click();

@@ -43,7 +43,7 @@ test("the picture of a failure stays whole, however long the result is", async (
 
 test("exercise 1 shows the vote that it speaks of, and no code runs while a completion is chosen", async () => {
   const { page } = await open("1");
-  await page.locator(".said", { hasText: "voted Yes" }).waitFor();
+  await page.locator(".tag", { hasText: "voted Yes" }).waitFor();
   await editor(page).fill("");
   await page.keyboard.type("return voted");
   await page.getByRole("option", { name: /votedFor/ }).waitFor();

@@ -29,9 +29,9 @@ async function sendsRequest(address) {
   const { page, errors } = await newPage(browser, { firstVisit: true });
   await page.goto(`${address}?seed=1`);
   await aLeader(page);
-  const done = await page.locator(".receipt.answered").count();
+
   await control(page, "send").click();
-  await shows(page, (root, before) => root.querySelectorAll(".receipt.answered").length > before, done);
+  await shows(page, (root) => root.querySelector(".client.served"));
   assert.deepEqual(errors, []);
 }
 

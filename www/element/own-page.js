@@ -36,6 +36,7 @@ export function actAsOwnPage(run, playground, app) {
         playground.go(path);
       },
       share: () => playground.share(),
+      dismiss: () => playground.dismiss(),
     });
     run.onAbort(stop);
   }

@@ -17,8 +17,11 @@ export function baseSheet() {
     /* Only the colour scheme, the visibility and the pointer events of the host page apply in here. */
     .mount, .waiting, .screen, .printed { all: initial; color-scheme: inherit; visibility: inherit; pointer-events: inherit; }
     /* Unless the host page sets a height, it is what each lesson needs at this width. Many pages make the element a block. */
-    .mount, .waiting { flex: 1 1 auto; height: 42.5em; min-height: 100%; max-height: 100%; }
-    @container (42.5em <= width) { .mount, .waiting { height: 37.5em; } }
+    .mount, .waiting { flex: 1 1 auto; height: min(42.5em, var(--window)); min-height: 100%; max-height: 100%; }
+    @container (42.5em <= width) { .mount, .waiting { height: min(37.5em, var(--window)); } }
+    /* It also fits the window. In an iframe that takes its height from this, the window would only shrink. */
+    .mount, .waiting { --window: 100em; }
+    @media screen { .mount, .waiting { --window: ${window === parent ? "max(420px, 100svh)" : "100em"}; } }
     :host([theme="dark"]) { color-scheme: dark; }
     :host([theme="light"]) { color-scheme: light; }
     .waiting, .screen { box-sizing: border-box; color: CanvasText; font: medium/1.4 system-ui, sans-serif; }

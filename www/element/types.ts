@@ -49,6 +49,7 @@ export interface Playground {
   open(fragment: string): Promise<unknown>;
   go(path: string): void;
   share(): void;
+  dismiss(): void;
   set_printing(isPrinting: boolean, isInFrame: boolean): void;
   show_guests(
     log: string,

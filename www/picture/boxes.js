@@ -5,7 +5,6 @@ import { groupOf } from "./shapes.js";
 
 /** @typedef {(onScreen: DOMRect) => Box} Locate */
 
-const COLOR = /(rgba?|color)\([^)]*\)/;
 /** @type {Record<string, string | undefined>} */
 const DASHES = { dashed: "4 2.5", dotted: "1.5 2" };
 const OF_PSEUDO_ELEMENTS =
@@ -38,8 +37,7 @@ export function trace(element, locate) {
   if (element instanceof SVGSVGElement) return groupOf(element, box);
   element.normalize();
   const children = [...element.childNodes].map((child) => (child instanceof Element ? trace(child, locate) : words(child, style, locate)));
-  const content =
-    (element.matches(".band") ? band(style, box) : decoration(style, box)) + gradient(element, style, box) + children.join("");
+  const content = (element.matches(".band") ? band(style, box) : decoration(style, box)) + children.join("");
   return element.matches("figure") ? tag("g", { id: element.id || undefined }, content) : content;
 }
 
@@ -82,21 +80,6 @@ function band(style, { x, y, width, height }) {
     area + tag("path", { d, fill: "none", ...paint("stroke", style.borderTopColor), "stroke-dasharray": DASHES[style.borderTopStyle] })
   );
 }
-
-/** The lines that logs.css draws with gradients. @type {(element: Element, style: CSSStyleDeclaration, box: Box) => string} */
-function gradient(element, style, { x, y, width, height }) {
-  if (style.backgroundImage === "none") return "";
-  let d = "";
-  if (element.matches("del")) {
-    d = path`M${x} ${y}l${width} ${height}`;
-  } else {
-    for (const edge of [x + 3.5, x + width - 3.5]) d += path`M${edge} ${y + height / 4}v${height / 2}`;
-  }
-  return tag("path", { d, ...paint("stroke", firstColor(style.backgroundImage)), "stroke-width": 1.2 });
-}
-
-/** @param {string} value */
-const firstColor = (value) => value.replaceAll("rgba(0, 0, 0, 0)", "").match(COLOR)?.[0] ?? "none";
 
 /** @type {(pieces: TemplateStringsArray, ...numbers: number[]) => string} */
 const path = (pieces, ...numbers) => String.raw(pieces, ...numbers.map(rounded));

@@ -4,6 +4,7 @@
 
 import { VERSION } from "../element/program/addresses.js";
 import { importFrom } from "../element/program/import.js";
+import { followOverlays } from "./overlays.js";
 
 const SHARE = '[data-control="share"]';
 /** The first of these is what most visitors press next. */
@@ -80,6 +81,7 @@ export function pathIn(root) {
  * @property {(session: string) => Promise<unknown>} reopen
  * @property {(path: string) => void} go
  * @property {() => void} share
+ * @property {() => void} dismiss closes the open card or sheet
  */
 
 /**
@@ -131,18 +133,16 @@ export function followRoutes(app, site) {
     if (isLed || (isSameView && path === earlier)) return;
     if (isSameView && PLAYGROUND.test(earlier) && PLAYGROUND.test(path)) return history.replaceState(history.state, "", addressOf(path));
     left.delete(here);
-    history.replaceState({ entry: here, path: earlier, session: before() }, "");
+    history.replaceState({ entry: here, path: earlier, session: before(), isTwin: history.state?.isTwin }, "");
     here = Date.now() + Math.random();
     history.pushState({ entry: here, path, session: now() }, "", path === earlier ? location.href : addressOf(path));
   });
   observer.observe(app, { attributeFilter: ["data-path", "data-editing", "data-presenting"] });
-  // Where the header lies over the playground, it gives way to a card.
-  const giveWay = () => header()?.classList.toggle("gives-way", "inspecting" in app.dataset);
-  new MutationObserver(giveWay).observe(app, { attributeFilter: ["data-inspecting"] });
-  giveWay();
+  const passTwin = followOverlays(app, () => ({ entry: here, path }), site.dismiss);
 
   /** @param {PopStateEvent} event */
   const arrive = ({ state }) => {
+    if (state?.entry === here) return passTwin();
     isLed = true;
     left.set(here, now());
     // A link in the address has no entry of ours, and is opened by the element.
@@ -198,4 +198,12 @@ function followHeader(app, { go, share }, signal) {
   };
   header()?.addEventListener("click", follow, { signal });
   app.addEventListener("focusin", giveBack, { signal });
+  /** On a phone, the menu of free play leads to that of the site. @param {MouseEvent} event */
+  const openMenu = (event) => {
+    if (!event.composedPath().some((target) => target instanceof Element && target.matches(".site-menu"))) return;
+    const menu = header()?.querySelector("nav");
+    menu?.showPopover();
+    menu?.querySelector("a")?.focus();
+  };
+  document.addEventListener("click", openMenu, { signal });
 }

@@ -39,7 +39,7 @@ const STRONG: Paint = Paint("--strong-line", "#868a93");
 const BAD: Paint = Paint("--bad", "#b3261e");
 /// As everywhere on the page.
 const TERMS: [Paint; 8] = [
-    Paint("--t8", "#a7adb5"),
+    Paint("--t8", "#a48af0"),
     Paint("--t1", "#56b4e9"),
     Paint("--t2", "#e69f00"),
     Paint("--t3", "#009e73"),

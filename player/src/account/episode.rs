@@ -7,12 +7,13 @@ pub(super) mod message;
 pub(super) mod repair;
 pub(super) mod request;
 
+use experiment::Fate;
 use raft::{Duration, Reason, ServerId, Term, Time};
 use sim::{Action, EventKind, Moment};
 
 use super::counts::{MessageCounts, MessageKind};
 use actions::{Author, Deed, Effect};
-use election::Election;
+use election::{Election, ElectionOutcome};
 use membership::MembershipChange;
 use message::HandledMessage;
 use repair::Repair;
@@ -38,6 +39,8 @@ pub struct Episode {
     pub key_moments: Vec<KeyMoment>,
     /// What it is about, and its outcome.
     pub kind: Kind,
+    /// The term of the leader that a majority heard when it began.
+    pub(super) term: Option<Term>,
     pub(super) sent_at_start: MessageCounts,
     pub(super) sent_at_end: Option<MessageCounts>,
 }
@@ -129,6 +132,28 @@ impl Episode {
     /// Its details, if it is a request.
     pub fn request(&self) -> Option<&Request> {
         if let Kind::Request(request) = &self.kind { Some(request) } else { None }
+    }
+
+    /// The term whose color it has in the list and on the timeline.
+    pub fn term(&self) -> Option<Term> {
+        match &self.kind {
+            Kind::Election(Election { outcome: Some(ElectionOutcome::Won { term, .. }), .. })
+            | Kind::StepDown { term, .. } => Some(*term),
+            Kind::Election(election) => election.rounds.last().map(|round| round.term),
+            Kind::Request(request) => request.receipt.entries.last().map(|entry| entry.term).or(self.term),
+            _ => self.term,
+        }
+    }
+
+    /// Whether it has ended with what it was for.
+    pub fn has_succeeded(&self) -> bool {
+        match &self.kind {
+            Kind::Election(election) => matches!(election.outcome, Some(ElectionOutcome::Won { .. })),
+            Kind::Request(request) => matches!(request.receipt.fate, Fate::Done | Fate::Untold),
+            Kind::Repair(repair) => repair.is_complete,
+            Kind::Membership(change) => change.is_committed,
+            _ => false,
+        }
     }
 
     /// Who has started it, if an action has.

@@ -11,6 +11,7 @@ mod others;
 mod plain;
 mod present;
 mod request;
+mod title;
 
 use experiment::Experiment;
 use language::{gap, tr, translated};

@@ -16,6 +16,8 @@ pub(crate) use events::{arrived, describe_last_step, headline_at, sentence_at};
 pub struct Caption {
     /// The number of the episode that the visitor has chosen as the subject, and their latest action at that time.
     pub(crate) chosen_episode: Option<(u64, Option<sim::Moment>)>,
+    /// The episode that the visitor has gone to from the list, and the moment.
+    pub(crate) visited_episode: Option<(u64, sim::Moment)>,
     /// How much a screen reader announces.
     pub verbosity: Verbosity,
     /// Whether the visitor has stepped or jumped here, so that the announcement is about that event.

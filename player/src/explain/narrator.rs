@@ -17,22 +17,36 @@ impl Player {
         self.account()?.last_action()
     }
 
-    /// Makes the episode with this number the subject, until the visitor acts again. `None` leaves the choice to the account.
-    pub fn choose_episode(&mut self, number: Option<u64>) {
-        self.caption.chosen_episode = number.map(|number| (number, self.last_action()));
+    /// Goes to a moment of the episode with this number, which is the subject for as long as the cursor stays there.
+    pub fn visit_episode(&mut self, number: u64, moment: Moment, opens_decision: bool) {
+        self.deselect();
+        if opens_decision {
+            self.go_to_decision(moment)
+        } else {
+            self.go_to_moment(moment)
+        }
+        self.caption.visited_episode = Some((number, moment.max(self.beginning())));
     }
 
-    /// Makes the request with this [number](experiment::Receipt::number) the subject.
+    /// Leaves the choice of the subject to the account again.
+    pub fn end_visit(&mut self) {
+        self.caption.visited_episode = None;
+    }
+
+    /// Makes the request with this [number](experiment::Receipt::number) the subject, until the visitor acts again.
     pub fn tap_receipt(&mut self, number: u64) {
         let episode = self.account().and_then(|account| account.request(number));
-        self.choose_episode(episode.map(|episode| episode.number));
+        self.caption.chosen_episode = episode.map(|episode| (episode.number, self.last_action()));
+        self.end_visit();
     }
 
     /// The episode that the headline, the tally and the frames in the logs are about.
     pub fn subject(&self) -> Option<&Episode> {
         let account = self.account()?;
         let chosen = self.caption.chosen_episode.filter(|(_, action)| *action == account.last_action());
-        chosen.and_then(|(number, _)| account.episode(number)).or_else(|| account.subject())
+        let visited = self.caption.visited_episode.filter(|(_, moment)| *moment == self.run.moment());
+        let number = visited.map(|(number, _)| number).or(chosen.map(|(number, _)| number));
+        number.and_then(|number| account.episode(number)).or_else(|| account.subject())
     }
 
     /// The request that is the subject, if one is.

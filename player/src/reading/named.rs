@@ -17,9 +17,45 @@ pub struct Named {
     pub servers: ServerSet,
     /// The entries, as in *entry 10* or *entries 2 to 4*: in the logs of the servers that the same text names, or else in all.
     pub entries: Vec<(ServerSet, u64)>,
-    /// Whether it speaks of heartbeats.
-    pub has_heartbeats: bool,
+    /// What else it speaks of.
+    pub mentions: Vec<Mention>,
 }
+
+/// Something that the picture can label, if a text speaks of it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[expect(missing_docs, reason = "`MENTIONS` has the words of each")]
+pub enum Mention {
+    Heartbeat,
+    Vote,
+    Election,
+    Refusal,
+    Entry,
+    Answer,
+    StepDown,
+    Restart,
+    Redirect,
+    Timer,
+    Side,
+    Loss,
+    Snapshot,
+}
+
+/// How the English words for each begin. A text without any of them, as in another language, gets the labels of the servers that it names.
+const MENTIONS: [(Mention, &str); 13] = [
+    (Mention::Heartbeat, "heartbeat,appendentries"),
+    (Mention::Vote, "vot,pre-vot,elected,wins,won ,requestvote"),
+    (Mention::Election, "vot,pre-vot,elect,candidate,requestvote"),
+    (Mention::Refusal, "refus,reject,ignor,says no,say no,said no"),
+    (Mention::Entry, "send,sent,copy,copies,stor,sav,confirm,message,repl"),
+    (Mention::Answer, "answer,read,told,tells"),
+    (Mention::StepDown, "steps down,stepped down,step down,resign,becomes a follower,gives up,depos"),
+    (Mention::Restart, "restart,is back,comes back,returns"),
+    (Mention::Redirect, "redirect,not the leader,sends the client"),
+    (Mention::Timer, "ring"),
+    (Mention::Side, "side,split,partition,minority"),
+    (Mention::Loss, "lost,lose,drop,never arrive,hear"),
+    (Mention::Snapshot, "snapshot"),
+];
 
 /// A range in a text marks no more entries than this, however long it is.
 const MAX_RANGE: usize = 20;
@@ -52,8 +88,10 @@ impl Named {
             }
             is_range = word == "to";
         }
-        self.has_heartbeats |=
-            ["heartbeat", "Heartbeat", "AppendEntries"].iter().any(|word| text.contains(word));
+        let spaced = format!(" {}", text.to_ascii_lowercase());
+        let is_mentioned = |words: &str| words.split(',').any(|word| spaced.contains(&format!(" {word}")));
+        self.mentions
+            .extend(MENTIONS.iter().filter(|(_, words)| is_mentioned(words)).map(|(mention, _)| mention));
         self.servers = self.servers.union(named);
         let holders = if named.is_empty() { servers } else { named };
         self.entries.extend(indexes.into_iter().map(|index| (holders, index)));
@@ -73,7 +111,7 @@ impl Player {
         }
         if let Some(point) = self.turning_point() {
             let entries = Vec::from_iter(point.entry.map(|index| (point.servers, index.0)));
-            return Named { servers: point.servers, entries, has_heartbeats: false };
+            return Named { servers: point.servers, entries, mentions: Vec::new() };
         }
         if self.replayed_moves().is_some() {
             return Named::default();
@@ -135,7 +173,7 @@ mod tests {
             named.read(text, ServerSet::first(7));
             let servers = servers.iter().copied().map(ServerId::new).collect();
             let entries = indexes.iter().map(|index| (servers, *index)).collect();
-            assert_eq!(named, Named { servers, entries, has_heartbeats: false }, "{text}");
+            assert_eq!(named, Named { servers, entries, ..named.clone() }, "{text}");
         };
         check("S7's entry 10 is from term 3.", &[7], &[10]);
         check("Entries 2 and 4 reach S1, but not S9 or S0.", &[1], &[2, 4]);

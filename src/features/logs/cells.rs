@@ -5,7 +5,7 @@ use raft::{LogIndex, Term};
 
 use super::columns::{Column, width_of};
 use super::sight::KnownLog;
-use super::struck::Struck;
+
 use super::table::{Cell, Row};
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
@@ -66,8 +66,7 @@ pub(super) fn indexes(
             <tr aria-rowindex="1">
                 <th scope="col"><span class="unseen">{ translated("Server") }</span></th>
                 { for columns.iter().map(header) }
-                if first.is_some_and(|row| row.has_struck_column) { <th scope="col" class="was"><em class="renewed" />{ translated("was") }</th> }
-                <th scope="col" class={classes!("kv", key.map(|_| "keyed"))}>{ margin }</th>
+                <th scope="col" class="kv">{ margin }</th>
             </tr>
         </thead>
     }
@@ -94,9 +93,6 @@ pub(super) fn log_row((row, columns): &(Rc<Row>, Rc<[Column]>)) -> Html {
                 </td>
             }
             { for (covered..columns.len()).map(|place| cell(row, columns, place)) }
-            if row.has_struck_column {
-                <td class="was" aria-label={row.struck.as_ref().map(Struck::in_words)}>{ row.struck.as_ref().map(Struck::draw) }</td>
-            }
             <td class={classes!("kv", chosen.then_some("chosen"), is_next.then_some("next"))} data-index="state" title={margin.is_none().then(|| machine.clone())}
                 id={chosen.then_some(CHOSEN_ID)}>
                 if let Some(margin) = margin.clone() { { margin } } else {
@@ -170,10 +166,10 @@ fn cell(row: &Row, columns: &[Column], place: usize) -> Html {
         is("joined", band.is_some()),
         is("striped", !earlier.is_empty()),
     ];
-    let words = match earlier.first() {
-        Some(first) => format!("{first}–{term}"),
-        None if column.width() == 1 => term.to_string(),
-        None => tr!("term {term}"),
+    let words = match column.width() {
+        _ if column.is_fold() => text::entries(column.to - column.from + 1),
+        1 => term.to_string(),
+        _ => tr!("term {term}"),
     };
     // Beside a long command, or in one of many columns, there is only room for the short form.
     let beside = if language::width(&cell.label) < 4 && width_of(columns) < 11 && known.is_none() {
@@ -188,7 +184,6 @@ fn cell(row: &Row, columns: &[Column], place: usize) -> Html {
         <td key={column.from} class={classes!("cell", term_class(term), state.to_vec(), marks.to_vec())} {id}
             data-index={index.to_string()} aria-label={description}>
             { band }
-            if row.struck.as_ref().is_some_and(|struck| struck.indexes.contains(&column.from)) { <em class="renewed" /> }
             if column.is_wide {
                 <i data-term={(!row.is_plain).then_some(beside)}>{ &cell.label }</i>
             }

@@ -58,7 +58,8 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
         let newest = world.hosts().iter().max_by_key(rank)?;
         Some((ServerSet::from_iter([newest.id()]), newest.log().last_index().0))
     };
-    let plays = (player.is_free() || player.is_hands_on_task()) && !player.has_guests();
+    // In free play, only the request in the headline is counted.
+    let plays = (player.is_trying() || player.is_hands_on_task()) && !player.has_guests();
     let focus = if player.has_scenario() { None } else { player.subject_receipt() };
     let entry = focus.and_then(|receipt| receipt.entries.last());
     let requested = entry.map(|entry| (world.servers_where(&|host| entry.is_in(host)), entry.index.0));

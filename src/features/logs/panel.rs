@@ -90,6 +90,7 @@ pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
             <div class={classes!("scroller", ringed)} ref={node} {onscroll} {onfocusin} {onkeyup} {onfocusout}>
                 { grid(table, on) }
             </div>
+            <div>{ for table.deleted.iter().map(|deletion| deletion.draw(table.rows.iter().all(|row| !row.is_plain))) }</div>
             if table.matches.is_none() {
                 <div class="logs-foot">{ key }{ foot }{ table.rival.as_ref().filter(|_| table.roster.is_none()).map(Copies::draw) }</div>
             }
@@ -143,19 +144,13 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
     // The style sheet leaves out what has no room.
     let letters =
         table.rows.iter().filter_map(|row| Some(language::width(row.machine.as_ref()?))).max().unwrap_or(0);
-    let struck = table.rows.iter().filter_map(|row| Some(row.struck.as_ref()?.letters())).max();
 
     let class = classes!(
-        struck.map(|_| "with-struck"),
         table.matches.is_some().then_some("with-matches"),
         (12 < width).then_some("many"),
         (letters == 0).then_some("stateless")
     );
-    let size = format!(
-        "--columns:{width};--rows:{};--letters:{letters};--struck:{}",
-        table.rows.len(),
-        struck.unwrap_or(0)
-    );
+    let size = format!("--columns:{width};--rows:{};--letters:{letters}", table.rows.len());
     // A prerendered table has no style property. `xtask/site/places.mjs` writes a rule for each such attribute.
     let prerendered = (!cfg!(target_arch = "wasm32")).then(|| size.clone());
     html! {

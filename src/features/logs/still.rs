@@ -8,9 +8,9 @@ use sim::Status;
 use super::cells::{indexes, label, log_row};
 use super::columns::{Column, MarkedLog, Wanted, columns, width_of};
 use super::copies::copies;
+use super::deleted::{Deletion, merged};
 use super::roster::Roster;
 use super::sight::KnownLog;
-use super::struck::Struck;
 use super::table::{self, Cell, FollowerProgress, MAX_UNFOLDED, MIN_COLUMNS, Row};
 use crate::features::prelude::*;
 use crate::features::shared::sight::Sight;
@@ -24,7 +24,6 @@ const MAX_WIDE_UNFOLDED: usize = 6;
 const ROOM: u64 = 16;
 /// A longer state machine is left out.
 const MAX_STATE_LETTERS: usize = 14;
-const MAX_STRUCK_LETTERS: usize = 10;
 /// The room for matchIndex and nextIndex, or for the name of a compared cell.
 const SIGHT_LETTERS: usize = 9;
 
@@ -52,7 +51,7 @@ struct Log {
     machine: String,
     progress: Option<FollowerProgress>,
     /// What the page marks as deleted, for a picture that has no step before it.
-    marked: Option<Struck>,
+    marked: Option<Deletion>,
 }
 
 /// The logs of all steps, drawn.
@@ -83,7 +82,7 @@ impl Log {
             cells,
             machine,
             progress,
-            marked: Struck::marked(host, player, MAX_STRUCK_LETTERS),
+            marked: Deletion::marked(host, player),
         }
     }
 
@@ -96,14 +95,18 @@ impl Log {
     }
 
     /// The entries that it had `before`, and has lost.
-    fn deleted(&self, before: &Log) -> Option<Struck> {
+    fn deleted(&self, before: &Log) -> Option<Deletion> {
         let last = before.host.log().last_index().0;
         let from =
             (self.base.max(before.base) + 1..=last).find(|index| self.term(*index) != before.term(*index))?;
         let entries = (from..=last)
             .filter_map(|index| before.cell(index))
             .map(|cell| (cell.terms[0], cell.label.clone()));
-        Some(Struck::new(from..=last, entries.collect(), MAX_STRUCK_LETTERS))
+        Some(Deletion {
+            servers: ServerSet::from_iter([self.host.id()]),
+            indexes: from..=last,
+            entries: entries.collect(),
+        })
     }
 }
 
@@ -144,11 +147,11 @@ impl StillLogs {
         let letters = all()
             .filter_map(|row| Some(language::width(row.machine.as_ref()?)))
             .fold(least_letters, usize::max);
-        let struck = all().filter_map(|row| Some(row.struck.as_ref()?.letters())).fold(0, usize::max);
+
         let wide = columns.iter().filter(|column| column.is_wide).count();
         let folded = columns.iter().filter(|column| column.is_fold()).count();
         let sizes = format!(
-            "--wide:{wide};--folded:{folded};--slim:{};--digits:{};--command:{command};--letters:{letters};--struck:{struck};--sides:{}",
+            "--wide:{wide};--folded:{folded};--slim:{};--digits:{};--command:{command};--letters:{letters};--sides:{}",
             columns.len() - wide - folded,
             columns.last().map_or(1, |column| column.to.to_string().len()),
             u8::from(all().any(|row| row.side.is_some())),
@@ -168,7 +171,12 @@ impl StillLogs {
             };
             let members = step.roster.as_ref().map(Roster::in_words);
             let words: Vec<String> = [in_words(rows, &columns)].into_iter().chain(members).collect();
-            (html! { <>{ table }{ step.roster.as_ref().map(Roster::draw) }</> }, words.join(language::gap()))
+            let deleted = merged(rows.iter().filter_map(|row| row.deleted.clone()).collect());
+            let deleted = deleted.iter().map(|deletion| deletion.draw(rows.iter().all(|row| !row.is_plain)));
+            (
+                html! { <>{ table }{ for deleted }{ step.roster.as_ref().map(Roster::draw) }</> },
+                words.join(language::gap()),
+            )
         };
         StillTables { steps: steps.iter().zip(&tables).map(draw).collect(), sizes }
     }
@@ -210,9 +218,6 @@ impl StillLogs {
                     <li><i class="swatch unsynced" />{ translated("not on disk") }</li>
                 }
                 if rows.iter().any(|row| row.base > 0) { <li><i class="swatch snapshot" />{ translated("snapshot") }</li> }
-                if let Some((_, struck)) = rows.iter().find_map(|row| row.struck.as_ref()?.shown.first()) {
-                    <li><del>{ struck }</del>{ translated("deleted from the log") }</li>
-                }
                 if rows.iter().any(|row| row.progress.is_some()) {
                     <li><i class="tick next" />{ translated("next to send") }</li>
                     <li><i class="tick match" />{ translated("matching") }</li>
@@ -290,7 +295,7 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
     let has_letters = !now.has_line(is_alone);
     let sight = now.sight.as_deref();
     let viewer = sight.and_then(|sight| now.logs.iter().find(|log| log.host.id() == sight.knowledge.server));
-    let struck_in = |log: &Log| {
+    let deleted_in = |log: &Log| {
         if steps.len() == 1 {
             return log.marked.clone();
         }
@@ -298,9 +303,9 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
         let is_known = viewer.is_none_or(|viewer| viewer.host.id() == log.host.id());
         if is_known { log.deleted(old) } else { None }
     };
-    let struck: Vec<Option<Struck>> = now.logs.iter().map(struck_in).collect();
-    let has_struck_column = struck.iter().any(Option::is_some);
-    let row = |(log, struck): (&Log, Option<Struck>)| {
+    let deleted: Vec<Option<Deletion>> = now.logs.iter().map(deleted_in).collect();
+
+    let row = |(log, deleted): (&Log, Option<Deletion>)| {
         let Log { host, base, .. } = log;
         let known = sight.map(|sight| KnownLog::of(host.id(), sight));
         let cell = |column: &Column| {
@@ -323,15 +328,15 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
                 None => host.status(),
             },
             machine: Some(log.machine.clone()),
-            struck,
-            has_struck_column,
+            deleted,
+
             progress: log.progress,
             is_plain: now.is_plain,
             side: if has_letters { now.side(log).map(|side| char::from(b'A' + side as u8)) } else { None },
             ..Row::empty(host, *base)
         })
     };
-    now.logs.iter().zip(struck).map(row).collect()
+    now.logs.iter().zip(deleted).map(row).collect()
 }
 
 /// The logs for a reader who can't see them. Equal ones are told once.
@@ -345,7 +350,7 @@ fn in_words(rows: &[Rc<Row>], columns: &[Column]) -> String {
             Some(label(cell, *column, *cell.terms.last()?))
         });
         let all: Vec<String> =
-            snapshot.into_iter().chain(cells).chain(row.struck.as_ref().map(Struck::in_words)).collect();
+            snapshot.into_iter().chain(cells).chain(row.deleted.as_ref().map(Deletion::in_words)).collect();
         let words = if all.is_empty() { tr!("no entries") } else { all.join(translated("; ")) };
         match groups.iter_mut().find(|(_, other)| *other == words) {
             Some((servers, _)) => _ = servers.insert(row.server),

@@ -8,13 +8,13 @@ use raft::{Command, Entry, LogIndex, Term};
 use scenario::Symbol;
 use sim::Status;
 
-use super::columns::{Column, MarkedLog, WIDE, Wanted, columns, width_of};
+use super::columns::{Column, MarkedLog, WIDE, Wanted, columns};
 use super::copies::{Copies, copies, rival};
+use super::deleted::{Deletion, deleted_rows};
 use super::matches::{Matches, matches};
 use super::reasons::{Reason, foot_lines, reason};
 use super::roster::Roster;
 use super::sight::KnownLog;
-use super::struck::Struck;
 use super::{LogView, State};
 use crate::features::prelude::*;
 use crate::features::shared::sight::{Count, Sight};
@@ -47,6 +47,7 @@ pub(crate) struct Table {
     pub(crate) has_long_headers: bool,
     /// One row for each server.
     pub(crate) rows: Vec<Rc<Row>>,
+    pub(crate) deleted: Vec<Deletion>,
 }
 
 /// The log and the state machine of a server.
@@ -66,10 +67,8 @@ pub(crate) struct Row {
     pub(crate) cells: Vec<Option<Cell>>,
     /// The state machine; `None` while the server is crashed.
     pub(crate) machine: Option<String>,
-    /// The entries that it has just lost.
-    pub(crate) struck: Option<Struck>,
-    /// Whether the table has a column for those.
-    pub(crate) has_struck_column: bool,
+    /// In a figure, the entries that it has lost since the step before.
+    pub(crate) deleted: Option<Deletion>,
     /// The index of a corrupt entry, of a confirmed write that is lost although this server has it, or of one that it has missed in a read.
     pub(crate) harmed: Option<u64>,
     /// What the leader knows about this log, unless this is the leader.
@@ -163,8 +162,7 @@ impl Table {
         let columns: Rc<[Column]> = columns(&logs, &wanted(&logs, &in_focus, reach, cx)).into();
         let framed: Vec<u64> =
             framed.into_iter().filter(|index| columns.iter().any(|column| column.has(*index))).collect();
-        let struck = |host: &Host| struck(host, width_of(&columns), cx);
-        let has_struck_column = world.hosts().iter().any(|host| struck(host).is_some());
+
         let row = |&MarkedLog { host, base, .. }: &MarkedLog<'_>| {
             let cell =
                 |column: &Column| Cell::new(host, *column, player, has_tools).filter(|_| base < column.to);
@@ -176,8 +174,7 @@ impl Table {
                     .server()
                     .filter(|_| !player.hides_commits() && !is_plain)
                     .map(|_| machine(host, player.names())),
-                struck: struck(host),
-                has_struck_column,
+
                 snapshot: player.names().snapshot(host),
                 harmed: host.disk().corrupt().map(|index| index.0).or_else(|| harmed(host, player)),
                 is_plain,
@@ -194,12 +191,12 @@ impl Table {
                 None => row,
             })
         };
-        let is_squeezed = has_struck_column
-            && (width_of(&columns) > 3 * WIDE || width_of(&columns) >= cx.state.room || player.is_presenting);
+
         let reason = reason(player).filter(|_| sight.is_none());
         Table {
             rows: logs.iter().map(row).collect(),
-            has_long_headers: cx.state.room >= HALF_A_PHONE && !is_squeezed,
+            has_long_headers: cx.state.room >= HALF_A_PHONE,
+            deleted: deleted_rows(&cx.view),
             matches: if reason.is_none() && sight.is_none() { matches(player, &columns) } else { None },
             columns,
             view: *cx.state,
@@ -308,8 +305,7 @@ impl Row {
             snapshot: None,
             cells: Vec::new(),
             machine: None,
-            struck: None,
-            has_struck_column: false,
+            deleted: None,
             harmed: None,
             progress: None,
             known: None,
@@ -376,12 +372,13 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
     let ends = logs.iter().map(|log| log.host.log().last_index().0);
     // In a story, no empty columns appear when the last server takes a snapshot.
     let least = if cx.player.names().are_given() { start.max(MIN_COLUMNS) } else { start + MIN_COLUMNS - 1 };
-    let filled = ends.fold(least, u64::max);
+    let longest = ends.fold(start, u64::max);
+    let filled = longest.max(least);
     let last = filled.max(reach.unwrap_or(0));
-    // Beside a card, a column that has only the mark of nextIndex stays narrow.
-    let latest_index = if cx.screen.tools.sight.is_some() { filled } else { last };
+    // Empty columns give way first. Beside a card, one that has only the mark of nextIndex stays narrow.
+    let empty = longest + 1..=if cx.screen.tools.sight.is_some() { filled } else { last };
     let chosen = cx.player.cell.and_then(|cell| cell.index).map(|index| index.0);
-    let newest = |count: u64| (start..=latest_index).rev().take(count as usize);
+    let newest = |count: u64| (start..=longest).rev().take(count as usize);
     let is_told = cx.player.has_scenario() || cx.player.has_guests();
     if is_told && last < start + MAX_UNFOLDED {
         // The commands of a given log mean nothing, and neither do those of a check.
@@ -394,7 +391,7 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
             };
             last < start + 5 || logs.iter().any(has) && !cx.player.has_guests()
         };
-        let all = chosen.into_iter().chain(framed.iter().copied()).chain(newest(MAX_UNFOLDED));
+        let all = chosen.into_iter().chain(framed.iter().copied()).chain(newest(MAX_UNFOLDED)).chain(empty);
         let (single, narrow) = all.partition(has_label);
         // A first picture can't know the room, and must not change when the program does. Values need some of it.
         let has_values = logs.iter().any(|log| !machine(log.host, cx.player.names()).is_empty());
@@ -405,8 +402,11 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
     let room = cx.state.room;
     let opened =
         chosen.into_iter().flat_map(|index| (0..OPENED).filter_map(move |before| index.checked_sub(before)));
+    let count = longest + 1 - start;
+    let all_fit_tightly = room >= HALF_A_PHONE && (WIDE - 1) * count <= room;
     let wide = match room {
         ..HALF_A_PHONE => 1,
+        ..A_LAPTOP if all_fit_tightly => count,
         HALF_A_PHONE..13 => 2,
         13..A_LAPTOP => 3,
         A_LAPTOP.. if last < start + UNFOLDED_ON_A_LAPTOP => UNFOLDED_ON_A_LAPTOP,
@@ -414,34 +414,11 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
         A_LAPTOP.. => UNFOLDED_ON_A_LAPTOP - 2,
     };
     let older = framed.first().copied().filter(|index| index + wide.max(3) <= last);
-    let is_tight = A_LAPTOP <= room && room < WIDE * (last + 1 - start).min(UNFOLDED_ON_A_LAPTOP);
+    let is_tight = (A_LAPTOP <= room || all_fit_tightly) && room < WIDE * count.min(UNFOLDED_ON_A_LAPTOP);
     let latest = newest(wide - u64::from(older.is_some()));
     let focus = chosen.into_iter().chain(framed.first().copied()).chain(latest).collect();
-    let single = framed.iter().copied().chain(opened).chain(newest(3)).collect();
+    let single = framed.iter().copied().chain(opened).chain(newest(3)).chain(empty).collect();
     Wanted { last, focus, single, narrow: Vec::new(), room, is_tight }
-}
-
-/// What a server has just lost, beside columns of this width. No other server knows that.
-fn struck(host: &Host, width: u64, cx: &FeatureContext<State>) -> Option<Struck> {
-    let player = cx.player;
-    if cx
-        .screen
-        .tools
-        .sight
-        .as_ref()
-        .is_some_and(|sight| sight.knowledge.server != host.id() || !player.shows_decision())
-    {
-        return None;
-    }
-
-    let letters = match cx.state.room {
-        ..HALF_A_PHONE => return None,
-        _ if player.is_presenting => 9,
-        A_LAPTOP.. if width <= cx.state.room => 18,
-        _ if width <= 3 * WIDE => 12,
-        _ => 9,
-    };
-    Struck::marked(host, player, letters)
 }
 
 fn harmed(host: &Host, player: &Player) -> Option<u64> {

@@ -245,6 +245,7 @@ impl CommandHandler<State> for Command {
             Command::HideTools => {
                 screen.shows_tools = false;
                 player.deselect();
+                player.cell = None;
             }
             Command::Adapt(name, settings) => apply_setting(&name, *settings, player, screen),
             Command::ReduceMotion(reduce) => screen.reduced_motion = reduce,

@@ -12,6 +12,8 @@ use crate::features::shared::controls::ids;
 pub struct Allowed {
     /// The ids of the locked controls. Usually empty.
     locked: Vec<&'static str>,
+    /// The ids that the host page has listed one by one.
+    named: Vec<&'static str>,
 }
 
 /// The name of the group of all step controls.
@@ -36,19 +38,27 @@ impl Allowed {
             Some(index) => std::slice::from_ref(&all[index - groups.len()]),
         };
         let mut locked: Vec<&str> = Vec::new();
+        let mut listed = Vec::new();
         let suggestion = format!(": choose ids or groups of controls: {}", names[..groups.len()].join(", "));
         let result = lists::read(text, &names, &suggestion, |named, is_allowed| {
             locked.retain(|id| !ids_of(named).contains(id));
             if !is_allowed {
                 locked.extend(ids_of(named));
+            } else if named.is_some_and(|index| index >= groups.len()) {
+                listed.extend(ids_of(named));
             }
         });
-        (Allowed { locked }, result)
+        (Allowed { locked, named: listed }, result)
     }
 
     /// Whether visitors may use the control with this id.
     pub fn allows(&self, id: &str) -> bool {
         !self.locked.contains(&id)
+    }
+
+    /// Whether the host page has asked for a control by its own id. Its text may then refer to that button.
+    pub fn names(&self, id: &str) -> bool {
+        self.named.contains(&id)
     }
 
     /// The id that visitors would need for a control, if they may not use it.

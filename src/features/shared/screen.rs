@@ -229,6 +229,14 @@ impl Screen {
         player.is_free_play() && self.detail(player) == Detail::Logs && self.panels.shows(Panel::Caption)
     }
 
+    /// Whether *Details* is a sheet over the rest of the frame, if that is narrow. The panels that a host page names stay in sight.
+    pub(crate) fn has_sheet(&self, player: &Player) -> bool {
+        self.detail(player) == Detail::Tools
+            && !player.shows.host_panels
+            && !player.shows_trace()
+            && !player.has_guests()
+    }
+
     /// Whether the run can become a figure. That would give away the answers of homework, and can't replay other servers than ours.
     pub(crate) fn offers_figure(&self, player: &Player) -> bool {
         let is_test = player.student().is_some() || self.tools.keeps_secret;

@@ -9,21 +9,22 @@ use player::harm::Harm;
 use player::names::{Names, is_refused};
 use raft::ClientId;
 use scenario::{Instruction, Statement, Subject};
-use sim::{Answer, Endpoint, Interception, Operation};
+use sim::{Answer, Endpoint, Operation};
 
+use super::focus::StageFocus;
 use super::geometry::{
-    ClientSet, ClientStyle, Layout, Needs, Plate, Space, Trajectory, figure_of, fitted_line, translate,
-    usual_width,
+    ClientSet, ClientStyle, Layout, Needs, Plate, Trajectory, figure_of, fitted_line, translate, usual_width,
 };
 use super::inputs::StageInputs;
-use super::messages::trails::arrow;
+use super::label::Anchor;
+
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
-use crate::ui::point::{Rect, px, vector};
+use crate::ui::point::{px, vector};
 
 pub(crate) use card::requests_card;
-pub(super) use harm::notes;
-pub(super) use receipts::{ReceiptsView, draw_receipts};
+pub(super) use harm::harm_labels;
+pub(super) use receipts::{YouButton, ask_again};
 
 /// The longest request that fits below a figure, in letters.
 const MAX_REQUEST: usize = 12;
@@ -97,7 +98,7 @@ pub(super) fn with_clients(needs: Needs, inputs: StageInputs<'_>) -> Needs {
     Needs {
         clients,
         has_column: has_task || 0 < clients.len(),
-        has_receipts: inputs.has_receipts,
+
         keeps_clients: !inputs.player.is_free() || inputs.is_figure_step,
         ..needs
     }
@@ -187,7 +188,11 @@ fn name(client: ClientId, layout: Layout, inputs: StageInputs<'_>) -> String {
 }
 
 /// The wires of the open requests. One takes the color of a term when its server has stored the request.
-pub(super) fn wires(layout: Layout, inputs: StageInputs<'_>) -> (Vec<Trajectory>, Vec<Html>) {
+pub(super) fn wires(
+    focus: &StageFocus,
+    layout: Layout,
+    inputs: StageInputs<'_>,
+) -> (Vec<Trajectory>, Vec<Html>) {
     let mut ends = Vec::new();
     let wire = |client: ClientId| {
         let chronicle = inputs.run.chronicle();
@@ -197,9 +202,12 @@ pub(super) fn wires(layout: Layout, inputs: StageInputs<'_>) -> (Vec<Trajectory>
             .receipts()
             .rfind(|receipt| receipt.client == client)
             .is_none_or(|receipt| receipt.fate == Fate::Waiting);
-        // Beside a figure's decision, it would look like a message. The receipt says where the request waits.
-        let is_aside = inputs.has_receipts && inputs.decider().is_some();
+        // Beside a figure's decision, it would look like a message. The client says where the request waits.
+        let is_aside = inputs.sends_taps && inputs.decider().is_some();
+        // It would cross the arrow of the answer to another request.
+        let has_answer = focus.labels.iter().any(|label| matches!(label.anchor, Anchor::Arrow { to: Endpoint::Client(to), .. } if to != client && figure_of(to) == figure_of(client)));
         if !waits
+            || has_answer
             || is_aside
             || !layout.has(Endpoint::Client(client))
             || ends.contains(&(figure_of(client), host.id()))
@@ -220,31 +228,6 @@ pub(super) fn wires(layout: Layout, inputs: StageInputs<'_>) -> (Vec<Trajectory>
         .chain(one_shot.filter(|client| sim::Client::is_one_shot(*client)))
         .filter_map(wire)
         .unzip()
-}
-
-/// For each rule that drops the requests or the answers of a client: an arrow along its wire, and a label.
-pub(super) fn lossy_wires(space: &mut Space, inputs: StageInputs<'_>) -> (Vec<Html>, Vec<Html>) {
-    let (world, layout) = (inputs.run.world(), space.layout);
-    let draw = |(pattern, how): &(sim::MessagePattern, Interception)| {
-        let leader = world.leader().map(Endpoint::Server);
-        let (from, to) = (pattern.from.or(leader)?, pattern.to.or(leader)?);
-        let (client, what) = match (how, from, to) {
-            (Interception::Drop, Endpoint::Client(client), _) => (client, tr!("✕ requests")),
-            (Interception::Drop, _, Endpoint::Client(client)) => (client, tr!("✕ answers")),
-            _ => return None,
-        };
-        if !layout.has(from) || !layout.has(to) {
-            return None;
-        }
-        let (plate, own) = (Plate::new(vec![what, tr!("get lost")], layout), layout.client_area(client));
-        let (way, step) = (layout.way(from, to), vector(0.0, (own.size.y + plate.size.y) / 2.0 + 2.0));
-        // The messages need the room on the wire.
-        let places = [own.center - step, own.center + step]
-            .map(|at| Rect::new(at, plate.size).moved_into(layout.view.inflated(-1.0)));
-        let at = space.place(&places).or_else(|| space.on(way, plate.size));
-        Some((arrow("one-way", way), at.map(|at| plate.label("fault", at)).unwrap_or_default()))
-    };
-    world.rules().iter().filter_map(draw).unzip()
 }
 
 /// What the picture says about a client. It also counts queued requests, and announces the one that a step speaks of.
@@ -272,7 +255,26 @@ fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (O
             Fate::Done => Outcome::Served,
             _ => Outcome::Unanswered,
         };
-        return (outcome, receipts::fate(receipt, harm, has_room));
+        let is_saved = outcome == Outcome::Served && !receipt.operation.is_read();
+        return (
+            outcome,
+            if is_saved {
+                text::operation(receipt.operation) + " ✓"
+            } else {
+                receipts::fate(receipt, harm, has_room)
+            },
+        );
+    }
+    // The visitor hasn't sent the write with which free play begins.
+    let is_by_page = |receipt: &Receipt| {
+        inputs
+            .player
+            .account()
+            .and_then(|account| account.request(receipt.number))
+            .is_some_and(|episode| episode.is_by_page())
+    };
+    if inputs.sends_taps && latest.is_some_and(is_by_page) {
+        return (Outcome::Idle, String::new());
     }
     let asked = inputs.run.operations().latest(client);
     let queued = inputs
@@ -349,8 +351,8 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
         Some(_) => shown_status(client, true, inputs),
         None => status(inputs.run.operations().latest(client), names, true),
     };
-    let has_receipts = inputs.has_receipts && client == World::VISITOR;
-    let label = (names.client(client).is_none() && !has_receipts)
+    let is_button = inputs.sends_taps && client == World::VISITOR;
+    let label = (names.client(client).is_none() && !is_button)
         .then(|| tr!("{name}: {}", spoken) + &harm::in_words(client, inputs.run));
     let (role, hidden) = if label.is_some() { (Some("img"), None) } else { (None, Some("true")) };
 
@@ -358,7 +360,7 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
     let line = |class, words, em| fitted_line(class, words, below(em), layout.font_size, room);
     let (name, result) = match (style, outcome) {
         (ClientStyle::Name, _) => (name + outcome.sign(), Html::default()),
-        (ClientStyle::Receipts, _) if has_receipts => (name, Html::default()),
+
         (_, Outcome::Ticket | Outcome::VoidTicket) => (name, ticket(words, below(STATUS), room, layout)),
         _ => (name, line("outcome", words, STATUS)),
     };

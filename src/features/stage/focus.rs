@@ -1,60 +1,67 @@
-//! What a step is about: the servers and entries that it names, and their messages. Other messages are dots.
+//! What the picture is about. Only this module chooses labels, and it chooses those that belong to the sentence above the picture.
+//!
+//! | the sentence is about | its labels come from |
+//! | --- | --- |
+//! | the selected server | `sight` |
+//! | an episode of the account | `episode` |
+//! | a step of a lesson or a figure | `step` |
 
-use player::servers::all_servers;
-use sim::{Endpoint, Packet};
+mod counters;
+mod episode;
+mod messages;
+mod replies;
+mod sight;
+mod step;
+
+use sim::MessageId;
 
 use super::inputs::{StageInputs, visible};
+use super::label::{Anchor, Label};
 use crate::features::prelude::*;
 
-/// The focus of a step.
-#[derive(Clone, PartialEq)]
-pub(super) struct StepFocus {
-    /// The servers that the step names.
+/// What stands out in the picture.
+#[derive(Clone, PartialEq, Default)]
+pub(super) struct StageFocus {
+    /// The servers that a step names.
     pub(super) named: ServerSet,
-    pub(super) entries: Vec<(ServerSet, u64)>,
-    /// The named servers, and those at the other end of their messages.
-    pub(super) involved: ServerSet,
-    /// Whether it speaks of heartbeats, which are dots otherwise.
-    pub(super) has_heartbeats: bool,
-    /// How many ends of a message in focus are named.
-    named_ends: usize,
+    /// The messages that belong to the subject. The others are small gray dots.
+    pub(super) messages: Vec<MessageId>,
+    /// The most important first.
+    pub(super) labels: Vec<Label>,
+    /// Whether the subject is who can reach whom, so that the working links stand out.
+    pub(super) is_about_reach: bool,
+    /// Whether a written sentence relies on its labels. The headline says everything by itself.
+    pub(super) is_written: bool,
 }
 
-impl StepFocus {
-    pub(super) fn of(inputs: StageInputs<'_>) -> StepFocus {
-        let player::Named { servers: named, entries, has_heartbeats } = inputs.player.named();
-        let mut focus = StepFocus {
-            named,
-            entries,
-            has_heartbeats,
-            involved: all_servers(inputs.run.world()),
-            named_ends: 0,
+impl StageFocus {
+    pub(super) fn of(inputs: StageInputs<'_>) -> StageFocus {
+        let mut focus = match inputs.sight {
+            Some(sight) => sight::focus(sight, inputs),
+            None if follows_account(inputs) => episode::focus(inputs),
+            None => step::focus(inputs),
         };
-        if !named.is_empty() && inputs.player.narrows_focus() {
-            let flights = visible(inputs);
-            // *S1 asks the others* names only one end.
-            let most = flights.iter().map(|(_, flight)| focus.ends(&flight.packet)).max();
-            focus.named_ends = most.unwrap_or(0).max(1);
-            let packets = flights.iter().map(|(_, flight)| &flight.packet).filter(|packet| focus.has(packet));
-            focus.involved = packets.flat_map(servers).chain(named.iter()).collect();
+        // A tap or a key reveals any message.
+        if let Some(Selected::Message(selected)) = inputs.selection
+            && let Some((_, flight)) = visible(inputs).into_iter().find(|(id, _)| *id == selected)
+        {
+            focus.labels.retain(|label| !matches!(label.anchor, Anchor::Flight { id, .. } if id == selected));
+            focus.labels.insert(0, messages::in_flight(selected, flight, inputs));
         }
         focus
     }
-
-    /// Whether a message is in focus.
-    pub(super) fn has(&self, packet: &Packet) -> bool {
-        let ends = servers(packet).count();
-        self.named_ends.min(ends) <= self.ends(packet)
-    }
-
-    fn ends(&self, packet: &Packet) -> usize {
-        servers(packet).filter(|server| self.named.contains(*server)).count()
-    }
 }
 
-fn servers(packet: &Packet) -> impl Iterator<Item = ServerId> + use<> {
-    [packet.from(), packet.to()].into_iter().filter_map(|end| match end {
-        Endpoint::Server(server) => Some(server),
-        Endpoint::Client(_) => None,
-    })
+/// The account takes over once the reader has changed a lesson's run, unless its words are new to them or could answer a question.
+fn follows_account(inputs: StageInputs<'_>) -> bool {
+    let player = inputs.player;
+    let is_own_run = player.is_free() || player.has_changed_run() && !player.is_at_step();
+    let knows_words = !inputs.is_plain && !player.names().are_given();
+    is_own_run
+        && knows_words
+        && player.account().is_some()
+        && !inputs.is_figure_step
+        && !player.has_guests()
+        && !player.hides_forecasts()
+        && player.turning_point().is_none()
 }

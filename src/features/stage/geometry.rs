@@ -1,4 +1,4 @@
-//! Where things stand. Lengths are in the units of the picture, in which a follower always has the radius `BODY`.
+//! Where things stand. Lengths are in the units of the picture, in which a server always has about the radius `BODY`.
 //!
 //! `fit` chooses a [`Layout`] for the size of the picture, which gives the servers and the clients their places. All words outside
 //! of them stand on a [`Plate`], which takes the first free place in the [`Space`], or is left out.

@@ -67,10 +67,9 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) has_clients: bool,
     /// The client that sends the visitor's requests, if the visitor can send any.
     pub(crate) visitor: Option<ClientId>,
-    /// Whether *You* has receipts, and is a button.
-    pub(crate) has_receipts: bool,
-    /// Whether the leader has a button that crashes it.
-    pub(crate) offers_crash: bool,
+    /// Whether each tap is a request of *You*, who shows the latest one.
+    pub(crate) sends_taps: bool,
+
     /// Whether a partition has buttons that heal it.
     pub(crate) offers_healing: bool,
     /// Whether each crashed server has a button that restarts it.
@@ -79,8 +78,7 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) has_timers: bool,
     /// Whether timers are drawn even if a task has made them too long to wait for.
     pub(crate) has_long_timers: bool,
-    /// Whether the reader is yet to meet a timer.
-    pub(crate) explains_timers: bool,
+
     pub(crate) has_delays: bool,
     /// The region of each server, in a run of a plan.
     pub(crate) sites: &'a [String],
@@ -94,8 +92,7 @@ pub(crate) struct StageInputs<'a> {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Contents {
     Term,
-    /// A large server also has the value in its state machine.
-    TermAndValue,
+
     /// Its latest values as cells, for beginners who see no logs.
     Cells,
     /// Its latest safe value, on the start page.
@@ -127,7 +124,7 @@ pub(crate) enum LinkUse {
 }
 
 /// Whether timers matter now. Beginners who play need them only to see who will ask for votes next.
-pub(super) fn has_timers(player: &Player, screen: &Screen) -> bool {
+fn has_timers(player: &Player, screen: &Screen) -> bool {
     match screen.detail(player) {
         Detail::Values if player.is_hands_on_task() => {
             player.shows(Symbol::Timers) || 1 < player.world().hosts().len() && needs_leader(player.world())
@@ -169,14 +166,14 @@ impl<'a> StageInputs<'a> {
             visitor: (can_send && !player.has_guests() && !player.world().is_replaying())
                 .then_some(player.request.client),
             has_clients: true,
-            has_receipts: false,
-            offers_crash: false,
+            sends_taps: false,
+
             offers_healing: false,
             has_long_timers: false,
             offers_restart: false,
             links: LinkUse::None,
             has_timers: true,
-            explains_timers: false,
+
             has_delays: true,
             sites: &[],
             size: None,
@@ -198,8 +195,6 @@ impl<'a> StageInputs<'a> {
             Contents::SafeValue
         } else if is_plain {
             Contents::Cells
-        } else if plays_freely {
-            Contents::TermAndValue
         } else {
             Contents::Term
         };
@@ -240,11 +235,11 @@ impl<'a> StageInputs<'a> {
             glides: state.glides && !screen.reduced_motion,
             labels_sides: !has_guests && !is_story && (has_tools || sight.is_none()),
             labels_faults: !has_guests,
-            has_receipts: player.is_free_play()
+            sends_taps: player.is_free_play()
                 && screen.mode(player) == Mode::Playing
                 && !cx.view.is_locked(super::Command::Compose)
                 || player.replays_taps() && !player.names().are_given(),
-            offers_crash: is_welcome,
+
             // Otherwise *Heal* is one of the four actions, or a lesson does it.
             offers_healing: has_tools || player.is_hands_on_task() && !is_plain && !player.has_own_buttons(),
             offers_restart: plays_freely
@@ -254,10 +249,7 @@ impl<'a> StageInputs<'a> {
             links,
             has_long_timers: has_tools || sight.is_some(),
             has_timers: has_timers(player, screen) || sight.is_some(),
-            explains_timers: state.timers_seen_us < super::TIMER_LABEL_US
-                && !has_inspector
-                && sight.is_none()
-                && !player.is_figure(),
+
             has_delays: screen.draws(Symbol::Delays, player),
             sites: &screen.tools.sites,
             size: state.size,
@@ -291,6 +283,11 @@ impl<'a> StageInputs<'a> {
     pub(super) fn decider(self) -> Option<ServerId> {
         let (moment, server) = self.run.last_decision()?;
         (self.is_figure_step && moment == self.run.moment()).then_some(server)
+    }
+
+    /// At a step, messages make room for each other. Otherwise they keep their course, so that nothing jumps, not even when time stops.
+    pub(super) fn is_arranged(self) -> bool {
+        self.reduced_motion || self.is_figure_step || self.player.is_at_step() && !self.player.is_free()
     }
 
     pub(super) fn cuts(self) -> bool {

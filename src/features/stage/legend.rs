@@ -3,10 +3,9 @@
 
 use sim::{ServerAction, Setup, Status};
 
-use super::focus::StepFocus;
 use super::geometry::{Layout, Needs, Plate, Space};
 use super::inputs::StageInputs;
-use super::messages::message::{self, draw_message};
+use super::messages::message::{self, Look, draw_message};
 use super::messages::wording::{self, Kind};
 use super::servers::arc::{Left, arc, timeout};
 use super::servers::server::{self, draw_server};
@@ -28,12 +27,13 @@ const SYMBOLS: [Symbol; 7] = [
     (translatable("An entry travels as the cell that it will become."), |player| {
         draw_flight(player, Kind::Entry)
     }),
-    (translatable("Requests are dark. Click one for its name and its fields in the paper."), |player| {
+    (translatable("A message has a label if the sentence above the picture is about it."), |player| {
         draw_flight(player, Kind::Request)
     }),
-    (translatable("Replies are light. Without room for its words, a message is a dot."), |player| {
-        draw_flight(player, Kind::Yes)
-    }),
+    (
+        translatable("Other messages are dots. Click one to see its name and its fields in the paper."),
+        |player| draw_flight(player, Kind::Yes),
+    ),
 ];
 
 /// The symbols with their meanings.
@@ -89,9 +89,15 @@ fn draw_host(player: &Player, status: Status) -> Option<Html> {
     let (world, inputs) = (player.world(), StageInputs::at(player));
     let host = world.hosts().iter().find(|host| host.status() == status)?;
     let layout = alone(host.id());
-    let view = server::view(host, None, &mut Space::new(layout), &StepFocus::of(inputs), inputs);
+    let view = server::view(host, None, &mut Space::new(layout), ServerSet::EMPTY, inputs);
     let timer = timeout(world, host).map(|left| {
-        arc("deadline", ORIGIN, layout.shape.radii(status).timer, Left::Thousandths(left.part()), 0)
+        arc(
+            classes!("deadline", crate::features::shared::classes::term_class(host.term())),
+            ORIGIN,
+            layout.shape.radii().timer,
+            Left::Thousandths(left.part()),
+            0,
+        )
     });
     Some(drawing(html! { <>{ timer }{ draw_server(&(view, Callback::noop())) }</> }))
 }
@@ -103,8 +109,11 @@ fn draw_flight(player: &Player, kind: Kind) -> Option<Html> {
         world.flights().map(|(id, flight)| (id, flight, wording::of(&flight.packet, &player.run, false)));
     let (id, flight, wording) = worded.into_iter().find(|(.., wording)| wording.kind == kind)?;
     let words = wording.entry.as_ref().map_or(&wording.words, |(label, _)| label);
-    let plate = Plate::line(words, alone(ServerId::new(1)));
-    let view = message::view(id, flight, wording, Some(plate), false, StageInputs::at(player));
+    let look = match kind {
+        Kind::Yes => Look::Dot { heading: vector(1.0, 0.0) },
+        _ => Look::Label(Plate::line(words, alone(ServerId::new(1)))),
+    };
+    let view = message::view(id, flight, look, StageInputs::at(player));
     Some(drawing(draw_message(&(view, Callback::noop()))))
 }
 

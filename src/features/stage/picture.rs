@@ -2,26 +2,27 @@
 
 use player::Named;
 use player::servers::all_servers;
-use sim::Status;
 
-use super::focus::StepFocus;
+use super::clients;
+use super::focus::StageFocus;
 use super::geometry::{Layout, Needs, Space, rectangle, translate};
 use super::inputs::{Contents, StageInputs};
+use super::label::{self, Placed};
+use super::messages::arrow::arrow;
+use super::messages::causes;
 use super::messages::flights::{self, Placement};
 use super::messages::losses::{self, LossView};
-use super::messages::message::{MessageView, draw_message};
-use super::messages::trails::trail;
-use super::messages::{causes, replies};
+use super::messages::message::{Look, MessageView, draw_message};
 use super::network::links::{self, LinksView};
 use super::network::pad::Pad;
 use super::network::{islands, sides};
 use super::servers::arc::{Left, Remaining, arc, lease};
 use super::servers::offers::{self, Offer};
 use super::servers::server::{self, ServerView};
-use super::servers::{news, tally, timers};
-use super::{clients, sight};
+use super::servers::timers;
 use crate::features::look;
 use crate::features::prelude::*;
+use crate::features::shared::classes::term_class;
 use crate::features::shared::pane::{Backdrop, Drawing};
 use crate::features::shared::sight::Sight;
 use crate::ui::point::{Rect, Vector, px, vector};
@@ -42,16 +43,14 @@ pub(crate) struct Background {
     glides: bool,
     /// The server whose knowledge is shown.
     seen_by: Option<ServerId>,
-    focus: StepFocus,
-    replies: Vec<replies::Reply>,
-    /// The labels of links and sides, the tallies, the clients and the explanation of a timer.
-    labels: Html,
-    /// The server whose timer is explained.
-    taught: Option<ServerId>,
-    /// The wires of the clients, the arrows of one-way cuts, and the pointer to a timer.
+    focus: StageFocus,
+    placed: Placed,
+    /// The clients, and the notes on links.
+    notes: Html,
+    /// The wires of the clients, and the arrows of one-way cuts.
     wires: Html,
     offers: Vec<Offer>,
-    receipts: Option<clients::ReceiptsView>,
+    you: Option<clients::YouButton>,
     /// The room that all this leaves for the messages.
     space: Space,
 }
@@ -72,8 +71,7 @@ pub(crate) struct PictureView {
     losses: Vec<LossView>,
     flows: String,
     chain: Html,
-    /// The arrows of the replies that have arrived, and their labels.
-    replies: [Html; 2],
+
     /// The lengths of the timers.
     lengths: Html,
 }
@@ -81,7 +79,7 @@ pub(crate) struct PictureView {
 impl PictureView {
     /// Without what only makes sense in motion: the gray dots, and lost messages unless a lesson tells of them.
     pub(super) fn without_noise(mut self, is_told: bool) -> PictureView {
-        self.messages.retain(|(message, _)| !message.is_quiet);
+        self.messages.retain(|(message, _)| message.look != Look::Quiet);
         if !is_told {
             self.losses.clear();
         }
@@ -128,42 +126,41 @@ fn covered(layout: Layout, inputs: StageInputs<'_>) -> Option<Rect> {
 
 /// The current background.
 pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
-    let (layout, focus) = (layout(inputs), StepFocus::of(inputs));
+    let (layout, focus) = (layout(inputs), StageFocus::of(inputs));
     let sides = if inputs.alone.is_some() { Vec::new() } else { sides::groups(inputs.run.world()) };
     let (links, mut space) = (links::view(&sides, inputs), Space::new(layout));
     if let Some(area) = covered(layout, inputs) {
         space.reserve(area);
     }
     // What is placed last is the first to be left out.
-    let mut servers = server::views(&mut space, &focus, inputs);
-    let mut offers = offers::place(&mut space, inputs);
-    let harm = clients::notes(&mut space, inputs);
-    let (cuts, faults) = links::labels(&links, &mut space, inputs);
+    let servers = server::views(&mut space, focus.named, inputs);
+    let partition = islands::view(&sides, &mut space, inputs);
     let (ways, wires) =
-        if inputs.sight.is_some() { Default::default() } else { clients::wires(layout, inputs) };
-    let (lossy, lost) = clients::lossy_wires(&mut space, inputs);
-    let partition = islands::view(&sides, &ways, &mut space, inputs);
+        if inputs.sight.is_some() { Default::default() } else { clients::wires(&focus, layout, inputs) };
+    space
+        .set_lines(ways.iter().flat_map(|way| way.points()).chain(partition.tears.iter().copied()).collect());
+    let mut offers = offers::place(&mut space, inputs);
     offers.extend(partition.buttons);
-    let tallies = tally::draw(&mut servers, &mut space, inputs);
-    let tagged = news::place(&mut servers, &mut space, inputs);
-    let (taught, explanation) =
-        inputs.explains_timers.then(|| timers::explanation(&mut space, inputs)).flatten().unzip();
-    let [explanation, pointer] = explanation.unwrap_or_default();
-    let figures = layout.clients.iter().map(|client| clients::figure(client, layout, inputs)).collect();
-    let labels =
-        [partition.labels, html! { <>{ faults }{ harm }{ for lost }</> }, figures, tallies, explanation];
+    let you = clients::YouButton::of(layout, inputs);
+    offers.extend(you.as_ref().and_then(|you| clients::ask_again(you, &mut space, inputs.player)));
+    let (cuts, faults) = links::labels(&links, &mut space, inputs);
+    // Even a label on its own arrow keeps off a tear, unless an author's sentence needs it.
+    for corner in partition.tears.into_iter().filter(|_| !focus.is_written) {
+        space.reserve(Rect::new(corner, vector(1.0, 1.0)));
+    }
+    let placed = label::place(&focus.labels, focus.is_written, &mut space);
+    let figures = layout.clients.iter().map(|client| clients::figure(client, layout, inputs));
     Rc::new(Background {
         layout,
         islands: partition.ground,
         links,
         servers,
-        replies: replies::arrived(tagged, &focus, inputs),
         focus,
-        labels: labels.into_iter().map(|group| html! { <g>{ group }</g> }).collect(),
-        taught,
-        wires: html! { <>{ cuts }{ pointer }{ for wires }{ for lossy }</> },
+        placed,
+        notes: html! { <><g>{ faults }</g><g>{ for figures }</g></> },
+        wires: html! { <>{ cuts }{ for wires }</> },
         offers,
-        receipts: clients::ReceiptsView::of(layout, inputs),
+        you,
         space,
         cuts: inputs.cuts(),
         glides: inputs.glides,
@@ -177,27 +174,15 @@ pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> Pictu
     let (world, layout, mut space) = (inputs.run.world(), background.layout, background.space.clone());
     let left = |(host, left): (&Host, Remaining)| (host.id(), left.on(host, world.now(), inputs.pace));
     let leases = world.hosts().iter().filter_map(|host| Some((host, lease(world, host)?)));
-    let messages = flights::place(&mut space, &background.focus, inputs);
+    let messages = flights::place(&mut space, &background.placed.flights, &background.focus.messages, inputs);
     PictureView {
         timers: timers::running(inputs)
             .filter(|(host, _)| inputs.shows_inside(host.id()))
             .map(left)
             .collect(),
         leases: leases.filter(|(host, _)| inputs.shows_inside(host.id())).map(left).collect(),
-        replies: match inputs.sight {
-            Some(sight) => [sight::arrows(sight, &mut space, inputs), Html::default()],
-            None => replies::draw(&background.replies, &messages, &mut space),
-        },
         messages,
-        losses: if inputs.traffic.is_none()
-            && inputs.alone.is_none()
-            && inputs.sight.is_none()
-            && inputs.decider().is_none()
-        {
-            losses::losses(&background.focus, inputs, &mut space)
-        } else {
-            Vec::new()
-        },
+        losses: losses::losses(inputs, &mut space),
         lengths: timers::lengths(&mut space, inputs),
         flows: match inputs.traffic {
             Some(traffic) if !inputs.is_plain => traffic.flows(layout),
@@ -215,35 +200,32 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
     let layout = background.layout;
     let is_main = *is_main;
     let timer = |&(id, left): &(ServerId, Left)| {
-        let class =
-            if background.taught.or(background.seen_by) == Some(id) { "deadline taught" } else { "deadline" };
-        let status = background
-            .servers
-            .iter()
-            .find(|server| server.id == id)
-            .map_or(Status::Follower, |server| server.status);
-        arc(class, layout.position(id), layout.shape.radii(status).timer, left, id.number())
+        let term =
+            background.servers.iter().find(|server| server.id == id).map(|server| term_class(server.term));
+        let class = classes!("deadline", term, (background.seen_by == Some(id)).then_some("own"));
+        arc(class, layout.position(id), layout.shape.radii().timer, left, id.number())
     };
     let moved = |to: Vector| format!("translate({}px,{}px)", px(to.x), px(to.y));
     let lease = |&(id, left): &(ServerId, Left)| {
         arc(
-            "lease",
+            classes!("lease"),
             layout.position(id),
-            layout.shape.radii(Status::Leader).body - LEASE_INSET,
+            layout.shape.radii().body - LEASE_INSET,
             left,
             id.number(),
         )
     };
-    let with_trail = |(message, at): &(MessageView, Placement)| {
-        Some(keyed(message.id.0, trail, (at.clone(), message.trail()?)))
+    let arrow_of = |(message, _): &(MessageView, Placement)| {
+        let packet = &message.flight.packet;
+        message.plate().map(|_| arrow(message.kind.tone().class(), layout.arrow(packet.from(), packet.to())))
     };
     let message = |(message, at): &(MessageView, Placement)| {
         let drawing = memo(draw_message, (message.clone(), on.clone()));
         moving(message.id.0, translate(at.position), at.movement(|part| moved(at.way.at(part))), drawing)
     };
     // Dots pass below all words.
-    let messages = |have_words: bool| {
-        let chosen = view.messages.iter().filter(|(message, _)| message.plate.is_some() == have_words);
+    let messages = |has_look: fn(&Look) -> bool| {
+        let chosen = view.messages.iter().filter(|(message, _)| has_look(&message.look));
         html! { <g>{ for chosen.map(message) }</g> }
     };
     html! {
@@ -255,17 +237,16 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
             <svg viewBox={layout.view.to_string()} font-size={px(layout.font_size)} role="group" aria-label={translated("Cluster")} aria-owns={is_main.then_some(LINKS)}>
                 { memo(below, (background.clone(), is_main, on.clone())) }
                 <path class="flow" d={view.flows.clone()} />
-                <g>{ for view.messages.iter().filter_map(with_trail) }</g>
-                { losses::draw_losses(&view.losses, true) }
-                { messages(false) }
-                <g>{ view.replies[0].clone() }</g>
+                <g>{ for view.messages.iter().filter_map(arrow_of) }</g>
+                { messages(|look| *look == Look::Quiet) }
+                { messages(|look| matches!(look, Look::Dot { .. })) }
                 <g>{ for view.timers.iter().map(timer) }</g>
                 { memo(servers, (background.clone(), on.clone())) }
                 <g>{ for view.leases.iter().map(lease) }</g>
-                <g>{ view.replies[1].clone() }{ view.lengths.clone() }</g>
+                <g>{ view.lengths.clone() }</g>
                 { view.chain.clone() }
-                { losses::draw_losses(&view.losses, false) }
-                { messages(true) }
+                { losses::draw_losses(&view.losses) }
+                { messages(|look| matches!(look, Look::Label(_))) }
                 { memo(above, (background.clone(), on.clone())) }
             </svg>
             if is_main {
@@ -314,10 +295,11 @@ fn below((background, is_main, on): &(Rc<Background>, bool, Callback<Command>)) 
             if background.has_inspector {
                 <g class="backdrop" onclick={click(look::Command::Deselect, on)}>{ rectangle("hit", layout.view, 0.0) }</g>
             }
-            <g id={is_main.then_some(LINKS)}>
+            <g id={is_main.then_some(LINKS)} class={background.focus.is_about_reach.then_some("about-reach")}>
                 { memo(links::draw_links, (background.links.clone(), layout, on.clone())) }
             </g>
             <g>{ background.wires.clone() }</g>
+            <g>{ for background.placed.lines.iter().cloned() }</g>
             if background.cuts {
                 <Pad {layout} {on} />
             }
@@ -340,8 +322,9 @@ fn above((background, on): &(Rc<Background>, Callback<Command>)) -> Html {
     let layout = background.layout;
     html! {
         <g>
-            { background.labels.clone() }
-            { background.receipts.as_ref().map(|receipts| clients::draw_receipts(receipts, layout, on)) }
+            { background.notes.clone() }
+            <g>{ for background.placed.labels.iter().cloned() }</g>
+            { background.you.as_ref().map(|you| you.draw(layout, on)) }
             <g>{ for background.offers.iter().map(|offer| offers::draw(offer, layout, on)) }</g>
         </g>
     }

@@ -1,4 +1,4 @@
-//! The servers, and what stands at them: timers, values, tallies, buttons and the menu.
+//! The servers, and what stands at them: timers, values, notes, buttons and the menu.
 
 pub(super) mod arc;
 pub(super) mod description;
@@ -8,5 +8,5 @@ pub(super) mod news;
 pub(super) mod offers;
 pub(crate) mod plain;
 pub(super) mod server;
-pub(super) mod tally;
+
 pub(crate) mod timers;

@@ -43,10 +43,7 @@ pub(crate) fn still_cluster(player: &Player, step: Option<&StillStep>) -> (Html,
         sight: step.and_then(|step| step.sight.as_deref()),
         is_figure_step: step.is_some() || usual.is_figure_step,
         step_before: step.map(|step| step.since),
-        has_receipts: has_clients
-            && has_one_client
-            && !is_told
-            && (player.is_free() || player.replays_taps()),
+        sends_taps: has_clients && has_one_client && !is_told && (player.is_free() || player.replays_taps()),
         selection: None,
         highlight: &highlight,
         visitor: None,

@@ -2,10 +2,10 @@
 //! where it splits off.
 
 mod label;
-mod mark_label;
+
 mod rows;
 mod scale;
-mod words;
+mod spans;
 
 use wasm_bindgen::JsValue;
 use web_sys::Element;
@@ -18,7 +18,7 @@ use crate::text::thousandths;
 use crate::ui::{memo, style, use_width};
 
 use label::Label;
-use rows::{Band, MarkCategory, RowView};
+use rows::{Band, RowView};
 use scale::Scale;
 
 pub(crate) use rows::TimelineView;
@@ -183,15 +183,11 @@ fn marks((timeline, width): &(Rc<TimelineView>, u64)) -> Html {
         <>
             // The part after the end is hidden by an overlay.
             { bands(timeline, shown, *width, String::new()) }
-            for mark in shown.merged(timeline.scale, *width) {
-                <i class={classes!("mark", mark.category.class())} ~style={at(timeline.scale.percent(mark.at))}>
-                    if 1 < mark.count && mark.category == MarkCategory::Violation {
-                        <b>{ mark.count }</b>
-                    }
-                </i>
+            for (span, [from, until], has_name) in spans::arrange(&timeline.spans, timeline.scale, shown.end, *width) {
+                <b class={classes!("episode", span.look.clone())} ~style={spanning(from, until)}>{ has_name.then(|| span.name.clone()) }</b>
             }
-            for (percent, label) in words::labels(shown, timeline.scale, *width) {
-                <span class={classes!("mark-label", (label.rank == mark_label::Rank::Fault).then_some("yours"))} ~style={at(percent)}>{ label.words }</span>
+            for mark in shown.merged(timeline.scale, *width) {
+                <i class={classes!("mark", mark.category.class())} ~style={at(timeline.scale.percent(mark.at))} />
             }
             if 1 < timeline.chances.len() {
                 { chances(timeline) }
@@ -263,26 +259,22 @@ fn bands(timeline: &TimelineView, row: &RowView, width: u64, clip: String) -> Ht
     html! {
         <div class="bands" ~style={style(clip)}>
             for band in row.bands.iter() {
-                { draw_band(timeline, band, row.end, width) }
+                { draw_band(timeline, band, row, width) }
             }
-            { for row.bands.iter().zip(row.bands.iter().skip(1)).filter_map(|(before, after)| gap(timeline.scale, [before.until?, after.from], width)) }
-        </div>
+            </div>
     }
 }
 
-fn draw_band(timeline: &TimelineView, band: &Band, end: Time, width: u64) -> Html {
+fn draw_band(timeline: &TimelineView, band: &Band, row: &RowView, width: u64) -> Html {
     let from = timeline.scale.percent(band.from);
     let until = band.until.map_or(100.0, |until| timeline.scale.percent(until));
-    let in_sight = band.until.unwrap_or(end).min(end);
+    let in_sight = band.until.unwrap_or(row.end).min(row.end);
     let pixels = (timeline.scale.percent(in_sight) - from) * width as f64 / 100.0;
-    html! { <b class={term_class(band.term)} ~style={spanning(from, until)}>{ words::on_band(band, pixels) }</b> }
-}
-
-/// The words between two leaders, if they fit.
-fn gap(scale: Scale, times: [Time; 2], width: u64) -> Option<Html> {
-    let [from, until] = times.map(|at| scale.percent(at));
-    let words = words::in_gap((until - from) * width as f64 / 100.0)?;
-    Some(html! { <span ~style={spanning(from, until)}>{ words }</span> })
+    // Episodes lie on the bands of the current branch.
+    let is_bare = timeline.spans.is_empty() || row.branch != timeline.rows[0].branch;
+    let forms = [tr!("term {} · {} leads", band.term, band.leader), band.leader.to_string()];
+    let words = forms.into_iter().find(|words| is_bare && band.count == 1 && spans::fits(words, pixels));
+    html! { <b class={term_class(band.term)} ~style={spanning(from, until)}>{ words }</b> }
 }
 
 fn spanning(from: f64, until: f64) -> JsValue {

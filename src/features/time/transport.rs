@@ -43,7 +43,7 @@ fn step_commands(cx: &FeatureContext<State>) -> [time::Command; 2] {
     ]
 }
 
-/// The playback controls. Without the tools they only step and play, and have three speeds.
+/// The playback controls. Without the tools they only step and play.
 pub(crate) fn transport(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use time::Command::{Beginning, End, Pause, Play, Redo, Undo};
     let has_tools = cx.screen.detail(cx.player) == Detail::Tools;
@@ -63,7 +63,7 @@ pub(crate) fn transport(cx: &FeatureContext<State>, on: &Callback<Command>) -> H
                     { cx.view.buttons([Undo, Redo], on) }
                 </div>
             }
-            if cx.screen.allowed.allows("speed") {
+            if has_tools && cx.screen.allowed.allows("speed") {
                 <div class="transport speed">
                     { speeds(cx.player.speed(), has_tools, on) }
                 </div>
@@ -123,7 +123,7 @@ const NAMED_SPEEDS: [(Speed, &str); 3] = [
 ];
 
 /// The menu of all speeds, or else of the named ones and the chosen one.
-fn speeds(chosen: Speed, has_all: bool, on: &Callback<Command>) -> Html {
+pub(crate) fn speeds(chosen: Speed, has_all: bool, on: &Callback<Command>) -> Html {
     let name = |speed| {
         NAMED_SPEEDS
             .iter()

@@ -10,6 +10,12 @@ commands! {
     "look", "View" {
         /// Show or hide heartbeats and other routine events in the list.
         Routine = button("routine", "heartbeats", "Heartbeats").help("Show heartbeats and other routine events");
+        /// Go to the episode with this number, at this moment.
+        Visit(u64, Moment) = NAVIGATION;
+        /// Go to a key moment of the episode with this number, and open its decision.
+        VisitKeyMoment(u64, Moment) = NAVIGATION;
+        /// Go back to the end of the run, and play on if time was passing.
+        Return = NAVIGATION;
         /// Filter the list.
         Filter(Filter);
         /// Close the causes and effects.
@@ -18,11 +24,23 @@ commands! {
 }
 
 impl CommandHandler<State> for Command {
-    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Routine => {
                 screen.filter.routine = !screen.filter.routine;
                 screen.filter.lists_events = true;
+            }
+            Command::Visit(number, moment) | Command::VisitKeyMoment(number, moment) => {
+                if player.run.is_at_end() {
+                    state.was_playing = player.is_playing();
+                }
+                player.visit_episode(number, moment, matches!(self, Command::VisitKeyMoment(..)));
+            }
+            Command::Return => {
+                player.end_visit();
+                player.deselect();
+                player.set_playing(std::mem::take(&mut state.was_playing) || player.is_playing());
+                player.go_to_end();
             }
             Command::Filter(filter) => screen.filter = filter,
             Command::CloseCauses => player.spotlight = Spotlight::Off,

@@ -120,7 +120,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
         if (!isBelow || (group.matches(".msg") && playground.state.playing)) continue;
         addBeyond(SLACK, (plate.matches("circle") ? depthInCircle : overlap)(line.box, box), `plate on text: ${name} on ${quote(line)}`);
       }
-      for (const figure of figures.filter(({ owner }) => !owner.contains(plate))) {
+      const isItsTag = (owner) => owner.contains(plate) || (group.dataset.rimOf && group.dataset.rimOf === owner.dataset.server);
+      for (const figure of figures.filter(({ owner }) => !isItsTag(owner))) {
         const { x, y } = sight.middle(box);
         const center = { left: x, right: x, top: y, bottom: y };
         const depth = plate.matches("circle") ? depthInCircle(center, figure.box) + thickness(box) / 2 : depthInCircle(box, figure.box);
@@ -368,7 +369,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     // With a split, servers can swap their seats.
     const servers = by(".server .body", "seat");
     return {
-      count: Math.max(all(".server").length, all(".logs [data-log]").length),
+      // The picture makes room for a new server, for the logs of free play, and for deleted entries.
+      count: [Math.max(all(".server").length, all(".logs [data-log]").length), all(".by-hand .logs, .deleted-row").length].join(),
       servers,
       rows: by(".logs [data-log] > th", "log"),
       main: main && sight.boxOf(main),

@@ -51,7 +51,12 @@ export function sightOf(root) {
     const [now, reach] = [{ ...clip.now }, { ...clip.reach }];
     for (const [overflow, from, to, scrolled] of [
       [style.overflowX, "left", "right", element.scrollLeft],
-      [style.overflowY, "top", "bottom", element.scrollTop],
+      [
+        style.overflowY,
+        "top",
+        "bottom",
+        element.scrollTop + (style.flexDirection === "column-reverse" ? element.scrollHeight - element.clientHeight : 0),
+      ],
     ]) {
       if (overflow === "visible" && !isContained) continue;
       for (const frame of [now, reach]) [frame[from], frame[to]] = [Math.max(frame[from], box[from]), Math.min(frame[to], box[to])];

@@ -14,18 +14,18 @@ export function missingMarks() {
     [
       "a vote",
       /\b(voted (for|again)|(?<!refuse[sd] to |Its )votes? for S\d|with the votes? of)/,
-      () => has(".plate", /voted|^Yes/) || has(".reason", /vote/),
+      () => has(".plate", /voted|^✓ Yes/i) || has(".reason", /vote/),
     ],
     [
       "a refusal",
       /\b(refuse[sd]?|rejects?|ignored|says no)\b/,
-      () => has(".plate", /^(No|Ignored|Old term|refused)/) || has(".client.refused"),
+      () => has(".plate", /^✕ (No|Ignored|Old term|Refused)/) || has(".client.refused"),
     ],
     [
       "a deletion",
       /\b(deleted|replace[sd]|lost (entry|its copy))\b/,
       // A snapshot stands in the place of the entries that it has replaced.
-      () => has(".logs del, .plate.gone, td.snapshot"),
+      () => has(".logs del, td.snapshot") || has(".plate", /Deleted/),
     ],
     ["nextIndex", /nextIndex|matchIndex|one entry earlier/, () => has(".logs .next")],
     ["a serial number", /serial number|#\d|(same|command a) number/, () => has(".logs", /#\d/)],

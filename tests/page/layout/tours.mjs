@@ -151,13 +151,19 @@ export function toursOf({ one, pressable, mode, isOver, fitted, press, key, arri
       if (isThorough && action === "send") yield* cards(label);
     }
     if (isThorough) yield* decisions();
-    if (await press(one("[data-control=things-to-try]"))) yield* brokenRaft();
+    if (await toggleTries()) yield* brokenRaft();
+  }
+
+  async function toggleTries() {
+    if (!one(".frame:not(.present) > .more-menu")) return false;
+    await press(one(".more-menu summary"));
+    return press(one("[data-control=things-to-try]"));
   }
 
   /** From the open list of things to try: a rule is off, and the run pauses at the harm. */
   async function* brokenRaft() {
     await press(one("[data-try=lost-write] input"));
-    await press("[data-control=things-to-try]");
+    await toggleTries();
     await waitFor(".server.leader");
     await press(one(".plate.restart"));
     yield look("free play without a rule");
@@ -173,7 +179,7 @@ export function toursOf({ one, pressable, mode, isOver, fitted, press, key, arri
     // After a crash at this moment, two servers stand at once.
     await wait(800);
     yield look("start page");
-    await press(one(".plate.invites") ?? ".server.leader");
+    await press(one(".invites") ?? ".server.leader");
     await waitFor(".server.candidate");
     for (let moment = 1; moment <= 3; moment += 1) {
       yield look(`start page, election ${moment}`);

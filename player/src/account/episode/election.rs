@@ -110,6 +110,16 @@ impl Election {
         self.leaderless_since = is_leaderless.then_some(now);
     }
 
+    /// Notes that a leader has learned of a term from a server. A deaf candidate is the cause only if that term has come from it.
+    fn depose(&mut self, leader: ServerId, from: ServerId, term: Term) {
+        let round = self.rounds.iter().find(|round| round.term == term);
+        let stood_alone = |deaf| {
+            round.is_some_and(|round| round.campaigns.iter().all(|campaign| campaign.candidate == deaf))
+        };
+        self.deaf_candidate = self.deaf_candidate.filter(|deaf| *deaf == from || stood_alone(*deaf));
+        self.deposed = Some(leader);
+    }
+
     fn campaign_mut(&mut self, candidate: ServerId, term: Term) -> Option<&mut Campaign> {
         let round = self.rounds.iter_mut().find(|round| round.term == term)?;
         round.campaigns.iter_mut().find(|campaign| campaign.candidate == candidate)
@@ -290,8 +300,8 @@ impl Account {
         let was_latest = self.leaders.heard.is_none_or(|(heard, _)| heard == server);
         let election = self.open_election().filter(|_| was_latest).map(|episode| episode.number);
         let cause = match (reason, election, self.actions.cause_of_step(self.now)) {
-            (HigherTerm { .. }, Some(number), _) => {
-                self.update_election(&mut |election, _| election.deposed = Some(server));
+            (HigherTerm { from, new, .. }, Some(number), _) => {
+                self.update_election(&mut |election, _| election.depose(server, from, new));
                 Cause::Episode { number }
             }
             (_, _, Cause::Action(deed)) => Cause::Action(deed),
@@ -364,7 +374,7 @@ impl Account {
         }
         self.update_election(&mut |election, marks| {
             election.last_candidate = Some(candidate);
-            if is_deaf {
+            if is_deaf && election.deposed.is_none() {
                 election.deaf_candidate = Some(candidate);
             }
             let is_news = match reason {

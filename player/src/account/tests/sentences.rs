@@ -49,6 +49,10 @@ const CASES: &[(&str, &str)] = &[
         "needs a majority of both the old and the new members",
     ),
     ("request C12 S3 get x; until C12 answered", "confirmed that it still leads."),
+    (
+        "cut S1 <-> all; until S1 term 2; timeout S2; until S2 leads",
+        "The leader S3 stepped down when it saw a higher term.",
+    ),
     ("compact S1", "S1 takes a snapshot up to entry 1."),
 ];
 

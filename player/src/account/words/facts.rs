@@ -128,7 +128,7 @@ fn about_request(request: &Request, server: ServerId, reason: Reason) -> Option<
 }
 
 fn of_election(election: &Election, run: &Experiment) -> Vec<String> {
-    let leaderless = election.leaderless(run.world().now());
+    let leaderless = election.leaderless(run.end().at);
     let mut facts = vec![match leaderless.as_micros() {
         0 => tr!("No time has passed without a working leader."),
         _ => tr!("For {}, no leader could reach a majority.", duration(leaderless)),

@@ -124,6 +124,11 @@ impl Speaker<'_> {
                 tr!("A link is cut, but the leader doesn't need it."),
                 tr!("Followers talk to each other only in an election."),
             ),
+            (Action::Cluster(sim::ClusterAction::Partition(sides)), Effect::None)
+                if let [side] = sides[..] =>
+            {
+                only(tr!("The network is split: {} can't reach the others.", servers(side)))
+            }
             (_, Effect::AllHealed) => only(tr!("All links work again.")),
             (_, Effect::Decided { server, reason }) => Words::of_sentence(text::reason(server, reason)),
             (_, Effect::None | Effect::LostVote { .. }) => Words::of_event(EventKind::Acted(action.clone())),

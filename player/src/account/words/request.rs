@@ -44,9 +44,11 @@ impl Speaker<'_> {
                 tr!("That is why a leader counts only the copies of its own term's entries (Figure 8)."),
             );
         }
+        let successor = heard_leader(self.world).filter(|leader| leader.id() != server);
+        let is_at_old_leader =
+            successor.is_some() && request.commit.is_none() && request.stored_by.contains(server);
         match receipt.fate {
-            Fate::Waiting if self.outlook.is_blocked() => {
-                let successor = heard_leader(self.world).filter(|leader| leader.id() != server);
+            Fate::Waiting if self.outlook.is_blocked() || is_at_old_leader => {
                 let meanwhile = successor.map(|leader| tr!("{} leads term {}.", leader.id(), leader.term()));
                 Words::new(
                     tr!("{name} waits at {server}."),
@@ -82,8 +84,13 @@ impl Speaker<'_> {
                 why_broken(Flaw::ReadWithoutQuorum, self.world),
             ),
             _ => {
-                let unknown =
-                    || tr!("Without an answer, a client can't know what has become of its request.");
+                let unknown = || {
+                    let crash = self.world.server(server).is_none().then(|| tr!("{server} has crashed."));
+                    joined([
+                        crash.unwrap_or_default(),
+                        tr!("Without an answer, a client can't know what has become of its request."),
+                    ])
+                };
                 let obstacle = self.obstacle();
                 Words::new(
                     tr!("{name} will get no answer."),

@@ -16,8 +16,9 @@ use crate::features::prelude::*;
 use crate::features::shared::classes::{Extent, term_class};
 use crate::features::shared::context::Slot;
 use crate::features::shared::draw::menu;
+use crate::features::shared::episodes::back_to_present;
 use crate::features::shared::filter::Filter;
-use crate::features::{Command as AnyCommand, time, why};
+use crate::features::{Command as AnyCommand, why};
 use crate::platform::find;
 use crate::platform::listener::Listener;
 use crate::ui::{self, keyed, use_stored};
@@ -28,42 +29,26 @@ use crate::words::{Explained, marked};
 pub struct State {
     /// How many times the visitor has clicked on the timeline or dragged it.
     drags: u32,
-    /// The number of the episode whose key moments are shown.
-    expanded: Option<u64>,
-    /// The run at the moment that the visitor has left for a key moment.
-    left: Option<Box<Experiment>>,
 }
 
 commands! {
     "look", "View" {
         /// Go to the moment of an event, and show its causes and effects. The number is the one in the feed, if known.
         Explain(Moment, Option<u64>) = NAVIGATION;
-        /// Show the key moments of the episode with this number, and make it the subject of the headline. `None` closes it.
-        Expand(Option<u64>);
-        /// Go to a key moment, and open its decision.
-        GoToKeyMoment(Moment) = NAVIGATION;
         /// Go to the second moment, and list the events since the first.
         ListEvents(Moment, Moment) = NAVIGATION;
     }
 }
 
 impl CommandHandler<State> for Command {
-    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
+    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Explain(moment, number) => player.go_and_explain(moment, number),
-            Command::Expand(number) => {
-                state.expanded = number;
-                state.left.take_if(|_| number.is_none());
-                player.choose_episode(number);
-            }
-            Command::GoToKeyMoment(moment) => {
-                state.left = Some(Box::new(state.listed_run(&player.run).clone()));
-                player.deselect();
-                player.go_to_decision(moment);
-            }
+
             Command::ListEvents(first, last) => {
                 screen.filter = Filter { lists_events: true, span: Some((first, last)), ..Filter::default() };
-                screen.focus(Focus::Control("list-events"));
+
+                screen.then(crate::features::look::Command::OpenByKey(Tab::Why));
                 player.go_to_moment(last);
             }
         }
@@ -78,11 +63,7 @@ impl Feature for State {
     fn on_event(&mut self, event: &PlayerEvent, _: &mut Player, screen: &mut Screen) {
         match event {
             PlayerEvent::Dragged => self.drags = self.drags.wrapping_add(1),
-            PlayerEvent::RunBegan => {
-                self.expanded = None;
-                self.left = None;
-                screen.filter.span = None;
-            }
+            PlayerEvent::RunBegan => screen.filter.span = None,
             _ => {}
         }
     }
@@ -180,7 +161,7 @@ fn why(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
     html! {
         <div role="group" class="why" aria-label={translated("What happened, and why")}>
             if has_episodes {
-                { choice_of_list(&cx.view, on) }
+                { choice_of_list(cx.screen.filter, on) }
             }
             if lists_events {
                 { filters(&cx.view, on) }
@@ -189,34 +170,21 @@ fn why(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
             if lists_events {
                 <Sentences listed={view(cx, cx.view.extent)} {on} />
             } else {
-                { episodes::list(cx, on) }
+                { episodes::list(&cx.view, on) }
+                { back_to_present(&cx.view, why::Command::Return.into(), on) }
             }
         </div>
     }
 }
 
-/// The switch between the episodes and the events, and the way back from the past.
-fn choice_of_list(cx: &ViewContext, on: &Callback<AnyCommand>) -> Html {
-    let filter = cx.screen.filter;
-    let choice = |lists_events: bool, id: &'static str, label: &'static str| {
-        let onclick = click(why::Command::Filter(Filter { lists_events, span: None, ..filter }), on);
-        html! {
-            <button type="button" class="chip" data-control={id} aria-pressed={(filter.lists_events == lists_events).to_string()} {onclick}>
-                { translated(label) }
-            </button>
-        }
-    };
-    let is_in_past = cx.player.run.moment().events < cx.player.run.end().events && !cx.player.is_playing();
+/// The switch between the episodes and the events.
+fn choice_of_list(filter: Filter, on: &Callback<AnyCommand>) -> Html {
+    let onclick =
+        click(why::Command::Filter(Filter { lists_events: !filter.lists_events, span: None, ..filter }), on);
     html! {
-        <div class="heading choice-of-list">
-            <div class="chips" role="group" aria-label={translated("What to list")}>
-                { choice(false, "list-episodes", translatable("Summary")) }
-                { choice(true, "list-events", translatable("All events")) }
-            </div>
-            if is_in_past && !cx.is_locked(time::Command::End) {
-                <button type="button" class="small" onclick={click(time::Command::End, on)}>{ translated("Back to the present") }</button>
-            }
-        </div>
+        <button type="button" class="chip" data-control="list-events" aria-pressed={filter.lists_events.to_string()} {onclick}>
+            { translated("All events") }
+        </button>
     }
 }
 
@@ -458,6 +426,7 @@ mod tests {
 
     use super::*;
     use crate::features::shared::options::Options;
+    use crate::features::time;
     use crate::features::{Page, cluster, look, server};
 
     const S1: ServerId = ServerId::new(1);

@@ -21,11 +21,13 @@ const TURNS: [(f64, f64); 9] = [
     (0.766_044_4, 0.642_787_6),
 ];
 
-/// The radius of a follower in pixels: on a laptop, on a phone, when room is short, and the least that a finger can tap.
-const LARGE_PX: u32 = 50;
+/// The length of [`BODY`] in pixels: on a laptop, on a phone, when room is short, and the least that a finger can tap.
+const LARGE_PX: u32 = 41;
 const PHONE_PX: u32 = 26;
 const SMALL_PX: u32 = 23;
 const TAPPABLE_PX: u32 = 20;
+/// A narrower picture has fewer labels.
+const PHONE_WIDTH_PX: f64 = 440.0;
 /// A lower picture has a row.
 const MIN_RING_HEIGHT_PX: f64 = 150.0;
 /// A larger picture is one of this size, enlarged with its words.
@@ -34,12 +36,10 @@ const FULL_SIZE_PX: Vector = vector(760.0, 540.0);
 const FULL_SIZE_OF_FEW_PX: Vector = vector(660.0, 480.0);
 /// The font size on a phone and on a laptop. The first is 12 even if the size of the picture was rounded up.
 const MIN_FONT_PX: f64 = 12.15;
-const MAX_FONT_PX: f64 = 15.6;
+const MAX_FONT_PX: f64 = 14.0;
 /// The width of the column of clients, in em. Beside a roomy ring it has at least `MIN_COLUMN` units.
 const COLUMN: f64 = 6.3;
 const MIN_COLUMN: f64 = 125.0;
-/// Its width with receipts, in em: on a phone, and how much more on a laptop.
-const RECEIPT_COLUMN: (f64, f64) = (7.8, 3.4);
 /// The width of the room for a label, in em.
 const LABEL_WIDTH: f64 = 6.2;
 
@@ -52,8 +52,7 @@ pub(crate) struct Needs {
     pub(crate) has_column: bool,
     /// Whether a lesson speaks of the clients, so that they stay as long as the servers can be tapped.
     pub(crate) keeps_clients: bool,
-    /// Whether the visitor has receipts.
-    pub(crate) has_receipts: bool,
+
     /// Whether each server has a label.
     pub(crate) has_labels: bool,
     /// How much everything is enlarged at least.
@@ -80,21 +79,13 @@ impl Needs {
     /// Servers, and nothing else.
     pub(crate) fn of(servers: ServerSet) -> Needs {
         let clients = ClientSet::default();
-        Needs {
-            servers,
-            clients,
-            has_column: false,
-            keeps_clients: false,
-            has_receipts: false,
-            has_labels: false,
-            min_zoom: 1.0,
-        }
+        Needs { servers, clients, has_column: false, keeps_clients: false, has_labels: false, min_zoom: 1.0 }
     }
 
     /// The layout for a picture of this many pixels.
     pub(crate) fn fit(self, pixels: Vector) -> Layout {
         /// A picture is at least this many radii wide, so that a few servers leave room for words.
-        const MIN_RADII: f64 = 13.0;
+        const MIN_RADII: f64 = 14.5;
         /// From the back of a room, large servers matter more than that.
         const MIN_RADII_ENLARGED: f64 = 10.5;
         let is_enlarged = 1.0 < self.min_zoom;
@@ -151,16 +142,13 @@ impl Needs {
         let growth = (radius_px - f64::from(PHONE_PX)).max(0.0) / f64::from(LARGE_PX - PHONE_PX);
         let font_size = (MIN_FONT_PX + growth * (MAX_FONT_PX - MIN_FONT_PX)) / scale;
         let least = if shape == Shape::Ring { MIN_COLUMN } else { 0.0 };
-        let em = if self.has_receipts && shape != Shape::Row {
-            RECEIPT_COLUMN.0 + growth.sqrt() * RECEIPT_COLUMN.1
-        } else {
-            COLUMN
-        };
-        let column = if self.has_column { (em * font_size).max(least) } else { 0.0 };
+
+        let column = if self.has_column { (COLUMN * font_size).max(least) } else { 0.0 };
         Layout {
             shape,
             view: Rect::new(ORIGIN, pixels / scale),
             font_size,
+            is_phone: pixels.x < PHONE_WIDTH_PX,
             servers: self.servers,
             seats: std::array::from_fn(|rank| rank as u8),
             centers: [ORIGIN; MAX_SERVERS],
@@ -176,7 +164,7 @@ impl Needs {
         /// Between the island of a partition and the edge of the picture.
         const MARGIN: f64 = 7.0;
         let mut layout = self.scaled(style.shape, pixels, radius_px);
-        let label = vector(LABEL_WIDTH * layout.font_size, plate_height(1, layout.font_size));
+        let label = vector(LABEL_WIDTH * layout.font_size, plate_height(layout.font_size));
         let mut edge = vector(1.0, 1.0) * (style.shape.shore() + MARGIN);
         if self.has_labels {
             edge = vector(edge.x.max(label.x / 2.0), style.shape.clearance() + label.y + 2.0 * GAP);
@@ -221,7 +209,7 @@ impl Needs {
     fn row(self, pixels: Vector) -> Layout {
         const MAX_PITCH: f64 = 240.0;
         /// The height of a label, and the height that the arcs need for words.
-        const LABEL_PX: f64 = 21.0;
+        const LABEL_PX: f64 = 22.0;
         const ARCS_PX: f64 = 32.0;
         /// How far a tag on the rim of a server sticks out, in em.
         const TAG: f64 = 0.8;
@@ -237,7 +225,7 @@ impl Needs {
             center.x = (index as f64 - (count - 1.0) / 2.0) * pitch;
         }
         let spare = layout.view.size.y - seat_in_row();
-        let (label, tag) = (plate_height(1, layout.font_size) + GAP, TAG * layout.font_size);
+        let (label, tag) = (plate_height(layout.font_size) + GAP, TAG * layout.font_size);
         let arcs = if self.has_labels { 0.0 } else { ARCS_PX * BODY / radius_px };
         let below = if label + arcs <= spare {
             label.max(spare / 3.0)
@@ -263,9 +251,7 @@ impl Needs {
 
         let count = f64::from(self.clients.len().max(1));
         let most = layout.view.size.y / count;
-        let receipts = (self.has_receipts && layout.shape != Shape::Row).then_some(ClientStyle::Receipts);
-        let mut styles =
-            receipts.into_iter().chain([ClientStyle::Figure, ClientStyle::Words, ClientStyle::Name]);
+        let mut styles = [ClientStyle::Figure, ClientStyle::Words, ClientStyle::Name].into_iter();
         let Some(style) = styles.find(|style| style.height(font_size) + GAP <= most) else {
             return;
         };

@@ -1,38 +1,36 @@
 //! The places of the servers and the clients, and the ways between them.
 
 use raft::{ClientId, ServerId, ServerSet};
-use sim::{Client, Endpoint, Status, World};
+use sim::{Client, Endpoint, World};
 
 use super::trajectory::Trajectory;
 use crate::ui::point::{ORIGIN, Rect, Vector, vector};
 
 pub(super) const MAX_SERVERS: usize = 9;
-/// The radius of a follower.
+/// The radius of a server in a tight ring or a row.
 pub(crate) const BODY: f64 = 40.0;
 /// The radius of a client's portrait.
 const FACE: f64 = 29.0;
 /// The height of a client's name and status, in em.
 const CLIENT_WORDS: f64 = 2.9;
-/// The height of the name and the receipts of *You*, in em.
-const RECEIPTS: f64 = 10.9;
 /// The least distance between two things that must not touch.
 pub(super) const GAP: f64 = 2.0;
 /// The height of a line on a plate, in em.
-pub(super) const LINE_HEIGHT: f64 = 1.2;
+const LINE_HEIGHT: f64 = 1.2;
 /// Between the words of a plate and its edge.
-pub(super) const PADDING: Vector = vector(8.0, 4.0);
+pub(super) const PADDING: Vector = vector(8.0, 5.0);
 
-/// The height of a plate with this many lines.
-pub(super) fn plate_height(lines: usize, font_size: f64) -> f64 {
-    lines as f64 * LINE_HEIGHT * font_size + 2.0 * PADDING.y
+/// The height of a plate.
+pub(super) fn plate_height(font_size: f64) -> f64 {
+    LINE_HEIGHT * font_size + 2.0 * PADDING.y
 }
 
 /// How the servers stand.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Shape {
-    /// Clockwise around the origin, starting at the top. Followers are smaller than the others.
+    /// Clockwise around the origin, starting at the top.
     Ring,
-    /// A ring in which all have the size of a follower.
+    /// A ring of smaller servers.
     TightRing,
     /// From left to right, all of one size. Messages travel on arcs above them.
     Row,
@@ -47,22 +45,22 @@ pub(crate) struct Radii {
 }
 
 impl Shape {
-    pub(crate) fn radii(self, status: Status) -> Radii {
-        match (self, status) {
-            (Shape::Ring, Status::Follower) => Radii { body: BODY, timer: 46.0, halo: 51.0 },
-            (Shape::Ring, _) => Radii { body: 50.0, timer: 54.0, halo: 57.0 },
-            (Shape::TightRing | Shape::Row, _) => Radii { body: BODY, timer: 43.0, halo: 45.0 },
+    /// The timer is the outline of the body.
+    pub(crate) fn radii(self) -> Radii {
+        match self {
+            Shape::Ring => Radii { body: 46.5, timer: 48.6, halo: 53.0 },
+            Shape::TightRing | Shape::Row => Radii { body: BODY, timer: 42.0, halo: 45.0 },
         }
     }
 
-    /// How far labels and messages stay from the center of a server, whatever its role.
+    /// How far labels and messages stay from the center of a server.
     pub(crate) fn clearance(self) -> f64 {
-        self.radii(Status::Follower).halo
+        self.radii().halo
     }
 
     /// How far the island of a partition reaches from the center of a server.
     pub(crate) fn shore(self) -> f64 {
-        self.radii(Status::Leader).halo + 1.0
+        self.radii().halo + if self == Shape::Ring { 4.0 } else { 1.0 }
     }
 }
 
@@ -92,8 +90,6 @@ impl ClientSet {
 /// What is drawn of each client. It depends on the height that each has.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum ClientStyle {
-    /// A portrait, with the name and room for receipts below it.
-    Receipts,
     /// A portrait, with the name and the status below it.
     Figure,
     /// The name and the status.
@@ -104,7 +100,7 @@ pub(crate) enum ClientStyle {
 
 impl ClientStyle {
     pub(crate) fn has_portrait(self) -> bool {
-        matches!(self, ClientStyle::Receipts | ClientStyle::Figure)
+        self == ClientStyle::Figure
     }
 
     /// The radius of the portrait.
@@ -115,8 +111,8 @@ impl ClientStyle {
     pub(super) fn height(self, font_size: f64) -> f64 {
         match self {
             ClientStyle::Figure | ClientStyle::Words => 2.0 * self.face() + CLIENT_WORDS * font_size,
-            ClientStyle::Receipts => 2.0 * FACE + RECEIPTS * font_size,
-            ClientStyle::Name => plate_height(1, font_size),
+
+            ClientStyle::Name => plate_height(font_size),
         }
     }
 }
@@ -129,6 +125,8 @@ pub(crate) struct Layout {
     pub(crate) view: Rect,
     /// In a small picture it is larger, so that words stay readable.
     pub(crate) font_size: f64,
+    /// Whether the picture is as narrow as a phone.
+    pub(crate) is_phone: bool,
     pub(crate) servers: ServerSet,
     /// Their seats, in the order of their numbers.
     pub(super) seats: [u8; MAX_SERVERS],
@@ -148,13 +146,23 @@ impl Layout {
         self.font_size < MAX_FONT_SIZE
     }
 
-    /// How many lines of text fit into a leader.
+    /// How many lines of text fit into a server.
     pub(crate) fn lines(&self) -> usize {
         const MAX_FONT_SIZE_OF_TWO: f64 = 26.0;
         match self.shape {
-            Shape::Ring => 3 + usize::from(self.is_large()),
+            Shape::Ring => 3,
             Shape::TightRing | Shape::Row => 1 + usize::from(self.font_size < MAX_FONT_SIZE_OF_TWO),
         }
+    }
+
+    /// How far a label stays from servers and other labels. With the smallest letters, this is 6 pixels.
+    pub(crate) fn clearance(&self) -> f64 {
+        self.font_size / 2.0
+    }
+
+    /// The room that a label of this size needs.
+    pub(crate) fn with_clearance(&self, size: Vector) -> Vector {
+        size + vector(2.0, 2.0) * self.clearance()
     }
 
     /// The center of a server.
@@ -167,6 +175,7 @@ impl Layout {
     }
 
     /// The distance from a point to the nearest center of these servers.
+    #[cfg(test)]
     pub(crate) fn distance(&self, from: Vector, servers: ServerSet) -> f64 {
         servers.iter().map(|server| self.position(server).distance(from)).fold(f64::MAX, f64::min)
     }
@@ -180,15 +189,13 @@ impl Layout {
         }
     }
 
-    /// Whether a point is away from the links: outside the ring, or below the row.
-    pub(crate) fn is_outside(&self, point: Vector) -> bool {
-        let all = self.positions();
-        if self.shape == Shape::Row {
-            return 0.0 <= point.y;
-        }
-        (0..all.len()).any(|index| {
-            (point - all[index]).dot((all[(index + 1) % all.len()] - all[index]).turned()) <= 0.0
-        })
+    /// Points along the links between neighbors, and along the spokes to the middle. A label outside the ring covers none of them.
+    pub(crate) fn points_inside_ring(&self) -> Vec<Vector> {
+        let all = if self.shape == Shape::Row { &[] } else { self.positions() };
+        let lines = (0..all.len()).flat_map(|index| {
+            [all[(index + 1) % all.len()], ORIGIN].map(|to| Trajectory::between(all[index], to, 0.0))
+        });
+        lines.flat_map(Trajectory::points).collect()
     }
 
     /// The usual place of a label: above or below its server.
@@ -265,32 +272,32 @@ impl Layout {
         }
         let headroom = -self.view.min().y - BODY - GAP;
         // Words must fit on the highest arc, if they fit at all.
-        let room = (headroom - plate_height(1, self.font_size) / 2.0 - 2.0 * GAP).max(headroom / 2.0);
+        let room = (headroom - plate_height(self.font_size) / 2.0 - 2.0 * GAP).max(headroom / 2.0);
         let (width, widest) = (from.distance(to), (-2.0 * self.centers[0].x).max(1.0));
         let rise = room * (MIN_RISE + (1.0 - MIN_RISE) * width / widest);
         let top = vector(0.0, -BODY - GAP);
         Trajectory::arc(from + top, to + top, rise.min(MAX_STEEPNESS * width))
     }
 
-    /// A link that ends outside the widest halo, where the head of an arrow can be seen.
-    pub(crate) fn up_to_halo(&self, link: Trajectory) -> Trajectory {
-        if self.shape == Shape::Row {
-            return link;
+    /// The way of a message, up to where the head of its arrow can be seen.
+    pub(crate) fn arrow(&self, from: Endpoint, to: Endpoint) -> Trajectory {
+        let way = self.way(from, to);
+        match to {
+            Endpoint::Server(server) => way.outside(self.position(server), self.shape.clearance()),
+            Endpoint::Client(_) => way.outside(way.end, self.client_style.face() + 2.0 * GAP),
         }
-        let start = link.at(0);
-        Trajectory::between(start, link.end + (start - link.end).unit() * (self.shape.shore() - BODY), 0.0)
     }
 
     /// The way of an arrow that another one can pass in the opposite direction.
     pub(crate) fn lane(&self, from: ServerId, to: ServerId) -> Trajectory {
         const OFFSET: f64 = 6.0;
-        self.up_to_halo(self.link(from, to)).shifted(OFFSET)
+        self.arrow(Endpoint::Server(from), Endpoint::Server(to)).shifted(OFFSET)
     }
 
     /// From a client to a server, past the other servers and clients, and within the picture.
     pub(crate) fn wire(&self, client: ClientId, server: ServerId) -> Trajectory {
         let start = match self.client_style {
-            ClientStyle::Receipts | ClientStyle::Figure => self.client(client),
+            ClientStyle::Figure => self.client(client),
             ClientStyle::Words | ClientStyle::Name => {
                 vector(self.column.max().x, self.client_area(client).center.y)
             }

@@ -1,64 +1,45 @@
 //! Words on a plate: the one shape of messages, roles, tallies and all other labels in the picture.
 
-use super::layout::{LINE_HEIGHT, Layout, PADDING, plate_height};
+use super::layout::{Layout, PADDING, plate_height};
 use crate::features::prelude::*;
 use crate::ui::point::{ORIGIN, Rect, Vector, px, vector};
 
 /// How far the baseline of a line is below its middle, in em.
 pub(crate) const BASELINE: f64 = 0.35;
 
-/// Lines of text, of which the first is bold.
+/// A line of text in a box.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Plate {
-    pub(crate) lines: Vec<String>,
+    pub(crate) words: String,
     pub(crate) size: Vector,
+    /// The room before the words, for the dots of a counter.
+    pub(crate) indent: f64,
     font_size: f64,
 }
 
 impl Plate {
-    pub(crate) fn new(lines: Vec<String>, layout: Layout) -> Plate {
-        /// The width of regular letters, as a part of that of bold ones.
-        const REGULAR: f64 = 0.94;
-        let width =
-            |(index, line): (usize, &String)| max_width(line) * if index == 0 { 1.0 } else { REGULAR };
-        let (widest, font_size) = (lines.iter().enumerate().map(width).fold(1.0, f64::max), layout.font_size);
-        let size = vector(widest * font_size + 2.0 * PADDING.x, plate_height(lines.len(), font_size));
-        Plate { lines, size, font_size }
+    pub(crate) fn line(words: impl Into<String>, Layout { font_size, .. }: Layout) -> Plate {
+        let words = words.into();
+        let size = vector(max_width(&words).max(1.0) * font_size + 2.0 * PADDING.x, plate_height(font_size));
+        Plate { words, size, indent: 0.0, font_size }
     }
 
-    pub(crate) fn line(words: impl Into<String>, layout: Layout) -> Plate {
-        Plate::new(vec![words.into()], layout)
-    }
-
-    /// The middle of a line, from the middle of the plate.
-    pub(crate) fn y(&self, line: usize) -> f64 {
-        (line as f64 - (self.lines.len() - 1) as f64 / 2.0) * LINE_HEIGHT * self.font_size
+    pub(crate) fn indented(self, indent: f64) -> Plate {
+        Plate { size: self.size + vector(indent, 0.0), indent, ..self }
     }
 
     /// Around the origin.
     pub(crate) fn draw(&self) -> Html {
-        const MAX_CORNER: f64 = 16.0;
-        self.draw_with((self.size.y / 2.0).min(MAX_CORNER))
-    }
-
-    /// As a cell of a log, around the origin.
-    pub(crate) fn draw_as_cell(&self) -> Html {
         const CORNER: f64 = 7.0;
-        self.draw_with(CORNER)
-    }
-
-    fn draw_with(&self, corner: f64) -> Html {
         html! {
             <>
-                { rectangle("box", Rect::new(ORIGIN, self.size), corner) }
-                for (index, line) in self.lines.iter().enumerate() {
-                    <text y={px(self.y(index) + BASELINE * self.font_size)}>{ line }</text>
-                }
+                { rectangle("box", Rect::new(ORIGIN, self.size), CORNER) }
+                <text x={px(self.indent / 2.0)} y={px(BASELINE * self.font_size)}>{ &self.words }</text>
             </>
         }
     }
 
-    /// As a label. Screen readers get the same facts from the servers and links.
+    /// At its place. Screen readers get the same facts from the servers and links.
     pub(crate) fn label(&self, class: &'static str, at: Vector) -> Html {
         html! { <g class={classes!("plate", class)} transform={translate(at)} aria-hidden="true">{ self.draw() }</g> }
     }

@@ -11,20 +11,20 @@ use crate::ui::point::{Rect, Vector, vector};
 pub(crate) struct Space {
     pub(crate) layout: Layout,
     taken: Vec<Rect>,
+    /// Points along the lines that a label should leave in sight.
+    lines: Rc<[Vector]>,
 }
 
 /// The places along a path that are tried are this many thousandths apart.
 const STEP: u64 = 25;
 
 impl Space {
-    /// The usual gap around a server. It leaves room for the halo of a leader.
+    /// The usual gap around a server.
     pub(crate) const BESIDE: f64 = 6.0;
-    /// The gap between a client's wire and words that have no box.
-    pub(crate) const BESIDE_WIRE: f64 = 10.0;
 
     /// A picture with only its servers.
     pub(crate) fn without_clients(layout: Layout) -> Space {
-        Space { layout, taken: Vec::new() }
+        Space { layout, taken: Vec::new(), lines: Rc::new([]) }
     }
 
     pub(crate) fn new(layout: Layout) -> Space {
@@ -58,14 +58,15 @@ impl Space {
         self.take_first(places, None)
     }
 
-    /// Whether a line passes no label.
-    pub(crate) fn is_clear(&self, way: Trajectory) -> bool {
-        self.taken.iter().all(|area| way.avoids(*area, GAP))
-    }
-
     /// Keeps later labels off an area that something passes.
     pub(crate) fn reserve(&mut self, area: Rect) {
         self.taken.push(area);
+    }
+
+    /// Notes the points of the wires and the tears. The links inside the ring count, too.
+    pub(crate) fn set_lines(&mut self, mut points: Vec<Vector>) {
+        points.extend(self.layout.points_inside_ring());
+        self.lines = points.into();
     }
 
     // ── At a server ──
@@ -105,38 +106,59 @@ impl Space {
         places
     }
 
-    /// Whether a label there is seen to belong to these servers: no other server and no client is nearer.
-    pub(crate) fn belongs_to(&self, servers: ServerSet, area: Rect) -> bool {
+    /// Whether a label there is seen to belong to a server: no other server and no client is nearer.
+    fn belongs_to(&self, server: ServerId, area: Rect) -> bool {
         let layout = &self.layout;
-        let own = layout.distance(area.center, servers);
-        own < layout.distance(area.center, layout.servers.difference(servers))
-            && layout.clients.iter().all(|client| own < layout.client(client).distance(area.center))
+        let gap_to = |server| area.distance(layout.position(server)) - layout.shape.radii().body;
+        let own = gap_to(server);
+        layout.servers.without(server).iter().all(|other| own + Space::BESIDE < gap_to(other))
+            && layout
+                .clients
+                .iter()
+                .all(|client| own < area.distance(layout.client(client)) - layout.client_style.face())
     }
 
-    /// Takes the first free place beside a server that `suits` accepts.
-    pub(crate) fn beside(
-        &mut self,
-        server: ServerId,
-        size: Vector,
-        suits: &dyn Fn(Rect) -> bool,
-    ) -> Option<Vector> {
-        let own = ServerSet::from_iter([server]);
+    /// Takes the first free place beside a server.
+    pub(crate) fn beside(&mut self, server: ServerId, size: Vector) -> Option<Vector> {
+        self.place(&self.around(server, size, Space::BESIDE, &|area| self.belongs_to(server, area)))
+    }
+
+    /// Takes the first free place beside a server that is outside the ring, and covers no wire and no tear.
+    pub(crate) fn outside(&mut self, server: ServerId, size: Vector) -> Option<Vector> {
+        let is_off_lines = |area: Rect| self.lines.iter().all(|point| area.distance(*point) > 0.0);
         self.place(
-            &self.around(server, size, Space::BESIDE, &|area| self.belongs_to(own, area) && suits(area)),
+            &self.around(server, size, GAP, &|area| self.belongs_to(server, area) && is_off_lines(area)),
         )
     }
 
-    /// Takes a place on the lower or the upper rim of a server that has this radius.
-    pub(crate) fn on_rim(&mut self, server: ServerId, radius: f64, size: Vector) -> Option<Vector> {
+    /// Takes a place on the lower or the upper rim of a server.
+    pub(crate) fn on_rim(&mut self, server: ServerId, size: Vector) -> Option<Vector> {
         /// How far a tag reaches into its server. The words in there begin further in.
         const OVERLAP: f64 = 9.0;
         let center = self.layout.position(server);
         let places = [1.0, -1.0].map(|side| {
-            let mut area = Rect::new(center + vector(0.0, side * (radius - OVERLAP + size.y / 2.0)), size);
+            let mut area = Rect::new(
+                center + vector(0.0, side * (self.layout.shape.radii().body - OVERLAP + size.y / 2.0)),
+                size,
+            );
             area.center.x = area.moved_into(self.layout.view.inflated(-GAP)).center.x;
             area
         });
         self.take_first(&places, Some(center))
+    }
+
+    /// Takes a place below, above or beside a client.
+    pub(crate) fn beside_client(&mut self, client: raft::ClientId, size: Vector) -> Option<Vector> {
+        let layout = self.layout;
+        let own = layout.client_area(client);
+        let apart = (own.size + size) / 2.0 + vector(GAP, GAP);
+        let places = [
+            own.center + vector(0.0, apart.y),
+            own.center - vector(0.0, apart.y),
+            layout.client(client) + vector(layout.client_style.face() + size.x / 2.0 + GAP, 0.0),
+            layout.client_words(client).center + vector(apart.x, 0.0),
+        ];
+        self.place(&places.map(|at| Rect::new(at, size).moved_into(layout.view.inflated(-1.0))))
     }
 
     // ── On a path ──

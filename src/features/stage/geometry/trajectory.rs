@@ -1,6 +1,5 @@
 //! The path of a message: straight in a ring, an arc above a row, and bent where a client's wire has to pass others.
 
-use crate::text::thousandths;
 use crate::ui::point::{Rect, Vector};
 
 /// A quadratic curve.
@@ -39,6 +38,16 @@ impl Trajectory {
             }
         }
         best.1
+    }
+
+    /// The path up to where it enters a circle around its end.
+    pub(crate) fn outside(self, center: Vector, radius: f64) -> Trajectory {
+        let last = (1..=100)
+            .rev()
+            .map(|percent| 10 * percent)
+            .find(|part| self.at(*part).distance(center) >= radius)
+            .unwrap_or(1_000);
+        Trajectory { end: self.at(last), bend: self.bend * last as f64 / 1_000.0, ..self }
     }
 
     pub(crate) fn reversed(self) -> Trajectory {
@@ -101,20 +110,7 @@ impl Trajectory {
 
     /// As the data of an SVG path.
     pub(crate) fn path(self) -> String {
-        self.path_until(1_000)
-    }
-
-    /// Its first `thousandths`, as the data of an SVG path.
-    pub(crate) fn path_until(self, thousandths: u64) -> String {
-        let control = self.start.towards(self.control(), thousandths as f64 / 1_000.0);
-        format!("M{}Q{control} {}", self.start, self.at(thousandths))
-    }
-
-    /// The transform that lays a drawing, which runs from the origin to the right, along a straight path.
-    pub(crate) fn transform(self) -> String {
-        let Vector { x, y } = self.heading();
-        let (cos, sin) = (thousandths(x), thousandths(y));
-        format!("matrix({cos} {sin} {} {cos} {})", thousandths(-y), self.start)
+        format!("M{}Q{} {}", self.start, self.control(), self.end)
     }
 }
 

@@ -4,16 +4,28 @@ use raft::Term;
 use sim::{Endpoint, Flight, MessageId};
 
 use super::causes::badge;
-use super::wording::{Kind, Wording};
+use super::wording::{self, Kind, Wording};
 use crate::features::look;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::features::stage::geometry::Plate;
 use crate::features::stage::inputs::{StageInputs, press_handlers};
-use crate::ui::point::vector;
+use crate::ui::point::{Vector, vector};
 
 /// How far the center of its number is from a message's plate.
 const BADGE_OFFSET: f64 = 9.0;
+
+/// How a message is drawn.
+#[derive(Clone, PartialEq)]
+pub(crate) enum Look {
+    Label(Plate),
+    /// A dot in the color of its term, with a tail that shows where it comes from.
+    Dot {
+        heading: Vector,
+    },
+    /// A small gray dot, because the picture is about something else.
+    Quiet,
+}
 
 /// A message in flight, except where it is.
 #[derive(Clone, PartialEq)]
@@ -21,12 +33,9 @@ pub(crate) struct MessageView {
     pub(crate) id: MessageId,
     pub(crate) flight: Flight,
     words: String,
-    kind: Kind,
-    /// Its words, if there is room for them.
-    pub(crate) plate: Option<Plate>,
-    /// Whether it is a gray dot without a trail.
-    pub(crate) is_quiet: bool,
-    /// The term of the entry that it brings.
+    pub(crate) kind: Kind,
+    pub(crate) look: Look,
+    /// The term of the entry that it brings, or else its own.
     term: Option<Term>,
     is_selected: bool,
     /// Whether a copy of the message is in flight, too.
@@ -39,14 +48,10 @@ pub(crate) struct MessageView {
     ends: [String; 2],
 }
 
-pub(crate) fn view(
-    id: MessageId,
-    flight: &Flight,
-    Wording { words, kind, entry, .. }: Wording,
-    plate: Option<Plate>,
-    is_quiet: bool,
-    inputs: StageInputs<'_>,
-) -> MessageView {
+pub(crate) fn view(id: MessageId, flight: &Flight, look: Look, inputs: StageInputs<'_>) -> MessageView {
+    let Wording { words, kind, entry, .. } =
+        wording::of(&flight.packet, inputs.run, !inputs.player.has_taught_entries());
+    let own_term = if let sim::Packet::Raft(message) = &flight.packet { Some(message.term) } else { None };
     let mut flights = inputs.run.world().flights();
     let name = |end| match end {
         Endpoint::Client(client) if let Some(name) = inputs.player.names().client(client) => name,
@@ -58,9 +63,8 @@ pub(crate) fn view(
         flight: flight.clone(),
         words,
         kind,
-        plate,
-        is_quiet,
-        term: entry.map(|(_, term)| term),
+        look,
+        term: entry.map(|(_, term)| term).or(own_term),
         is_selected: inputs.selection == Some(Selected::Message(id)),
         is_twice: flights.any(|(other, copy)| other != id && copy.packet == flight.packet),
         number: inputs.highlight.number(id),
@@ -69,37 +73,35 @@ pub(crate) fn view(
 }
 
 impl MessageView {
-    /// The class of its trail. A client's message has none, because it moves on the wire.
-    pub(crate) fn trail(&self) -> Option<Classes> {
-        let has_trail = !self.is_quiet && matches!(self.flight.packet, sim::Packet::Raft(_));
-        has_trail.then(|| self.term.map_or_else(Classes::new, |term| classes!("entry", term_class(term))))
+    pub(crate) fn plate(&self) -> Option<&Plate> {
+        if let Look::Label(plate) = &self.look { Some(plate) } else { None }
     }
 }
 
 /// A message. A click opens its card, which has its name in the paper.
 pub(crate) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Html {
-    let MessageView { id, flight, plate, is_selected, .. } = view;
+    let MessageView { id, flight, is_selected, .. } = view;
+    let plate = view.plate();
     let class = classes!(
         "msg",
         "plate",
-        view.kind.class(),
+        plate.map(|_| "tag"),
+        view.kind.tone().class(),
+        (view.kind == Kind::Entry).then_some("entry"),
         is_selected.then_some("selected"),
         view.term.map(term_class),
-        view.is_quiet.then_some("quiet"),
+        (view.look == Look::Quiet).then_some("quiet"),
         flight.held.is_some().then_some("held"),
         flight.waits.then_some("waits"),
     );
     let (onclick, onkeydown) = press_handlers(on, look::Command::SelectMessage(*id).into(), *is_selected);
-    let shape = match (plate, view.term) {
-        (Some(plate), Some(_)) => plate.draw_as_cell(),
-        (Some(plate), None) => plate.draw(),
-        (None, _) => {
-            let r = if view.is_quiet { "4.5" } else { "7" };
-            html! { <circle class="box" {r} /> }
-        }
+    let shape = match &view.look {
+        Look::Label(plate) => plate.draw(),
+        Look::Dot { heading } => dot(*heading, view.kind),
+        Look::Quiet => html! { <circle class="box" r="4" /> },
     };
     // On the left edge of its words, or in the place of its dot.
-    let left = plate.as_ref().map_or(0.0, |plate| plate.size.x / 2.0 + BADGE_OFFSET);
+    let left = plate.map_or(0.0, |plate| plate.size.x / 2.0 + BADGE_OFFSET);
     let number = view.number.map(|number| badge(vector(-left, 0.0), number));
     html! {
         // A message is no tab stop, because the focus would be lost when it arrives. The key `m` selects one.
@@ -110,6 +112,24 @@ pub(crate) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Htm
             { shape }
             { number }
         </g>
+    }
+}
+
+/// A reply has a tick or a cross in its dot.
+fn dot(heading: Vector, kind: Kind) -> Html {
+    const TAIL: f64 = 26.0;
+    let side = heading.turned() * 4.5;
+    let sign = match kind {
+        Kind::Yes => Some("M-4 0l3 3l5-6"),
+        Kind::No => Some("M-3-3l6 6m0-6l-6 6"),
+        _ => None,
+    };
+    html! {
+        <>
+            <path class="tail" d={format!("M{side}L{}L{}z", heading * -TAIL, side * -1.0)} />
+            <circle class="box" r={if sign.is_some() { "8.5" } else { "6" }} />
+            if let Some(d) = sign { <path class="sign" {d} /> }
+        </>
     }
 }
 

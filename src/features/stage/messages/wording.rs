@@ -2,9 +2,10 @@
 
 use player::names::{Names, is_refused};
 use raft::{AppendEntries, AppendOutcome, Body, Command, Entry, InstallOutcome, Message, Term, VotePurpose};
-use sim::{Answer, Ask, Endpoint, Operation, Packet};
+use sim::{Answer, Ask, Operation, Packet};
 
 use crate::features::prelude::*;
+use crate::features::stage::label::Tone;
 
 /// What a message does, which decides its look.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -17,13 +18,11 @@ pub(crate) enum Kind {
 }
 
 impl Kind {
-    pub(super) fn class(self) -> &'static str {
+    pub(crate) fn tone(self) -> Tone {
         match self {
-            Kind::Request => "ask",
-            Kind::Heartbeat => "ask heartbeat",
-            Kind::Entry => "entry",
-            Kind::Yes => "yes",
-            Kind::No => "no",
+            Kind::Request | Kind::Heartbeat | Kind::Entry => Tone::Neutral,
+            Kind::Yes => Tone::Yes,
+            Kind::No => Tone::No,
         }
     }
 }
@@ -40,8 +39,7 @@ pub(crate) struct Wording {
 
 pub(crate) fn of(packet: &Packet, run: &Experiment, is_plain: bool) -> Wording {
     let (world, names) = (run.world(), Names(run.scenario()));
-    let asks = |words| Wording { words, kind: Kind::Request, short: None, entry: None };
-    let answers = |agrees, words| Wording { kind: if agrees { Kind::Yes } else { Kind::No }, ..asks(words) };
+
     let message = match packet {
         Packet::Raft(message) => message,
         Packet::Request { ask: Ask::Operation(operation), .. } => {
@@ -56,25 +54,8 @@ pub(crate) fn of(packet: &Packet, run: &Experiment, is_plain: bool) -> Wording {
         }
         Packet::Request { ask: Ask::Session, .. } => return asks(tr!("New session")),
         Packet::Answer { answer, .. } => {
-            let named = match packet.to() {
-                Endpoint::Client(client) if names.are_given() => run.operations().latest(client),
-                _ => None,
-            };
-            return match *answer {
-                Answer::Done { .. } if let Some(asked) = named => {
-                    match is_refused(asked.operation, *answer) {
-                        true => answers(false, text::capitalize(&tr!("no"))),
-                        false => answers(true, names.answer(*answer).unwrap_or_else(|| tr!("Done"))),
-                    }
-                }
-                Answer::Done { .. } | Answer::Accepted | Answer::SessionOpened { .. } => {
-                    answers(true, tr!("Done"))
-                }
-                Answer::Refused => answers(false, tr!("No effect")),
-                Answer::NoSession => answers(false, tr!("No session")),
-                Answer::NotLeader { leader: Some(leader) } => answers(false, tr!("Ask {leader}")),
-                Answer::NotLeader { leader: None } => answers(false, tr!("Not the leader")),
-            };
+            let asked = packet.client().and_then(|client| run.operations().latest(client));
+            return of_answer(*answer, asked.map(|asked| asked.operation), run);
         }
     };
     match &message.body {
@@ -107,6 +88,39 @@ pub(crate) fn of(packet: &Packet, run: &Experiment, is_plain: bool) -> Wording {
             InstallOutcome::StaleTerm => answers(false, tr!("Old term")),
         },
         Body::TimeoutNow => asks(tr!("Take over")),
+    }
+}
+
+fn asks(words: String) -> Wording {
+    Wording { words, kind: Kind::Request, short: None, entry: None }
+}
+
+fn answers(agrees: bool, words: String) -> Wording {
+    Wording { kind: if agrees { Kind::Yes } else { Kind::No }, ..asks(words) }
+}
+
+/// The answer to a client's operation. It carries the value that was read or written.
+pub(crate) fn of_answer(answer: Answer, operation: Option<Operation>, run: &Experiment) -> Wording {
+    let names = Names(run.scenario());
+    match (answer, operation) {
+        (Answer::Done { .. }, Some(operation)) if is_refused(operation, answer) => {
+            answers(false, text::capitalize(&tr!("no")))
+        }
+        (Answer::Done { .. }, _) if names.are_given() => {
+            answers(true, names.answer(answer).unwrap_or_else(|| tr!("Done")))
+        }
+        (Answer::Done { .. }, Some(Operation::Set { key, value } | Operation::Swap { key, value, .. }))
+        | (Answer::Done { value: Some(value) }, Some(Operation::Get { key } | Operation::Add { key, .. })) => {
+            answers(true, format!("{key} = {value}"))
+        }
+        (Answer::Done { value: None }, Some(Operation::Get { .. })) => answers(true, tr!("no value")),
+        (Answer::Done { .. } | Answer::Accepted | Answer::SessionOpened { .. }, _) => {
+            answers(true, tr!("Done"))
+        }
+        (Answer::Refused, _) => answers(false, tr!("No effect")),
+        (Answer::NoSession, _) => answers(false, tr!("No session")),
+        (Answer::NotLeader { leader: Some(leader) }, _) => answers(false, tr!("Ask {leader}")),
+        (Answer::NotLeader { leader: None }, _) => answers(false, tr!("Not the leader")),
     }
 }
 
@@ -169,14 +183,4 @@ pub(crate) fn check(packet: &Packet, entries: &[(ServerSet, u64)]) -> Option<Str
     let (index, term) = (request.prev_log_index, request.prev_log_term);
     let is_named = request.entries.is_empty() && entries.iter().any(|(_, named)| *named == index.0);
     is_named.then(|| tr!("My entry {index} is from term {term}"))
-}
-
-/// A No with its reason in one line or in two, and without it.
-pub(super) fn forms_of_no(reason: Option<String>) -> Vec<Vec<String>> {
-    forms_of(text::capitalize(&tr!("no")), reason)
-}
-
-pub(super) fn forms_of(verdict: String, reason: Option<String>) -> Vec<Vec<String>> {
-    let Some(reason) = reason else { return vec![vec![verdict]] };
-    vec![vec![tr!("{}: {}", verdict, reason)], vec![verdict.clone(), reason], vec![verdict]]
 }

@@ -1,12 +1,12 @@
-//! A partition in the picture: an island around each group of connected servers, labelled with what the group can do.
+//! A partition in the picture: an island around each group of connected servers. Single servers that are cut off need none.
 
 use super::sides::NetworkSide;
 use super::tears::{self, Tear};
 use crate::features::prelude::*;
-use crate::features::stage::geometry::{Layout, Plate, Shape, Space, Trajectory};
+use crate::features::stage::geometry::{Layout, Shape, Space, Trajectory};
 use crate::features::stage::inputs::StageInputs;
 use crate::features::stage::servers::offers::Offer;
-use crate::ui::point::{Rect, Vector, points, px};
+use crate::ui::point::{Vector, points, px};
 
 /// The width of an island's outline.
 const OUTLINE: f64 = 1.5;
@@ -16,7 +16,6 @@ const CROSSING_BAND: f64 = 12.0;
 
 /// The shape of an island: discs around its servers, connected by bands that are as wide as the other islands allow.
 struct Island {
-    servers: ServerSet,
     discs: Vec<Vector>,
     bands: Vec<Band>,
     /// Whether the area between the bands belongs to it.
@@ -32,35 +31,29 @@ struct Band {
 pub(crate) struct PartitionView {
     /// The islands and the tears between them, below everything else.
     pub(crate) ground: Html,
-    pub(crate) labels: Html,
+
     pub(crate) buttons: Vec<Offer>,
+    /// Points along the tears.
+    pub(crate) tears: Vec<Vector>,
 }
 
-/// Its labels keep off the `wires` of the clients.
-pub(crate) fn view(
-    sides: &[NetworkSide],
-    wires: &[Trajectory],
-    space: &mut Space,
-    inputs: StageInputs<'_>,
-) -> PartitionView {
+pub(crate) fn view(sides: &[NetworkSide], space: &mut Space, inputs: StageInputs<'_>) -> PartitionView {
     let layout = space.layout;
     let groups: Vec<ServerSet> = sides.iter().map(|side| side.servers).collect();
     let tears = tears::between(&groups, layout);
     let buttons = if inputs.offers_healing { tears::buttons(&tears, space) } else { Vec::new() };
-    let (mut ground, mut labels) = (Vec::new(), Vec::new());
-    for side in sides {
-        let island = island(layout, side.servers, &groups);
-        ground.push(draw(&island, side.label(inputs), layout));
-        let is_off_lines = |area| {
-            tears.iter().all(|tear| tear.avoids(area) && !tear.parts(island.discs[0], area))
-                && wires.iter().all(|wire| wire.avoids(area, Space::BESIDE_WIRE))
-        };
-        if let Some((plate, at)) = place_label(&island, &side.lines(inputs), &is_off_lines, space) {
-            labels.push(plate.label("island-name", at));
-        }
-    }
+    let has_islands = layout.shape == Shape::Row || groups.iter().filter(|group| group.len() > 1).count() > 1;
+    let draw_side = |side: &NetworkSide| {
+        let shape = has_islands.then(|| draw(&island(layout, side.servers, &groups), layout));
+        html! { <g class="island" role="img" aria-label={side.description(inputs)}>{ shape }</g> }
+    };
+    let mut ground: Vec<Html> = sides.iter().map(draw_side).collect();
     ground.extend(tears.iter().map(Tear::draw));
-    PartitionView { ground: ground.into_iter().collect(), labels: labels.into_iter().collect(), buttons }
+    PartitionView {
+        ground: ground.into_iter().collect(),
+        buttons,
+        tears: tears.into_iter().flat_map(|tear| tear.corners).collect(),
+    }
 }
 
 fn island(layout: Layout, servers: ServerSet, groups: &[ServerSet]) -> Island {
@@ -82,7 +75,7 @@ fn island(layout: Layout, servers: ServerSet, groups: &[ServerSet]) -> Island {
     };
     let bands = (0..members.len() - usize::from(!has_area)).map(band).collect();
     let discs = members.iter().map(|server| layout.position(*server)).collect();
-    Island { servers, discs, bands, is_filled: has_area && is_alone }
+    Island { discs, bands, is_filled: has_area && is_alone }
 }
 
 /// Whether the islands of two groups cross. They can while a card is open, because no server changes its seat then.
@@ -93,47 +86,8 @@ fn cross(layout: Layout, one: ServerSet, other: ServerSet) -> bool {
     2 < sides.iter().zip(next).filter(|(side, next)| side != next).count()
 }
 
-/// Places as many lines of a label as fit, on the island's own side of the tears. It stands off the island, where no messages fly,
-/// and only in a roomy ring may it stand on it instead.
-fn place_label(
-    island: &Island,
-    lines: &[String],
-    is_off_lines: &dyn Fn(Rect) -> bool,
-    space: &mut Space,
-) -> Option<(Plate, Vector)> {
-    let layout = space.layout;
-    let shore = layout.shape.shore();
-    // It is clearest at the server that is furthest from the other sides.
-    let strangers = layout.servers.difference(island.servers);
-    let furthest =
-        island.servers.iter().max_by_key(|id| layout.distance(layout.position(*id), strangers) as u32);
-    for may_be_on_land in [false, layout.shape == Shape::Ring] {
-        for last in (0..lines.len()).rev() {
-            let plate = Plate::new(lines[..=last].to_vec(), layout);
-            for server in furthest.into_iter().chain(island.servers.iter()) {
-                let is_off_land = |area: Rect| {
-                    layout.positions().iter().all(|at| shore <= area.distance(*at))
-                        && island.bands.iter().all(|band| band.way.avoids(area, band.half_width))
-                        && layout.is_outside(area.center)
-                };
-                let suits = |area: Rect| {
-                    (may_be_on_land || is_off_land(area))
-                        && space.belongs_to(island.servers, area)
-                        && is_off_lines(area)
-                };
-                let places =
-                    space.around(server, plate.size, shore - layout.shape.clearance() + OUTLINE, &suits);
-                if let Some(at) = space.place(&places) {
-                    return Some((plate, at));
-                }
-            }
-        }
-    }
-    None
-}
-
 /// Drawing the shape twice, first a little larger, gives an outline.
-fn draw(island: &Island, label: String, layout: Layout) -> Html {
+fn draw(island: &Island, layout: Layout) -> Html {
     let shape = |class: &'static str, more: f64| {
         html! {
             <g {class}>
@@ -149,7 +103,7 @@ fn draw(island: &Island, label: String, layout: Layout) -> Html {
             </g>
         }
     };
-    html! { <g class="island" role="img" aria-label={label}>{ shape("shore", OUTLINE) }{ shape("ground", 0.0) }</g> }
+    html! { <>{ shape("shore", OUTLINE) }{ shape("ground", 0.0) }</> }
 }
 
 #[cfg(test)]

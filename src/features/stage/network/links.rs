@@ -278,7 +278,7 @@ pub(crate) fn labels(view: &LinksView, space: &mut Space, inputs: StageInputs<'_
     for link in links() {
         let [forward, back] = &link.directions;
         if forward.cut && back.cut {
-            drawn.extend(cut_label(layout.link(forward.from, forward.to), link, view, space));
+            drawn.extend(cut_cross(layout.link(forward.from, forward.to), link, view, space));
         } else if let Some(way) = link.directions.iter().find(|way| way.cut) {
             if [way.from, way.to].iter().any(|end| inputs.run.world().server(*end).is_none()) {
                 // An arrow would say that something gets through.
@@ -314,15 +314,18 @@ pub(crate) fn labels(view: &LinksView, space: &mut Space, inputs: StageInputs<'_
     }
     if inputs.labels_faults && !view.everywhere.is_empty() {
         let plate = Plate::line(&view.everywhere, layout);
-        drawn.extend(layout.servers.iter().find_map(|server| {
-            Some(plate.label("fault slow", space.beside(server, plate.size, &|_| true)?))
-        }));
+        drawn.extend(
+            layout
+                .servers
+                .iter()
+                .find_map(|server| Some(plate.label("fault slow", space.beside(server, plate.size)?))),
+        );
     }
     (arrows.into_iter().collect(), drawn.into_iter().collect())
 }
 
-/// The label of a cut. It would rather be short than lie on another link, which would then look cut, too.
-fn cut_label(way: Trajectory, link: &LinkView, view: &LinksView, space: &mut Space) -> Option<Html> {
+/// The cross of a cut. If possible, it keeps off other links, which would then look cut, too.
+fn cut_cross(way: Trajectory, link: &LinkView, view: &LinksView, space: &mut Space) -> Option<Html> {
     /// In thousandths of the way, the best first.
     const PLACES: [u64; 7] = [500, 400, 600, 300, 700, 200, 800];
     const MARGIN: f64 = 2.0;
@@ -330,20 +333,14 @@ fn cut_label(way: Trajectory, link: &LinkView, view: &LinksView, space: &mut Spa
     let others = view.links.iter().filter(|other| *other != link && !other.crosses_partition);
     let others: Vec<_> =
         others.map(|other| layout.link(other.directions[0].from, other.directions[0].to)).collect();
-    let (long, short) = (Plate::line(tr!("✕ cut"), layout), Plate::line("✕", layout));
-    for plate in [&long, &short] {
-        for area in PLACES.map(|part| Rect::new(way.at(part), plate.size)) {
-            if others.iter().all(|other| other.avoids(area, MARGIN))
-                && let Some(at) = space.place(&[area])
-            {
-                return Some(plate.label("fault", at));
-            }
-        }
-    }
-    cross(way, space)
+    let plate = Plate::line("✕", layout);
+    let areas = PLACES.map(|part| Rect::new(way.at(part), plate.size));
+    let clear: Vec<Rect> =
+        areas.into_iter().filter(|area| others.iter().all(|other| other.avoids(*area, MARGIN))).collect();
+    space.place(&clear).map(|at| plate.label("fault bare", at)).or_else(|| cross(way, space))
 }
 
-/// The label of a cut that covers the least.
+/// A cross anywhere on a link.
 fn cross(way: Trajectory, space: &mut Space) -> Option<Html> {
     let plate = Plate::line("✕", space.layout);
     Some(plate.label("fault bare", space.on(way, plate.size)?))

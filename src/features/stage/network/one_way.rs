@@ -2,7 +2,7 @@
 
 use crate::features::prelude::*;
 use crate::features::stage::geometry::{Shape, Space};
-use crate::features::stage::messages::trails::arrow;
+use crate::features::stage::messages::arrow::arrow;
 use crate::ui::point::{Rect, Vector, vector};
 
 /// Half the width of the cross.
@@ -16,8 +16,8 @@ pub(super) fn draw(from: ServerId, to: ServerId, space: &mut Space) -> Html {
         [vector(ARM, ARM), vector(ARM, -ARM)].map(|arm| format!("M{}L{}", end - arm, end + arm)).concat();
     html! {
         <>
-            { arrow("past works", space.layout.lane(to, from)) }
-            <g class="trail one-way"><path class="rest" d={format!("M{start}L{end}")} /><path d={cross} /></g>
+            { arrow(Some("works"), space.layout.lane(to, from)) }
+            <g class="trail no one-way"><path class="rest" d={format!("M{start}L{end}")} /><path d={cross} /></g>
         </>
     }
 }

@@ -6,6 +6,7 @@ use sim::Status;
 
 use crate::features::prelude::*;
 use crate::features::stage::inputs::StageInputs;
+use crate::features::stage::label::{Anchor, Label, Tone};
 
 /// A group of servers that can only reach each other.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -74,25 +75,20 @@ impl NetworkSide {
         }
     }
 
-    /// The lines of its label in the picture, if it has one.
-    pub(super) fn lines(&self, inputs: StageInputs<'_>) -> Vec<String> {
-        if !inputs.has_counts || !inputs.labels_sides {
-            return Vec::new();
-        }
-        if let Some(halves) = self.halves {
-            return text::halves(halves).into();
-        }
-        let remark = match self.quorum {
-            _ if inputs.is_plain => tr!("servers"),
-            // What follows for the leader is for the lesson to tell: it can still commit with copies from before the split.
-            QuorumStatus::LeaderWithoutMajority(_) if inputs.player.lesson().is_some() => tr!("no majority"),
-            _ => self.quorum(),
+    /// Its label, for a step that speaks of the sides.
+    pub(crate) fn label(&self, inputs: StageInputs<'_>) -> Option<Label> {
+        let tone = match self.quorum {
+            _ if inputs.is_plain => Tone::Neutral,
+            QuorumStatus::Majority => Tone::Yes,
+            _ => Tone::No,
         };
-        vec![self.share(), remark]
+        let label = Label::new(Anchor::Side(self.servers), tone, tr!("{} on this side", self.share()))
+            .or(self.share());
+        (inputs.has_counts && inputs.labels_sides && inputs.alone.is_none()).then_some(label)
     }
 
     /// A description of the group for screen readers, with what can be seen of it.
-    pub(crate) fn label(&self, inputs: StageInputs<'_>) -> String {
+    pub(crate) fn description(&self, inputs: StageInputs<'_>) -> String {
         let servers = text::servers(self.servers);
         let share = if self.servers.len() == 1 { tr!("cut off: {}", self.share()) } else { self.share() };
         if !inputs.has_counts {

@@ -16,8 +16,6 @@ const MARGIN: f64 = 2.0;
 pub(super) struct Tear {
     group: ServerSet,
     pub(super) corners: Vec<Vector>,
-    /// Where it enters and leaves a ring that it cuts in two.
-    gaps: Option<[Vector; 2]>,
 }
 
 impl Tear {
@@ -43,19 +41,21 @@ impl Tear {
                 at = at + heading * TOOTH;
             }
         }
-        Tear { group, corners, gaps: None }
+        Tear { group, corners }
     }
 
-    pub(super) fn avoids(&self, area: Rect) -> bool {
-        self.corners.iter().all(|corner| 0.0 < area.distance(*corner))
-    }
-
-    /// Whether it seems to run between a point and much of an area. The eye continues it beyond its ends.
-    pub(super) fn parts(&self, point: Vector, area: Rect) -> bool {
-        let Some([near, far]) = self.gaps else { return false };
-        let across = (far - near).turned();
-        let margin = (across.x.abs() * area.size.x + across.y.abs() * area.size.y) / 4.0;
-        (area.center - near).dot(across) * (point - near).dot(across).signum() < margin
+    /// An arc between a single server and the middle of the ring.
+    fn around(server: ServerId, layout: Layout) -> Tear {
+        /// Cosine and sine of 8 degrees, and of the 64 degrees to either side.
+        const STEP: (f64, f64) = (0.990_268, 0.139_173);
+        const HALF: (f64, f64) = (0.438_371, -0.898_794);
+        let radius = layout.shape.clearance() + if layout.shape == Shape::Ring { 9.0 } else { 4.0 };
+        let first = (layout.away(server) * -radius).rotated(HALF);
+        let spokes = std::iter::successors(Some(first), |spoke| Some(spoke.rotated(STEP))).take(17);
+        Tear {
+            group: ServerSet::from_iter([server]),
+            corners: spokes.map(|spoke| layout.position(server) + spoke).collect(),
+        }
     }
 
     pub(super) fn draw(&self) -> Html {
@@ -70,9 +70,10 @@ pub(super) fn between(groups: &[ServerSet], layout: Layout) -> Vec<Tear> {
     let mut tears = Vec::new();
     for &group in groups.iter().filter(|group| Some(*group) != main) {
         if layout.shape != Shape::Row {
-            let tear = through_ring(group, &all, layout);
-            // Between several tears, a side may have no room but beyond their ends.
-            tears.extend(tear.map(|tear| if groups.len() == 2 { tear } else { Tear { gaps: None, ..tear } }));
+            tears.extend(match group.iter().next() {
+                Some(server) if group.len() == 1 => Some(Tear::around(server, layout)),
+                _ => through_ring(group, &all, layout),
+            });
             continue;
         }
         for pair in all.windows(2).filter(|pair| group.contains(pair[0]) != group.contains(pair[1])) {
@@ -108,7 +109,7 @@ fn through_ring(group: ServerSet, all: &[ServerId], layout: Layout) -> Option<Te
     let middle = if before == after { (position(first) - before).unit() } else { outward(before, after) };
     // How far the islands on both sides extend towards the center.
     let shore = layout.shape.shore();
-    let own = if first == last { shore } else { layout.band(position(first), position(last), group) };
+    let own = layout.band(position(first), position(last), group);
     let others = layout.servers.difference(group);
     let theirs = if before == after { shore } else { layout.band(before, after, others) };
     let (inner, outer) = (before.dot(middle) + theirs, position(first).dot(middle) - own);
@@ -127,7 +128,7 @@ fn through_ring(group: ServerSet, all: &[ServerId], layout: Layout) -> Option<Te
         line.push(near.towards(control, part).towards(control.towards(far, part), part));
     }
     line.push(end);
-    Some(Tear { gaps: Some([near, far]), ..Tear::along(&line, group, layout) })
+    Some(Tear::along(&line, group, layout))
 }
 
 /// A button for each group: on its tear and near the middle, or else beyond an end.
@@ -144,7 +145,7 @@ pub(super) fn buttons(tears: &[Tear], space: &mut Space) -> Vec<Offer> {
         }
         places.extend([area(*last + beyond), area(*first - beyond)]);
         if served != *group
-            && let Some(at) = space.place(&places)
+            && let Some(at) = space.place(&places).or_else(|| space.beside(group.iter().next()?, plate.size))
         {
             let label = tr!("Heal all links between {} and the others", text::servers(*group));
             buttons.push(Offer {

@@ -19,7 +19,7 @@ fn view(page: &Page) -> PictureView {
 /// What screen readers are told about the sides of a partition.
 fn described_sides(page: &Page) -> Vec<String> {
     let inputs = StageInputs::of(&page.view_context().for_feature());
-    sides::groups(page.player.world()).iter().map(|side| side.label(inputs)).collect()
+    sides::groups(page.player.world()).iter().map(|side| side.description(inputs)).collect()
 }
 
 fn page(query: &str) -> Page {
@@ -81,8 +81,7 @@ fn a_candidate_shows_the_votes_of_its_configuration() {
     });
     update(&mut page, Command::Look(look::Command::Select(s4)));
     update(&mut page, Command::Server(server::Command::Do(ServerAction::TimeOut)));
-    let tallies = tally::tallies(StageInputs::of(&page.view_context().for_feature()));
-    assert_eq!(tallies.iter().map(|tally| &tally.lines).collect::<Vec<_>>(), [&["1 of 4 votes", "needs 3"]]);
+    assert_eq!(labels(&view(&page)), ["1 of 4 votes"]);
 }
 
 #[test]
@@ -254,6 +253,7 @@ fn at_step(name: &str, say: usize) -> PictureView {
     let mut found = None;
     each_step(name, |page, _| {
         if found.is_none() && crate::features::lesson::step::said(&page.player).starts_with(sentence) {
+            update(page, Command::Stage(stage::Command::Resize(660, 430)));
             found = Some(view(page));
         }
     });
@@ -261,23 +261,28 @@ fn at_step(name: &str, say: usize) -> PictureView {
 }
 
 fn words(view: &PictureView) -> Vec<&str> {
-    view.messages.iter().filter_map(|(message, _)| Some(&*message.plate.as_ref()?.lines[0])).collect()
+    view.messages.iter().filter_map(|(message, _)| Some(&*message.plate()?.words)).collect()
+}
+
+/// The words of the labels that stand still.
+fn labels(view: &PictureView) -> Vec<String> {
+    crate::features::tests::texts(view.background.placed.labels.iter().cloned().collect())
 }
 
 #[test]
 fn messages_say_what_they_are() {
     assert_eq!(words(&at_step("log-replication", 1)), ["x←7"; 2]);
-    assert_eq!(words(&at_step("log-replication", 3)), ["Stored"; 2]);
+    assert_eq!(words(&at_step("log-replication", 3)), ["✓ Stored"; 2]);
     assert!(words(&at_step("election-first", 3)).contains(&"Heartbeat"));
 }
 
 #[test]
 fn only_the_messages_of_the_servers_that_a_step_names_have_words() {
     let view = at_step("log-heartbeat-check", 0);
-    assert_eq!(view.background.focus.involved, [1, 3].map(ServerId::new).into_iter().collect());
+
     for (message, _) in &view.messages {
         let is_for_s3 = message.flight.packet.to() == sim::Endpoint::Server(ServerId::new(3));
-        assert_eq!(message.plate.is_some(), is_for_s3);
+        assert_eq!(message.plate().is_some(), is_for_s3);
     }
 }
 
@@ -295,22 +300,9 @@ fn the_votes_of_an_election_stay_until_the_next_step() {
 }
 
 #[test]
-fn a_timer_is_drawn_once_the_lesson_says_so_and_labeled_until_the_reader_has_met_it() {
+fn a_timer_is_drawn_in_free_play_and_once_a_lesson_says_so() {
     assert!(at_step("log-replication", 1).timers.is_empty());
-    let mut page = page("servers=3");
-    assert!(view(&page).background.taught.is_some());
-    let mut effects = Vec::new();
-    for _ in 0..50 {
-        page.update(time::Command::Pass(250_000), &mut effects);
-    }
-    assert_eq!(view(&page).background.taught, None);
-    let saved = effects.into_iter().find_map(|effect| match effect {
-        SideEffect::SavePreferences(text) => Some(text),
-        _ => None,
-    });
-    let mut again = self::page("servers=3");
-    again.restore_preferences(&saved.expect("it is remembered"));
-    assert_eq!((view(&again).background.taught, view(&again).timers.len()), (None, 3));
+    assert_eq!(view(&page("servers=3")).timers.len(), 3);
 }
 
 #[test]
@@ -324,28 +316,28 @@ fn a_client_has_its_place_before_it_asks_so_that_no_server_moves() {
 }
 
 #[test]
-fn in_free_play_heartbeats_are_dots_and_an_entry_is_a_cell_with_its_term() {
+fn in_free_play_heartbeats_are_dots_and_an_entry_is_a_cell_and_the_answer_carries_its_value() {
     let mut page = page("servers=3&load=0");
+    update(&mut page, Command::Stage(stage::Command::Resize(700, 430)));
     until(&mut page, |page| page.player.world().now() > Time::from_micros(1_000_000));
-    until(&mut page, |page| view(page).messages.iter().filter(|(message, _)| message.is_quiet).count() == 2);
+    until(&mut page, |page| {
+        view(page).messages.iter().filter(|(message, _)| message.look == Look::Quiet).count() == 2
+    });
     assert_eq!(words(&view(&page)), [""; 0]);
     update(&mut page, Command::Stage(stage::Command::Send));
-    until(&mut page, |page| {
-        page.player.has_entry()
-            && view(page).messages.iter().filter(|(message, _)| message.trail().is_some()).count() == 2
-    });
-    let lines = view(&page).messages.into_iter().filter_map(|(message, _)| Some(message.plate?.lines));
-    assert_eq!(lines.collect::<Vec<_>>(), [["x←1", "term 1"]; 2]);
+    until(&mut page, |page| words(&view(page)) == ["x←1"; 2]);
+    until(&mut page, |page| page.player.receipts()[0].answer.is_some());
+    assert_eq!(labels(&view(&page)), ["✓ x = 1"]);
 }
 
 #[test]
 fn a_step_draws_the_lost_answer_the_requests_for_votes_and_the_refusals_that_it_speaks_of() {
-    let losses = at_step("client-retry", 0).losses;
-    assert_eq!(crate::features::tests::texts(losses::draw_losses(&losses, false)), ["✕ answer lost"]);
-    for (name, say, words) in
-        [("election-first", 2, "Vote for me?"), ("election-missing-entry", 1, "No: log behind")]
-    {
-        let texts = crate::features::tests::texts(at_step(name, say).replies[1].clone());
+    for (name, say, words) in [
+        ("election-first", 2, "Vote for me?"),
+        ("election-missing-entry", 1, "✕ No: log behind"),
+        ("client-retry", 0, "✕ Answer lost"),
+    ] {
+        let texts = labels(&at_step(name, say));
         assert!(texts.contains(&words.to_owned()), "{name}: {texts:?}");
     }
 }

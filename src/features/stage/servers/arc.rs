@@ -68,7 +68,7 @@ pub(crate) fn lease(world: &World, host: &Host) -> Option<Remaining> {
 
 /// The remaining part of a time, as an arc around a server that starts at the top. A browser can't shorten a line by itself,
 /// but it can turn one. So both halves of the arc turn, each until it has disappeared behind the edge of its own side.
-pub(crate) fn arc(class: &'static str, at: Vector, r: f64, left: Left, key: u8) -> Html {
+pub(crate) fn arc(class: Classes, at: Vector, r: f64, left: Left, key: u8) -> Html {
     // Each half starts a little before its side and ends before the other one. So no gap is seen between them, and nothing
     // of a half that has disappeared.
     let way = format!("M-.6 -{r}A{r} {r} 0 0 1 .6 {r}", r = px(r));
@@ -90,7 +90,7 @@ pub(crate) fn arc(class: &'static str, at: Vector, r: f64, left: Left, key: u8) 
     html! {
         <g {class} {key} transform={translate(at)}>
             <circle r={px(r)} />
-            <svg x="-99" y="-99" width="99.5" height="198" viewBox="-99 -99 99.5 198">
+            <svg x="-99" y="-99" width="99" height="198" viewBox="-99 -99 99 198">
                 { half((180.0 - gone).max(0.0), ["rotate(180deg)", "rotate(0deg)", "rotate(0deg)"]) }
             </svg>
             <svg x="-.5" y="-99" width="99.5" height="198" viewBox="-.5 -99 99.5 198">

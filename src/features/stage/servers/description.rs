@@ -179,7 +179,7 @@ pub(super) fn label(host: &Host, standing: Standing, inputs: StageInputs<'_>) ->
 }
 
 /// A number of votes, in words.
-pub(super) fn votes(count: u32, is_pre_vote: bool) -> String {
+pub(crate) fn votes(count: u32, is_pre_vote: bool) -> String {
     match (is_pre_vote, count) {
         (true, 1) => tr!("1 pre-vote"),
         (true, votes) => tr!("{votes} pre-votes"),

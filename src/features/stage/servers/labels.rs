@@ -1,4 +1,4 @@
-//! The labels of a server. Each takes a free place, and is drawn relative to the center of its server.
+//! What always stands at a server: its values, its unusual settings and its special role. Each takes a free place, and is drawn relative to the center of its server.
 
 use player::Commits;
 use raft::LogIndex;
@@ -14,7 +14,7 @@ use crate::ui::point::{Vector, vector};
 /// The label that outlasts its roles: its values for beginners, and otherwise what is unusual about it.
 pub(super) fn lasting(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {
     match inputs.contents {
-        Contents::Term | Contents::TermAndValue => remarks(host, space, inputs),
+        Contents::Term => remarks(host, space, inputs),
         Contents::Cells => cells(host, space, inputs),
         Contents::SafeValue => None,
     }
@@ -23,7 +23,7 @@ pub(super) fn lasting(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -
 /// Takes the usual place of a label, if possible clear of the widest halo, or else another one beside the server.
 fn place(server: ServerId, size: Vector, space: &mut Space) -> Option<Vector> {
     let usual = [Space::BESIDE, 0.0].map(|gap| space.layout.label(server, size + vector(0.0, 2.0 * gap)));
-    let at = space.place(&usual).or_else(|| space.beside(server, size, &|_| true))?;
+    let at = space.place(&usual).or_else(|| space.beside(server, size))?;
     Some(at - space.layout.position(server))
 }
 
@@ -69,13 +69,13 @@ fn cells(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html
 fn cell(value: &StoredValue, plate: &Plate, at: Vector, known: Option<LogIndex>) -> Html {
     let is_known = if value.index == LogIndex::ZERO { None } else { known.map(|known| value.index <= known) };
     let class = classes!("plate", "value", term_class(value.term), committed_class(is_known));
-    html! { <g {class} transform={translate(at)}>{ plate.draw_as_cell() }</g> }
+    html! { <g {class} transform={translate(at)}>{ plate.draw() }</g> }
 }
 
 /// A word or two on its rim.
 pub(super) fn tag(host: &Host, words: String, space: &mut Space) -> Option<Html> {
     let plate = Plate::line(words, space.layout);
-    let at = space.on_rim(host.id(), space.layout.shape.radii(host.status()).body, plate.size)?;
+    let at = space.on_rim(host.id(), plate.size)?;
     Some(plate.label("role", at - space.layout.position(host.id())))
 }
 

@@ -1,7 +1,7 @@
 //! The place of a server's menu.
 
 use crate::features::prelude::*;
-use crate::features::stage::geometry::{ClientStyle, Layout, Space};
+use crate::features::stage::geometry::{Layout, Space};
 use crate::features::stage::inputs::StageInputs;
 use crate::features::stage::{State, picture};
 use crate::ui::point::{Rect, Vector, px, vector};
@@ -22,14 +22,8 @@ fn place(mut layout: Layout, size: Vector, pixels: Vector, server: ServerId) -> 
     // While the picture keeps the shape of the first one, the browser enlarges and centers it.
     let scale = (pixels.x / layout.view.size.x).min(pixels.y / layout.view.size.y);
     layout.view.size = pixels / scale;
-    let (mut space, shore) = (
-        if layout.client_style == ClientStyle::Receipts {
-            Space::new(layout)
-        } else {
-            Space::without_clients(layout)
-        },
-        layout.shape.shore(),
-    );
+    let mut space = Space::without_clients(layout);
+    let shore = layout.shape.shore();
     let spares_halos = |area: Rect| layout.positions().iter().all(|at| shore - 1.0 <= area.distance(*at));
     let places = space.around(server, size / scale, shore - layout.shape.clearance(), &spares_halos);
     Some(Rect::new((space.place(&places)? - layout.view.min()) * scale, size))
@@ -48,7 +42,7 @@ mod tests {
         {
             for layout in (1..=9).map(|servers| Needs::of(ServerSet::first(servers)).fit(pixels)) {
                 let scale = pixels.x / layout.view.size.x;
-                let radius = layout.shape.radii(sim::Status::Leader).body * scale;
+                let radius = layout.shape.radii().body * scale;
                 for menu in layout.servers.iter().filter_map(|server| place(layout, MENU_PX, pixels, server))
                 {
                     assert!(Rect::new(pixels / 2.0, pixels).contains(menu), "{menu} in {pixels}");

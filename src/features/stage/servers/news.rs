@@ -1,22 +1,15 @@
-//! The tags on a server's rim: what it has done since the step before, and what troubles it now.
+//! What a server has done since the step before, and what troubles it now.
 
 use player::names::operation_in;
 use raft::Reason;
 use sim::{Operation, Status};
 
-use super::server::ServerView;
 use crate::features::prelude::*;
 use crate::features::shared::refusal::because;
-use crate::features::stage::geometry::{Plate, Space};
+
 use crate::features::stage::inputs::{Contents, StageInputs};
 
-// The looks of a tag, as its classes in `www/styles/playground/stage.css`.
-const PLAIN: &str = "role earlier";
-const RED: &str = "role fault";
-const STRUCK_OUT: &str = "role gone";
-const VOTE: &str = "role vote";
-
-fn vote_in_words(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
+pub(crate) fn vote_in_words(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
     let marks = inputs.marks()?;
     let vote = text::servers(
         marks.forgotten_votes(host).or_else(|| Some(ServerSet::from_iter([marks.vote(host)?])))?,
@@ -25,7 +18,7 @@ fn vote_in_words(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
 }
 
 /// A value that it has lost, for beginners who see no logs.
-fn lost_value(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
+pub(crate) fn lost_value(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
     if inputs.contents != Contents::Cells || inputs.player.shows_logs() {
         return None;
     }
@@ -38,7 +31,7 @@ fn lost_value(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
     })
 }
 
-/// What else is worth a tag.
+/// What else is worth saying.
 fn remark(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
     let marks = inputs.marks()?;
     let refusals = marks.refusals(host);
@@ -58,7 +51,7 @@ fn remark(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
 }
 
 /// Whether its messages get out, and none gets in.
-fn is_deaf(host: &Host, inputs: StageInputs<'_>) -> bool {
+pub(crate) fn is_deaf(host: &Host, inputs: StageInputs<'_>) -> bool {
     let world = inputs.run.world();
     let others = || world.hosts().iter().map(Host::id).filter(|other| *other != host.id());
     inputs.sight.is_none()
@@ -68,36 +61,8 @@ fn is_deaf(host: &Host, inputs: StageInputs<'_>) -> bool {
         && others().any(|other| !world.link(host.id(), other).cut)
 }
 
-/// Puts the tags on the servers, the most important ones first, and into their descriptions.
-/// Returns the servers whose votes have found room.
-pub(crate) fn place(servers: &mut [ServerView], space: &mut Space, inputs: StageInputs<'_>) -> ServerSet {
-    for (server, host) in servers.iter_mut().zip(inputs.run.world().hosts()) {
-        let parts: Vec<String> =
-            [server.label.to_string()].into_iter().chain(in_words(host, inputs)).collect();
-        server.label = parts.join(translated(", ")).into();
-    }
-    let mut put = |class: &'static str, words_of: &dyn Fn(&Host) -> Option<String>| {
-        let mut tagged = ServerSet::EMPTY;
-        for (server, host) in servers.iter_mut().zip(inputs.run.world().hosts()) {
-            let layout = space.layout;
-            let Some(plate) = words_of(host).map(|words| Plate::line(words, layout)) else { continue };
-            let place = space.on_rim(server.id, layout.shape.radii(server.status).body, plate.size);
-            if let Some(at) = place.or_else(|| space.beside(server.id, plate.size, &|_| true)) {
-                server.tags.push(plate.label(class, at - layout.position(server.id)));
-                tagged.insert(server.id);
-            }
-        }
-        tagged
-    };
-    put(STRUCK_OUT, &|host| lost_value(host, inputs));
-    put(RED, &|host| is_deaf(host, inputs).then(|| tr!("hears nobody")));
-    let voters = put(VOTE, &|host| vote_in_words(host, inputs));
-    put(PLAIN, &|host| remark(host, inputs));
-    voters
-}
-
-/// The tags and the arrows of a server, for screen readers.
-fn in_words(host: &Host, inputs: StageInputs<'_>) -> impl Iterator<Item = String> {
+/// All its news, for screen readers.
+pub(crate) fn in_words(host: &Host, inputs: StageInputs<'_>) -> impl Iterator<Item = String> {
     let marks = inputs.marks();
     let refusal = marks
         .and_then(|marks| marks.refusals(host).first().copied())

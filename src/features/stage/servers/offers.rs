@@ -1,4 +1,4 @@
-//! The buttons in the picture, and those of them that stand at servers: *Restart*, and the invitation of the start page.
+//! The buttons in the picture, and *Restart*, which stands at a crashed server.
 
 use crate::features::prelude::*;
 use crate::features::server;
@@ -32,27 +32,20 @@ pub(crate) fn place(space: &mut Space, inputs: StageInputs<'_>) -> Vec<Offer> {
     let world = inputs.run.world();
     let offer = |host: &Host| {
         let id = host.id();
-        let (command, class, label, short) = if inputs.offers_restart && host.server().is_none() {
-            (server::Command::RestartOne(id), "restart", tr!("Restart {}", id), tr!("Restart"))
-        } else if inputs.offers_crash && world.leader() == Some(id) {
-            (server::Command::CrashOne(id), "invites", tr!("Crash the leader"), tr!("Crash"))
-        } else {
-            return None;
-        };
-        let [long, short] = [&label, &short].map(|words| plate(words, space.layout));
-        // The long form says which server it means, so another one may be nearer. Above the receipts it would look like one.
-        let suits = |area| !inputs.has_receipts || space.belongs_to(ServerSet::from_iter([id]), area);
-        let (plate, at) = if long.size.x <= space.layout.max_label_width()
-            && let Some(at) = space.place(&space.around(id, long.size, Space::BESIDE, &suits))
-        {
-            (long, at)
-        } else {
-            let at = space.beside(id, short.size, &|_| true)?;
-            (short, at)
-        };
-        Some(Offer { command: command.into(), class, label, plate, at })
+        let label = tr!("Restart {}", id);
+        let [long, short] = [&label, translated("Restart")].map(|words| plate(words, space.layout));
+        let mut forms =
+            [&long, &short].into_iter().skip(usize::from(long.size.x > space.layout.max_label_width()));
+        let outside = forms.find_map(|plate| Some((plate.clone(), space.outside(id, plate.size)?)));
+        let (plate, at) = outside.or_else(|| Some((short.clone(), space.beside(id, short.size)?)))?;
+        Some(Offer { command: server::Command::RestartOne(id).into(), class: "restart", label, plate, at })
     };
-    world.hosts().iter().filter_map(offer).collect()
+    world
+        .hosts()
+        .iter()
+        .filter(|host| inputs.offers_restart && host.server().is_none())
+        .filter_map(offer)
+        .collect()
 }
 
 /// An area that is large enough for a finger.
@@ -73,7 +66,7 @@ pub(crate) fn draw(
     let target = target(Rect::new(*at, plate.size), layout);
     // It goes away when it is pressed.
     let heir = match command {
-        Command::Server(server::Command::RestartOne(server) | server::Command::CrashOne(server)) => {
+        Command::Server(server::Command::RestartOne(server)) => {
             Some(format!("[data-server='{}']", server.number()))
         }
         _ => None,

@@ -83,7 +83,7 @@ fn operations(host: &Host) -> impl Iterator<Item = (&Entry, Operation)> {
 }
 
 /// What the picture shows on a server. If the scenario names the values of a key, that is the one value that its log leads to.
-pub(super) fn stored(host: &Host, inputs: StageInputs<'_>) -> Vec<StoredValue> {
+pub(crate) fn stored(host: &Host, inputs: StageInputs<'_>) -> Vec<StoredValue> {
     let (run, names, hides_commits) = (inputs.run, inputs.player.names(), inputs.player.hides_commits());
     let Some(key) = names.key() else { return values(run, host, hides_commits) };
     let mut latest = None;

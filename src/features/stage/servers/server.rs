@@ -6,11 +6,11 @@ use raft::Term;
 use sim::Status;
 
 use super::description::{self, Standing};
-use super::{labels, plain};
+use super::{labels, news, plain};
 use crate::features::look;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
-use crate::features::stage::focus::StepFocus;
+
 use crate::features::stage::geometry::{BASELINE, Layout, Space, fitted_line, translate, usual_width};
 use crate::features::stage::inputs::{Contents, StageInputs, press_handlers};
 use crate::ui::point::{Vector, px};
@@ -20,7 +20,7 @@ use crate::ui::point::{Vector, px};
 pub(crate) struct ServerView {
     pub(crate) id: ServerId,
     pub(crate) status: Status,
-    term: Term,
+    pub(crate) term: Term,
     is_selected: bool,
     /// A description for screen readers.
     pub(crate) label: AttrValue,
@@ -28,15 +28,13 @@ pub(crate) struct ServerView {
     position: Vector,
     seat: usize,
     drawing: Html,
-    /// The tallies and the news on its rim.
-    pub(crate) tags: Vec<Html>,
 }
 
 /// Draws all servers. Their values and remarks get their places first, because they stay longer than tags.
-pub(crate) fn views(space: &mut Space, focus: &StepFocus, inputs: StageInputs<'_>) -> Vec<ServerView> {
+pub(crate) fn views(space: &mut Space, named: ServerSet, inputs: StageInputs<'_>) -> Vec<ServerView> {
     let hosts = inputs.run.world().hosts();
     let labels: Vec<_> = hosts.iter().map(|host| labels::lasting(host, space, inputs)).collect();
-    hosts.iter().zip(labels).map(|(host, label)| view(host, label, space, focus, inputs)).collect()
+    hosts.iter().zip(labels).map(|(host, label)| view(host, label, space, named, inputs)).collect()
 }
 
 /// Draws a server with its `lasting` label, if that has found room.
@@ -44,7 +42,7 @@ pub(crate) fn view(
     host: &Host,
     lasting: Option<Html>,
     space: &mut Space,
-    focus: &StepFocus,
+    named: ServerSet,
     inputs: StageInputs<'_>,
 ) -> ServerView {
     let (world, layout) = (inputs.run.world(), space.layout);
@@ -74,32 +72,31 @@ pub(crate) fn view(
         inputs.has_chosen(id).then_some("chosen"),
         inputs.highlight.servers.contains(id).then_some("lit"),
         inputs.changed.is_some_and(|changed| changed.server(host)).then_some("changed"),
-        (focus.named.contains(id) && inputs.sight.is_none()).then_some("named"),
+        named.contains(id).then_some("named"),
         is_you.then_some("you"),
         host.is_paused().then_some("paused"),
         is_outside.then_some("outside"),
         knowledge.map(|_| "unheard"),
     );
-    let (standing, radii) = (Standing::of(host, world), layout.shape.radii(status));
+    let (standing, radii) = (Standing::of(host, world), layout.shape.radii());
     let mut words = Words::of(host, standing, lasting.is_some(), layout, inputs);
     let is_spare = standing == Standing::NoMember && term == Term::ZERO;
-    let tag = if is_silent {
-        labels::tag(host, tr!("silent"), space)
-    } else if is_you {
+    let tag = if is_you {
         labels::tag(host, tr!("You"), space)
     } else if is_viewer {
         labels::tag(host, tr!("its view"), space)
-    } else if is_spare {
+    } else if is_spare || is_silent {
         None
     } else {
         let role = role_on_tag(standing, words.role.is_some(), inputs);
         role.and_then(|words| labels::tag(host, words, space))
     };
-    if is_silent && tag.is_none() {
+    if is_silent {
         words.fact = Some(tr!("silent"));
     } else if is_you && tag.is_none() {
         words.fact = Some(tr!("You"));
     } else if is_spare {
+        words.role = None;
         words.fact = Some(tr!("spare"));
     }
     let evidence = labels::evidence(host, space, inputs);
@@ -108,7 +105,7 @@ pub(crate) fn view(
         <>
             <circle class="halo" r={px(radii.halo)} />
             { body(radii.body, is_learner, host.is_paused() || knowledge.is_some()) }
-            { words.draw(status, layout) }
+            { words.draw(layout) }
             { lasting }
             { tag }
             { evidence }
@@ -116,24 +113,14 @@ pub(crate) fn view(
     };
     let mut label = description::label(host, standing, inputs);
     label.extend(knowledge.map(|knowledge| tr!(", unknown to {}", knowledge.server)));
+    label.extend(news::in_words(host, inputs).map(|news| translated(", ").to_owned() + &news));
     let label = label.into();
-    ServerView {
-        id,
-        status,
-        term,
-        is_selected,
-        label,
-        class,
-        position,
-        seat: layout.seat(id),
-        drawing,
-        tags: Vec::new(),
-    }
+    ServerView { id, status, term, is_selected, label, class, position, seat: layout.seat(id), drawing }
 }
 
 /// A server of which the reader knows only the name.
 fn unknown(id: ServerId, layout: Layout) -> ServerView {
-    let words = Words { name: id.to_string(), role: None, fact: Some("?".to_owned()), applied: None };
+    let words = Words { name: id.to_string(), role: None, fact: Some("?".to_owned()) };
     sketch(Peer { id, term: Term::ZERO, role: None }, words, tr!("{id}, state unknown to you"), layout)
 }
 
@@ -147,12 +134,7 @@ fn heard(peer: Peer, listener: ServerId, layout: Layout) -> ServerView {
     };
     let role_name = role.map(|role| translated(role.name()).to_owned());
     let has_line = role != Some(Status::Follower) && layout.lines() >= 3;
-    let words = Words {
-        name,
-        role: role_name.clone().filter(|_| has_line),
-        fact: Some(tr!("term {term}")),
-        applied: None,
-    };
+    let words = Words { name, role: role_name.clone().filter(|_| has_line), fact: Some(tr!("term {term}")) };
     let label: Vec<String> = [id.to_string()]
         .into_iter()
         .chain(role_name)
@@ -164,7 +146,7 @@ fn heard(peer: Peer, listener: ServerId, layout: Layout) -> ServerView {
 /// A server that is drawn without a look at its state.
 fn sketch(Peer { id, term, role }: Peer, words: Words, label: String, layout: Layout) -> ServerView {
     let status = role.unwrap_or(Status::Follower);
-    let radii = layout.shape.radii(status);
+    let radii = layout.shape.radii();
     ServerView {
         id,
         status,
@@ -174,20 +156,16 @@ fn sketch(Peer { id, term, role }: Peer, words: Words, label: String, layout: La
         class: classes!("server", status.name(), term_class(term)),
         position: layout.position(id),
         seat: layout.seat(id),
-        drawing: html! { <><circle class="halo" r={px(radii.halo)} />{ body(radii.body, false, false) }{ words.draw(status, layout) }</> },
-        tags: Vec::new(),
+        drawing: html! { <><circle class="halo" r={px(radii.halo)} />{ body(radii.body, false, false) }{ words.draw(layout) }</> },
     }
 }
 
 /// What its tag says about its role. Most servers are followers, which need none, and a sign can stand for a leader or a crash.
 fn role_on_tag(standing: Standing, is_inside: bool, inputs: StageInputs<'_>) -> Option<String> {
     match standing {
-        // Its tally says the same.
-        Standing::Usual(Status::Candidate) | Standing::PreCandidate
-            if is_inside || inputs.has_counts && !inputs.is_figure_step =>
-        {
-            None
-        }
+        _ if is_inside => None,
+        // Its counter says the same.
+        Standing::Usual(Status::Candidate) | Standing::PreCandidate if inputs.has_counts => None,
         Standing::Usual(Status::Candidate) if inputs.is_plain => Some(tr!("wants votes")),
         Standing::Usual(Status::Leader | Status::Follower | Status::Crashed)
         | Standing::DiskEmpty
@@ -202,8 +180,6 @@ struct Words {
     role: Option<String>,
     /// Its term, or the value that beginners see.
     fact: Option<String>,
-    /// The value in its state machine.
-    applied: Option<String>,
 }
 
 impl Words {
@@ -215,58 +191,48 @@ impl Words {
         inputs: StageInputs<'_>,
     ) -> Words {
         /// The width of the longest line, in radii.
-        const MAX_WIDTH: f64 = 1.85;
+        const MAX_WIDTH: f64 = 1.95;
         let (id, status, term) = (host.id(), host.status(), host.term());
-        let fits = |words: &String| {
-            usual_width(words, layout.font_size) <= MAX_WIDTH * layout.shape.radii(status).body
-        };
+        let fits =
+            |words: &String| usual_width(words, layout.font_size) <= MAX_WIDTH * layout.shape.radii().body;
         let fact = match inputs.contents {
-            Contents::Term | Contents::TermAndValue => {
-                Some(if term.0 < 100 { tr!("term {term}") } else { format!("t{term}") })
-            }
+            Contents::Term => Some(if term.0 < 100 { tr!("term {term}") } else { format!("t{term}") }),
             Contents::Cells if has_cells => None,
             Contents::Cells => plain::stored(host, inputs).pop().map(|value| value.short),
             Contents::SafeValue => {
                 plain::saved_value(inputs.run, host).map(|(key, value)| format!("{key}={value}"))
             }
         };
+        let is_special = standing != Standing::Usual(status) && status != Status::Crashed;
+        let name_of_role =
+            || if is_special { standing.words() } else { translated(status.name()).to_owned() };
         let has_role = match status {
+            _ if is_special => true,
             Status::Follower => false,
-            Status::Candidate => !inputs.is_plain && standing == Standing::Usual(status),
+            Status::Candidate => !inputs.is_plain,
             // A single server has no others to lead.
             Status::Leader => !inputs.is_plain || 1 < inputs.run.world().hosts().len(),
             Status::Crashed => true,
         };
         let has_line = 2 + usize::from(fact.is_some()) <= layout.lines();
-        let role = (has_role && has_line).then(|| translated(status.name()).to_owned()).filter(fits);
+        let role = (has_role && has_line).then(name_of_role).filter(fits);
         let signed = match status {
             Status::Leader if has_role => Some(format!("{} {id}", text::sign(status))),
             Status::Crashed if role.is_none() => Some(format!("{id} {}", text::sign(status))),
             _ => None,
         };
-        let mut applied = None;
-        if inputs.contents == Contents::TermAndValue
-            && layout.is_large()
-            && host.server().is_some()
-            && inputs.shows_inside(id)
-        {
-            applied =
-                host.key_value().iter().next().map(|(key, value)| format!("{key} = {value}")).filter(fits);
-        }
-        Words { name: signed.filter(fits).unwrap_or_else(|| id.to_string()), role, fact, applied }
+
+        Words { name: signed.filter(fits).unwrap_or_else(|| id.to_string()), role, fact }
     }
 
-    fn draw(self, status: Status, layout: Layout) -> Html {
-        const NAME_SIZE: f64 = 22.0;
+    fn draw(self, layout: Layout) -> Html {
+        const NAME_SIZE: f64 = 20.0;
         /// In em.
         const LINE_HEIGHT: f64 = 1.1;
         const MARGIN: f64 = 2.0;
-        let (em, radius) = (layout.font_size, layout.shape.radii(status).body);
+        let (em, radius) = (layout.font_size, layout.shape.radii().body);
         let mut lines = vec![("name", self.name, NAME_SIZE.max(em))];
-        if let Some(role) = self.role {
-            lines.insert(usize::from(status != Status::Leader), ("status", role, em));
-        }
-        for (class, words) in [("term", self.fact), ("applied", self.applied)] {
+        for (class, words) in [("status", self.role), ("term", self.fact)] {
             if let Some(words) = words
                 && lines.len() < layout.lines()
             {
@@ -299,8 +265,7 @@ pub(crate) fn draw_server((view, on): &(ServerView, Callback<Command>)) -> Html 
             data-server={view.id.number().to_string()} data-seat={view.seat.to_string()} data-role={view.status.name()}
             data-term={view.term.to_string()} {onclick} {oncontextmenu} {onkeydown}>
             { view.drawing.clone() }
-            { for view.tags.iter().cloned() }
-        </g>
+            </g>
     }
 }
 

@@ -6,8 +6,8 @@ use sim::{Branch, BranchId, ClusterAction, TimedAction, sorted_places};
 use trials::Chance;
 
 use crate::features::prelude::*;
-use crate::features::time::timeline::mark_label::{self, MarkLabel};
 use crate::features::time::timeline::scale::Scale;
+use crate::features::time::timeline::spans::{self, Span};
 
 /// The content of the timeline, except the cursor.
 #[derive(PartialEq, Eq, Debug)]
@@ -17,6 +17,8 @@ pub(crate) struct TimelineView {
     pub(crate) chances: Vec<(Time, u64)>,
     /// The current branch, then the others, oldest first.
     pub(crate) rows: Vec<RowView>,
+    /// The episodes of the current branch.
+    pub(crate) spans: Vec<Span>,
     /// A summary for screen readers.
     pub(crate) summary: String,
     /// The latest actions and violations in words.
@@ -62,8 +64,6 @@ pub(crate) struct MarkView {
     pub(crate) count: u32,
     /// A description, if it stands for a single event.
     pub(crate) what: String,
-    /// Its label, if it stands for a single action.
-    pub(crate) label: Option<MarkLabel>,
 }
 
 /// The kind of a mark. More important kinds come later and are drawn on top.
@@ -83,7 +83,7 @@ impl MarkCategory {
             MarkCategory::Request => ("request-mark", 5, translatable("1 request")),
             MarkCategory::Commit => ("commit-mark", 5, translatable("1 commit")),
             MarkCategory::Line => ("line-mark", 6, translatable("1 line of the scenario")),
-            MarkCategory::Action => ("action-mark", 4, translatable("1 manual action")),
+            MarkCategory::Action => ("action-mark", 8, translatable("1 manual action")),
             MarkCategory::Violation => ("violation-mark", 14, translatable("1 violation")),
         }
     }
@@ -128,7 +128,9 @@ impl TimelineView {
         let rows: Vec<RowView> = (0..order.len()).map(|index| row(player, &order, index, scale)).collect();
         let chances = chances.iter().map(|chance| (chance.moment.at, chance.permille)).collect();
         let named = rows[0].named();
-        TimelineView { scale, chances, rows, summary: summary(run.timeline()), named }
+        let spans =
+            if player.hides_forecasts() || player.has_guests() { Vec::new() } else { spans::of(run, from) };
+        TimelineView { scale, chances, rows, spans, summary: summary(run.timeline()), named }
     }
 
     /// A description of a time on the current branch, including marks within this distance.
@@ -158,6 +160,9 @@ impl RowView {
             MarkKind::Term(_) => return,
             MarkKind::Commit(index) => (MarkCategory::Commit, tr!("entry {index} committed")),
             MarkKind::Request => (MarkCategory::Request, String::new()),
+            MarkKind::Action if action.is_some_and(|action| player::is_by_page(action, true)) => {
+                (MarkCategory::Request, String::new())
+            }
             MarkKind::Action => (MarkCategory::Action, action.map(name).unwrap_or_default()),
             MarkKind::Violation(property) => {
                 (MarkCategory::Violation, tr!("{} broken", translated(property.name())))
@@ -168,17 +173,8 @@ impl RowView {
         let what = if count == 1 { what } else { String::new() };
         // The last ones are drawn on top.
         let index = self.marks.partition_point(|known| known.category <= category);
-        self.marks.insert(
-            index,
-            MarkView {
-                category,
-                at,
-                until: mark.until.unwrap_or(at).max(at),
-                count,
-                what,
-                label: action.and_then(mark_label::of_action),
-            },
-        );
+        self.marks
+            .insert(index, MarkView { category, at, until: mark.until.unwrap_or(at).max(at), count, what });
     }
 
     /// The leader at a time.

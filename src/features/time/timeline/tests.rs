@@ -177,31 +177,27 @@ fn the_timeline_is_described_for_screen_readers() {
 }
 
 #[test]
-fn your_fault_and_the_win_after_it_are_labeled_and_without_room_only_the_fault() {
+fn each_election_is_a_span_that_is_named_if_there_is_room_and_stays_in_the_past() {
     let mut page = ran("seed=7&speed=1&load=0", 1_000);
     let old = page.player.world().leader().unwrap();
     crash(&mut page, old.number());
     play(&mut page, 1_000);
-    let (new, timeline) = (page.player.world().leader().unwrap(), timeline(&page));
-    let labels = |width| {
-        words::labels(&timeline.rows[0], timeline.scale, width)
+    let new = page.player.world().leader().unwrap();
+    page.player.go_to_moment(page.player.beginning());
+    let timeline = timeline(&page);
+    let arranged = |width| spans::arrange(&timeline.spans, timeline.scale, timeline.rows[0].end, width);
+    let names = |width| {
+        arranged(width)
             .into_iter()
-            .map(|(_, label)| label.words)
-            .collect::<Vec<_>>()
+            .filter(|(.., has_name)| *has_name)
+            .map(|(span, ..)| span.name.clone())
+            .collect::<std::collections::BTreeSet<_>>()
     };
-    assert_eq!(labels(2_000), [format!("You crash {old}"), format!("★ {new} wins"), format!("★ {old} wins")]);
-    assert_eq!(labels(150), [format!("You crash {old}")]);
-    let forms =
-        [200.0, 100.0, 60.0, 20.0, 10.0].map(|pixels| words::on_band(&timeline.rows[0].bands[0], pixels));
-    assert_eq!(
-        forms,
-        [
-            format!("term 1 · {old} leads"),
-            format!("term 1 · {old}"),
-            format!("1 · {old}"),
-            "1".to_owned(),
-            String::new()
-        ]
+    assert_eq!(names(4_000), [format!("{old} won"), format!("{new} won")].into());
+    assert!(names(100).is_empty());
+    assert!(
+        arranged(100).iter().all(|(_, [from, until], _)| until - from > 15.9),
+        "each is at least 16 pixels wide"
     );
 }
 

@@ -51,17 +51,17 @@ fn the_key_lists_only_what_occurs() {
         WORDS.into_iter().filter(|word| between(&sheet, "<ul", "</ul>")[0].contains(word)).collect::<Vec<_>>()
     };
     assert_eq!(key(Some(0)), ["committed", "leader"]);
-    assert_eq!(key(ALL), ["stored", "committed", "deleted", "leader", "split"]);
+    assert_eq!(key(ALL), ["stored", "committed", "leader", "split"]);
 }
 
 #[test]
-fn an_overwritten_command_is_struck_out_at_the_servers_that_had_it_one_step_before() {
+fn an_overwritten_command_has_one_row_for_the_servers_that_had_it_one_step_before() {
     let sheet = drawn(&[CALM, SPLIT, HEALED, "wait 1ms"], Show::Logs, ALL);
-    let struck: Vec<_> = between(&sheet, "<tbody", "</tbody>")
-        .iter()
-        .map(|rows| between(rows, "<del class=\"t1\">", "</del>").join(" "))
-        .collect();
-    assert_eq!(struck, ["", "", "x←8 t1 x←8 t1", ""]);
+    let rows = between(&sheet, "class=\"deleted-row\"", "</p>");
+    assert!(
+        matches!(rows[..], [row] if ["Deleted from S4, S5", "x←8", "term 1"].iter().all(|words| row.contains(words))),
+        "{rows:?}"
+    );
 }
 
 #[test]

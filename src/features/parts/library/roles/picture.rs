@@ -159,7 +159,7 @@ impl Picture {
             <g {class} data-seat={role.name()} transform={format!("translate({at})")}
                 onclick={on.map(|on| click(look::Command::Select(id), on))}>
                 <circle r={px(radius)} />
-                { timer.map(|left| timer_arc("role-timer", ORIGIN, radius, left, 0)) }
+                { timer.map(|left| timer_arc(classes!("role-timer"), ORIGIN, radius, left, 0)) }
                 <text class="role-name" y="-3">{ format!("{}{id}", text::sign(role)) }</text>
                 <text y="10">{ fact }</text>
             </g>

@@ -1,5 +1,4 @@
 use raft::{ClientId, ServerId};
-use sim::Status;
 
 use super::*;
 
@@ -58,7 +57,7 @@ fn letters_have_12_pixels_and_targets_44_where_the_width_allows() {
     each_layout(|layout, pixels, case| {
         let scale = pixels.x / layout.view.size.x;
         assert!(12.0 <= layout.font_size * scale, "{case}");
-        let target = 2.0 * layout.shape.radii(Status::Follower).halo * scale;
+        let target = 2.0 * layout.shape.radii().halo * scale;
         assert!(44.0 <= target || pixels.x < 47.0 * f64::from(layout.servers.len()), "{case}: {target}");
     });
 }
@@ -66,8 +65,8 @@ fn letters_have_12_pixels_and_targets_44_where_the_width_allows() {
 #[test]
 fn servers_shrink_then_the_client_leaves_and_then_the_ring_becomes_a_row() {
     for (width, height, expected) in [
-        (1140.0, 810.0, (Shape::Ring, 75.0, 1)),
-        (760.0, 540.0, (Shape::Ring, 50.0, 1)),
+        (1140.0, 810.0, (Shape::Ring, 62.0, 1)),
+        (760.0, 540.0, (Shape::Ring, 41.0, 1)),
         (376.0, 248.0, (Shape::Ring, 26.0, 1)),
         (376.0, 170.0, (Shape::TightRing, 26.0, 1)),
         (200.0, 160.0, (Shape::TightRing, 25.0, 0)),

@@ -69,42 +69,6 @@ fn an_island_contains_its_servers_and_touches_no_other() {
 }
 
 #[test]
-fn every_island_has_a_label_on_its_own_side() {
-    check_labels(2..=5);
-}
-
-#[test]
-#[ignore = "slow"]
-fn sweep_every_island_of_a_large_cluster_has_a_label_on_its_own_side() {
-    check_labels(6..=MAX_SERVERS);
-}
-
-fn check_labels(sizes: std::ops::RangeInclusive<u8>) {
-    let lines = ["2 of 5", "S1 can't commit"].map(str::to_owned);
-    for servers in sizes {
-        let layout = layout(servers);
-        for groups in partitions(servers, groups_of(servers)) {
-            let (mut space, tears) = (Space::new(layout), tears::between(&groups, layout));
-            for &own in &groups {
-                let island = island(layout, own, &groups);
-                let is_off_tears =
-                    |area| tears.iter().all(|tear| tear.avoids(area) && !tear.parts(island.discs[0], area));
-                let placed = place_label(&island, &lines, &is_off_tears, &mut space);
-                let (_, at) = placed.unwrap_or_else(|| panic!("{own:?} of {groups:?}"));
-                assert!(
-                    layout.distance(at, own) < layout.distance(at, layout.servers.difference(own)),
-                    "{groups:?}"
-                );
-                assert!(
-                    7 < servers || layout.is_outside(at),
-                    "messages pass the label of {own:?} in {groups:?}"
-                );
-            }
-        }
-    }
-}
-
-#[test]
 fn a_partition_can_be_healed_at_its_tear_unless_the_islands_cross() {
     for servers in 2..=MAX_SERVERS {
         let layout = layout(servers);

@@ -60,12 +60,14 @@ fn a_rule_that_loses_answers_is_seen_before_any_is_lost() {
     let text = "servers 3\nname C1 Ana\nelect S1\nintercept drop to C1 Answer\nsay Look.";
     let mut page = Page::new(&Options { text: Some(text.to_owned()), ..Options::default() }, 1, Vec::new());
     until(&mut page, |page| !page.player.world().rules().is_empty());
-    assert!(words(&page).contains("answers get lost"), "{}", words(&page));
+    assert!(words(&page).contains("Answers get lost"), "{}", words(&page));
 }
 
 #[test]
 fn a_seat_that_the_new_leader_has_sold_is_not_called_unsafe_beside_the_old_one() {
-    let tallies = |page: &Page| tally::tallies(StageInputs::of(&page.view_context().for_feature())).len();
+    let tallies = |page: &Page| {
+        view(page).background.focus.labels.iter().filter(|label| label.counter.is_some()).count()
+    };
     let mut page = at_task("election-silence");
     tap(&mut page, lesson::Command::ShowMe);
     read_until(&mut page, |player| player.replay_offer().is_some());
@@ -93,7 +95,7 @@ fn a_scenario_gets_its_marks_without_a_line_for_them_and_an_open_question_gets_n
     let cases = [
         ("campaign S3; until S1 S2 said refused-vote; wait 30ms", "log behind"),
         ("elect S1", "voted S1"),
-        ("elect S1; until logs equal", "was"),
+        ("elect S1; until logs equal", "Deleted from S3"),
     ];
     for (actions, mark) in cases {
         assert!(at_end(&format!("{start}; {actions}; say After.")).contains(mark), "{mark}");
@@ -131,5 +133,5 @@ fn the_lessons_about_harm_members_and_time_draw_them() {
 #[test]
 fn a_server_that_hears_nobody_says_so_on_a_tag_and_to_screen_readers() {
     let steps = steps("election-deaf-leader");
-    assert!(steps.iter().any(|shown| shown.matches("hears nobody").count() == 2), "{steps:?}");
+    assert!(steps.iter().any(|shown| shown.to_lowercase().matches("hears nobody").count() == 2), "{steps:?}");
 }

@@ -17,13 +17,15 @@ const SIZES: [(u32, u32); 10] = [
 ];
 
 /// The shapes of a picture.
-#[derive(Default)]
+#[derive(Default, Clone)]
 struct Drawn {
     /// Each with the classes of its group.
     plates: Vec<(Rect, String)>,
     /// The servers and the faces of the clients, each with its radius.
     discs: Vec<(Vector, f64)>,
     font_sizes: Vec<f64>,
+    /// The words of the labels.
+    words: Vec<String>,
 }
 
 fn svg(page: &Page) -> String {
@@ -52,6 +54,7 @@ fn drawn(page: &Page) -> Drawn {
                 let area = Rect::new(origin, vector(number("width"), number("height"))).inflated(-0.2);
                 drawn.plates.push((area, group.to_owned()));
             }
+            ("text", _) if is_label(group) => drawn.words.push(tag.split_once('>').unwrap().1.to_owned()),
             ("circle", "body" | "face") => drawn.discs.push((origin, number("r"))),
             _ => drawn.font_sizes.extend(value("font-size").map(|_| number("font-size"))),
         }
@@ -59,29 +62,51 @@ fn drawn(page: &Page) -> Drawn {
     drawn
 }
 
+fn is_label(class: &str) -> bool {
+    class.split(' ').any(|class| class == "tag")
+}
+
+/// What is wrong with the number of labels, or in free play with their distance from servers and from each other.
+fn fault_of_labels(drawn: &Drawn, clearance: f64, is_phone: bool, is_free: bool) -> Option<String> {
+    let labels: Vec<&(Rect, String)> = drawn.plates.iter().filter(|(_, class)| is_label(class)).collect();
+    let different: std::collections::BTreeSet<&String> = drawn.words.iter().collect();
+    let is_crowded = |(index, (area, _)): (usize, &&(Rect, String))| {
+        drawn.discs.iter().any(|(center, radius)| area.distance(*center) < radius + clearance)
+            || labels[..index].iter().any(|(other, _)| area.inflated(clearance).overlaps(*other))
+    };
+    let faults = [
+        (labels.len() > if is_phone { 2 } else { 4 }, "too many"),
+        (different.len() > 2, "too many different ones"),
+        (labels.iter().filter(|(_, class)| class.contains("tally")).count() > 1, "two counters"),
+        (is_free && labels.iter().enumerate().any(is_crowded), "too close"),
+    ];
+    faults.into_iter().find(|(is_wrong, _)| *is_wrong).map(|(_, fault)| format!("{fault}: {:?}", drawn.words))
+}
+
 /// Checks the picture in each size, and returns where its servers are in pixels.
 fn check_sizes(page: &mut Page, moment: &str) -> Vec<Vec<Vector>> {
     let check = |(width, height)| {
         update(page, Command::Stage(stage::Command::Resize(width, height)));
-        let (case, Drawn { plates, discs, font_sizes }) =
+        let (case, Drawn { plates, discs, font_sizes, .. }) =
             (format!("{moment}, {width}×{height}"), drawn(page));
         let layout = layout(StageInputs::of(&page.view_context().for_feature()));
         let (scale, least) =
             (f64::from(width) / layout.view.size.x, if page.player.is_presenting { 18.0 } else { 12.0 });
         assert!(!discs.is_empty() && font_sizes.iter().all(|size| least <= size * scale), "{case}");
-        let (wires, _) = clients::wires(layout, StageInputs::of(&page.view_context().for_feature()));
+        let moment = page.player.run.moment();
+        if let Some(fault) = fault_of_labels(&drawn(page), 6.0 / scale, width < 440, page.player.is_free()) {
+            panic!("{case}, {moment:?}: {fault}");
+        }
         for (index, (area, class)) in plates.iter().enumerate() {
             assert!(layout.view.contains(*area), "{case}: {class} is cut off");
             let covered = discs.iter().filter(|(center, radius)| area.distance(*center) < *radius).count();
-            let is_on_rim = class.starts_with("plate role") || class == "plate short-tally";
+            let is_on_rim = class.starts_with("plate role") || class.contains("on-rim");
             assert!(covered <= usize::from(is_on_rim), "{case}: {class} is on a server or a client");
             for (other, other_class) in &plates[..index] {
                 assert!(!area.overlaps(*other), "{case}: {class} is on {other_class}");
             }
-            let is_crossed =
-                wires.iter().any(|wire| (0..100).any(|at| area.distance(wire.at(10 * at)) <= 0.0));
-            assert!(!(is_crossed && class == "plate island-name"), "{case}: a wire crosses {class}");
-            let counts = class.contains("tally") || class.contains("island-name");
+
+            let counts = class.contains("tally");
             assert!(!(counts && page.player.waits_for_answer()), "{case}: {class} answers the question");
         }
         layout.positions().iter().map(|at| (*at - layout.view.min()) * scale).collect()
@@ -147,22 +172,69 @@ fn in_free_play_no_label_is_covered_or_cut_off_whether_presented_or_not() {
 }
 
 #[test]
-fn a_row_and_a_presented_ring_have_the_tear_the_votes_and_restart() {
+fn a_row_and_a_presented_ring_have_the_tear_and_restart() {
     let mut page = troubled(5);
     for (width, height, is_presenting) in [(346, 90, false), (950, 680, true)] {
         page.player.is_presenting = is_presenting;
         update(&mut page, Command::Stage(stage::Command::Resize(width, height)));
-        for part in ["class=\"tear\"", "tally", ">Restart"] {
+        for part in ["class=\"tear\"", ">Restart"] {
             assert!(svg(&page).contains(part), "{width}×{height}: {part}");
         }
     }
 }
 
+/// Checks the picture after each of some random taps and waits. Returns the pictures of a laptop.
+fn check_random_run(seed: u64) -> Vec<Drawn> {
+    let servers = seed % 9 + 1;
+    let mut page = page(&format!("servers={servers}&seed={seed}&load=0&paused"));
+    let mut dice = raft::Dice::new(seed);
+    let turn = |turn| {
+        let [one, other] = [(); 2].map(|()| ServerId::new(dice.below(servers) as u8 + 1));
+        let command = match dice.below(12) {
+            0..3 => stage::Command::Send.into(),
+            3 => stage::Command::Read.into(),
+            4 => server::Command::TimeOutOne(one).into(),
+            5 => server::Command::CrashOne(page.player.world().leader().unwrap_or(one)).into(),
+            6 => server::Command::RestartOne(one).into(),
+            7 => stage::Command::Split(page.player.smaller_side()).into(),
+            8 | 9 => stage::Command::ToggleLink(one, other).into(),
+            10 => look::Command::NextMessage.into(),
+            _ => stage::Command::HealAll.into(),
+        };
+        update(&mut page, command);
+        let wait = Duration::from_millis([0, 8, 20, 35, 120, 400][dice.below(6) as usize]);
+        page.player.run.run_until(page.player.world().now() + wait, 5_000);
+        check_sizes(&mut page, &format!("seed {seed}, turn {turn}"));
+        drawn(&page)
+    };
+    (0..12).map(turn).collect()
+}
+
 #[test]
-fn in_free_play_a_large_server_has_its_value_inside() {
-    let mut page = troubled(5);
-    for (width, height, expected) in [(700, 400, 4), (378, 330, 0)] {
-        update(&mut page, Command::Stage(stage::Command::Resize(width, height)));
-        assert_eq!(svg(&page).matches("x = 1").count(), expected);
+fn a_random_run_has_few_labels_that_keep_their_distance_and_planted_faults_are_found() {
+    let pictures: Vec<Drawn> = (0..9).flat_map(check_random_run).collect();
+    assert!(
+        2 * pictures.iter().filter(|picture| !picture.words.is_empty()).count() > pictures.len(),
+        "most moments have a label"
+    );
+    let full = pictures
+        .iter()
+        .find(|picture| picture.words.len() > 2)
+        .expect("a laptop has more labels than a phone");
+    let (label, _) = *full.plates.iter().find(|(_, class)| is_label(class)).unwrap();
+    let mut on_server = full.clone();
+    on_server.discs.push((label.max() + vector(43.0, 0.0), 40.0));
+    let mut wordy = full.clone();
+    wordy.words.extend(["one".to_owned(), "more".to_owned()]);
+    for (picture, is_phone) in [(full, true), (&on_server, false), (&wordy, false)] {
+        assert!(fault_of_labels(picture, 6.0, is_phone, true).is_some());
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn sweep_a_random_run_has_few_labels_that_keep_their_distance() {
+    for seed in 9..135 {
+        check_random_run(seed);
     }
 }

@@ -1,0 +1,104 @@
+//! The entries that logs have just lost. They get rows of their own, below the logs.
+
+use std::ops::RangeInclusive;
+
+use player::marks::Deleted;
+use player::names::label;
+use raft::{LogIndex, Term};
+
+use crate::features::prelude::*;
+use crate::features::shared::classes::term_class;
+
+/// More rows would take the room of the logs themselves.
+const MAX_ROWS: usize = 2;
+/// The letters that a phone has for the names of the servers and the entries. Longer entries are named by their indexes.
+const MAX_LETTERS: usize = 34;
+
+/// What some servers have lost.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Deletion {
+    pub(super) servers: ServerSet,
+    pub(super) indexes: RangeInclusive<u64>,
+    /// The term and the command of each entry. Of a great many, these are only the last ones.
+    pub(super) entries: Vec<(Term, String)>,
+}
+
+/// The rows below the current logs, those of the servers that a step names first. No server knows what another one has lost.
+pub(crate) fn deleted_rows(cx: &ViewContext) -> Vec<Deletion> {
+    let player = cx.player;
+    let is_known = |host: &&Host| {
+        cx.screen
+            .tools
+            .sight
+            .as_ref()
+            .is_none_or(|sight| sight.knowledge.server == host.id() && player.shows_decision())
+    };
+    let mut rows = merged(
+        player
+            .world()
+            .hosts()
+            .iter()
+            .filter(is_known)
+            .filter_map(|host| Deletion::marked(host, player))
+            .collect(),
+    );
+    while rows.len() > MAX_ROWS {
+        let named = player.named().servers;
+        rows.remove(rows.iter().position(|row| row.servers.intersection(named).is_empty()).unwrap_or(0));
+    }
+    rows
+}
+
+/// Servers that have lost the same entries share a row.
+pub(super) fn merged(all: Vec<Deletion>) -> Vec<Deletion> {
+    let mut rows: Vec<Deletion> = Vec::new();
+    for deletion in all {
+        match rows.iter_mut().find(|row| row.indexes == deletion.indexes && row.entries == deletion.entries) {
+            Some(row) => row.servers = row.servers.union(deletion.servers),
+            None => rows.push(deletion),
+        }
+    }
+    rows
+}
+
+impl Deletion {
+    /// What a server has lost since the step before.
+    pub(super) fn marked(host: &Host, player: &Player) -> Option<Deletion> {
+        let Deleted { from, entries } = player.marks(&player.run)?.deleted(host)?;
+        Some(Deletion {
+            servers: ServerSet::from_iter([host.id()]),
+            indexes: from.0..=entries.last()?.index.0,
+            entries: entries.iter().map(|entry| (entry.term, label(entry, None, player.names()))).collect(),
+        })
+    }
+
+    fn range(&self) -> String {
+        scenario::entry_range(LogIndex(*self.indexes.start()), LogIndex(*self.indexes.end()))
+    }
+
+    /// For screen readers.
+    pub(super) fn in_words(&self) -> String {
+        let describe = |(term, label): &(Term, String)| {
+            if label.is_empty() { tr!("term {term}") } else { label.clone() }
+        };
+        let described: Vec<String> = self.entries.iter().map(describe).collect();
+        tr!("deleted {}", tr!("{}: {}", self.range(), described.join(translated(", "))))
+    }
+
+    /// Its row. Beginners don't know terms yet.
+    pub(super) fn draw(&self, has_terms: bool) -> Html {
+        let cell = |words: String, first: Term, last: Term| {
+            let terms = if first == last { tr!("term {}", last) } else { tr!("terms {first}–{last}") };
+            html! { <del class={term_class(last)}><b>{ words }</b>if has_terms { { " " }<small>{ terms }</small> }</del> }
+        };
+        let letters = 4 * self.servers.len() as usize
+            + self.entries.iter().map(|(_, label)| language::width(label) + " term 1  ".len()).sum::<usize>();
+        let are_single = letters <= MAX_LETTERS && self.entries.iter().all(|(_, label)| !label.is_empty());
+        let cells: Html = match self.entries.first().zip(self.entries.last()) {
+            Some(((first, _), (last, _))) if !are_single => cell(self.range(), *first, *last),
+            _ => self.entries.iter().map(|(term, label)| cell(label.clone(), *term, *term)).collect(),
+        };
+        let servers: Vec<String> = self.servers.iter().map(|server| server.to_string()).collect();
+        html! { <p class="deleted-row"><span>{ "✕ " }{ tr!("Deleted from {}", servers.join(translated(", "))) }</span>{ " " }{ cells }</p> }
+    }
+}

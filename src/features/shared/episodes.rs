@@ -1,0 +1,158 @@
+//! *What happened*: the episodes of a run, from the oldest to the newest. The one in the headline is open.
+//!
+//! Free play has this list beside the cluster, and *Details* has it with more facts.
+
+use player::account::words::Voice;
+use player::account::{Account, Episode, KeyMoment, Kind, Milestone};
+
+use super::classes::term_class;
+use crate::features::prelude::*;
+use crate::ui::keyed;
+
+/// How many key moments an open episode has in the brief list.
+const MAX_BRIEF: usize = 4;
+
+pub(crate) struct EpisodeList<'a> {
+    pub(crate) cx: &'a ViewContext<'a>,
+    /// Whether it leaves out the reasons, which the headline has, and the earlier key moments.
+    pub(crate) is_brief: bool,
+    /// The commands that go to an episode, and to one of its key moments.
+    pub(crate) visit: fn(u64, Moment) -> Command,
+    pub(crate) visit_key_moment: fn(u64, Moment) -> Command,
+    /// What an open episode has below its key moments.
+    pub(crate) footer: &'a dyn Fn(&Episode, &Account) -> Html,
+    pub(crate) on: &'a Callback<Command>,
+}
+
+/// The classes for the look of an episode, here and on the timeline: solid if it has succeeded, and otherwise an outline.
+pub(crate) fn look_of(episode: &Episode) -> Classes {
+    let shape = match episode.kind {
+        Kind::Action { .. } | Kind::Message(_) => "acted",
+        _ if episode.is_harm() => "harmed",
+        _ if episode.has_succeeded() => "succeeded",
+        _ => "unfinished",
+    };
+    classes!(shape, term_class(episode.term().unwrap_or_default()))
+}
+
+/// An episode in words. Most rows stay as they are, and so aren't drawn again.
+#[derive(PartialEq)]
+struct Row {
+    look: Classes,
+    end: Option<Time>,
+    headline: String,
+    detail: String,
+    length: Option<String>,
+    is_later: bool,
+    /// `None` if the host page has locked moving through time.
+    visit: Option<Command>,
+    /// `None` unless it is open.
+    inside: Option<Html>,
+    on: Callback<Command>,
+}
+
+impl EpisodeList<'_> {
+    pub(crate) fn draw(&self) -> Html {
+        let Some(account) = Account::at_end_of(&self.cx.player.run) else { return Html::default() };
+        let subject = self.cx.player.subject().map(|episode| episode.number);
+        // A row tells how its episode has ended, so it stands at that moment. Open episodes come last.
+        let episodes: Vec<_> = account.episodes().collect();
+        let order =
+            sim::sorted_places(episodes.iter().map(|episode| episode.end.map_or(u64::MAX, |end| end.events)));
+        let rows = order.map(|index| episodes[index]).map(|episode| {
+            keyed(episode.number, draw_row, self.row(episode, account, subject == Some(episode.number)))
+        });
+        html! { <ol class="episode-list" aria-label={translated("What happened, oldest first")}>{ for rows }</ol> }
+    }
+
+    fn allowed(&self, command: Command) -> Option<Command> {
+        (!self.cx.is_locked(command.clone())).then_some(command)
+    }
+
+    fn row(&self, episode: &Episode, account: &Account, is_open: bool) -> Row {
+        let run = &self.cx.player.run;
+        let words = episode.listed_words(run);
+        let duration = text::duration(episode.duration(run.end().at));
+        let messages = account.messages_during(episode).total_in_words();
+        Row {
+            look: look_of(episode),
+            end: episode.end.map(|end| end.at),
+            headline: words.headline,
+            detail: if self.is_brief { String::new() } else { words.detail },
+            length: match episode.end {
+                None => Some(tr!("{duration} so far, {messages}")),
+                Some(end) => (end != episode.start).then(|| tr!("{duration}, {messages}")),
+            },
+            is_later: run.moment() < episode.start,
+            visit: self.allowed((self.visit)(episode.number, episode.end.unwrap_or(run.end()))),
+            inside: is_open.then(|| self.inside(episode, account)),
+            on: self.on.clone(),
+        }
+    }
+
+    fn inside(&self, episode: &Episode, account: &Account) -> Html {
+        let run = &self.cx.player.run;
+        // An action has a row of its own, and the outcome is the headline of this one.
+        let is_listed = |key: &&KeyMoment| {
+            !self.is_brief || matches!(key.milestone, Milestone::Decided { .. } | Milestone::Tie { .. })
+        };
+        let keys: Vec<&KeyMoment> = episode.key_moments.iter().filter(is_listed).collect();
+        let first = if self.is_brief { keys.len().saturating_sub(MAX_BRIEF) } else { 0 };
+        let key_moment = |key: &&KeyMoment| {
+            let words = html! {
+                <>
+                    <time>{ "+" }{ text::duration(key.moment.at.since(episode.start.at)) }</time>
+                    <span>{ episode.key_moment_in_words(key, run, Voice::Visitor) }</span>
+                </>
+            };
+            let visit = self.allowed((self.visit_key_moment)(episode.number, key.moment));
+            html! { <li aria-current={(run.moment() == key.moment).then_some("step")}>{ line(words, visit, self.on) }</li> }
+        };
+        html! {
+            <>
+                <ol class="key-moments" aria-label={translated("Key moments")}>{ for keys[first..].iter().map(key_moment) }</ol>
+                { (self.footer)(episode, account) }
+            </>
+        }
+    }
+}
+
+fn draw_row(row: &Row) -> Html {
+    let words = html! {
+        <>
+            <time>{ row.end.map_or_else(|| tr!("now"), |end| text::seconds(end) + " s") }</time>
+            <i class={classes!("episode", row.look.clone())} />
+            <span>
+                <b>{ &row.headline }</b>{ " " }
+                if row.is_later { <span class="unseen">{ translated(", later than now") }</span> }
+                <small>{ row.length.clone() }</small>
+            </span>
+        </>
+    };
+    html! {
+        <li class={row.is_later.then_some("later")} aria-current={row.inside.is_some().then_some("true")}>
+            { line(words, row.visit.clone(), &row.on) }
+            if !row.detail.is_empty() { <p>{ &row.detail }</p> }
+            { row.inside.clone().unwrap_or_default() }
+        </li>
+    }
+}
+
+fn line(words: Html, visit: Option<Command>, on: &Callback<Command>) -> Html {
+    match visit {
+        Some(visit) => {
+            html! { <button type="button" class="episode-line quiet" onclick={click(visit, on)}>{ words }</button> }
+        }
+        None => html! { <div class="episode-line">{ words }</div> },
+    }
+}
+
+/// The button that leads back from an earlier episode.
+pub(crate) fn back_to_present(cx: &ViewContext, command: Command, on: &Callback<Command>) -> Html {
+    let run = &cx.player.run;
+    html! {
+        if !run.is_at_end() && !cx.player.is_playing() && !cx.is_locked(command.clone()) {
+            <button type="button" class="to-present" data-heir="[data-tape]" onclick={click(command, on)}>{ translated("Back to the present") }</button>
+        }
+    }
+}

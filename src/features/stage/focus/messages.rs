@@ -1,0 +1,46 @@
+//! The labels of messages in flight, and of the answers that clients have got.
+
+use experiment::Receipt;
+use player::harm::Harm;
+use sim::{Endpoint, Flight, MessageId};
+
+use crate::features::prelude::*;
+use crate::features::shared::refusal;
+use crate::features::stage::inputs::StageInputs;
+use crate::features::stage::label::{Anchor, Label, Tone};
+use crate::features::stage::messages::wording;
+
+pub(super) fn in_flight(id: MessageId, flight: &Flight, inputs: StageInputs<'_>) -> Label {
+    let packet = &flight.packet;
+    let wording = wording::of(packet, inputs.run, !inputs.player.has_taught_entries());
+    let words = wording.entry.map_or(wording.words, |(cell, _)| cell);
+    // A reader who is the server knows that the message waits for them.
+    let addition = if flight.held.is_some() {
+        inputs.player.you().is_none().then(|| tr!("held"))
+    } else if flight.waits {
+        Some(tr!("waiting"))
+    } else {
+        let reason = refusal::behind(packet, flight.sent, inputs.run).filter(|_| inputs.marks().is_some());
+        reason.and_then(|reason| refusal::because(reason, inputs.player))
+    };
+    let anchor = Anchor::Flight { id, from: packet.from(), to: packet.to() };
+    with_reason(anchor, wording.kind.tone(), words, addition).or(wording.short)
+}
+
+/// A label such as *No: log behind*, which is only *No* in a small picture.
+pub(super) fn with_reason(anchor: Anchor, tone: Tone, words: String, reason: Option<String>) -> Label {
+    match reason {
+        Some(reason) => Label::new(anchor, tone, tr!("{}: {}", words, reason)).or(words),
+        None => Label::new(anchor, tone, words),
+    }
+}
+
+/// The arrow of an answer that has arrived, with its value.
+pub(super) fn answer(receipt: &Receipt, run: &Experiment) -> Option<Label> {
+    let (_, answer) = receipt.answer?;
+    let wording = wording::of_answer(answer, Some(receipt.operation), run);
+    let tone = if Harm::of(receipt, run).is_some() { Tone::No } else { wording.kind.tone() };
+    let anchor =
+        Anchor::Arrow { from: Endpoint::Server(receipt.server), to: Endpoint::Client(receipt.client) };
+    Some(Label::new(anchor, tone, wording.words))
+}

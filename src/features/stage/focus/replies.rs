@@ -1,0 +1,162 @@
+//! What servers have said to each other since the step before. These arrows stay after their messages have arrived.
+
+use experiment::{News, Response};
+use player::Named;
+use player::marks::Marks;
+
+use raft::{Body, Reason, Refusal};
+use sim::{EventKind, Packet, Status};
+
+use super::messages::with_reason;
+use crate::features::prelude::*;
+use crate::features::shared::refusal::because;
+use crate::features::stage::inputs::StageInputs;
+use crate::features::stage::label::{Anchor, Label, Tone};
+use crate::features::stage::messages::wording;
+use crate::features::stage::servers::news;
+
+/// An arrow over a link that is cut by now would say that it works.
+fn said_to(from: ServerId, to: ServerId, world: &World) -> Anchor {
+    if world.host(to).is_none() || world.link(from, to).cut {
+        Anchor::Server(from)
+    } else {
+        Anchor::between(from, to)
+    }
+}
+
+fn plain(from: ServerId, to: ServerId, words: String, world: &World) -> Option<Label> {
+    (!world.link(from, to).cut).then(|| Label::new(Anchor::between(from, to), Tone::Neutral, words))
+}
+
+pub(super) fn vote(host: &Host, inputs: StageInputs<'_>) -> Option<Label> {
+    let words = text::capitalize(&news::vote_in_words(host, inputs)?);
+    Some(match inputs.marks()?.vote(host) {
+        Some(candidate) => Label::new(said_to(host.id(), candidate, inputs.run.world()), Tone::Yes, words),
+        None => Label::at(host.id(), Tone::Neutral, words),
+    })
+}
+
+/// A candidate's requests, while they wait for its disk.
+pub(super) fn unsent_requests(world: &World) -> Vec<Label> {
+    let requests = world
+        .hosts()
+        .iter()
+        .flat_map(Host::unsent)
+        .filter(|message| matches!(message.body, Body::RequestVote(_)));
+    requests
+        .filter_map(|message| {
+            Some(plain(message.from, message.to, tr!("Vote for me?"), world)?.or(tr!("Vote?")))
+        })
+        .collect()
+}
+
+pub(super) fn snapshot(host: &Host, inputs: StageInputs<'_>) -> Option<Label> {
+    plain(inputs.marks()?.snapshot_from(host)?, host.id(), tr!("Snapshot"), inputs.run.world())
+}
+
+/// The message on which the server of a figure's step has decided.
+pub(super) fn deciding_message(inputs: StageInputs<'_>) -> Option<Label> {
+    // In Write Raft, the picture stops before the wrong vote has left.
+    if let Some((voter, sim::Mistake::GrantedVote { candidate, .. })) = inputs.player.mistaken_guest() {
+        return plain(voter, candidate, tr!("voted Yes"), inputs.run.world());
+    }
+    let decider = inputs.decider()?;
+    let (packet, message) = inputs.run.happened().iter().find_map(|event| match &event.kind {
+        EventKind::Arrived { packet: packet @ Packet::Raft(message), .. } if message.to == decider => {
+            Some((packet, message))
+        }
+        _ => None,
+    })?;
+    let wording = wording::of(packet, inputs.run, false);
+
+    let shorter = wording.short.or(wording.entry.map(|(label, _)| label));
+    Some(Label::new(Anchor::between(message.from, decider), wording.kind.tone(), wording.words).or(shorter))
+}
+
+/// The refusal of a server that a step can be about.
+pub(super) fn refusal(host: &Host, named: &Named, inputs: StageInputs<'_>) -> Option<Label> {
+    let marks = inputs.marks()?;
+    marks
+        .refusals(host)
+        .into_iter()
+        .find_map(|response| of_refusal(response, host, marks, named.servers, inputs))
+}
+
+fn of_refusal(
+    response: Response,
+    host: &Host,
+    marks: Marks<'_>,
+    named: ServerSet,
+    inputs: StageInputs<'_>,
+) -> Option<Label> {
+    if let Reason::RefusedChange { .. } = response.reason {
+        return Some(Label::at(host.id(), Tone::No, text::capitalize(&tr!("refused a change"))));
+    }
+    let is_named = |server| named.contains(server) || inputs.player.is_free() || inputs.player.is_at_task();
+    let is_over = matches!(response.reason, Reason::RefusedVote { term, because: Refusal::LogBehind { .. }, .. } if term < host.term());
+    // Most elections and all repairs have refusals that a step isn't about.
+    let is_in_focus = match response.reason {
+        // A figure's decision has only the refusals of the same request beside it.
+        _ if inputs.decider().is_some() => {
+            let latest =
+                inputs.run.recent().responses().last().filter(|latest| latest.moment == inputs.run.moment());
+            let is_counted = inputs.decider() == Some(response.asker)
+                && matches!(response.reason, Reason::RefusedVote { term, .. } if term == host.term());
+            is_counted || latest.is_some_and(|latest| latest.asker == response.asker)
+        }
+        _ if is_over => is_named(response.asker) && (is_named(response.server) || named.len() == 1),
+        _ if is_named(response.server) => true,
+        Reason::RefusedMismatch { .. } => false,
+        Reason::RefusedVote { because: Refusal::AlreadyVoted { .. }, .. } => {
+            marks.has_status(response.asker, Status::Candidate)
+        }
+        Reason::RefusedVote { because: Refusal::StaleTerm { .. }, .. } => false,
+        _ => is_named(response.asker),
+    };
+    if !is_in_focus {
+        return None;
+    }
+    let why = because(response.reason, inputs.player);
+    let (words, why) = match response.reason {
+        Reason::RefusedMismatch { .. } if !inputs.player.has_taught_entries() => return None,
+        Reason::RefusedMismatch { .. } if marks.is_repaired(response) => {
+            let is_subject = named == ServerSet::from_iter([response.server, response.asker]);
+            (is_subject.then(|| tr!("No match at first"))?, None)
+        }
+        Reason::RefusedMismatch { .. } => (tr!("No match"), None),
+        Reason::IgnoredCandidate { .. } | Reason::IgnoredOldSnapshot { .. } => (tr!("Ignored"), why),
+        // Beside the votes of a later election, it must say whom it has refused.
+        _ if is_over => (tr!("No to {}", response.asker), why),
+        _ => (text::capitalize(&tr!("no")), why),
+    };
+    Some(with_reason(said_to(response.server, response.asker, inputs.run.world()), Tone::No, words, why))
+}
+
+/// The leader's latest sign of life, between two that are in flight.
+pub(super) fn heartbeat(host: &Host, world: &World) -> Option<Label> {
+    let server = host.server()?;
+    let leader = server.leader().filter(|leader| *leader != host.id() && world.leader() == Some(*leader))?;
+    let is_fresh =
+        host.local_time(world.now()).since(server.timer_set()) <= world.setup().config.heartbeat_interval;
+    let is_between = world.flights().all(|(_, flight)| {
+        !matches!(flight.packet, Packet::Raft(raft::Message { body: Body::AppendEntries(_), .. }))
+    });
+    if is_fresh && is_between { plain(leader, host.id(), tr!("Heartbeat"), world) } else { None }
+}
+
+/// The answers with which a leader has just committed an entry that the step names.
+pub(super) fn confirmations(marks: Marks<'_>, named: &Named, inputs: StageInputs<'_>) -> Vec<Label> {
+    let mut replies = Vec::new();
+    for item in inputs.run.feed().latest(false).take_while(|item| marks.is_news(item.moment())) {
+        if let News::Explained(_, server, Reason::Committed { index, .. }) = item.news
+            && named.entries.iter().any(|(_, named)| *named == index.0)
+            && let Some((_, leader)) = inputs.run.world().host(server).and_then(Host::leading)
+        {
+            let holders = leader.followers().filter(|(_, progress)| index <= progress.match_index);
+            replies.extend(holders.map(|(follower, _)| {
+                Label::new(said_to(follower, server, inputs.run.world()), Tone::Yes, tr!("Stored"))
+            }));
+        }
+    }
+    replies
+}

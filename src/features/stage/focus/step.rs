@@ -1,0 +1,225 @@
+//! The focus of a step of a lesson or a figure. The run says what can be labeled, and the step's sentence chooses among that.
+
+use player::servers::all_servers;
+use player::traffic::is_routine;
+use player::{Mention, Named};
+use raft::{Body, Message};
+use sim::{Flight, MessageId, Packet};
+
+use super::{StageFocus, counters, messages, replies};
+use crate::features::prelude::*;
+use crate::features::stage::clients;
+use crate::features::stage::inputs::{Contents, StageInputs, is_singled_out, visible};
+use crate::features::stage::label::{Anchor, Label, Tone};
+use crate::features::stage::messages::{losses, wording};
+use crate::features::stage::network::sides;
+use crate::features::stage::servers::{news, timers};
+
+/// When a label is shown.
+#[derive(Clone, Copy, PartialEq)]
+enum Shown {
+    /// A step that has it is about it.
+    Always,
+    /// If the sentence speaks of it, or of nothing else that has a label.
+    Usually(Mention),
+    /// Only if the sentence speaks of it.
+    OnlyIf(Mention),
+}
+
+pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
+    let named = inputs.player.named();
+    let mut flights = flights_in_focus(&named, inputs);
+    if inputs.player.scene == Scene::Welcome {
+        // A newcomer would take a red refusal for a failure of Raft.
+        flights.retain(|(_, flight)| when_shown(flight, inputs) != Shown::Usually(Mention::Refusal));
+    }
+    StageFocus {
+        named: named.servers,
+        messages: flights.iter().map(|(id, _)| *id).collect(),
+        labels: choose(candidates(&flights, &named, inputs), &named),
+        is_about_reach: false,
+        is_written: inputs.player.scene != Scene::Welcome,
+    }
+}
+
+/// The labels that the sentence speaks of, those of its servers first. Each subject gets one label before any gets a second.
+fn choose(mut candidates: Vec<(Shown, Label)>, named: &Named) -> Vec<Label> {
+    let is_mentioned = |shown: Shown| matches!(shown, Shown::Usually(mention) | Shown::OnlyIf(mention) if named.mentions.contains(&mention));
+    let has_subject = candidates.iter().any(|(shown, _)| is_mentioned(*shown));
+    candidates.retain(|(shown, _)| match shown {
+        Shown::Always => true,
+        Shown::Usually(_) if !has_subject => true,
+        _ => is_mentioned(*shown),
+    });
+    let mut chosen: Vec<(Shown, Label)> = Vec::new();
+    while let Some(best) = (0..candidates.len()).min_by_key(|index| {
+        let (shown, label) = &candidates[*index];
+        let is_repeated = chosen.iter().any(|(earlier, _)| earlier == shown);
+        let order = candidates.iter().position(|(other, _)| other == shown);
+        (is_repeated, order, std::cmp::Reverse(label.anchor.servers().intersection(named.servers).len()))
+    }) {
+        let (shown, label) = candidates.remove(best);
+        // One way has room for one arrow.
+        candidates
+            .retain(|(_, other)| other.anchor.way().is_none() || other.anchor.way() != label.anchor.way());
+        chosen.push((shown, label));
+    }
+    chosen.into_iter().map(|(_, label)| label).collect()
+}
+
+/// All that can be labeled, the most telling first.
+fn candidates(
+    flights: &[(MessageId, &Flight)],
+    named: &Named,
+    inputs: StageInputs<'_>,
+) -> Vec<(Shown, Label)> {
+    use Shown::{Always, OnlyIf, Usually};
+    let player = inputs.player;
+    let world = inputs.run.world();
+    let of_hosts = |label: &dyn Fn(&Host) -> Option<Label>| {
+        world.hosts().iter().filter_map(label).collect::<Vec<Label>>()
+    };
+    let tags = |tone, words: String, has_it: &dyn Fn(&Host) -> bool| {
+        of_hosts(&|host| has_it(host).then(|| Label::at(host.id(), tone, text::capitalize(&words))))
+    };
+    let in_flight = |shown: Shown| {
+        flights
+            .iter()
+            .filter(|(_, flight)| when_shown(flight, inputs) == shown)
+            .map(|(id, flight)| of_flight(*id, flight, named, inputs))
+            .collect()
+    };
+    let mut all = Vec::new();
+    let mut add =
+        |shown: Shown, labels: Vec<Label>| all.extend(labels.into_iter().map(|label| (shown, label)));
+
+    add(Always, clients::harm_labels(inputs));
+    add(
+        Always,
+        of_hosts(&|host| {
+            Some(Label::at(
+                host.id(),
+                Tone::No,
+                text::capitalize(&tr!("deleted {}", news::lost_value(host, inputs)?)),
+            ))
+        }),
+    );
+    add(Always, Vec::from_iter(replies::deciding_message(inputs)));
+    add(Always, in_flight(Always));
+    add(Usually(Mention::Refusal), in_flight(Usually(Mention::Refusal)));
+    add(Usually(Mention::Refusal), of_hosts(&|host| replies::refusal(host, named, inputs)));
+
+    add(Usually(Mention::Vote), of_hosts(&|host| replies::vote(host, inputs)));
+    add(Usually(Mention::Vote), in_flight(Usually(Mention::Vote)));
+    if inputs.has_counts && inputs.alone.is_none() && world.hosts().len() > 1 {
+        let votes = counters::of_candidates(all_servers(world), world);
+        if votes.is_empty() && inputs.contents == Contents::Cells {
+            add(Always, Vec::from_iter(counters::copies(inputs)));
+        }
+        add(Usually(Mention::Election), votes);
+    }
+    add(Usually(Mention::Loss), losses::labels(inputs));
+    add(Usually(Mention::Loss), tags(Tone::No, tr!("hears nobody"), &|host| news::is_deaf(host, inputs)));
+    for mention in [Mention::Election, Mention::Snapshot, Mention::Entry, Mention::Heartbeat, Mention::Answer]
+    {
+        add(Usually(mention), in_flight(Usually(mention)));
+    }
+    add(Usually(Mention::Snapshot), of_hosts(&|host| replies::snapshot(host, inputs)));
+    if let Some(marks) = inputs
+        .marks()
+        .filter(|_| inputs.is_figure_step || player.is_at_step() || player.turning_point().is_some())
+    {
+        // The people of a story hold their answers in their hands.
+        let answered = inputs.run.chronicle().receipts().rfind(|receipt| {
+            !player.names().are_given() && receipt.answer.is_some_and(|(moment, _)| marks.is_news(moment))
+        });
+        let is_now = answered.is_some_and(|receipt| receipt.changed == inputs.run.moment());
+        add(
+            if is_now { Usually(Mention::Answer) } else { OnlyIf(Mention::Answer) },
+            Vec::from_iter(answered.and_then(|receipt| messages::answer(receipt, inputs.run))),
+        );
+        add(Usually(Mention::Election), replies::unsent_requests(world));
+        add(Usually(Mention::Entry), replies::confirmations(marks, named, inputs));
+        add(
+            Usually(Mention::StepDown),
+            tags(Tone::Neutral, tr!("stepped down"), &|host| marks.has_stepped_down(host)),
+        );
+        add(
+            OnlyIf(Mention::Restart),
+            tags(Tone::Neutral, tr!("restarted"), &|host| marks.has_restarted(host)),
+        );
+        add(
+            OnlyIf(Mention::Redirect),
+            tags(Tone::Neutral, tr!("sent the client on"), &|host| marks.has_redirected(host)),
+        );
+        add(OnlyIf(Mention::Heartbeat), of_hosts(&|host| replies::heartbeat(host, world)));
+    }
+    add(OnlyIf(Mention::Side), sides::groups(world).iter().filter_map(|side| side.label(inputs)).collect());
+    add(
+        OnlyIf(Mention::Timer),
+        timers::running(inputs)
+            .take(1)
+            .map(|(host, _)| Label::at(host.id(), Tone::Neutral, text::capitalize(&tr!("timer"))))
+            .collect(),
+    );
+    all
+}
+
+/// A scenario holds a message to speak of it.
+fn when_shown(flight: &Flight, inputs: StageInputs<'_>) -> Shown {
+    Shown::Usually(match &flight.packet {
+        _ if flight.held.is_some() || inputs.alone.is_some() => return Shown::Always,
+        packet if wording::of(packet, inputs.run, false).kind == wording::Kind::No => Mention::Refusal,
+        packet if is_routine(packet, inputs.run.world()) => Mention::Heartbeat,
+        Packet::Raft(Message { body: Body::RequestVote(_), .. }) => Mention::Election,
+        Packet::Raft(Message { body: Body::RequestVoteReply(_), .. }) => Mention::Vote,
+        Packet::Raft(Message { body: Body::InstallSnapshot(_) | Body::InstallSnapshotReply(_), .. }) => {
+            Mention::Snapshot
+        }
+        Packet::Raft(_) => Mention::Entry,
+        Packet::Request { .. } | Packet::Answer { .. } => Mention::Answer,
+    })
+}
+
+fn of_flight(id: MessageId, flight: &Flight, named: &Named, inputs: StageInputs<'_>) -> Label {
+    let mut label = messages::in_flight(id, flight, inputs);
+    if let Some(check) = wording::check(&flight.packet, &named.entries) {
+        label.forms.insert(0, check);
+    }
+    label
+}
+
+/// The messages between the servers that a step names, except routine ones and those that no longer matter.
+fn flights_in_focus<'a>(named: &Named, inputs: StageInputs<'a>) -> Vec<(MessageId, &'a Flight)> {
+    let world = inputs.run.world();
+    let ends =
+        |flight: &Flight| Anchor::Arrow { from: flight.packet.from(), to: flight.packet.to() }.servers();
+    let named_ends = |flight: &Flight| ends(flight).intersection(named.servers).len();
+    let mut flights = visible(inputs);
+    // *S1 asks the others* names only one end.
+    let most = flights.iter().map(|(_, flight)| named_ends(flight)).fold(1, u32::max);
+    let needed = if !named.servers.is_empty() && inputs.player.narrows_focus() { most } else { 0 };
+    flights.retain(|(id, flight)| {
+        let packet = &flight.packet;
+        let is_in_vain = matches!(packet, Packet::Raft(message) if world.server(message.to).is_none());
+        let is_noise = is_routine(packet, world) && !named.mentions.contains(&Mention::Heartbeat);
+        let is_named = named_ends(flight) >= needed.min(ends(flight).len());
+        flight.waits
+            || is_singled_out(*id, flight, inputs)
+            || is_named && !is_noise && !is_in_vain && !is_overtaken_no(packet, world)
+    });
+    // At a step, the newest messages get the labels. While time runs, the oldest keep theirs, which would flicker otherwise.
+    if inputs.is_arranged() {
+        flights.reverse();
+    }
+    flights
+}
+
+/// Whether a reply says that two logs don't match, which are equal by now.
+fn is_overtaken_no(packet: &Packet, world: &World) -> bool {
+    let Packet::Raft(Message { from, to, body: Body::AppendEntriesReply(reply), .. }) = packet else {
+        return false;
+    };
+    let end = |server| world.host(server).map(|host| host.log().end());
+    matches!(reply.outcome, raft::AppendOutcome::Mismatch { .. }) && end(*from) == end(*to)
+}

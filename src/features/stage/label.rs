@@ -1,0 +1,295 @@
+//! The one label of the stage, and how few of them a picture has.
+//!
+//! The focus lists the labels that it wants, the most important first. [`place`] takes them in that order until the picture is full.
+
+use raft::{ClientId, Term};
+use sim::{Endpoint, MessageId};
+
+use super::geometry::{Layout, Plate, Shape, Space, Trajectory, translate};
+use super::messages::arrow::arrow;
+use crate::features::prelude::*;
+use crate::features::shared::classes::term_class;
+use crate::ui::point::{Rect, Vector, px, vector};
+
+/// More labels can't be read at a glance.
+const MAX_LABELS: usize = 4;
+const MAX_ON_A_PHONE: usize = 2;
+const MAX_DIFFERENT: usize = 2;
+/// In em: the distance between two dots of a counter.
+const PITCH: f64 = 0.9;
+/// The room around the tip of an arrow, from which a label keeps its distance.
+const ARROWHEAD: Vector = vector(12.0, 12.0);
+
+/// A few words about one thing in the picture.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) struct Label {
+    pub(crate) anchor: Anchor,
+    pub(crate) tone: Tone,
+    /// Its words, and then shorter ones for a small picture.
+    pub(crate) forms: Vec<String>,
+    pub(crate) counter: Option<Counter>,
+}
+
+/// What a label is about.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) enum Anchor {
+    Server(ServerId),
+    /// One side of a partition.
+    Side(ServerSet),
+    Client(ClientId),
+    /// A message that has arrived, or was lost. Its arrow stays.
+    Arrow {
+        from: Endpoint,
+        to: Endpoint,
+    },
+    /// A message in flight, which carries its label along its arrow.
+    Flight {
+        id: MessageId,
+        from: Endpoint,
+        to: Endpoint,
+    },
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Tone {
+    Neutral,
+    Yes,
+    No,
+}
+
+/// A dot for each server, filled for those that count.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct Counter {
+    pub(crate) term: Term,
+    pub(crate) count: u32,
+    pub(crate) total: u32,
+}
+
+impl Anchor {
+    pub(crate) fn between(from: ServerId, to: ServerId) -> Anchor {
+        Anchor::Arrow { from: Endpoint::Server(from), to: Endpoint::Server(to) }
+    }
+
+    /// The servers that it touches.
+    pub(crate) fn servers(self) -> ServerSet {
+        let server = |end| if let Endpoint::Server(server) = end { Some(server) } else { None };
+        match self {
+            Anchor::Server(server) => ServerSet::from_iter([server]),
+            Anchor::Side(servers) => servers,
+            Anchor::Client(_) => ServerSet::EMPTY,
+            Anchor::Arrow { from, to } | Anchor::Flight { from, to, .. } => {
+                [from, to].into_iter().filter_map(server).collect()
+            }
+        }
+    }
+
+    /// The two ends of its arrow, if it has one.
+    pub(crate) fn way(self) -> Option<[Endpoint; 2]> {
+        match self {
+            Anchor::Arrow { from, to } | Anchor::Flight { from, to, .. } => Some([from, to]),
+            _ => None,
+        }
+    }
+
+    fn is_in(self, layout: &Layout) -> bool {
+        match self {
+            Anchor::Client(client) => layout.has(Endpoint::Client(client)),
+            Anchor::Arrow { from, to } | Anchor::Flight { from, to, .. } => {
+                layout.has(from) && layout.has(to)
+            }
+            Anchor::Server(_) | Anchor::Side(_) => self.servers().difference(layout.servers).is_empty(),
+        }
+    }
+}
+
+impl Tone {
+    pub(crate) fn class(self) -> Option<&'static str> {
+        match self {
+            Tone::Neutral => None,
+            Tone::Yes => Some("yes"),
+            Tone::No => Some("no"),
+        }
+    }
+
+    pub(crate) fn sign(self) -> &'static str {
+        match self {
+            Tone::Neutral => "",
+            Tone::Yes => "✓ ",
+            Tone::No => "✕ ",
+        }
+    }
+}
+
+impl Label {
+    pub(crate) fn new(anchor: Anchor, tone: Tone, words: String) -> Label {
+        Label { anchor, tone, forms: vec![words], counter: None }
+    }
+
+    pub(crate) fn at(server: ServerId, tone: Tone, words: String) -> Label {
+        Label::new(Anchor::Server(server), tone, words)
+    }
+
+    /// Adds a shorter form.
+    pub(crate) fn or(mut self, words: impl Into<Option<String>>) -> Label {
+        self.forms.extend(words.into());
+        self
+    }
+
+    /// Its plates, the largest first. A counter gives up its dots last.
+    fn plates(&self, layout: Layout) -> Vec<Plate> {
+        let mut plates = Vec::new();
+        if let Some(counter) = self.counter {
+            let dots = (f64::from(counter.total) + 0.9) * PITCH * layout.font_size;
+            plates.extend(self.forms.iter().map(|words| Plate::line(words, layout).indented(dots)));
+        }
+        plates.extend(self.forms.iter().map(|words| Plate::line([self.tone.sign(), words].concat(), layout)));
+        plates
+    }
+
+    fn draw(&self, plate: &Plate, at: Vector, rim_of: Option<ServerId>, em: f64) -> Html {
+        let class = classes!(
+            "plate",
+            "tag",
+            self.tone.class(),
+            rim_of.map(|_| "on-rim"),
+            self.counter.map(|counter| classes!("tally", term_class(counter.term)))
+        );
+        let dots =
+            self.counter.filter(|_| plate.indent > 0.0).map(|counter| counter.draw(-plate.size.x / 2.0, em));
+        // Screen readers get the same facts from the headline, the servers and the links.
+        html! { <g {class} data-rim-of={rim_of.map(|server| server.number().to_string())} transform={translate(at)} aria-hidden="true">{ plate.draw() }{ dots }</g> }
+    }
+}
+
+impl Counter {
+    /// The dots, with a stroke after the majority.
+    fn draw(self, left: f64, em: f64) -> Html {
+        let majority = self.total / 2 + 1;
+        let x = |dot: f64| left + (1.1 + dot) * PITCH * em;
+        let dot = |index: u32| {
+            let shift = if index < majority { 0.0 } else { 0.4 };
+            html! { <circle class={classes!("pip", (index < self.count).then_some("yes"))} r={px(0.33 * em)} cx={px(x(f64::from(index) + shift))} /> }
+        };
+        let stroke = format!("M{}v{}", vector(x(f64::from(majority) - 0.3), -em / 2.0), px(em));
+        html! { <>{ for (0..self.total).map(dot) }<path class="bar" d={stroke} /></> }
+    }
+}
+
+/// The labels that a picture has.
+#[derive(Clone, PartialEq, Default)]
+pub(crate) struct Placed {
+    pub(crate) labels: Vec<Html>,
+    /// Their arrows, and the short lines to their servers.
+    pub(crate) lines: Vec<Html>,
+    /// The messages that carry a label.
+    pub(crate) flights: Vec<(MessageId, Plate)>,
+}
+
+/// How close to other things a label may come.
+#[derive(Clone, Copy, PartialEq)]
+enum Fit {
+    /// It keeps its distance. Unless it is on its own arrow, it is outside the ring, and covers no wire and no tear.
+    Clear,
+    /// It only covers no server and no other label.
+    Tight,
+    /// It reaches over the rim of its own server, because the picture has no other room.
+    OnRim,
+}
+
+/// Places the first labels that find room. Those of a sentence that `must_show` its subject move closer in a cramped picture.
+pub(crate) fn place(labels: &[Label], must_show: bool, space: &mut Space) -> Placed {
+    let layout = space.layout;
+    let max = if layout.is_phone { MAX_ON_A_PHONE } else { MAX_LABELS };
+    let fits = match (must_show, layout.shape) {
+        (false, _) => &[Fit::Clear][..],
+        (true, Shape::Ring) => &[Fit::Clear, Fit::Tight],
+        (true, _) => &[Fit::Clear, Fit::Tight, Fit::OnRim],
+    };
+
+    let mut placed = Placed::default();
+    // Each different label, with the form that has found room. Its twins take the same form.
+    let mut different: Vec<(&String, Plate)> = Vec::new();
+    // A message keeps other labels off its way, but takes its own place only in each frame.
+    let mut crowded = space.clone();
+    for label in labels.iter().filter(|label| label.anchor.is_in(&layout)) {
+        let twin =
+            different.iter().find(|(words, _)| **words == label.forms[0]).map(|(_, plate)| plate.clone());
+        let is_new = twin.is_none();
+        let is_full = placed.labels.len() + placed.flights.len() == max;
+        if is_new && (is_full || different.len() == MAX_DIFFERENT) {
+            continue;
+        }
+        // One label explains all arrows that have the same words.
+        if let Anchor::Arrow { from, to } = label.anchor {
+            placed.lines.push(arrow(label.tone.class(), layout.arrow(from, to)));
+        }
+        if let Some([from, to]) = label.anchor.way().filter(|_| !must_show) {
+            let head = Rect::new(layout.arrow(from, to).end, ARROWHEAD);
+            crowded.reserve(head);
+            space.reserve(head);
+        }
+        let plates =
+            if is_full { Vec::new() } else { twin.map_or_else(|| label.plates(layout), |plate| vec![plate]) };
+        let found = fits.iter().find_map(|fit| {
+            plates.iter().find_map(|plate| {
+                Some((plate, *fit, find_room(label.anchor, plate.size, *fit, &mut crowded)?))
+            })
+        });
+        let Some((plate, fit, (at, server))) = found else { continue };
+        different.extend(is_new.then(|| (&label.forms[0], plate.clone())));
+        if let (Anchor::Flight { id, .. }, None) = (label.anchor, server) {
+            placed.flights.push((id, plate.clone()));
+            continue;
+        }
+        let area = Rect::new(at, plate.size);
+        space.reserve(area);
+        placed.labels.push(label.draw(plate, at, server.filter(|_| fit == Fit::OnRim), layout.font_size));
+        if let Some(center) = server.map(|server| layout.position(server)) {
+            let end = area.inflated(-layout.clearance()).nearest(center);
+            placed
+                .lines
+                .push(html! { <path class="pointer" d={Trajectory::between(center, end, 0.0).path()} /> });
+        }
+    }
+    placed
+}
+
+/// Takes a place for a label. Returns its center, and the server that it stands beside.
+fn find_room(
+    anchor: Anchor,
+    size: Vector,
+    fit: Fit,
+    space: &mut Space,
+) -> Option<(Vector, Option<ServerId>)> {
+    let layout = space.layout;
+    let size = if fit == Fit::Clear { layout.with_clearance(size) } else { size };
+    let at_server = |server, space: &mut Space| {
+        let at = match fit {
+            Fit::OnRim => space.on_rim(server, size),
+            Fit::Tight => space.beside(server, size),
+            Fit::Clear => space.outside(server, size),
+        };
+        Some((at?, Some(server)))
+    };
+    match anchor {
+        Anchor::Server(_) | Anchor::Side(_) => {
+            anchor.servers().iter().find_map(|server| at_server(server, space))
+        }
+        Anchor::Client(client) => Some((space.beside_client(client, size)?, None)),
+        Anchor::Flight { from, to, .. } => {
+            space.on(layout.way(from, to), size).map(|at| (at, None)).or_else(|| match from {
+                // Its link is too short for words.
+                Endpoint::Server(sender) if fit != Fit::Clear => at_server(sender, space),
+                _ => None,
+            })
+        }
+        Anchor::Arrow { from, to } => {
+            space.on(layout.arrow(from, to), size).map(|at| (at, None)).or_else(|| match (from, to) {
+                (Endpoint::Client(client), _) | (_, Endpoint::Client(client)) => {
+                    Some((space.beside_client(client, size)?, None))
+                }
+                (Endpoint::Server(sender), _) => at_server(sender, space),
+            })
+        }
+    }
+}
