@@ -57,7 +57,9 @@ const BODY: &str = "menu-body";
 /// the page.
 fn menu_of(event: &Event) -> Option<(Element, Element)> {
     let target: Element = event.target()?.dyn_into().ok()?;
-    Some((target.closest("details").ok()??, target))
+    // A choice can remove its own button, but the event remembers its path.
+    let mut path = event.composed_path().into_iter().filter_map(|node| node.dyn_into::<Element>().ok());
+    Some((path.find(|element| element.tag_name() == "DETAILS")?, target))
 }
 
 /// After a click the focus goes to the content, because the space bar would close the menu from its name.

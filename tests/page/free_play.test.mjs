@@ -187,6 +187,22 @@ test("choosing an episode goes there, and one click returns to the present", asy
   await holds(page, (state, now_us) => state.playing && state.now_us >= now_us, now_us);
 });
 
+test("an episode stays in sight when it opens in a long list, and More closes after Present", async () => {
+  const page = await play(LAPTOP);
+  for (let write = 0; write < 9; write++) {
+    await control(page, "send").click();
+    await says(page, "is committed");
+  }
+  const row = page.locator(".account .episode-list > li > button").nth(1);
+  await row.press("Enter");
+  await page.locator(".to-present").waitFor();
+  assert.ok((await row.boundingBox()).y >= (await page.locator(".account .episodes").boundingBox()).y - 1);
+  await page.getByText("More", { exact: true }).click();
+  await control(page, "present").click();
+  await page.locator(".frame.present").waitFor();
+  assert.equal(await page.locator(".menu[open]").count(), 0);
+});
+
 test("a phone has at most ten controls outside the picture and the logs, whether time runs or not", async () => {
   const page = await play(PHONE);
   const controls = page.locator(":is(a, button, select, summary, [role=slider], [role=button]):not(.stage *, .logs *, .skip *):visible");

@@ -4,9 +4,12 @@
 
 use player::account::words::Voice;
 use player::account::{Account, Episode, KeyMoment, Kind, Milestone};
+use web_sys::{Element, MouseEvent};
+use yew::TargetCast;
 
 use super::classes::term_class;
 use crate::features::prelude::*;
+use crate::platform::scroll;
 use crate::ui::keyed;
 
 /// How many key moments an open episode has in the brief list.
@@ -62,7 +65,7 @@ impl EpisodeList<'_> {
         let rows = order.map(|index| episodes[index]).map(|episode| {
             keyed(episode.number, draw_row, self.row(episode, account, subject == Some(episode.number)))
         });
-        html! { <ol class="episode-list" aria-label={translated("What happened, oldest first")}>{ for rows }</ol> }
+        html! { <ol class="episode-list" onclick={keep_choice_in_sight} aria-label={translated("What happened, oldest first")}>{ for rows }</ol> }
     }
 
     fn allowed(&self, command: Command) -> Option<Command> {
@@ -114,6 +117,16 @@ impl EpisodeList<'_> {
                 { (self.footer)(episode, account) }
             </>
         }
+    }
+}
+
+/// The list grows upward, so a row that opens can push itself out of sight.
+fn keep_choice_in_sight(event: MouseEvent) {
+    let row = event
+        .target_dyn_into::<Element>()
+        .and_then(|target| target.closest(".episode-list > li > button").ok()?);
+    if let Some(list) = row.and_then(|row| row.closest(".episodes").ok()?) {
+        scroll::reveal(&list, ".episode-list > [aria-current] > button");
     }
 }
 
