@@ -39,7 +39,7 @@ const STRONG: Paint = Paint("--strong-line", "#868a93");
 const BAD: Paint = Paint("--bad", "#b3261e");
 /// As everywhere on the page.
 const TERMS: [Paint; 8] = [
-    Paint("--t8", "#a48af0"),
+    Paint("--t8", "#7a4fd0"),
     Paint("--t1", "#56b4e9"),
     Paint("--t2", "#e69f00"),
     Paint("--t3", "#009e73"),
@@ -55,7 +55,8 @@ fn paint_of(term: Option<u64>) -> Paint {
 
 /// The color of text on a term's color.
 fn paint_on(term: Option<u64>) -> Paint {
-    if paint_of(term) == TERMS[5] { Paint("--on-dark", "#fff") } else { Paint("--on", "#10151d") }
+    let is_dark = [TERMS[0], TERMS[5]].contains(&paint_of(term));
+    if is_dark { Paint("--on-dark", "#fff") } else { Paint("--on", "#10151d") }
 }
 
 /// The time that a picture shows.
