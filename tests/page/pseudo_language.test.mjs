@@ -165,16 +165,13 @@ const behavior = (page, lesson) =>
     for (await window.ruler.open(lesson); ; await window.ruler.step()) {
       const elements = [
         ...playground.shadowRoot.querySelectorAll(
-          ".app :is([class], [data-control]):not(.word, .word *, .plate:not(.msg), .plate:not(.msg) *, .msg .foot, .pointer, .trail, .trail *)",
+          ".app :is([class], [data-control]):not(.word, .word *, .plate:not(.msg), .plate *, .pointer, .trail, .trail *)",
         ),
       ];
-      // A message without room for its words is a dot, in a lower layer and without a cell's foot.
+      // A message without room for its words is a dot, in a lower layer and without an arrow.
       const message = (one) => Number(one.closest(".msg")?.dataset.message ?? -1);
       elements.sort((one, other) => message(one) - message(other));
-      // The label “timer” goes to a server with room for it, and brightens that timer. An arrow is drawn if its label has room,
-      // and no message has words on its link.
-      const classes = (one) =>
-        one.matches(".deadline") ? ["deadline"] : [...one.classList].filter((name) => !["long", "taught"].includes(name));
+      const classes = (one) => [...one.classList].filter((name) => !["long", "tag"].includes(name));
       steps.push([playground.state.digest, ...elements.map((one) => `${classes(one)} ${one.dataset.control}`)]);
       if (window.ruler.isOver()) return steps;
     }
