@@ -62,7 +62,6 @@ pub struct State {
     seated_by: Vec<ServerSet>,
     /// Whether seats have changed since the room for the servers has.
     glides: bool,
-
     /// The message that the visitor dropped last, and on which branch.
     dropped: Option<(Dropped, BranchId)>,
 }

@@ -73,7 +73,6 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
         (Some(first), _) => ("broken", format!("✕ {}", first.short)),
         (None, _) if let Some((short, _)) = doubt => ("unread", short.to_owned()),
         (None, Some(_)) => ("safe", tr!("✓ safe so far")),
-
         (None, None) => ("safe", tr!("✓ safe")),
     };
     let name = html! {

@@ -329,7 +329,6 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
             },
             machine: Some(log.machine.clone()),
             deleted,
-
             progress: log.progress,
             is_plain: now.is_plain,
             side: if has_letters { now.side(log).map(|side| char::from(b'A' + side as u8)) } else { None },

@@ -174,7 +174,6 @@ impl Table {
                     .server()
                     .filter(|_| !player.hides_commits() && !is_plain)
                     .map(|_| machine(host, player.names())),
-
                 snapshot: player.names().snapshot(host),
                 harmed: host.disk().corrupt().map(|index| index.0).or_else(|| harmed(host, player)),
                 is_plain,

@@ -98,7 +98,6 @@ pub(super) fn with_clients(needs: Needs, inputs: StageInputs<'_>) -> Needs {
     Needs {
         clients,
         has_column: has_task || 0 < clients.len(),
-
         keeps_clients: !inputs.player.is_free() || inputs.is_figure_step,
         ..needs
     }
@@ -360,7 +359,6 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
     let line = |class, words, em| fitted_line(class, words, below(em), layout.font_size, room);
     let (name, result) = match (style, outcome) {
         (ClientStyle::Name, _) => (name + outcome.sign(), Html::default()),
-
         (_, Outcome::Ticket | Outcome::VoidTicket) => (name, ticket(words, below(STATUS), room, layout)),
         _ => (name, line("outcome", words, STATUS)),
     };

@@ -69,7 +69,6 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) visitor: Option<ClientId>,
     /// Whether each tap is a request of *You*, who shows the latest one.
     pub(crate) sends_taps: bool,
-
     /// Whether a partition has buttons that heal it.
     pub(crate) offers_healing: bool,
     /// Whether each crashed server has a button that restarts it.
@@ -78,7 +77,6 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) has_timers: bool,
     /// Whether timers are drawn even if a task has made them too long to wait for.
     pub(crate) has_long_timers: bool,
-
     pub(crate) has_delays: bool,
     /// The region of each server, in a run of a plan.
     pub(crate) sites: &'a [String],
@@ -92,7 +90,6 @@ pub(crate) struct StageInputs<'a> {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Contents {
     Term,
-
     /// Its latest values as cells, for beginners who see no logs.
     Cells,
     /// Its latest safe value, on the start page.
@@ -167,13 +164,11 @@ impl<'a> StageInputs<'a> {
                 .then_some(player.request.client),
             has_clients: true,
             sends_taps: false,
-
             offers_healing: false,
             has_long_timers: false,
             offers_restart: false,
             links: LinkUse::None,
             has_timers: true,
-
             has_delays: true,
             sites: &[],
             size: None,
@@ -249,7 +244,6 @@ impl<'a> StageInputs<'a> {
             links,
             has_long_timers: has_tools || sight.is_some(),
             has_timers: has_timers(player, screen) || sight.is_some(),
-
             has_delays: screen.draws(Symbol::Delays, player),
             sites: &screen.tools.sites,
             size: state.size,

@@ -71,7 +71,6 @@ pub(crate) struct PictureView {
     losses: Vec<LossView>,
     flows: String,
     chain: Html,
-
     /// The lengths of the timers.
     lengths: Html,
 }

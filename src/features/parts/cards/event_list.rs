@@ -44,7 +44,6 @@ impl CommandHandler<State> for Command {
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Explain(moment, number) => player.go_and_explain(moment, number),
-
             Command::ListEvents(first, last) => {
                 screen.filter = Filter { lists_events: true, span: Some((first, last)), ..Filter::default() };
 

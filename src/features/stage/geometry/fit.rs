@@ -52,7 +52,6 @@ pub(crate) struct Needs {
     pub(crate) has_column: bool,
     /// Whether a lesson speaks of the clients, so that they stay as long as the servers can be tapped.
     pub(crate) keeps_clients: bool,
-
     /// Whether each server has a label.
     pub(crate) has_labels: bool,
     /// How much everything is enlarged at least.

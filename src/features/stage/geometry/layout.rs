@@ -111,7 +111,6 @@ impl ClientStyle {
     pub(super) fn height(self, font_size: f64) -> f64 {
         match self {
             ClientStyle::Figure | ClientStyle::Words => 2.0 * self.face() + CLIENT_WORDS * font_size,
-
             ClientStyle::Name => plate_height(font_size),
         }
     }
@@ -175,7 +174,6 @@ impl Layout {
     }
 
     /// The distance from a point to the nearest center of these servers.
-    #[cfg(test)]
     pub(crate) fn distance(&self, from: Vector, servers: ServerSet) -> f64 {
         servers.iter().map(|server| self.position(server).distance(from)).fold(f64::MAX, f64::min)
     }

@@ -22,7 +22,6 @@ pub(crate) struct Placement {
     pub(crate) way: Trajectory,
     /// Its position, or where it starts if the browser moves it.
     pub(crate) position: Vector,
-
     /// If the browser moves it: some times of the document timeline, each with the part of the way that lies behind it then.
     schedule: Vec<(f64, u64)>,
 }
@@ -170,7 +169,10 @@ pub(crate) fn place(
             // On a crowded link, dots lie on each other.
             let placement = placer.fit(id, flight, way, None).or_else(|| {
                 let part = placer.bare.along(way, DOT, progress(now, inputs, id, flight));
-                Some(Placement::still(way, part.or(stands_out.then_some(500))?))
+                // In a flat row, no place is free, but there is most room between two servers.
+                let room = |part: &u64| layout.distance(way.at(*part), layout.servers) as u64;
+                let roomiest = || (250..=750).step_by(25).max_by_key(room).filter(|_| stands_out);
+                Some(Placement::still(way, part.or_else(roomiest)?))
             });
             let look = if stands_out || flight.waits || in_focus.contains(&id) {
                 Look::Dot { heading: way.heading() }

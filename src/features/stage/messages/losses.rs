@@ -16,10 +16,8 @@ use crate::ui::point::Vector;
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct LossView {
     pub(crate) id: MessageId,
-
     at: Vector,
     plate: Plate,
-
     /// Its age, in tenths of the time that it is visible.
     age: u64,
 }

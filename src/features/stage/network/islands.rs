@@ -31,7 +31,6 @@ struct Band {
 pub(crate) struct PartitionView {
     /// The islands and the tears between them, below everything else.
     pub(crate) ground: Html,
-
     pub(crate) buttons: Vec<Offer>,
     /// Points along the tears.
     pub(crate) tears: Vec<Vector>,
