@@ -60,8 +60,9 @@ for (const [what, path, limit, done] of [
   ],
   ["the first exercise of Write Raft with its servers", "?write=1", 1_090, (page) => page.locator(".servers.loaded").waitFor()],
 ]) {
-  test(`${what} takes at most ${limit} KB`, async () => {
+  test(`${what} takes at most ${limit} KB`, async (t) => {
     const [kilobytes, files] = await download(path, done);
+    t.diagnostic(`${Math.round(kilobytes)} KB`);
     assert.ok(300 < kilobytes && kilobytes <= limit, `${Math.round(kilobytes)} KB in ${files}`);
   });
 }
