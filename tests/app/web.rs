@@ -19,7 +19,7 @@ const MODULES: &[(&str, &str)] = modules! {
     "site": "protocol.js",
     "element/program": "addresses.js" "import.js" "version.js",
     "language": "translated.js" "languages.js",
-    "site": "font-faces.js" "fonts.js" "mark.js" "navigation.js",
+    "site": "font-faces.js" "fonts.js" "mark.js" "overlays.js" "navigation.js",
     "element": "facade.js" "screens.js" "setting-names.js" "settings.js" "sight.js" "manners.js" "held-events.js",
     "element": "loader.js" "machine-translation.js" "own-page.js" "print-link.js" "printing.js" "saved-sessions.js" "views.js",
     "element": "printed-steps.js" "silence.js" "failure-screens.js" "run.js" "playground-run.js" "write-run.js" "controller.js",
