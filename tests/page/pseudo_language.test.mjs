@@ -165,7 +165,7 @@ const behavior = (page, lesson) =>
     for (await window.ruler.open(lesson); ; await window.ruler.step()) {
       const elements = [
         ...playground.shadowRoot.querySelectorAll(
-          ".app :is([class], [data-control]):not(.word, .word *, .plate:not(.msg), .plate *, .pointer, .trail, .trail *)",
+          ".app :is([class], [data-control]):not(.word, .word *, .plate:not(.msg), .plate *, .server .status, .pointer, .trail, .trail *)",
         ),
       ];
       // A message without room for its words is a dot, in a lower layer and without an arrow.
