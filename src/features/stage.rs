@@ -18,7 +18,6 @@ mod messages;
 mod network;
 mod picture;
 mod servers;
-
 mod still;
 
 use player::Dropped;

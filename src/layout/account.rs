@@ -1,4 +1,4 @@
-//! *What happened*, beside the cluster in free play. The bar is its heading (`www/styles/panels/account.css`).
+//! *What happened*, beside the cluster in free play. The bar is its heading (`www/styles/panels/cluster.css`).
 
 use player::account::{Account, Episode};
 

@@ -75,7 +75,7 @@ fn more(cx: &ViewContext, on: &Callback<Command>) -> Html {
             { for items }
             // On a phone, this menu has the place of the site's (www/site/navigation.js).
             if cx.screen.location.site.is_some() && !cx.player.is_presenting {
-                <button type="button" class="site-menu">{ translated("Share, help and other pages") }{ draw::icon(icon::FORWARD) }</button>
+                <button type="button" class="site-menu">{ translated("Sharing, help and other pages") }{ draw::icon(icon::FORWARD) }</button>
             }
         </>
     };

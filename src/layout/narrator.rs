@@ -170,7 +170,7 @@ fn draw_calm(
                 { detail }
                 if let Some(next) = next {
                     { language::gap() }
-                    <button type="button" class="next-try" onclick={click(tries::Command::Toggle, on)}>{ tr!("Try next: {next}") }</button>
+                    <button type="button" class="next-try" onclick={click(tries::Command::Toggle, on)}>{ tr!("Try this: {next}") }</button>
                 }
             </p>
         </div>

@@ -88,8 +88,10 @@ impl Named {
             }
             is_range = word == "to";
         }
-        let spaced = format!(" {}", text.to_ascii_lowercase());
-        let is_mentioned = |words: &str| words.split(',').any(|word| spaced.contains(&format!(" {word}")));
+        let lowercase = text.to_ascii_lowercase();
+        let begins_word = |(start, _): (usize, &str)| start == 0 || lowercase[..start].ends_with(' ');
+        let is_mentioned =
+            |words: &str| words.split(',').any(|word| lowercase.match_indices(word).any(begins_word));
         self.mentions
             .extend(MENTIONS.iter().filter(|(_, words)| is_mentioned(words)).map(|(mention, _)| mention));
         self.servers = self.servers.union(named);

@@ -303,9 +303,7 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
         let is_known = viewer.is_none_or(|viewer| viewer.host.id() == log.host.id());
         if is_known { log.deleted(old) } else { None }
     };
-    let deleted: Vec<Option<Deletion>> = now.logs.iter().map(deleted_in).collect();
-
-    let row = |(log, deleted): (&Log, Option<Deletion>)| {
+    let row = |log: &Log| {
         let Log { host, base, .. } = log;
         let known = sight.map(|sight| KnownLog::of(host.id(), sight));
         let cell = |column: &Column| {
@@ -328,14 +326,14 @@ fn rows(steps: &[&StillLogs], step: usize, columns: &[Column], is_alone: bool) -
                 None => host.status(),
             },
             machine: Some(log.machine.clone()),
-            deleted,
+            deleted: deleted_in(log),
             progress: log.progress,
             is_plain: now.is_plain,
             side: if has_letters { now.side(log).map(|side| char::from(b'A' + side as u8)) } else { None },
             ..Row::empty(host, *base)
         })
     };
-    now.logs.iter().zip(deleted).map(row).collect()
+    now.logs.iter().map(row).collect()
 }
 
 /// The logs for a reader who can't see them. Equal ones are told once.

@@ -27,11 +27,13 @@ const SYMBOLS: [Symbol; 7] = [
     (translatable("An entry travels as the cell that it will become."), |player| {
         draw_flight(player, Kind::Entry)
     }),
-    (translatable("A message has a label if the sentence above the picture is about it."), |player| {
+    (translatable("Labels mark the messages that the text above the picture describes."), |player| {
         draw_flight(player, Kind::Request)
     }),
     (
-        translatable("Other messages are dots. Click one to see its name and its fields in the paper."),
+        translatable(
+            "Other messages are dots. Click one to see its fields and what the Raft paper calls it.",
+        ),
         |player| draw_flight(player, Kind::Yes),
     ),
 ];

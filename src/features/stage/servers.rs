@@ -8,5 +8,4 @@ pub(super) mod news;
 pub(super) mod offers;
 pub(crate) mod plain;
 pub(super) mod server;
-
 pub(crate) mod timers;

@@ -2,7 +2,6 @@
 //! where it splits off.
 
 mod label;
-
 mod rows;
 mod scale;
 mod spans;

@@ -49,7 +49,7 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
         (
             "one-write",
             "Request 284799-357472",
-            "Your write x←1 is committed. S3 knew that a majority had stored it: 2 of 3 servers. The answer came after 73 ms.",
+            "Your write x←1 is committed. S3 knew that a majority (2 of 3 servers) had stored it. The answer came after 73 ms.",
         ),
         (
             "timeout-beside-leader",
@@ -69,7 +69,7 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
         (
             "tie",
             "Election 325505-577804",
-            "S1 won term 3, after 252 ms without a working leader. Term 2 was a tie. After that, the random timer of S1 ran out first.",
+            "S1 won term 3, after 252 ms without a working leader. The votes were split in term 2. Then S1's random timer ran out first.",
         ),
         (
             "stale-candidate",
@@ -80,7 +80,7 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
             "nobody-can-win",
             "Request 284799-358385, Election 358385-",
             "Nobody can win an election until a link heals. S1 lacks entry 1, so its log is too old to win. \
-             None of S2, S3, S4 and S5 can reach more than 2 of 5 servers. So far: 15 attempts in 1,000 ms.",
+             S2, S3, S4 and S5 can each reach at most 2 of 5 servers. So far: 15 attempts in 1,000 ms.",
         ),
         (
             "check-quorum",
@@ -216,7 +216,8 @@ fn the_facts_explain_a_late_copy_and_never_give_a_later_win_as_a_cause() {
         .collect::<Vec<_>>()
         .join(" ");
     assert!(
-        facts.contains("The first copy left") && facts.contains("Cause: another server began an election."),
+        facts.contains("The leader appended the entry and first sent it")
+            && facts.contains("Cause: another server began an election."),
         "{facts}"
     );
     assert!(!facts.contains("Cause: S1 won"), "{facts}");

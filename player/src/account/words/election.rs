@@ -79,7 +79,7 @@ impl Speaker<'_> {
         } else if let Some(round) = tie
             && was_first_to_time_out
         {
-            tr!("Term {} was a tie. After that, the random timer of {leader} ran out first.", round.term)
+            tr!("The votes were split in term {}. Then {leader}'s random timer ran out first.", round.term)
         } else if let Some(round) = tie {
             tr!("Term {} was a tie. After that, {leader} got a majority in a new term.", round.term)
         } else if let (Some(deposed), Some(candidate)) = (election.deposed, election.deaf_candidate) {
@@ -263,7 +263,7 @@ fn sentence_of(group: &[Hindrance], world: &World) -> Option<String> {
     Some(match obstacle {
         Obstacle::LogBehind { .. } if group.len() > 1 => tr!("The logs of {names} are too old to win."),
         Obstacle::TooFew { reached, voters } if group.len() > 1 && 2 * reached <= voters => {
-            tr!("None of {names} can reach more than {}.", share(reached, voters, world))
+            tr!("{names} can each reach at most {}.", share(reached, voters, world))
         }
         _ => obstacle_of(server, obstacle, world),
     })

@@ -78,7 +78,7 @@ impl Episode {
         };
         let appended = time_of(|reason| matches!(reason, Reason::AppendedCommand { .. }))?;
         let delay = time_of(|reason| matches!(reason, Reason::SentEntries { .. }))?.since(appended);
-        (delay.as_millis() > 0).then(|| tr!("The first copy left {} after the entry was appended. By default, a leader waits for a follower's previous reply before it sends more.", duration(delay)))
+        (delay.as_millis() > 0).then(|| tr!("The leader appended the entry and first sent it {} later. By default, a leader waits for a follower to reply before it sends that follower more.", duration(delay)))
     }
 
     /// One sentence about one of its key moments.
@@ -130,7 +130,7 @@ fn about_request(request: &Request, server: ServerId, reason: Reason) -> Option<
 fn of_election(election: &Election, run: &Experiment) -> Vec<String> {
     let leaderless = election.leaderless(run.end().at);
     let mut facts = vec![match leaderless.as_micros() {
-        0 => tr!("No time has passed without a working leader."),
+        0 => tr!("There was a working leader the whole time."),
         _ => tr!("For {}, no leader could reach a majority.", duration(leaderless)),
     }];
     if election.campaigns > 1 {

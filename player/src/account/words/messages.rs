@@ -20,7 +20,7 @@ impl MessageCounts {
         let kinds = MessageKind::ALL.map(|kind| (kind.plural(), self.of(kind)));
         let losses = [
             (translated("Lost on the way"), self.lost),
-            (translated("Of those, dropped by hand"), self.dropped),
+            (translated("Lost because they were dropped manually"), self.dropped),
         ];
         let counts = kinds.into_iter().chain(losses).filter(|(_, count)| *count > 0);
         let of_server = |server| {
@@ -58,12 +58,12 @@ impl MessageKind {
             MessageKind::VoteRequest => "Requests for a vote (RequestVote)",
             MessageKind::VoteReply => "Replies to vote requests",
             MessageKind::Entries => "AppendEntries with entries",
-            MessageKind::EntriesReply => "Replies that confirm entries or refuse",
+            MessageKind::EntriesReply => "Replies that accept or reject entries",
             MessageKind::Heartbeat => "Heartbeats",
-            MessageKind::HeartbeatReply => "Replies that confirm nothing new",
+            MessageKind::HeartbeatReply => "Replies that don't confirm any new entries",
             MessageKind::Snapshot => "Parts of a snapshot (InstallSnapshot)",
             MessageKind::SnapshotReply => "Replies to snapshots",
-            MessageKind::Handover => "Requests to take over (TimeoutNow)",
+            MessageKind::Handover => "Requests for a follower to take over (TimeoutNow)",
             MessageKind::Request => "Requests from clients",
             MessageKind::Answer => "Answers to clients",
         }))

@@ -180,7 +180,10 @@ pub(super) fn step_down(leader: ServerId, term: Term, reason: Reason, message: O
     match reason {
         Reason::HigherTerm { from, new, .. } if let Some(message) = message => Words::new(
             tr!("{leader} saw a higher term, and stepped down."),
-            tr!("It was leading term {term} when the {} from {from} brought term {new}.", message.name()),
+            tr!(
+                "It was the leader in term {term}. Then it saw term {new} in the {} from {from}.",
+                message.name()
+            ),
         ),
         Reason::LostQuorum { .. } => Words::new(
             tr!("{leader} stepped down, because it couldn't hear a majority."),

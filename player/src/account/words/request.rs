@@ -161,7 +161,11 @@ impl Speaker<'_> {
         if voters == 1 {
             tr!("A single server is its own majority.")
         } else if 2 * count > voters {
-            tr!("{} knew that a majority had stored it: {}.", commit.leader, share(count, voters, self.world))
+            tr!(
+                "{} knew that a majority ({}) had stored it.",
+                commit.leader,
+                share(count, voters, self.world)
+            )
         } else {
             tr!("{} committed it with copies on only {}.", commit.leader, share(count, voters, self.world))
         }
@@ -189,7 +193,9 @@ fn how_confirmed(request: &Request) -> String {
         Some(Confirmation::Replies(followers)) if !followers.is_empty() => {
             tr!("First, {} confirmed that it still leads.", servers(followers))
         }
-        Some(Confirmation::Lease) => tr!("Its lease was still valid, so it asked no follower."),
+        Some(Confirmation::Lease) => {
+            tr!("Its lease was still valid, so it didn't have to check with the followers.")
+        }
         Some(Confirmation::Skipped) => tr!("It didn't check that it still leads."),
         Some(Confirmation::Replies(_)) | None => String::new(),
     }

@@ -82,7 +82,7 @@ fn check(feat: Feat, words: &str) {
 
 #[test]
 fn a_write_is_committed() {
-    check(Feat::Commit, "a majority had stored it: 3 of 5 servers");
+    check(Feat::Commit, "a majority (3 of 5 servers) had stored it");
 }
 
 #[test]

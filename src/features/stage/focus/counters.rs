@@ -37,8 +37,7 @@ pub(super) fn of_candidates(among: ServerSet, world: &World) -> Vec<Label> {
 fn of_candidate(host: &Host) -> Option<Label> {
     let Role::Candidate(candidate) = host.server()?.role() else { return None };
     let members = host.membership();
-    // Its own vote counts from the start, although it is still on its way to the disk.
-    let granted = candidate.granted().union(ServerSet::from_iter([host.id()]));
+    let granted = description::supporters(host.id(), candidate);
     Some(match player::servers::halves(granted, members) {
         Some(halves) => Label::at(host.id(), Tone::Neutral, text::halves(halves).join(translated(", ")))
             .or(description::votes(granted.len(), candidate.is_pre_vote())),

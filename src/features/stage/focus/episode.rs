@@ -117,9 +117,9 @@ fn stepped_down(server: ServerId, world: &World) -> Option<Label> {
 fn hindrance(&Hindrance { server, obstacle }: &Hindrance) -> Option<Label> {
     let no = |words| Label::at(server, Tone::No, words);
     Some(match obstacle {
-        Obstacle::TooFew { reached: 1, .. } => no(tr!("Reaches nobody")).or(tr!("Alone")),
+        Obstacle::TooFew { reached: 1, .. } => no(tr!("Can't reach anyone")).or(tr!("Isolated")),
         Obstacle::TooFew { reached, voters } => {
-            no(tr!("Reaches {reached} of {voters}")).or(tr!("{} of {}", reached, voters))
+            no(tr!("Can reach {reached} of {voters}")).or(tr!("{} of {}", reached, voters))
         }
         Obstacle::LogBehind { .. } => no(tr!("Its log is behind")).or(text::capitalize(&tr!("log behind"))),
         Obstacle::Ignored => no(tr!("Ignored")),
@@ -171,7 +171,7 @@ fn of_open_election(outlook: &Outlook, inputs: StageInputs<'_>) -> Vec<Label> {
         let first = timers::running(inputs)
             .filter(|(host, _)| outlook.able.contains(host.id()))
             .min_by_key(|(_, timer)| timer.left);
-        labels.extend(first.map(|(host, _)| Label::at(host.id(), Tone::Neutral, tr!("Shortest timer"))));
+        labels.extend(first.map(|(host, _)| Label::at(host.id(), Tone::Neutral, tr!("Times out first"))));
     }
     labels
 }

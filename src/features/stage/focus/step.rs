@@ -82,12 +82,12 @@ fn candidates(
     let tags = |tone, words: String, has_it: &dyn Fn(&Host) -> bool| {
         of_hosts(&|host| has_it(host).then(|| Label::at(host.id(), tone, text::capitalize(&words))))
     };
-    let in_flight = |shown: Shown| {
-        flights
-            .iter()
-            .filter(|(_, flight)| when_shown(flight, inputs) == shown)
-            .map(|(id, flight)| of_flight(*id, flight, named, inputs))
-            .collect()
+    let flying: Vec<(Shown, Label)> = flights
+        .iter()
+        .map(|(id, flight)| (when_shown(flight, inputs), of_flight(*id, flight, named, inputs)))
+        .collect();
+    let in_flight = |wanted: Shown| {
+        flying.iter().filter(|(shown, _)| *shown == wanted).map(|(_, label)| label.clone()).collect()
     };
     let mut all = Vec::new();
     let mut add =

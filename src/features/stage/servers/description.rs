@@ -155,10 +155,7 @@ pub(super) fn label(host: &Host, standing: Standing, inputs: StageInputs<'_>) ->
     if let Some(Role::Candidate(candidate)) = role(host)
         && inputs.has_counts
     {
-        parts.push(votes(
-            candidate.granted().union(ServerSet::from_iter([id])).len(),
-            candidate.is_pre_vote(),
-        ));
+        parts.push(votes(supporters(id, candidate).len(), candidate.is_pre_vote()));
     }
     parts.extend(lease(world, host).map(|_| tr!("has a lease")));
     parts.extend((is_cut_off(world, id) && inputs.alone.is_none()).then(|| tr!("cut off")));
@@ -176,6 +173,11 @@ pub(super) fn label(host: &Host, standing: Standing, inputs: StageInputs<'_>) ->
         parts.push(tr!("committed {}", server.state().commit_index()));
     }
     parts.join(translated(", "))
+}
+
+/// Who has voted for a candidate. Its own vote counts from the start, although it is still on its way to the disk.
+pub(crate) fn supporters(id: ServerId, candidate: &raft::Candidate) -> ServerSet {
+    candidate.granted().union(ServerSet::from_iter([id]))
 }
 
 /// A number of votes, in words.

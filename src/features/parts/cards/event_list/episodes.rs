@@ -40,7 +40,7 @@ fn facts(cx: &ViewContext, episode: &Episode, account: &Account, on: &Callback<C
     let events = ListEvents(episode.start, episode.end.unwrap_or(run.end()));
     html! {
         <details class="inside-episode">
-            <summary>{ translated("Numbers and events") }</summary>
+            <summary>{ translated("Statistics and events") }</summary>
             <ul>
                 for fact in episode.facts(account, run) { <li>{ fact }</li> }
             </ul>
@@ -57,7 +57,7 @@ fn counts(counts: MessageCounts, run: &Experiment) -> Html {
     html! {
         if counts.total() > 0 {
             <dl class="counts">
-                <div><dt>{ translated("All messages in this time") }</dt><dd>{ text::thousands(counts.total()) }</dd></div>
+                <div><dt>{ translated("All messages during this period") }</dt><dd>{ text::thousands(counts.total()) }</dd></div>
                 for (name, count) in counts.rows(player::servers::all_servers(run.world())) {
                     <div><dt>{ name }</dt><dd>{ count }</dd></div>
                 }

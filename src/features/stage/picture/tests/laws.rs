@@ -87,14 +87,14 @@ fn fault_of_labels(drawn: &Drawn, clearance: f64, is_phone: bool, is_free: bool)
 fn check_sizes(page: &mut Page, moment: &str) -> Vec<Vec<Vector>> {
     let check = |(width, height)| {
         update(page, Command::Stage(stage::Command::Resize(width, height)));
-        let (case, Drawn { plates, discs, font_sizes, .. }) =
-            (format!("{moment}, {width}×{height}"), drawn(page));
+        let (case, picture) = (format!("{moment}, {width}×{height}"), drawn(page));
+        let Drawn { plates, discs, font_sizes, .. } = &picture;
         let layout = layout(StageInputs::of(&page.view_context().for_feature()));
         let (scale, least) =
             (f64::from(width) / layout.view.size.x, if page.player.is_presenting { 18.0 } else { 12.0 });
         assert!(!discs.is_empty() && font_sizes.iter().all(|size| least <= size * scale), "{case}");
         let moment = page.player.run.moment();
-        if let Some(fault) = fault_of_labels(&drawn(page), 6.0 / scale, width < 440, page.player.is_free()) {
+        if let Some(fault) = fault_of_labels(&picture, 6.0 / scale, width < 440, page.player.is_free()) {
             panic!("{case}, {moment:?}: {fault}");
         }
         for (index, (area, class)) in plates.iter().enumerate() {
