@@ -2,10 +2,12 @@
 //! focus to it.
 
 pub(crate) mod glossary;
+mod phrases;
 mod placement;
 mod servers;
 
 use language::{tr, translated};
+use lessons::Lesson;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -18,13 +20,42 @@ pub(crate) use servers::{Looks, term_class};
 
 /// A sentence whose technical words are marked. It belongs into [`Explained`].
 pub(crate) fn marked(sentence: &str) -> Html {
-    let piece = |(text, word): glossary::Piece<'_>| match word {
-        Some(GlossaryWord { name, meaning, .. }) => html! {
-            <span class="word" role="button" tabindex="0" data-word={*name} aria-description={translated(meaning)}>{ text }</span>
-        },
-        None => text.into(),
+    typeset(sentence, &|_| true)
+}
+
+/// A sentence of a lesson, in which only the new words are marked. Outside the course, all are new.
+pub(crate) fn marked_in(lesson: Option<&Lesson>, sentence: &str) -> Html {
+    typeset(sentence, &|word| lesson.is_none_or(|lesson| word.is_new_in(lesson)))
+}
+
+/// A text without marks, whose lines don't break in a phrase such as *term 1*.
+pub(crate) fn unmarked(text: &str) -> Html {
+    typeset(text, &|_| false)
+}
+
+fn typeset(sentence: &str, is_wanted: &dyn Fn(&GlossaryWord) -> bool) -> Html {
+    let (mut seen, mut follows_mark) = (Vec::new(), false);
+    let mut piece = |(text, word): glossary::Piece<'_>| {
+        // Two underlines in a row would look like one.
+        let word = word.filter(|word| !follows_mark && !seen.contains(word) && is_wanted(word));
+        follows_mark = word.is_some() || follows_mark && text == " ";
+        seen.extend(word);
+        match word {
+            Some(GlossaryWord { name, meaning, .. }) => html! {
+                <span class="word" role="button" tabindex="0" data-word={*name} aria-description={translated(meaning)}>{ text }</span>
+            },
+            None => text.into(),
+        }
     };
-    glossary::pieces(sentence).into_iter().map(piece).collect()
+    let part = |(text, is_phrase)| {
+        let pieces: Html = glossary::pieces(text).into_iter().map(&mut piece).collect();
+        if is_phrase {
+            html! { <span class="phrase">{ pieces }</span> }
+        } else {
+            pieces
+        }
+    };
+    phrases::split(sentence).into_iter().map(part).collect()
 }
 
 #[derive(PartialEq, Properties)]
@@ -161,4 +192,29 @@ pub(crate) fn entry_symbol(committed: bool) -> Html {
         ("open", translated("stored"))
     };
     html! { <><i class={classes!("swatch", class)} />{ name }</> }
+}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests {
+    use super::*;
+
+    fn check(lesson: &str, sentence: &str, expected: &[&str]) {
+        let html = crate::prerender::render(marked_in(Lesson::named(lesson), sentence));
+        let words = html.split("data-word=\"").skip(1).filter_map(|rest| rest.split('"').next());
+        assert_eq!(words.collect::<Vec<_>>(), expected);
+    }
+
+    #[test]
+    fn a_word_is_marked_only_while_it_is_new() {
+        let sentence = "The leader puts entry 2 into a snapshot.";
+        check("snapshot-you-delete", sentence, &["snapshot"]);
+        check("snapshot-lagging-server", sentence, &[]);
+        check("an author's own", sentence, &["leader", "entry", "snapshot"]);
+    }
+
+    #[test]
+    fn a_word_is_marked_once_and_not_next_to_another() {
+        check("", "S1 leads term 1, not term 2 or term 3.", &["leader", "term"]);
+        check("", "S1 leads term 1.", &["leader"]);
+    }
 }

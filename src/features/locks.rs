@@ -156,13 +156,6 @@ impl ViewContext<'_> {
         self.player.has_solution().then(|| self.controls_of_solution())
     }
 
-    /// Whether the solution of the open scenario cuts or heals links.
-    pub(crate) fn solution_uses_network(&self) -> bool {
-        use crate::features::stage::Command::{Cut, HealAll, Part};
-        let ids = self.controls_of_solution();
-        [Cut, Part, HealAll].iter().any(|tool| ids.contains(&tool.control().id))
-    }
-
     fn controls_of_solution(&self) -> Vec<&'static str> {
         self.player.solution().iter().flat_map(|line| of_statement(&line.statement)).flatten().collect()
     }

@@ -1,10 +1,12 @@
 //! The one frame for the start page, lessons, free play, presenting and embedding. Its children are the areas of one grid, which
 //! `www/styles/playground/frame.css` arranges by the room that it has.
 
+use scenario::Symbol;
+
 use super::drawings::{Drawings, PaneSlot, has_account};
 use super::{screens, spoken};
-use crate::features::lesson::desk::deciding;
-use crate::features::lesson::step::live;
+use crate::features::lesson::desk::{self, deciding};
+use crate::features::lesson::step::{live, mentions};
 use crate::features::prelude::*;
 use crate::features::{logs, look, server, stage};
 use crate::ui::style;
@@ -83,7 +85,7 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
         Mode::Welcome => ("welcome", false),
         Mode::Playing => ("playing", false),
         Mode::Watching => ("watching", false),
-        Mode::Trying | Mode::Lesson(_) => ("led", player.has_decisions()),
+        Mode::Trying | Mode::Lesson(_) => ("led", desk::is_shown(player)),
     };
     let detail = match cx.screen.detail(player) {
         Detail::Values => Some("for-beginners"),
@@ -96,6 +98,7 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
         (player.has_guests(), "guests"),
         (has_desk || shows_logs(cx), "with-board"),
         (has_desk, "with-desk"),
+        (player.waits_for_answer() && (has_desk || is_about_logs(player)), "about-logs"),
         (has_account(cx), "with-account"),
         (has_drawer && cx.screen.has_sheet(player), "with-sheet"),
         (has_drawer && matches!(cx.screen.open_panel(), Tab::World | Tab::Cluster), "with-cluster-tools"),
@@ -113,15 +116,34 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
     classes!("frame", kind, detail, states.map(|(holds, class)| holds.then_some(class)).to_vec())
 }
 
-/// A lesson without entries has no use for the logs, and neither has a learner's election, or free play before its first request.
+/// Whether a question needs the logs more than the ring, on a screen that has room for only one of them.
+fn is_about_logs(player: &Player) -> bool {
+    let has_table =
+        [Symbol::Disks, Symbol::Majorities, Symbol::Serials].into_iter().any(|table| player.shows(table));
+    has_table || mentions(player, &[" log", "entr", "index", "lastapplied", "snapshot"])
+}
+
+/// Whether the current step of a lesson has a use for logs without an entry.
+fn needs_empty_logs(cx: &ViewContext) -> bool {
+    let player = cx.player;
+    let names_logs = mentions(player, &[" log", "index", "lastapplied"]);
+    // In a task, the picture must not move when the reader adds the first entry.
+    let has_use = names_logs || player.is_hands_on_task() || 1 < logs::foot_lines(cx);
+    has_use && player.expects_entries() || names_logs && mentions(player, &["empty"])
+}
+
+/// Empty logs are hidden in most steps of a lesson, in a learner's election, and in free play before its first request.
 pub(crate) fn shows_logs(cx: &ViewContext) -> bool {
     let player = cx.player;
     let waits_for_entry = player.has_guests()
         || cx.screen.plays_by_hand(player)
             && !player.shows.host_panels
             && player.run.chronicle().receipts().next().is_none();
-    let has_use =
-        !player.has_scenario() || cx.screen.detail(player) == Detail::Tools || player.expects_entries();
+    let has_use = match cx.screen.mode(player) {
+        _ if !player.has_scenario() || cx.screen.detail(player) == Detail::Tools => true,
+        Mode::Lesson(_) if !player.shows.host_panels => player.has_entry() || needs_empty_logs(cx),
+        _ => player.expects_entries(),
+    };
     has_use
         && (!waits_for_entry || player.has_entry())
         && cx.screen.visible(player).shows(Panel::Tab(Tab::Logs))

@@ -1,9 +1,8 @@
-//! The guide of a lesson. It has three places, each filled by one match on the [`Phase`]: the `caption` above the cluster, the
-//! reader's `turn` below the logs, and the `way` with the main button. `reserve` keeps the first two at one size.
+//! The guide of a lesson. It has three places, each filled by one match on the [`Phase`]: the `caption` with its text, the
+//! reader's `turn`, and the `way` with the main button.
 
 mod caption;
 mod end;
-mod reserve;
 mod turn;
 mod way;
 
@@ -19,7 +18,6 @@ pub(super) fn guide(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> H
             { lesson::desk::desk(cx.player).unwrap_or_default() }
             { turn::turn(cx, phase, on) }
             { way::way(cx, phase, on) }
-            { reserve::reserve(cx).unwrap_or_default() }
         </>
     }
 }
@@ -38,7 +36,6 @@ pub(super) fn trial(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> 
             <></>
             { turn::group(player, told.unwrap_or_default(), actions) }
             { way::row(cx, way::play_or_pause(player, on), Html::default(), vec![back]) }
-            { reserve::reserve(cx).unwrap_or_default() }
         </>
     }
 }

@@ -1,6 +1,7 @@
 //! The technical words of the page, each explained in one or two plain sentences.
 
 use language::{is_wide, translatable, translated};
+use lessons::{LESSONS, Lesson};
 
 /// A technical word.
 #[derive(PartialEq, Debug)]
@@ -11,6 +12,16 @@ pub(crate) struct GlossaryWord {
     pub(crate) meaning: &'static str,
     /// The lesson that explains it: readers of a path meet it there first, or in a recap's list of names.
     pub(crate) lesson: Option<&'static str>,
+}
+
+impl GlossaryWord {
+    /// Whether no lesson before this one has explained it.
+    pub(super) fn is_new_in(&self, lesson: &Lesson) -> bool {
+        LESSONS
+            .iter()
+            .take_while(|earlier| *earlier != lesson)
+            .all(|earlier| self.lesson != Some(earlier.name))
+    }
 }
 
 const fn word(
@@ -367,8 +378,6 @@ fn is_within_word(character: char) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use lessons::{LESSONS, Lesson};
-
     use super::*;
 
     /// The words of a text, in small letters.

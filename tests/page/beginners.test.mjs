@@ -62,7 +62,7 @@ test("who listens hears each question before the answer, then the explanation, a
       const next = await question(page);
       if (next) assert.ok(heard.includes(next), `${scenario.name}: “${next}” is not in ${heard.join(" | ")}`);
       if (asked && scenario.name !== "basics-8-your-turn") {
-        const answer = heard.findIndex((words) => /^(Right|Not quite)\. You said/.test(words));
+        const answer = heard.findIndex((words) => /^(Right|Not quite): the answer is/.test(words));
         assert.ok(0 <= answer, `${scenario.name}: the answer is not in ${heard.join(" | ")}`);
       }
     }
@@ -133,7 +133,7 @@ test("a double click counts once, so that nobody skips a question, a sentence or
       await settle(page);
       assert.match(
         await look(page, (root) => root.querySelector(".guide").innerText),
-        /Right\.\s+You said: That x is 7\.[^]*✓ That x is 7/,
+        /Right: the answer is “That x is 7”\.[^]*✓ That x is 7/,
       );
     }
     read.push((await state(page)).scenario.sentence);
@@ -155,7 +155,7 @@ test("after a wrong answer, the visitor tries it as long as they like, and the l
   const there = await state(page);
   await button("Try it").click();
   const told = () => look(page, (root) => root.querySelector(".turn > .told").innerText);
-  assert.match(await told(), /✕ 3\s+✓ 2[^]*Not quite\.\s+You said: 3\. The answer: 2\./);
+  assert.match(await told(), /✕ 3\s+✓ 2[^]*Not quite: the answer is 2\.\s+You said: 3\./);
   for (const server of [1, 2, 3]) await onServer(page, server, "crash");
   const { now_us } = await state(page);
   await pass(page, 2_000);

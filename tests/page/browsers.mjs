@@ -146,7 +146,10 @@ const JOURNEYS = {
       await browser.until(() => !document.querySelector("raft-playground").state.playing);
     }
     await clickOn(browser, '[data-control="answer"]');
-    await browser.until((words) => document.querySelector("raft-playground").shadowRoot.textContent.includes(words), "Right. You said");
+    await browser.until(
+      (words) => document.querySelector("raft-playground").shadowRoot.textContent.includes(words),
+      "Right: the answer is",
+    );
   },
 
   async "the reason for an election is listed"(browser, site) {

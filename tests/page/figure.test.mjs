@@ -61,7 +61,7 @@ test("a figure survives a reload, and its link asks the question and opens for e
   assert.doesNotMatch(await reader.locator(".top").textContent(), /overwritten/i, "the title has no answer");
   assert.equal(await reader.locator("td.veiled").count(), 0, "committed entries still look committed");
   await named(reader, "Overwritten").click();
-  await appears(reader, reader.locator("#sentence", { hasText: "Right." }));
+  await appears(reader, reader.locator("#sentence", { hasText: "Right:" }));
   await named(reader, "Edit figure").click();
   await opened(reader);
   assert.deepEqual(await captions(reader), written);
@@ -106,7 +106,7 @@ test("an own question is handed over as a file, which starts under Canvas's poli
   await ready(page);
   await readUntil(page, named(page, CAPTION));
   await named(page, CAPTION).click();
-  await appears(page, page.locator("#sentence", { hasText: /Right\..*Two of five are too few/s }));
+  await appears(page, page.locator("#sentence", { hasText: /Right:.*Two of five are too few/s }));
 
   await page.emulateMedia({ media: "print" });
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));

@@ -1,6 +1,5 @@
 // Lessons, homework, free play and the pages of the course fit every screen. layout/rules.mjs has the rules, and layout/screens.mjs
 // the screens.
-import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { after } from "node:test";
@@ -70,16 +69,12 @@ for (const [screens, visit] of [
   }
 }
 
-test("under a teacher's long captions, seven logs get lower rows, and everything stays in sight", async () => {
+test("a teacher's long captions take no room from seven logs, and everything stays in sight", async (t) => {
   const laptop = SCREENS.find(({ name }) => name === "laptop 1366x650");
   const lesson = await readFile(new URL("../../scenarios/membership-more-servers.raft", import.meta.url), "utf8");
   const caption = "The leader sends each new entry to all of its followers. ".repeat(5);
-  const found = [];
-  for await (const { faults } of lessons(site, laptop, [lesson.replace(/^say .*/gm, `say ${caption}`)], () => false)) found.push(...faults);
-  const isLowRow = (fault) => /^small target: (cell|a named cell)/.test(fault);
-  assert.deepEqual(
-    found.filter((fault) => !isLowRow(fault)),
-    [],
+  await assertFits(
+    t,
+    lessons(site, laptop, [lesson.replace(/^say .*/gm, `say ${caption}`)], () => false),
   );
-  assert.ok(found.some(isLowRow), "the captions are too short to need the room of the logs");
 });

@@ -55,6 +55,11 @@ test("in a lesson, the ruler finds each fault that can be seen, and no other", a
     [".logs table { translate: 0 5px }", /moves: a row of the logs, by 5 px/],
     [".picture { display: none }", /hidden: the servers/],
     [".picture { translate: 4px }", /moves: a server, by 4 px/],
+    [".sentence { translate: 0 5px }", /moves: a text, by 5 px/],
+    [".sentence { font-weight: 700 }", /bold: sentence/],
+    [".sentence { max-width: 20em }", /line length: 4\d characters in sentence/],
+    [".sentence { max-width: none; width: 60em }", /line length: 1\d\d characters in sentence/],
+    [".backward { translate: 0 -6px }", /moves: the row of buttons, by 6 px/],
     [".forward > * { translate: -6px }", /moves: the main button, by 6 px/],
     [".forward > * { translate: 0 100vh }", /out of sight: next-sentence/],
     [":host { min-height: 0; max-height: 550px }", /moves: the lower edge/],
@@ -67,6 +72,19 @@ test("in a lesson, the ruler finds each fault that can be seen, and no other", a
   }
   await page.evaluate(() => window.ruler.press("[data-control=all-tools]").then(window.ruler.fitted));
   await assertFinds(page, [[".drawer .panel { translate: 0 100vh }", /out of sight: the tab's content/]]);
+});
+
+test("on a phone, the ruler finds an empty band and a question without its premise", async () => {
+  const { page } = await enter(site, screenNamed("phone 390x664"), { scenario: "log-figure-8" });
+  await assertFinds(page, [[".logs { display: none }", /empty band/]]);
+  await page.evaluate(async () => {
+    while (window.ruler.mode() !== "asked") await window.ruler.step();
+    await window.ruler.fitted();
+  });
+  await assertFinds(page, [
+    [".context { display: none }", /hidden: context/],
+    [".logs { display: none }", /hidden: the logs/],
+  ]);
 });
 
 test("the ruler finds a legend that sticks out of the logs", async () => {

@@ -231,7 +231,7 @@ test("a question fetches the reason for its answer, which appears also if it arr
   await appears(page, named(page, "Yes"));
   await asked;
   await named(page, "Yes").click();
-  await appears(page, page.getByText("Not quite."));
+  await appears(page, page.getByText("Not quite:"));
   await page.getByText("Loading the details").waitFor();
   release();
   await page.getByText("Along the way: S1 has crashed.").waitFor();

@@ -67,7 +67,7 @@ test("a reader answers, sees what happens, and tries it, with the keyboard alone
   const answer = await said(page);
   assert.match(
     answer,
-    /Not quite\.\s+You said: S1\. The answer: Another server\.\s+Two servers are left, and they are a majority\.[^]*Along the way: S1 has crashed\./,
+    /Not quite: the answer is “Another server”\.\s+You said: S1\.\s+Two servers are left, and they are a majority\.[^]*Along the way: S1 has crashed\./,
   );
   assert.match(answer, /✕ S1\s+✓ Another server/);
   assert.deepEqual(await axeFindings(page), []);
@@ -87,7 +87,7 @@ test("a right answer gets no reply, and several servers can be an answer", async
   const { page, errors } = await come();
   await press(page, "Another server");
   await isDecided(page);
-  assert.match(await said(page), /Right\.\s+You said: Another server\.[^]*Along the way: S\d becomes leader/);
+  assert.match(await said(page), /Right: the answer is “Another server”\.[^]*Along the way: S\d becomes leader/);
   await page.keyboard.press("PageDown");
   await holds(page, (state) => state.scenario.sentence === 3);
   await page.keyboard.press("PageDown");
@@ -96,7 +96,7 @@ test("a right answer gets no reply, and several servers can be an answer", async
   await press(page, "S3");
   await press(page, "Answer");
   await isDecided(page);
-  assert.match(await said(page), /Right\.[^]*✓ S2 and S3/);
+  assert.match(await said(page), /Right: the answer is S2 and S3\.[^]*✓ S2 and S3/);
   assert.deepEqual(errors, []);
 });
 
@@ -108,6 +108,7 @@ test("on a phone the answer can be shown at once", async () => {
   }
   await page.locator('[data-control="show-answer"]').click();
   await isDecided(page);
+  assert.match(await said(page), /The answer is “Another server”\./);
   assert.doesNotMatch(await said(page), /You said/);
   assert.deepEqual(errors, []);
 });

@@ -135,6 +135,6 @@ test("by keyboard, a reader gives a wrong vote, sees two tickets, and answers ag
   await named(page, "Answer again").press("Enter");
   await named(page, "Refuse").press("Enter");
   await page.keyboard.press("PageDown");
-  await page.locator(".said-reply", { hasText: "Right." }).waitFor();
+  await page.locator(".said-reply", { hasText: "Right:" }).waitFor();
   assert.deepEqual(errors, []);
 });

@@ -210,7 +210,7 @@ impl Player {
         self.world().hosts().iter().any(|host| host.log().last_index() != LogIndex::ZERO)
     }
 
-    /// Whether there is an entry, or the open scenario will add one. Then the logs get their room from the first step on.
+    /// Whether there is an entry, or the open scenario will add one.
     pub fn expects_entries(&self) -> bool {
         fn adds(statement: &Statement) -> bool {
             match statement {
@@ -302,7 +302,7 @@ impl Player {
         self.run.scenario().lines.iter().take_while(move |line| line.number < step)
     }
 
-    /// Whether beginners see the logs. That holds for a whole lesson, so that the picture keeps its size.
+    /// Whether beginners see the logs. That holds for a whole lesson.
     pub fn shows_logs(&self) -> bool {
         self.run.scenario().lines.iter().any(|line| matches!(line.statement, Statement::Show(Symbol::Logs)))
     }

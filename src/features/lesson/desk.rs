@@ -35,6 +35,12 @@ pub(crate) fn deciding(player: &Player) -> Option<&Host> {
     player.world().host(player.you().filter(|_| player.waits_for_answer())?)
 }
 
+/// Whether the desk has the place of the logs.
+pub(crate) fn is_shown(player: &Player) -> bool {
+    let is_brief = !player.has_taught_entries() && player.you().is_some();
+    player.has_decisions() && (is_brief || deciding(player).is_some())
+}
+
 /// What a server would decide about the messages that are held for it, oldest first, and the world after them.
 fn foresee(world: &World, you: &Host) -> (Vec<Decision>, World) {
     let mut later = world.clone();

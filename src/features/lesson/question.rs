@@ -13,6 +13,7 @@ use crate::features::lesson;
 use crate::features::prelude::*;
 use crate::features::shared::draw::field;
 use crate::ui::source;
+use crate::words::unmarked;
 
 /// The answers with a button of their own.
 fn buttons(player: &Player, question: &QuizQuestion) -> Vec<QuizAnswer> {
@@ -28,7 +29,7 @@ fn buttons(player: &Player, question: &QuizQuestion) -> Vec<QuizAnswer> {
 }
 
 /// The answers with a button that don't depend on the logs.
-pub(crate) fn fixed_answers(question: &QuizQuestion, servers: ServerSet) -> Vec<QuizAnswer> {
+fn fixed_answers(question: &QuizQuestion, servers: ServerSet) -> Vec<QuizAnswer> {
     let counts_servers =
         matches!(question.decision.1, Decision::Number(Quantity::HowMany(_) | Quantity::CouldCrash));
     let mut answers: Vec<QuizAnswer> = match question.kind {
@@ -57,7 +58,7 @@ fn own_entries(player: &Player, question: &QuizQuestion) -> Option<RangeInclusiv
 }
 
 /// Whether the answer is a number that has no button.
-pub(crate) fn is_typed(question: &QuizQuestion, buttons: &[QuizAnswer]) -> bool {
+fn is_typed(question: &QuizQuestion, buttons: &[QuizAnswer]) -> bool {
     question.kind == AnswerKind::Number && matches!(buttons, [] | [QuizAnswer::None])
 }
 
@@ -119,8 +120,7 @@ pub(crate) fn right_answer(quiz: &Quiz) -> Option<String> {
 }
 
 /// What to do after *Try it*.
-pub(crate) const CHANGE: &str =
-    translatable("Change something in the cluster, or choose Next to see what happens.");
+const CHANGE: &str = translatable("Change something in the cluster, or choose Next to see what happens.");
 
 /// The right answer, once the run has decided.
 fn right(quiz: &Quiz) -> Option<QuizAnswer> {
@@ -137,7 +137,7 @@ pub(crate) fn try_it(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
 /// The question itself.
 pub(crate) fn asked(quiz: &Quiz) -> Html {
     let words = lesson_line(quiz.question.text.as_str());
-    html! { <p class="asked" aria-atomic="true">{ words }</p> }
+    html! { <p class="asked" aria-atomic="true">{ unmarked(&words) }</p> }
 }
 
 /// The rule that has decided the question.
@@ -152,13 +152,13 @@ pub(crate) fn rule(player: &Player, quiz: &Quiz) -> Option<Html> {
 }
 
 /// Whether the answers are sentences, which get a line each.
-pub(crate) fn has_long_choices(question: &QuizQuestion) -> bool {
+fn has_long_choices(question: &QuizQuestion) -> bool {
     const MAX_SHORT: usize = 16;
     question.choices.iter().any(|(_, text)| MAX_SHORT < language::width(&lesson_line(text.as_str())))
 }
 
 /// Whether the answers leave a phone no room for the whole note on a flaw.
-pub(crate) fn has_many_choices(question: &QuizQuestion) -> bool {
+fn has_many_choices(question: &QuizQuestion) -> bool {
     const MAX_FEW: usize = 4;
     MAX_FEW < question.choices.len()
 }
@@ -177,18 +177,29 @@ pub(crate) fn graded(quiz: &Quiz) -> Html {
     html! { <ul class="graded" aria-hidden="true">{ for items }</ul> }
 }
 
-/// The marks of [`graded`] as sentences, for screen readers.
-fn graded_in_words(quiz: &Quiz) -> Html {
-    let given = quiz.given.map(|given| tr!("You said: {}. ", bare(quiz, given)));
-    let right = right(quiz)
-        .filter(|right| quiz.given != Some(*right))
-        .map(|right| tr!("The answer: {}. ", bare(quiz, right)));
-    html! { <span class="unseen">{ given }{ right }</span> }
+/// The reader's answer as a sentence, for screen readers, who don't get [`graded`].
+fn given_in_words(quiz: &Quiz) -> Html {
+    let given = quiz.given.filter(|given| Some(*given) != right(quiz));
+    html! { <span class="unseen">{ given.map(|given| tr!("You said: {}. ", bare(&quiz.question, given))) }</span> }
 }
 
 /// An answer without its period.
-fn bare(quiz: &Quiz, answer: QuizAnswer) -> String {
-    words(&quiz.question, answer).trim_end_matches(['.', '。']).to_owned()
+fn bare(question: &QuizQuestion, answer: QuizAnswer) -> String {
+    words(question, answer).trim_end_matches(['.', '。']).to_owned()
+}
+
+/// An answer as a part of a sentence.
+fn quoted(question: &QuizQuestion, answer: QuizAnswer) -> String {
+    match answer {
+        QuizAnswer::Number(_) | QuizAnswer::Servers(_) => bare(question, answer),
+        _ => ["“", &bare(question, answer), "”"].concat(),
+    }
+}
+
+/// A question that the run has decided, followed by its answer.
+pub(crate) fn with_answer(question: &QuizQuestion) -> Option<String> {
+    let answer = quoted(question, question.answer?);
+    Some(lesson_line(question.text.as_str()) + language::gap() + &tr!("The answer is {answer}. "))
 }
 
 /// What to do until the run has decided.
@@ -200,24 +211,26 @@ pub(crate) fn pending(player: &Player, quiz: &Quiz) -> Html {
     } else {
         translated(CHANGE)
     };
-    html! { <p class="said-reply" aria-atomic="true">{ graded_in_words(quiz) }{ advice }</p> }
+    html! { <p class="said-reply" aria-atomic="true">{ given_in_words(quiz) }{ advice }</p> }
 }
 
-/// Whether the answer was right, with the reply to it, or else with the reason for the right one.
+/// The right answer and whether the reader gave it, then the reply to theirs, or else the reason for the right one.
 pub(crate) fn verdict(player: &Player, quiz: &Quiz) -> Html {
-    let why = player.reply().or_else(|| player.reason_of_lesson());
-    let (verdict, why) = match quiz.given.zip(right(quiz)) {
-        Some((given, right)) if given == right => {
-            (html! { <b class="safe">{ translated("Right. ") }</b> }, why)
-        }
-        Some(_) => (html! { <b class="broken">{ translated("Not quite. ") }</b> }, why),
-        None if why.is_none() => {
-            let answer = right(quiz).map(|right| tr!("The answer: {}. ", bare(quiz, right)));
-            return html! { <p class="said-reply" aria-atomic="true">{ answer }</p> };
-        }
-        None => (Html::default(), why),
-    };
-    html! { <p class="said-reply" aria-atomic="true">{ verdict }{ graded_in_words(quiz) }{ why }</p> }
+    let why = player.reply().or_else(|| player.reason_of_lesson()).unwrap_or_default();
+    let opening = right(quiz).map(|right| {
+        let answer = quoted(&quiz.question, right);
+        let (class, grade) = if quiz.given == Some(right) {
+            ("safe", translated("Right: "))
+        } else {
+            ("broken", translated("Not quite: "))
+        };
+        let (grade, answer) = match quiz.given {
+            Some(_) => (grade, tr!("the answer is {answer}. ")),
+            None => ("", tr!("The answer is {answer}. ")),
+        };
+        html! { <b><span {class}>{ grade }</span>{ unmarked(&answer) }</b> }
+    });
+    html! { <p class="said-reply" aria-atomic="true">{ opening }{ given_in_words(quiz) }{ unmarked(&why) }</p> }
 }
 
 /// The answers to choose from, each with its votes.
@@ -243,7 +256,7 @@ pub(super) fn answers(
                 }
             }
             for (index, given) in buttons.into_iter().enumerate() {
-                { answer(Answer(given), html! { <>{ words(question, given) }{ votes.get(index).map(count) }</> }, None, on) }
+                { answer(Answer(given), html! { <>{ unmarked(&words(question, given)) }{ votes.get(index).map(count) }</> }, None, on) }
             }
             if question.kind == AnswerKind::Servers {
                 <div class="enter">{ button(EnterAnswer, missing, on) }</div>

@@ -1,14 +1,14 @@
 //! The current step of the lesson, and how the lesson has ended.
 
 use check::Verdict;
+use lessons::Lesson;
 use player::{Verbosity, broken};
-use raft::Flaw;
-use scenario::{Scenario, Statement, flaw_does};
+use scenario::{Line, flaw_does};
 
 use crate::features::prelude::*;
 use crate::features::shared::draw::choice;
 use crate::features::{lesson, scenarios};
-use crate::words::{Explained, marked};
+use crate::words::{Explained, marked_in, unmarked};
 
 /// What to do if the lesson can't go on.
 pub(crate) const OFF_COURSE: &str = translatable(
@@ -29,8 +29,10 @@ pub(crate) fn flaws(cx: &ViewContext) -> Html {
 }
 
 fn flaws_in_words(cx: &ViewContext) -> Option<String> {
-    let flaws: Vec<Flaw> = cx.player.world().setup().flaws().iter().collect();
-    (!flaws.is_empty()).then(|| wrong_on_purpose(&flaws))
+    let flaws = cx.player.world().setup().flaws();
+    let does: Vec<&str> = flaws.iter().map(|flaw| translated(flaw_does(flaw))).collect();
+    (!does.is_empty())
+        .then(|| tr!("In this lesson, Raft is wrong on purpose: {}.", does.join(translated("; "))))
 }
 
 /// Whether the guide says what is wrong with Raft. Beginners don't know Raft yet, so their lesson says in its own words what the
@@ -40,12 +42,6 @@ pub(crate) fn names_flaws(cx: &ViewContext) -> bool {
         && !cx.screen.tools.keeps_secret
         && !cx.player.has_own_buttons()
         && !cx.player.has_decisions()
-}
-
-/// The words of [`flaws`].
-pub(crate) fn wrong_on_purpose(flaws: &[Flaw]) -> String {
-    let does: Vec<&str> = flaws.iter().map(|flaw| translated(flaw_does(*flaw))).collect();
-    tr!("In this lesson, Raft is wrong on purpose: {}.", does.join(translated("; ")))
 }
 
 /// Whether the sentence was already announced as the result of the visitor's step.
@@ -59,10 +55,22 @@ pub(crate) fn said(player: &Player) -> String {
     text.map_or_else(|| intro(player), |(_, text)| lesson_line(text.as_str()))
 }
 
-/// The sentence that leads to the question in a line, if there is one.
-pub(crate) fn said_before(scenario: &Scenario, question: u32) -> Option<String> {
-    let before = scenario.lines.iter().rfind(|line| line.number < question && line.statement.is_step())?;
-    if let Statement::Say(text) = &before.statement { Some(lesson_line(text.as_str())) } else { None }
+/// The line of the step before the current sentence or question.
+pub(crate) fn line_before(player: &Player) -> Option<&Line> {
+    let (here, _) = player.sentences().nth(player.sentence()?)?;
+    player.stops().take_while(|line| line.number < here).last()
+}
+
+/// The sentence that has led to the current question, if there is one.
+pub(crate) fn premise(player: &Player) -> Option<&str> {
+    Some(line_before(player).filter(|_| player.is_at_question())?.statement.prose()?.as_str())
+}
+
+/// Whether the current step, or the premise of its question, contains one of these English words in lowercase.
+pub(crate) fn mentions(player: &Player, words: &[&str]) -> bool {
+    let step = player.sentence().and_then(|index| player.sentences().nth(index));
+    let has = |text: &str| words.iter().any(|word| text.to_ascii_lowercase().contains(word));
+    step.is_some_and(|(_, text)| has(text.as_str())) || premise(player).is_some_and(has)
 }
 
 /// Covers the main button for a moment whenever there is something new to read, so that a quick second tap skips nothing.
@@ -126,9 +134,30 @@ fn success(violations: &[Verdict]) -> String {
     }
 }
 
+/// A text of the lesson, with what decides which of its words are marked.
+#[derive(PartialEq)]
+pub(crate) struct Prose {
+    text: String,
+    lesson: Option<&'static Lesson>,
+    /// Beginners get no glossary, because its explanations have words that they don't know.
+    has_glossary: bool,
+}
+
+impl Prose {
+    pub(crate) fn of(cx: &ViewContext, text: String) -> Prose {
+        let has_glossary = cx.screen.detail(cx.player) != Detail::Values;
+        Prose { text, lesson: cx.player.current_lesson(), has_glossary }
+    }
+
+    /// It belongs into [`Explained`].
+    pub(crate) fn draw(&self) -> Html {
+        if self.has_glossary { marked_in(self.lesson, &self.text) } else { unmarked(&self.text) }
+    }
+}
+
 #[derive(PartialEq)]
 pub(crate) struct StepText {
-    pub(crate) text: String,
+    pub(crate) text: Prose,
     pub(crate) is_announced: bool,
 }
 
@@ -137,7 +166,7 @@ pub(crate) fn sentence(StepText { text, is_announced }: &StepText) -> Html {
     html! {
         <Explained>
             <p class="sentence" data-sentence="" aria-atomic="true"
-                aria-live={is_announced.then_some("off")}>{ marked(text) }</p>
+                aria-live={is_announced.then_some("off")}>{ text.draw() }</p>
         </Explained>
     }
 }

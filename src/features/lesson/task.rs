@@ -6,6 +6,7 @@ use raft::Flaw;
 use crate::features::catch;
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
+use crate::words::unmarked;
 
 /// The message for a reader who has done what a `never` line forbids.
 pub(crate) fn broken_rule(player: &Player) -> String {
@@ -43,7 +44,7 @@ pub(crate) fn progress(player: &Player) -> Html {
 pub(crate) fn hint(player: &Player) -> Html {
     html! {
         if let Some(hint) = player.hint() {
-            <p class="task-hint"><b>{ translated("Hint: ") }</b>{ lesson_line(hint.as_str()) }</p>
+            <p class="task-hint"><b>{ translated("Hint: ") }</b>{ unmarked(&lesson_line(hint.as_str())) }</p>
         }
     }
 }

@@ -58,7 +58,7 @@ fn a_wrong_vote_really_loses_the_ticket_and_then_the_question_returns() {
     assert!(page.player.waits_for_answer() && page.player.world().digest() == before);
     tap(&mut page, Answer(B));
     assert!(
-        shown(&page).contains("Right.")
+        shown(&page).contains("Right:")
             && has_sentence(&page, words_of("safety-you-vote", "reply right:", 0))
     );
 }

@@ -1,13 +1,14 @@
-//! What a lesson says above the cluster: a sentence, a question, or the verdict on its answer.
+//! What a lesson says: a sentence, a question, or the verdict on its answer.
 
 use player::{Prompt, Quiz, QuizStage, Verbosity};
 
 use super::end::credit;
 use crate::features::lesson::question;
-use crate::features::lesson::step::{self, StepText, live, said};
+use crate::features::lesson::step::{self, Prose, StepText, live, said};
 use crate::features::prelude::*;
 use crate::layout::spoken::{self, announcements};
 use crate::ui::{aloud, memo};
+use crate::words::unmarked;
 
 /// What the caption has.
 #[derive(PartialEq, Debug)]
@@ -92,15 +93,17 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
         || player.sentence().is_none()
         || phase == Phase::Solved
         || player.turning_point().is_some();
-    let (text, is_new, context) = match words(cx, phase) {
-        Words::Sentence(text) => (sentence(cx, text), is_unread, None),
-        Words::Event(text) => (sentence(cx, text), false, None),
+    let (kind, text, is_new, context) = match words(cx, phase) {
+        Words::Sentence(text) => {
+            let before = step_before(player).filter(|before| has_room_for(player, phase, [before, &text]));
+            ("", sentence(cx, text), is_unread, before)
+        }
+        Words::Event(text) => ("changing", sentence(cx, text), false, None),
         Words::Question(quiz) => {
-            let before = step::said_before(player.run.scenario(), quiz.question.line);
-            (question::asked(&quiz), true, before)
+            ("of-question", question::asked(&quiz), true, step::premise(player).map(lesson_line))
         }
         Words::Verdict(quiz) => {
-            (question::verdict(player, &quiz), true, Some(lesson_line(quiz.question.text.as_str())))
+            ("", question::verdict(player, &quiz), true, Some(lesson_line(quiz.question.text.as_str())))
         }
     };
     let heard = if !is_plain(cx) {
@@ -115,25 +118,53 @@ pub(super) fn caption(cx: &ViewContext, phase: Phase, on: &Callback<Command>) ->
         spoken(player, String::new())
     };
     let trace = player.shows_trace().then(|| cx.feature_view(LazyFeature::Traces, on));
-    group(text, if is_new { live(player) } else { "off" }, context, html! { <>{ trace }{ heard }</> })
+    let live = if is_new { live(player) } else { "off" };
+    group(kind, context, text, live, html! { <>{ trace }{ heard }</> })
+}
+
+/// The step before the current sentence. A question is followed by its answer.
+fn step_before(player: &Player) -> Option<String> {
+    let line = step::line_before(player)?;
+    match line.statement.prose() {
+        Some(text) => Some(lesson_line(text.as_str())),
+        // Beginners read some verdicts below this sentence.
+        None if player.quiz().is_some() => None,
+        None => question::with_answer(&player.run.director().question_of(line.number)?),
+    }
+}
+
+/// Whether a column has room for the step before, too. The style sheet leaves it out on small screens.
+fn has_room_for(player: &Player, phase: Phase, texts: [&str; 2]) -> bool {
+    /// About ten lines, and half as many above what to remember.
+    const MAX_WIDTH: usize = 600;
+    let room = match phase {
+        // Each caption of a figure stands alone.
+        _ if player.is_presenting || player.is_figure() || player.is_hands_on_task() => 0,
+        Phase::Reading => MAX_WIDTH,
+        Phase::Finished if player.student().is_none() => MAX_WIDTH / 2,
+        _ => 0,
+    };
+    texts.into_iter().map(language::width).sum::<usize>() <= room
 }
 
 /// The caption while a beginner tries a question.
 pub(super) fn of_trial(cx: &ViewContext) -> Html {
     let (player, words) = (cx.player, spoken::narrated(cx));
     let hint = tr!("Or click a server or a message in the picture.");
-    group(plain_sentence(&words), "off", Some(hint), html! { <>{ spoken(player, words) }</> })
+    let more =
+        html! { <><p class="advice" aria-hidden="true">{ hint }</p>{ spoken(player, words.clone()) }</> };
+    group("changing", None, sentence(cx, words), "off", more)
 }
 
 /// The text is the name of its group, so that a screen reader reads it if the focus goes there. It has read the `context` before.
-fn group(text: Html, live: &'static str, context: Option<String>, more: Html) -> Html {
+fn group(kind: &'static str, context: Option<String>, text: Html, live: &'static str, more: Html) -> Html {
     html! {
-        <div class="caption">
+        <div class={classes!("caption", kind)}>
+            if let Some(context) = context {
+                <p class="context" aria-hidden="true">{ memo(|text: &String| unmarked(text), context) }</p>
+            }
             <div class="lesson" role="group" aria-labelledby="sentence" tabindex="-1">
                 <div id="sentence" aria-live={live}>{ text }</div>
-                if let Some(context) = context {
-                    <p class="context" aria-hidden="true">{ context }</p>
-                }
             </div>
             { more }
         </div>
@@ -141,15 +172,8 @@ fn group(text: Html, live: &'static str, context: Option<String>, more: Html) ->
 }
 
 fn sentence(cx: &ViewContext, text: String) -> Html {
-    if cx.screen.detail(cx.player) == Detail::Values {
-        return plain_sentence(&text);
-    }
-    memo(step::sentence, StepText { text, is_announced: step::is_announced(cx.player) })
-}
-
-/// A sentence without the glossary, whose explanations have words that beginners don't know.
-fn plain_sentence(text: &str) -> Html {
-    html! { <p class="sentence" data-sentence="" aria-atomic="true">{ text }</p> }
+    let is_announced = cx.screen.detail(cx.player) != Detail::Values && step::is_announced(cx.player);
+    memo(step::sentence, StepText { text: Prose::of(cx, text), is_announced })
 }
 
 /// What happens, for screen readers. They only hear it when something is due.

@@ -2,16 +2,15 @@
 
 use lessons::{Lesson, Stop};
 
-use crate::features::lesson::{self, task};
+use crate::features::lesson::{self, step, task};
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
 use crate::features::{exam, practice};
 use crate::ui::memo;
-use crate::words::{Explained, marked};
+use crate::words::Explained;
 
-pub(super) const SOLVED: &str = translatable("✓ You did it. ");
-pub(super) const SHOWN: &str =
-    translatable("That is one way. The task stays open until you solve it yourself. ");
+const SOLVED: &str = translatable("✓ You did it. ");
+const SHOWN: &str = translatable("That is one way. The task stays open until you solve it yourself. ");
 
 /// Who has solved the task.
 pub(super) fn credit(player: &Player) -> &'static str {
@@ -32,7 +31,7 @@ pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 if has_credit {
                     <p class="credit">{ credit(player) }</p>
                 }
-                { memo(moral, (known, cx.screen.detail(player) != Detail::Values)) }
+                { memo(moral, step::Prose::of(cx, known)) }
             }
             <p class="related">{ related }{ up_next }</p>
             // The site says it on its start page, on the map, and below each lesson.
@@ -43,18 +42,16 @@ pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Beginners get no glossary, because its explanations have words that they don't know.
-fn moral((text, has_glossary): &(String, bool)) -> Html {
-    let words = if *has_glossary { marked(text) } else { text.as_str().into() };
+fn moral(text: &step::Prose) -> Html {
     html! {
         <Explained>
-            <p class="known"><small>{ translated("You now know") }{ translated(": ") }</small>{ words }</p>
+            <p class="known"><b>{ translated("You now know") }{ translated(": ") }</b>{ text.draw() }</p>
         </Explained>
     }
 }
 
 /// The title of what the main button leads to.
-pub(super) fn up_next(cx: &ViewContext) -> Option<String> {
+fn up_next(cx: &ViewContext) -> Option<String> {
     let (_, next) = after(cx, cx.player.current_lesson()?)?;
     Some(translated("Next: ").to_owned() + &Route::from(next).name())
 }

@@ -1,4 +1,4 @@
-//! The reader's turn, below the logs: the answers to choose from, what has become of one, a task, or what to remember.
+//! The reader's turn: the answers to choose from, what has become of one, a task, or what to remember.
 
 use player::{Quiz, QuizStage};
 use scenario::{Instruction, Statement};
@@ -10,14 +10,16 @@ use crate::features::lesson::{class, code, desk, question, task};
 use crate::features::prelude::*;
 use crate::features::stage::{plain, timers};
 use crate::features::{server, stage};
+use crate::words::unmarked;
 
-pub(super) const CLICK: &str = translatable("Click or tap a server for its actions.");
-pub(super) const CUT: &str = translatable("Click or tap a link to cut it, or a server for its actions.");
+const CLICK: &str = translatable("Click or tap a server for its actions.");
+const CUT: &str = translatable("Click or tap a link to cut it, or a server for its actions.");
 
 /// The turn in one phase.
 pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
     let (player, nothing) = (cx.player, Html::default);
-    let setback = |words: String| html! { <><p class="known">{ words }</p>{ step::results(cx, on) }</> };
+    let setback =
+        |words: String| html! { <><p class="known">{ unmarked(&words) }</p>{ step::results(cx, on) }</> };
     let flaws = || if step::names_flaws(cx) { step::flaws(cx) } else { nothing() };
     let (told, rest) = match phase {
         Phase::Reading | Phase::Detour => (nothing(), flaws()),
@@ -79,7 +81,7 @@ fn answer(cx: &ViewContext, on: &Callback<Command>) -> Html {
 fn reason(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> Html {
     let has_reply = cx.player.reply().is_some();
     let reason = if let Some(words) = cx.player.reason_of_lesson() {
-        has_reply.then(|| html! { <p>{ words }</p> })
+        has_reply.then(|| html! { <p>{ unmarked(&words) }</p> })
     } else if cx.screen.detail(cx.player) == Detail::Values {
         None
     } else if Need::REASONS.is_missing() {
@@ -96,11 +98,12 @@ fn reason(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> Html {
 
 fn why_it_differs(player: &Player) -> Html {
     let why = player.turning_point().map(|point| &point.sentence.detail).filter(|why| !why.is_empty());
-    why.map(|why| html! { <p class="known">{ why }</p> }).unwrap_or_default()
+    why.map(|why| html! { <p class="known">{ unmarked(why) }</p> }).unwrap_or_default()
 }
 
 fn refutation(player: &Player) -> Html {
-    html! { <p class="known verdict-of-detour"><b>{ translated("Not quite. ") }</b>{ player.reply_of_detour() }</p> }
+    let reply = unmarked(player.reply_of_detour().unwrap_or_default());
+    html! { <p class="known verdict-of-detour"><b>{ translated("Not quite. ") }</b>{ reply }</p> }
 }
 
 /// The goals of a task, how it stands, and what the reader solves it with.
@@ -109,7 +112,7 @@ fn open_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <>
             { task::progress(cx.player) }
-            <p class="state">{ state(cx) }</p>
+            <p class={classes!("state", (!cx.player.has_own_buttons()).then_some("changing"))}>{ state(cx) }</p>
             if has_toolbar(cx) {
                 { stage::toolbar(&cx.for_feature(), false, on) }
             }
@@ -125,7 +128,7 @@ pub(super) fn is_guided(player: &Player) -> bool {
 }
 
 /// Whether a task gets the tools for the network that its solution uses.
-pub(super) fn has_toolbar(cx: &ViewContext) -> bool {
+fn has_toolbar(cx: &ViewContext) -> bool {
     cx.screen.detail(cx.player) == Detail::Logs && !cx.player.has_own_buttons()
 }
 
@@ -140,7 +143,7 @@ fn state(cx: &ViewContext) -> String {
     } else if player.caption.shown().is_some() && player.has_changed_run() && !player.is_at_step() {
         caption::event(cx)
     } else if is_guided(player) {
-        String::new()
+        tr!("Choose the dark button to begin.")
     } else {
         let advice = if cx.is_task_with(stage::Command::Cut) { CUT } else { CLICK };
         if timers_wait { with_timers(advice) } else { translated(advice).to_owned() }
@@ -163,6 +166,6 @@ fn about_timers(player: &Player) -> String {
 }
 
 /// How to begin a task in which a timer doesn't expire by itself.
-pub(super) fn with_timers(advice: &'static str) -> String {
+fn with_timers(advice: &'static str) -> String {
     [translated(advice), language::gap(), translated("Some election timers are very long here.")].concat()
 }

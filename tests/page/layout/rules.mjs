@@ -5,13 +5,13 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   const CARDS = ".popup, .card, .entry-card";
   /** Whichever of these is drawn is wholly in sight. */
   const WORDS =
-    ".sentence, .asked, .said-reply, .known, .credit, .task-hint, .goals, .headline, .narration, .desk, .short-note, .inspector :is(.variables, .ruling, .two-sides)";
+    ".sentence, .context, .asked, .said-reply, .known, .credit, .task-hint, .goals, .headline, .narration, .desk, .short-note, .inspector :is(.variables, .ruling, .two-sides)";
   /** These are drawn, too. Elsewhere a verdict or a question may take the sentence's place. */
   const WORDS_OF_MODE = {
     welcome: ".narration",
     playing: ".headline",
     reading: ".sentence",
-    asked: ".asked",
+    asked: ".asked, .context",
     answered: ".said-reply",
     refuted: ".verdict-of-detour",
     "off-course": ".known",
@@ -37,6 +37,14 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   const MIN_CELL_BESIDE_DRAWER = 12;
   /** In a lower picture, links lie on each other. */
   const FLAT_RING = 280;
+  /** Beside its logs, the ring of a question has this height. */
+  const MIN_RING = 200;
+  /** The highest strip without anything in it, in a lesson on a phone. */
+  const MAX_BAND = 32;
+  const HALO = 7;
+  /** The characters in a line of a lesson. A window from `LAPTOP` on has room for the least number, and for larger letters. */
+  const LINE = { least: 60, most: 75 };
+  const LAPTOP = 1280;
   /** From this width of the start page on: the ring's share of the window's height, and the gap to its sentence. */
   const LARGE_START = { width: 1900, ring: 0.55, gap: 100 };
 
@@ -284,8 +292,18 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     if (answers.slice(0, -1).some((answer) => answer.ariaDisabled === "true")) add("among the choices: the button that hands them in");
   }
 
+  /** Whether the picture of a question is too low for both the ring and the logs. */
+  function hasRoomForOneView() {
+    const logs = 100 + 24 * all(".logs tbody tr").length;
+    const height = Math.max(...all(".stage, .board").map((view) => view.clientHeight));
+    const isColumn = playground.clientWidth <= Math.max(560, playground.clientHeight);
+    return mode() === "asked" && isColumn && height < MIN_RING + logs;
+  }
+
   function logsAreInSight() {
-    const areNeeded = one(".logs td.cell") && mode() !== "welcome" && !sight.shown(".desk").length;
+    const namesEntry = all(".context, .asked").some((words) => /\bentry \d/i.test(words.textContent));
+    const mayGo = hasRoomForOneView() && !namesEntry && sight.shown(".server .body").length;
+    const areNeeded = one(".logs td.cell") && mode() !== "welcome" && !sight.shown(".desk").length && !mayGo;
     // A long log scrolls sideways, so its name and its last entry stand for its row.
     const parts = ".logs [data-log] > :is(th, td.named, :nth-last-child(1 of .cell))";
     if (sight.shown(parts).length) requireAll(all(parts));
@@ -301,7 +319,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
 
   function serversAreInSight() {
     const areNeeded = (mode() === "task" && !one(".offer, .moves button")) || sight.shown(".drawer").length;
-    const mayGo = !areNeeded && playground.clientHeight < LOW_FRAME && sight.shown(".logs [data-log], .desk").length;
+    const isTight = playground.clientHeight < LOW_FRAME || hasRoomForOneView();
+    const mayGo = !areNeeded && isTight && sight.shown(".logs [data-log], .desk").length;
     // Among the tools, the card of an entry or a message has to lie somewhere. A server's menu finds a place beside the servers.
     const mayCover = (cover) => cover.closest(CARDS) && !one(".server.selected, .with-inspector");
     if (sight.shown(".server .body").length) requireAll(all(".server .body"), mayCover);
@@ -340,6 +359,46 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     }
   }
 
+  // ── A lesson is set for reading ──
+
+  function textIsForReading() {
+    const SAMPLE = "The leader sends each new entry to its followers, and waits until a majority has stored it.";
+    const pen = new OffscreenCanvas(1, 1).getContext("2d");
+    for (const text of sight.shown(".caption :is(.sentence, .said-reply, .context), .known")) {
+      const { fontSize, fontFamily, fontWeight } = getComputedStyle(text);
+      const name = nameOf(text);
+      if (fontWeight !== "400") add(`bold: ${name}`);
+      if (playground.clientHeight < LOW_FRAME + 20 || one(".drawer")) continue;
+      const isLaptop = LAPTOP <= playground.clientWidth;
+      addBeyond(0.1, (isLaptop ? 18 : 16) - parseFloat(fontSize), `small letters: in ${name}`);
+      // The system's font differs from one computer to the next.
+      if (screen.isEmbedded || screen.folder) continue;
+      pen.font = `${fontSize} ${fontFamily}`;
+      const characters = Math.round((text.clientWidth * SAMPLE.length) / pen.measureText(SAMPLE).width);
+      if (LINE.most < characters || (isLaptop && characters < LINE.least)) add(`line length: ${characters} characters in ${name}`);
+    }
+    for (const phrase of sight.shown(".phrase")) {
+      const tops = [...phrase.getClientRects()].map(({ top }) => top);
+      if (8 < Math.max(...tops) - Math.min(...tops)) add(`broken line: in “${phrase.textContent}”`);
+    }
+  }
+
+  function noBandIsEmpty() {
+    const shapes = sight.shown("button, input, .dots, .flawed, .logs, .desk, .client, .plate, .island, .stage > :not(.pictures, .unseen)");
+    // The inside of the ring is for messages, and each server keeps room for the outline that marks it.
+    const servers = sight.shown(".server .body").map(sight.boxOf);
+    const ring = {
+      top: Math.min(...servers.map(({ top }) => top - HALO)),
+      bottom: Math.max(...servers.map(({ bottom }) => bottom + HALO)),
+    };
+    const boxes = [...sight.texts.flatMap(({ lines }) => lines), ...shapes.map(sight.boxOf), ...(servers.length ? [ring] : [])];
+    let reached = sight.boxOf(one(".frame")).top;
+    for (const { top, bottom } of boxes.sort((one, other) => one.top - other.top)) {
+      addBeyond(sight.SLACK, top - reached - MAX_BAND, "empty band: higher than allowed");
+      reached = Math.max(reached, bottom);
+    }
+  }
+
   // ── Large screens ──
 
   function questionIsLargest() {
@@ -369,8 +428,14 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     // With a split, servers can swap their seats.
     const servers = by(".server .body", "seat");
     return {
-      // The picture makes room for a new server, for the logs of free play, and for deleted entries.
-      count: [Math.max(all(".server").length, all(".logs [data-log]").length), all(".by-hand .logs, .deleted-row").length].join(),
+      // The picture makes room for the next text of a lesson, for a new server, for the logs of free play, and for deleted entries.
+      step: [
+        one(".led") && [mode(), ...all(".caption:not(.changing) #sentence, .task-hint").map((words) => words.textContent)],
+        Math.max(all(".server").length, all(".logs [data-log]").length),
+        all(".by-hand .logs, .deleted-row").length,
+      ].join(),
+      texts: new Map(sight.shown(".led :is(.sentence, .asked, .goals)").map((words) => [nameOf(words), sight.boxOf(words)])),
+      back: sight.shown(".backward > *").map(sight.boxOf)[0],
       servers,
       rows: by(".logs [data-log] > th", "log"),
       main: main && sight.boxOf(main),
@@ -389,9 +454,10 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     };
     addBeyond(SLACK, Math.abs(now.height - before.height), "moves: the lower edge of the playground");
     if (before.main && now.main) addBeyond(SLACK, shift(before.main, now.main), "moves: the main button");
+    if (before.back && now.back) addBeyond(SLACK, shift(before.back, now.back), "moves: the row of buttons");
     // The cluster makes room for the inspector, and returns afterwards.
-    if (before.count !== now.count || one(".with-inspector")) return;
-    for (const [kind, name] of Object.entries({ servers: "a server", rows: "a row of the logs" })) {
+    if (before.step !== now.step || one(".with-inspector")) return;
+    for (const [kind, name] of Object.entries({ servers: "a server", rows: "a row of the logs", texts: "a text" })) {
       for (const [id, box] of now[kind]) {
         if (before[kind].has(id)) addBeyond(SLACK, shift(before[kind].get(id), box), `moves: ${name}`);
       }
@@ -400,7 +466,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
 
   /** A place is remembered while its element is gone. */
   function remembered(before, now) {
-    const kept = (kind) => (before.count === now.count ? new Map([...before[kind], ...now[kind]]) : now[kind]);
+    const kept = (kind) => (before.step === now.step ? new Map([...before[kind], ...now[kind]]) : now[kind]);
     return { ...now, main: now.main ?? before.main, servers: kept("servers"), rows: kept("rows") };
   }
 
@@ -418,6 +484,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     legendIsOnItsSheet();
     // As a server knows them, the cluster and the logs mark only what its card is about.
     if (["reading", "asked"].includes(mode()) && !one(".as-known")) namesAreMarked();
+    if (one(".led") && !screen.presents) textIsForReading();
+    if (one(".led") && screen.isPhone && !one(CARDS)) noBandIsEmpty();
     if (mode() === "asked" && screen.presents) questionIsLargest();
     if (mode() === "welcome" && LARGE_START.width <= innerWidth) startPageFillsTheWindow();
   }
@@ -425,8 +493,9 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
   /**
    * The `faults` of the screen, and its `places`. `before` has the places of the screen before, and `onPage` those of this screen
    * when it isn't presented. `subject` selects what an open card is about, and `required` what else must be in sight.
+   * `premise` is the sentence that has led to a question.
    */
-  function measure({ before, onPage, subject, required } = {}) {
+  function measure({ before, onPage, subject, required, premise } = {}) {
     [sight, found] = [sightOf(root), new Map()];
     minTarget = playground.clientHeight < LOW_FRAME ? SMALL_TARGET : screen.target;
     textIsWhole();
@@ -434,6 +503,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     targetsCanBePressed();
     linksCanBePressed();
     if (mode()) frameIsWhole();
+    if (premise && one(".context")?.textContent !== premise) add("hidden: the premise");
     if (subject) cardIsBeside(subject);
     if (required && !one(required)) add(`hidden: ${required}`);
     if (required) requireAll(all(required));

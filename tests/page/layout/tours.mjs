@@ -86,10 +86,12 @@ export function toursOf({ one, pressable, mode, isOver, fitted, press, key, arri
   async function* steps(name, isThorough) {
     before = undefined;
     let hasTried = false;
+    let sentence;
     for (let number = 1; number < MAX_STEPS; number += 1) {
       const label = `${name} ${number}`;
       const isNewTask = mode() === "task" && !hasTried;
-      yield look(label);
+      yield look(label, { premise: mode() === "asked" && sentence });
+      sentence = mode() === "reading" && one(".sentence")?.textContent;
       // At a question, a click on a server may answer it.
       if (isThorough && mode() !== "asked" && (number === 1 || isNewTask || mode() === "finished")) yield* cards(label);
       if (mode() === "finished") return;
