@@ -1,8 +1,8 @@
 //! Clients, values and requests in the words of a scenario's `name` lines, in the reader's language.
 
 use language::{lesson_line, tr};
-use raft::{ClientId, Command, Entry, LogIndex};
-use scenario::{Scenario, Subject};
+use raft::{ClientId, Command, Entry, LogIndex, Membership, ServerSet};
+use scenario::{Scenario, Statement, Subject};
 use sim::{Answer, Host, Key, KeyValue, Operation, World};
 
 use crate::text;
@@ -19,6 +19,11 @@ impl Names<'_> {
     /// Whether anything has a name.
     pub fn are_given(self) -> bool {
         self.0.names().next().is_some()
+    }
+
+    /// Whether a step has these words, so that the reader knows them.
+    fn says(self, words: &str) -> bool {
+        self.0.statements().filter_map(Statement::prose).any(|text| text.as_str().contains(words))
     }
 
     /// The first key that has a named value.
@@ -136,35 +141,52 @@ pub fn label(entry: &Entry, host: Option<&Host>, names: Names<'_>) -> String {
             )
         }
         _ if let Some(words) = names.entry(command) => words,
-        // Lessons call them as the paper does.
-        Command::Configure(members) if !names.0.lines.is_empty() => {
+        Command::Noop if names.says("empty entry") && !names.says("no-op") => tr!("empty"),
+        Command::Configure(members) if names.says("C-old,new") => {
             if members.is_joint() { "C-old,new" } else { "C-new" }.to_owned()
         }
-        Command::Configure(members) if members.is_joint() => tr!("⚙ joint"),
-        Command::Configure(new)
-            if let Some(change) = host.and_then(|host| change(entry, *new, host, names.0.setup.servers)) =>
-        {
-            change
+        Command::Configure(members) if members.is_joint() => tr!("old + new"),
+        Command::Configure(new) => {
+            host.and_then(|host| change(entry, *new, host, names.0)).unwrap_or_else(|| tr!("members"))
         }
-        Command::Configure(_) => tr!("⚙ new"),
         // The command of a given entry means nothing.
         command if *command == Command::Unknown || World::is_filler(command) => String::new(),
+        // In free play, a cell has the request as it was typed.
+        _ if let Some(Operation::Add { key, by }) = operation_in(command)
+            && !names.0.lines.is_empty() =>
+        {
+            if key.to_string() == "x" {
+                tr!("add {by}")
+            } else {
+                tr!("add {by} to {key}")
+            }
+        }
         command => text::entry_label(command),
     }
 }
 
-/// The one server that a configuration adds or removes: *+S6* or *−S1*.
-fn change(entry: &Entry, new: raft::Membership, host: &Host, servers: u8) -> Option<String> {
+/// What a configuration changes, if that is short: *add S6*, or *+S6* in the narrow cells of free play.
+fn change(entry: &Entry, new: Membership, host: &Host, scenario: &Scenario) -> Option<String> {
     let earlier = host.log().iter().rev().filter(|other| other.index < entry.index).find_map(|other| {
         match other.command {
-            Command::Configure(old) => Some(old.all()),
+            Command::Configure(old) => Some(old),
             _ => None,
         }
     });
-    let old = earlier
-        .or(host.snapshot().map(|snapshot| snapshot.meta.membership.all()))
-        .unwrap_or(raft::ServerSet::first(servers));
+    let first = ServerSet::first(scenario.setup.servers);
+    let (old, old_voters) = earlier
+        .or(host.snapshot().map(|snapshot| snapshot.meta.membership))
+        .map_or((first, first), |old| (old.all(), old.voters));
     let (added, removed) = (new.all().difference(old), old.difference(new.all()));
-    let sign = if added.is_empty() { '−' } else { '+' };
-    (added.len() + removed.len() == 1).then(|| format!("{sign}{}", text::servers(added.union(removed))))
+    let changed = added.union(removed).union(new.voters.difference(old_voters));
+    let server = text::names(changed);
+    let is_told = !scenario.lines.is_empty();
+    Some(match changed.len() {
+        1 | 2 if changed == added && is_told => tr!("add {server}"),
+        1 if changed == added => format!("+{server}"),
+        1 if changed == removed && is_told => tr!("remove {server}"),
+        1 if changed == removed => format!("−{server}"),
+        1 => tr!("{server} votes"),
+        _ => return None,
+    })
 }

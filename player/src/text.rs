@@ -199,7 +199,7 @@ pub fn entry_label(command: &Command) -> String {
     match command {
         Command::Noop => tr!("no-op"),
         Command::Unknown => tr!("command"),
-        Command::OpenSession(client) => tr!("open {}", client.0),
+        Command::OpenSession(_) => tr!("new session"),
         command => assignment(command),
     }
 }
@@ -261,7 +261,7 @@ pub fn servers(set: ServerSet) -> String {
 }
 
 /// Several servers where there is little room: *S1, S2, S4*.
-fn names(set: ServerSet) -> String {
+pub(crate) fn names(set: ServerSet) -> String {
     let names: Vec<String> = set.iter().map(|server| server.to_string()).collect();
     names.join(", ")
 }

@@ -7,10 +7,12 @@ mod copies;
 mod deleted;
 mod matches;
 pub(crate) mod panel;
+mod pointers;
 mod reasons;
 mod roster;
 mod sight;
 mod still;
+mod subject;
 mod table;
 
 use crate::features::prelude::*;

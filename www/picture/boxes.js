@@ -13,7 +13,7 @@ const px = Number.parseFloat;
 
 /** Replaces `::before` and `::after` with elements, which can be measured. @param {HTMLElement} root */
 export function replacePseudoElements(root) {
-  const places = [...root.querySelectorAll("td, td i, th.match, .enough")].flatMap((element) =>
+  const places = [...root.querySelectorAll("td, td i, .veiled b, th.match, .enough")].flatMap((element) =>
     ["::before", "::after"].map((side) => ({ element, side })),
   );
   // All styles are read before the first change, or the browser would lay the page out for each.
@@ -54,7 +54,12 @@ function decoration(style, { x, y, width, height }) {
     rect(inset, { fill: "none", ...paint("stroke", color), "stroke-width": thickness, "stroke-dasharray": DASHES[kind] });
   const [fill, border, outline] = [paint("fill", style.backgroundColor), px(style.borderLeftWidth), px(style.outlineWidth)];
   const shapes = fill.fill === "none" ? [] : [rect(0, fill)];
-  if (border > 0 && px(style.borderRightWidth) === 0) {
+  if (border > 0 && px(style.borderTopWidth) === 0 && px(style.borderBottomWidth) > 0) {
+    // The tip of a pointer.
+    shapes.push(
+      tag("path", { d: path`M${x} ${y + height}h${width}l${-width / 2} ${-height}z`, ...paint("fill", style.borderBottomColor) }),
+    );
+  } else if (border > 0 && px(style.borderRightWidth) === 0) {
     shapes.push(tag("path", { d: path`M${x} ${y}v${height}l${border} ${-height / 2}z`, ...paint("fill", style.borderLeftColor) }));
   } else if (border > 0) {
     shapes.push(line(border / 2, border, style.borderLeftStyle, style.borderLeftColor));

@@ -6,7 +6,7 @@ use raft::{LogIndex, Term};
 use super::columns::{Column, width_of};
 use super::sight::KnownLog;
 
-use super::table::{Cell, Row};
+use super::table::{Cell, MAX_TIGHT, MAX_UNFOLDED, Row};
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
 
@@ -16,20 +16,14 @@ pub(super) const CHOSEN_ID: &str = "chosen-cell";
 /// A fold shows the colors of its latest terms, and no more than this.
 const MAX_STRIPES: usize = 8;
 
+/// A longer label than *x←12* is in words.
+const MAX_COMMAND_LETTERS: usize = 4;
+
 /// A part of the frame around the entries in focus, if the column is one of them.
 fn frame(row: &Row, column: Column) -> Option<Html> {
     let is = |index: u64| row.framed.contains(&index);
     let class = classes!((!is(column.from - 1)).then_some("first"), (!is(column.to + 1)).then_some("last"));
     (is(column.to) && !column.is_fold()).then(|| html! { <u {class} /> })
-}
-
-fn width_class(column: Column) -> &'static str {
-    match column {
-        Column { is_tight: true, .. } => "wide tight",
-        Column { is_wide: true, .. } => "wide",
-        _ if column.is_fold() => "folded",
-        _ => "slim",
-    }
 }
 
 /// The row with the indexes. The frames of the `first` row begin in it.
@@ -44,13 +38,13 @@ pub(super) fn indexes(
         let frame = first.and_then(|row| frame(row, column));
         let words = match () {
             () if column.is_fold() => format!("{from}–{index}"),
-            () if is_wide && !is_tight && has_room && index < 1_000 => {
+            () if is_wide && (!is_tight || width_of(columns) <= MAX_TIGHT) && has_room && index < 1_000 => {
                 tr!("entry {index}")
             }
             () => index.to_string(),
         };
         html! {
-            <th scope="col" key={from} class={classes!(width_class(column), frame.is_some().then_some("framed"))} aria-colindex={(from + 1).to_string()}>
+            <th scope="col" key={from} class={classes!(column.class(), frame.is_some().then_some("framed"))} aria-colindex={(from + 1).to_string()}>
                 <span>{ words }</span>{ frame }
             </th>
         }
@@ -112,7 +106,7 @@ fn snapshot_label(row: &Row, width: u64) -> Html {
         (_, 3..) => tr!("snapshot"),
         _ => String::new(),
     };
-    let last = if width >= 6 && row.snapshot.is_none() { tr!("term {term}") } else { format!("t{term}") };
+    let last = if width >= 6 { tr!("term {term}") } else { format!("t{term}") };
     html! { <div role="img" aria-label={title.clone()} {title}><span>{ words }</span><b class={term_class(term)}>{ last }</b></div> }
 }
 
@@ -144,7 +138,7 @@ fn cell(row: &Row, columns: &[Column], place: usize) -> Html {
     let known = row.known.as_ref();
     let unknown_to = known.filter(|known| !known.is_clear(column)).map(|known| known.seen_by);
     let marks = [
-        Some(width_class(column)),
+        Some(column.class()),
         is("next", row.progress.is_some_and(|marks| marks.next == column.from)),
         is("match", row.progress.is_some_and(|marks| marks.matched == index)),
         is("chosen", chosen),
@@ -171,12 +165,12 @@ fn cell(row: &Row, columns: &[Column], place: usize) -> Html {
         1 => term.to_string(),
         _ => tr!("term {term}"),
     };
-    // Beside a long command, or in one of many columns, there is only room for the short form.
-    let beside = if language::width(&cell.label) < 4 && width_of(columns) < 11 && known.is_none() {
-        words.replace(' ', "\u{a0}")
-    } else {
-        format!("t{term}")
-    };
+    // Beside a command in one of many columns, a phone has only room for the short form. Beside words, that would look like code.
+    let full = (!row.is_plain).then(|| words.replace(' ', "\u{a0}"));
+    let letters = language::width(&cell.label);
+    let is_full = letters > MAX_COMMAND_LETTERS || letters < 4 && width_of(columns) < 11 && known.is_none();
+    let beside = full.clone().map(|full| if is_full { full } else { format!("t{term}") });
+    let full = full.filter(|_| width_of(columns) <= MAX_UNFOLDED && known.is_none());
     let mut description = if row.is_plain { cell.command.clone() } else { label(cell, column, term) };
     description.extend(unknown_to.map(|server| tr!(", unknown to {}", server)));
     let stripes = cell.terms.iter().skip(cell.terms.len().saturating_sub(MAX_STRIPES));
@@ -185,7 +179,7 @@ fn cell(row: &Row, columns: &[Column], place: usize) -> Html {
             data-index={index.to_string()} aria-label={description}>
             { band }
             if column.is_wide {
-                <i data-term={(!row.is_plain).then_some(beside)}>{ &cell.label }</i>
+                <i data-term={beside} data-full={full}>{ &cell.label }</i>
             }
             <b>{ (!row.is_plain).then_some(words) }</b>
             if !earlier.is_empty() {

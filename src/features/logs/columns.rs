@@ -44,6 +44,16 @@ impl Column {
         (self.from..=self.to).contains(&index)
     }
 
+    /// The class that gives it its width.
+    pub(super) fn class(self) -> &'static str {
+        match self {
+            Column { is_tight: true, .. } => "wide tight",
+            Column { is_wide: true, .. } => "wide",
+            _ if self.is_fold() => "folded",
+            _ => "slim",
+        }
+    }
+
     /// Its width, in narrow columns.
     pub(crate) fn width(self) -> u64 {
         if self.is_wide || self.is_fold() { WIDE - u64::from(self.is_tight) } else { 1 }

@@ -7,6 +7,8 @@ use raft::{LogIndex, Term};
 use scenario::{Instruction, Statement, Symbol};
 use sim::ServerAction;
 
+use super::deleted::Deletion;
+use super::subject;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::features::shared::sight::Count;
@@ -47,7 +49,7 @@ pub(crate) enum Verdict {
     Unknown,
 }
 
-/// The last entry that the step names. When the visitor plays, it is that of their request, or else the leader's last one, or
+/// The entry whose copies the step speaks of. When the visitor plays, it is that of their request, or else the leader's last one, or
 /// the latest one. Where the members change, a leader's open entry is counted in any case.
 pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
     let world = player.world();
@@ -70,14 +72,22 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
         .iter()
         .find(|host| host.leading().is_some() && (host.membership().is_joint() || waits_for_members(host)));
     let changing = changing.map(|host| (ServerSet::from_iter([host.id()]), host.log().last_index().0));
-    let (named, index) =
-        player.named().entries.pop().or(requested).or(changing).or_else(|| plays.then(latest).flatten())?;
+    // The words that speak of copies are English, as all lessons are. The lists of members count in any case.
+    let has_to_count = player.current_lesson().is_some() && !changes_members(player);
+    let (named, index) = subject::counted(&player.named(), has_to_count)
+        .or(requested)
+        .or(changing)
+        .or_else(|| plays.then(latest).flatten())?;
     let index = LogIndex(index);
     let term_in = |host: &Host| host.log().entry(index).map(|entry| entry.term);
     let holders = world.hosts().iter().filter(|host| term_in(host).is_some());
     let term = term_in(holders.min_by_key(|host| (!named.contains(host.id()), host.leading().is_none()))?)?;
+    // A step in which an entry is replaced may be about the old one.
+    let has_lost_it =
+        |host| Deletion::marked(host, player).is_some_and(|lost| lost.indexes.contains(&index.0));
+    let is_unclear = has_to_count && !plays && world.hosts().iter().any(has_lost_it);
     // A count can answer a question.
-    (!player.waits_for_answer()).then(|| count(index, term, player, screen))
+    (!player.waits_for_answer() && !is_unclear).then(|| count(index, term, player, screen))
 }
 
 /// Whether the open scenario changes the members in any step.

@@ -10,9 +10,10 @@ use super::cells::{CHOSEN_ID, indexes, log_row};
 use super::columns::width_of;
 use super::copies::{Copies, draw_count};
 use super::matches::Matches;
+use super::pointers;
 use super::reasons::Reason;
 use super::roster::Roster;
-use super::table::Table;
+use super::table::{Row, Table};
 use crate::features::prelude::*;
 use crate::features::{logs, look};
 use crate::ui::{keyed, style, use_width};
@@ -78,8 +79,14 @@ pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
     let known = table.known();
     let title = known.map_or_else(|| tr!("Logs"), |known| tr!("Logs, as {} knows them", known.seen_by));
     let key = known.filter(|known| known.has_indexes).map(|_| html! { <p class="index-key"><span>{ translated("clear up to matchIndex") }</span>{ "▲ nextIndex" }</p> });
+    let size = format!(
+        "--pointer-lines:{};--pointer-height:{}",
+        pointers::lines(&table.pointers),
+        pointers::height(&table.pointers)
+    );
+    let prerendered = (!cfg!(target_arch = "wasm32") && !table.pointers.is_empty()).then(|| size.clone());
     html! {
-        <div role="group" class={classes!("logs", known.map(|_| "as-known"), table.is_crowded.then_some("crowded"))} aria-label={translated("Logs")}>
+        <div role="group" class={classes!("logs", known.map(|_| "as-known"), table.is_crowded.then_some("crowded"))} ~style={style(size)} data-style={prerendered} aria-label={translated("Logs")}>
             <div class="heading">
                 <h2>{ title }</h2>
                 if view.is_scrolled_back {
@@ -115,6 +122,9 @@ fn legend(table: &Table) -> Html {
                 <li>{ words::entry_symbol(false) }</li>
                 <li class="full-cell">{ words::entry_symbol(true) }</li>
             }
+            if cells.clone().any(|cell| cell.committed.is_none()) {
+                <li><b>{ "? " }</b>{ translated("may or may not be committed") }</li>
+            }
             // While time runs, it would flicker.
             if table.is_paused && cells.any(|cell| !cell.on_disk) {
                 <li><i class="swatch unsynced" />{ translated("not on disk") }</li>
@@ -148,8 +158,13 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
     let class = classes!(
         table.matches.is_some().then_some("with-matches"),
         (12 < width).then_some("many"),
+        table.is_about_values.then_some("about-values"),
         (letters == 0).then_some("stateless")
     );
+    let lines = |row: &Rc<Row>| {
+        let log = keyed(u64::from(row.server.number()), log_row, (row.clone(), table.columns.clone()));
+        [Some(log), pointers::line(&table.pointers, row.server, &table.columns)]
+    };
     let size = format!("--columns:{width};--rows:{};--letters:{letters}", table.rows.len());
     // A prerendered table has no style property. `xtask/site/places.mjs` writes a rule for each such attribute.
     let prerendered = (!cfg!(target_arch = "wasm32")).then(|| size.clone());
@@ -157,11 +172,7 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
         <table {class} ~style={style(size)} data-style={prerendered} role="grid" tabindex="0" aria-label={translated("Logs of all servers")} aria-activedescendant={chosen}
             aria-colcount={(table.last() + 2).to_string()} {onkeydown} {onclick}>
             { indexes(&table.columns, table.rows.first(), table.has_long_headers, table.key.as_deref()) }
-            <tbody>
-                for row in table.rows.iter() {
-                    { keyed(u64::from(row.server.number()), log_row, (row.clone(), table.columns.clone())) }
-                }
-            </tbody>
+            <tbody>{ for table.rows.iter().flat_map(lines).flatten() }</tbody>
             { table.matches.as_ref().map(Matches::draw) }
         </table>
     }

@@ -1,8 +1,10 @@
 //! A small table under the logs, which shows the reason for a rule. A lesson asks for one with `show`.
 
 use raft::{Command as Request, Entry, LogIndex};
-use scenario::{Statement, Subject, Symbol};
+use scenario::{Subject, Symbol};
 
+use super::copies::copies;
+use super::pointers;
 use crate::features::prelude::*;
 
 /// The table.
@@ -34,21 +36,25 @@ fn servers(world: &World, columns: usize) -> Vec<Fact> {
     row(String::new(), world.hosts().iter().map(|host| Fact { columns, ..fact(host.id(), false) }))
 }
 
-/// How many lines to keep free below the logs in all steps: for the lesson's table, or else for the tally.
+/// How many lines the logs need besides their rows: those below them, and those for the pointers of this step.
 pub(crate) fn foot_lines(cx: &ViewContext) -> usize {
-    let lines = |statement: &Statement| match statement {
-        Statement::Show(Symbol::Disks) => Some(4),
-        Statement::Show(Symbol::Majorities) => Some(3),
-        Statement::Show(Symbol::Serials) => Some(2),
-        _ => None,
-    };
-    if cx.screen.detail(cx.player) == Detail::Values || cx.player.has_guests() {
-        return 0;
+    match (lines_below(cx), pointers::height(&pointers::pointers(cx))) {
+        // Pointers take the line of a tally that isn't there.
+        (1, height @ 1..) if copies(cx.player, cx.screen).is_none() => height,
+        (below, height) => below + height,
     }
-    cx.player
-        .whole_scenario()
-        .and_then(|whole| whole.statements().filter_map(lines).max())
-        .unwrap_or_else(|| super::roster::lines(cx.player))
+}
+
+/// How many lines to keep free below the logs: for the lesson's table, or else for the tally.
+fn lines_below(cx: &ViewContext) -> usize {
+    let player = cx.player;
+    match () {
+        () if cx.screen.detail(player) == Detail::Values || player.has_guests() => 0,
+        () if player.shows(Symbol::Disks) => 4,
+        () if player.shows(Symbol::Majorities) => 3,
+        () if player.shows(Symbol::Serials) => 2,
+        () => super::roster::lines(player),
+    }
 }
 
 /// The table that the current step has, if any.

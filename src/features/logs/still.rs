@@ -1,5 +1,6 @@
 //! The logs in a figure. All its steps have the same columns, so that the eye finds what has changed.
 
+use player::Pointer;
 use player::servers::sides;
 use raft::Term;
 use scenario::Symbol;
@@ -12,6 +13,7 @@ use super::deleted::{Deletion, merged};
 use super::roster::Roster;
 use super::sight::KnownLog;
 use super::table::{self, Cell, FollowerProgress, MAX_UNFOLDED, MIN_COLUMNS, Row};
+use super::{pointers, subject};
 use crate::features::prelude::*;
 use crate::features::shared::sight::Sight;
 use crate::ui::style;
@@ -35,6 +37,7 @@ pub(crate) struct StillLogs {
     is_torn: bool,
     /// The indexes that the step of a lesson names.
     named: Vec<u64>,
+    pointers: Vec<Pointer>,
     roster: Option<Roster>,
     /// What one server knows, if the step shows only that.
     sight: Option<Rc<Sight>>,
@@ -65,12 +68,15 @@ pub(crate) struct StillTables {
 impl Log {
     fn of(host: &Host, sight: Option<&Sight>, player: &Player) -> Log {
         let world = player.world();
-        let progress = table::progress(world, host.id()).filter(|_| player.shows(Symbol::Indexes));
+        // A lesson has pointers instead.
+        let has_indexes = player.shows(Symbol::Indexes) && player.current_lesson().is_none();
+        let progress = table::progress(world, host.id()).filter(|_| has_indexes);
         let MarkedLog { base, mut marks, .. } = table::marked(host, progress, player, false);
         marks.extend(sight.and_then(|sight| Some(sight.knowledge.follower(host.id())?.match_index.0)));
         let cell = |index| Cell::new(host, Column::single(index), player, false);
         let cells = (base + 1..=host.log().last_index().0).map_while(cell).collect();
-        let has_state = player.lesson().is_some() && !player.is_for_beginners() && !player.hides_commits();
+        let has_state =
+            player.lesson().is_some() && !player.is_for_beginners() && !table::hides_commits(player);
         let mut machine = table::machine(host, player.names());
         if !has_state || host.server().is_none() || MAX_STATE_LETTERS < language::width(&machine) {
             machine.clear();
@@ -113,11 +119,17 @@ impl Log {
 impl StillLogs {
     pub(crate) fn of(player: &Player, is_torn: bool, sight: Option<Rc<Sight>>) -> StillLogs {
         let compared = sight.iter().flat_map(|sight| &sight.cells).map(|cell| cell.index.0);
+        let named = player.named();
+        let pointers = if sight.is_some() { Vec::new() } else { player.pointers() };
+        let pointed = pointers.iter().filter_map(|pointer| pointer.index);
+        let entries =
+            named.entries.iter().map(|(_, index)| *index).chain(subject::by_command(&named, player));
         StillLogs {
             is_torn,
             logs: player.world().hosts().iter().map(|host| Log::of(host, sight.as_deref(), player)).collect(),
             sides: sides(player.world()),
-            named: player.named().entries.into_iter().map(|(_, index)| index).chain(compared).collect(),
+            named: entries.chain(compared).chain(pointed).collect(),
+            pointers,
             roster: if sight.is_some() {
                 None
             } else {
@@ -158,19 +170,29 @@ impl StillLogs {
         );
         let draw = |(step, rows): (&&StillLogs, &Vec<Rc<Row>>)| {
             let cuts = if is_alone { step.cuts() } else { Vec::new() };
+            let lines = |row: &Rc<Row>| {
+                [
+                    Some(log_row(&(row.clone(), columns.clone()))),
+                    pointers::line(&step.pointers, row.server, &columns),
+                ]
+            };
             let table = html! {
                 <div class={classes!("logs", step.sight.is_some().then_some("as-known"))}>
                     <table>
                         { indexes(&columns, rows.first(), true, None) }
-                        <tbody>{ for rows.iter().map(|row| log_row(&(row.clone(), columns.clone()))) }</tbody>
+                        <tbody>{ for rows.iter().flat_map(lines).flatten() }</tbody>
                     </table>
                     for below in cuts {
-                        <div class="still-cut" ~style={style(format!("--below:{below}"))}>{ zigzag(3 * width_of(&columns) as usize + 4) }</div>
+                        <div class="still-cut" ~style={style(format!("--below:{below};--pointer-lines:{}", step.pointer_lines(below)))}>{ zigzag(3 * width_of(&columns) as usize + 4) }</div>
                     }
                 </div>
             };
             let members = step.roster.as_ref().map(Roster::in_words);
-            let words: Vec<String> = [in_words(rows, &columns)].into_iter().chain(members).collect();
+            let words: Vec<String> = [in_words(rows, &columns)]
+                .into_iter()
+                .chain(step.pointers.iter().map(pointers::in_words))
+                .chain(members)
+                .collect();
             let deleted = merged(rows.iter().filter_map(|row| row.deleted.clone()).collect());
             let deleted = deleted.iter().map(|deletion| deletion.draw(rows.iter().all(|row| !row.is_plain)));
             (
@@ -243,6 +265,12 @@ impl StillLogs {
         if is_alone { !self.cuts().is_empty() } else { self.is_torn }
     }
 
+    /// How many of the last `rows` have a line of pointers.
+    fn pointer_lines(&self, rows: usize) -> usize {
+        let has_line = |log: &&Log| self.pointers.iter().any(|pointer| pointer.server == log.host.id());
+        self.logs.iter().rev().take(rows).filter(has_line).count()
+    }
+
     fn side(&self, log: &Log) -> Option<usize> {
         self.sides.iter().position(|side| side.contains(log.host.id()))
     }
@@ -260,7 +288,8 @@ fn shared_columns(steps: &[&StillLogs]) -> Vec<Column> {
     let logs = || steps.iter().flat_map(|step| &step.logs);
     let start = logs().map(|log| log.base).min().unwrap_or(0) + 1;
     let end = |log: &Log| log.host.log().last_index().0.max(log.progress.map_or(0, |marks| marks.next));
-    let last = logs().map(end).fold(start, u64::max);
+    let pointed = steps.iter().flat_map(|step| &step.pointers).filter_map(|pointer| pointer.index);
+    let last = logs().map(end).chain(pointed).fold(start, u64::max);
     let has_label =
         |index: &u64| logs().filter_map(|log| log.cell(*index)).any(|cell| !cell.label.is_empty());
     let is_contested = |index: &u64| {

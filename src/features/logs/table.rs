@@ -3,7 +3,7 @@
 use experiment::{Fate, Harm};
 
 use player::names::{Names, key_name, label};
-use player::{Commits, LogCell};
+use player::{Commits, LogCell, Pointer};
 use raft::{Command, Entry, LogIndex, Term};
 use scenario::Symbol;
 use sim::Status;
@@ -12,10 +12,11 @@ use super::columns::{Column, MarkedLog, WIDE, Wanted, columns};
 use super::copies::{Copies, copies, rival};
 use super::deleted::{Deletion, deleted_rows};
 use super::matches::{Matches, matches};
+use super::pointers::pointers;
 use super::reasons::{Reason, foot_lines, reason};
 use super::roster::Roster;
 use super::sight::KnownLog;
-use super::{LogView, State};
+use super::{LogView, State, subject};
 use crate::features::prelude::*;
 use crate::features::shared::sight::{Count, Sight};
 
@@ -48,6 +49,10 @@ pub(crate) struct Table {
     /// One row for each server.
     pub(crate) rows: Vec<Rc<Row>>,
     pub(crate) deleted: Vec<Deletion>,
+    /// The variables that the step names.
+    pub(crate) pointers: Vec<Pointer>,
+    /// Whether the step speaks of the values in the state machines.
+    pub(crate) is_about_values: bool,
 }
 
 /// The log and the state machine of a server.
@@ -61,7 +66,7 @@ pub(crate) struct Row {
     pub(crate) base: u64,
     /// The term of that index.
     pub(crate) base_term: u64,
-    /// The snapshot in the words of a story.
+    /// The snapshot with what it holds, in a lesson.
     pub(crate) snapshot: Option<String>,
     /// What it has in each column, apart from its snapshot.
     pub(crate) cells: Vec<Option<Cell>>,
@@ -116,6 +121,10 @@ pub(crate) struct Cell {
 /// A lesson's logs don't fold up to this length, which a phone can show.
 pub(super) const MAX_UNFOLDED: u64 = 14;
 
+/// Up to this width in narrow columns, a phone has room for *entry 6* above a tight one, and for so many letters in it.
+pub(super) const MAX_TIGHT: u64 = 12;
+const MAX_TIGHT_LETTERS: usize = 5;
+
 /// The narrow columns that fit beside the cluster on a phone, while the drawer is open.
 pub(super) const HALF_A_PHONE: u64 = 6;
 
@@ -136,12 +145,19 @@ impl Table {
         let sight = cx.screen.tools.sight.as_deref();
         let named = if sight.is_some() { player::Named::default() } else { player.named() };
         let copies = copies(player, cx.screen).filter(|_| !is_plain && sight.is_none());
-        let framed = named.entries.iter().map(|(_, index)| *index);
+        let pointers = pointers(&cx.view);
+        let pointed = || pointers.iter().filter_map(|pointer| pointer.index);
+        let key = subject::key(&named).filter(|_| !is_plain);
+        let framed = named.entries.iter().map(|(_, index)| *index).chain(subject::by_command(&named, player));
         let framed: Vec<u64> =
             copies.as_ref().map(|copies| copies.index.0).into_iter().chain(framed).collect();
-        let in_focus = sight
-            .map_or_else(|| framed.clone(), |sight| sight.cells.iter().map(|cell| cell.index.0).collect());
-        let has_indexes = cx.screen.draws(Symbol::Indexes, player);
+        let in_focus: Vec<u64> = match sight {
+            Some(sight) => sight.cells.iter().map(|cell| cell.index.0).collect(),
+            None => framed.iter().copied().chain(pointed()).collect(),
+        };
+        // A lesson has pointers instead.
+        let has_indexes = cx.screen.draws(Symbol::Indexes, player)
+            && (has_tools || player.current_lesson().is_none() || player.practice().is_some());
         let progress = |host: &Host| match sight {
             Some(sight) => sight
                 .knowledge
@@ -158,7 +174,8 @@ impl Table {
             .filter_map(progress)
             .map(|progress| progress.next)
             .max()
-            .filter(|_| !has_tools || sight.is_some());
+            .filter(|_| !has_tools || sight.is_some())
+            .max(pointed().max());
         let columns: Rc<[Column]> = columns(&logs, &wanted(&logs, &in_focus, reach, cx)).into();
         let framed: Vec<u64> =
             framed.into_iter().filter(|index| columns.iter().any(|column| column.has(*index))).collect();
@@ -170,11 +187,8 @@ impl Table {
             let row = Row {
                 cells: columns.iter().map(cell).collect(),
                 // Beginners see it at each server.
-                machine: host
-                    .server()
-                    .filter(|_| !player.hides_commits() && !is_plain)
-                    .map(|_| machine(host, player.names())),
-                snapshot: player.names().snapshot(host),
+                machine: host.server().filter(|_| !is_plain).map(|_| shown_machine(host, key, player)),
+                snapshot: player.names().snapshot(host).or_else(|| snapshot(host, player)),
                 harmed: host.disk().corrupt().map(|index| index.0).or_else(|| harmed(host, player)),
                 is_plain,
                 progress: progress(host),
@@ -198,6 +212,8 @@ impl Table {
             deleted: deleted_rows(&cx.view),
             matches: if reason.is_none() && sight.is_none() { matches(player, &columns) } else { None },
             columns,
+            pointers,
+            is_about_values: key.is_some(),
             view: *cx.state,
             key: player.names().key().map(key_name),
             chosen: player.cell,
@@ -206,9 +222,7 @@ impl Table {
             copies,
             count: sight.and_then(|sight| sight.count.clone()),
             reason,
-            explains_commits: !player.hides_commits()
-                && !is_plain
-                && cx.screen.draws(Symbol::Commits, player),
+            explains_commits: !hides_commits(player) && !is_plain && cx.screen.draws(Symbol::Commits, player),
             is_crowded: 4 < logs.len() + foot_lines(&cx.view)
                 && detail == Detail::Logs
                 && player.names().are_given(),
@@ -360,9 +374,14 @@ pub(super) fn marked<'a>(
     MarkedLog { host, base: player.world().snapshot_index(host).0, marks }
 }
 
+/// Whether the logs would answer the open question by showing what is committed.
+pub(super) fn hides_commits(player: &Player) -> bool {
+    player.hides_commits() && player.asks_about_now()
+}
+
 /// The last index that a server knows to be committed, unless a question asks about that.
 fn known(host: &Host, player: &Player) -> Option<u64> {
-    (!player.hides_commits()).then(|| Commits::of(&player.run).known_at(host).0)
+    (!hides_commits(player)).then(|| Commits::of(&player.run).known_at(host).0)
 }
 
 /// In focus are the entries that a step names, or else the latest ones, and the selected one.
@@ -381,22 +400,28 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
     let is_told = cx.player.has_scenario() || cx.player.has_guests();
     if is_told && last < start + MAX_UNFOLDED {
         // The commands of a given log mean nothing, and neither do those of a check.
-        let has_label = |index: &u64| {
-            let has = |log: &MarkedLog<'_>| {
-                log.host
-                    .log()
-                    .entry(LogIndex(*index))
-                    .is_some_and(|entry| !label(entry, Some(log.host), cx.player.names()).is_empty())
-            };
-            last < start + 5 || logs.iter().any(has) && !cx.player.has_guests()
+        let letters = |index: u64| {
+            let cells =
+                logs.iter().filter_map(|log| Cell::new(log.host, Column::single(index), cx.player, false));
+            cells.map(|cell| language::width(&cell.label)).max().unwrap_or(0)
         };
+        let has_label = |index: &u64| last < start + 5 || letters(*index) > 0 && !cx.player.has_guests();
         let all = chosen.into_iter().chain(framed.iter().copied()).chain(newest(MAX_UNFOLDED)).chain(empty);
         let (single, narrow) = all.partition(has_label);
         // A first picture can't know the room, and must not change when the program does. Values need some of it.
         let has_values = logs.iter().any(|log| !machine(log.host, cx.player.names()).is_empty());
         let usual = MAX_UNFOLDED - if has_values { 2 } else { 0 };
         let room = if cx.state.room < HALF_A_PHONE { HALF_A_PHONE } else { usual };
-        return Wanted { last, focus: Vec::new(), single, narrow, room, is_tight: false };
+        // A few short commands all get tight columns, so that none is left with a bare number.
+        let count = last + 1 - start;
+        let is_tight = start == 1
+            && room == usual
+            && WIDE * count > room
+            && (WIDE - 1) * count <= MAX_TIGHT
+            && !cx.player.has_guests()
+            && (start..=last).all(|index| letters(index) <= MAX_TIGHT_LETTERS);
+        let focus = if is_tight { (start..=last).collect() } else { Vec::new() };
+        return Wanted { last, focus, single, narrow, room, is_tight };
     }
     let room = cx.state.room;
     let opened =
@@ -443,7 +468,8 @@ fn on_disk(host: &Host, player: &Player, has_tools: bool) -> u64 {
     host.server().filter(|_| is_shown).map_or(u64::MAX, |server| server.state().log().durable_index().0)
 }
 
-/// The client and the serial number of an entry, if a lesson shows them: *Ana #1*. A repeat has a cross once it is skipped.
+/// The client and the serial number of an entry, if a lesson shows them: *Ana #1* or *add 1 (#1)*. A repeat is a
+/// duplicate once its server has skipped it (§8).
 fn serial(entry: &Entry, host: &Host, player: &Player) -> Option<String> {
     let Command::Client(command) = &entry.command else { return None };
     if !player.shows(Symbol::Serials) {
@@ -456,13 +482,30 @@ fn serial(entry: &Entry, host: &Host, player: &Player) -> Option<String> {
     let setup = player.world().setup();
     let is_skipped =
         is_repeat && is_applied && setup.config.sessions && !setup.flaws().has(raft::Flaw::NoSessions);
-    let name = match (player.names().client(command.client), is_skipped) {
-        (Some(name), true) => format!("✕{name}"),
-        (Some(name), false) => name,
-        (None, true) => tr!("skipped"),
-        (None, false) => text::entry_label(&entry.command),
-    };
-    Some(format!("{name} #{}", command.serial))
+    Some(match player.names().client(command.client) {
+        _ if is_skipped => tr!("duplicate"),
+        Some(name) => format!("{name} #{}", command.serial),
+        None => format!("{} (#{})", label(entry, Some(host), player.names()), command.serial),
+    })
+}
+
+/// A lesson's snapshot with its value, if it has only one: *snapshot (x=5)*.
+fn snapshot(host: &Host, player: &Player) -> Option<String> {
+    player.current_lesson()?;
+    let state = sim::KeyValue::from_bytes(&host.snapshot()?.data)?;
+    let mut pairs = state.iter();
+    let (key, value) = pairs.next()?;
+    pairs.next().is_none().then(|| tr!("snapshot ({})", format!("{key}={value}")))
+}
+
+/// The state machine beside a log. It says so if a question hides it, or if it lacks the `key` that the step speaks of.
+fn shown_machine(host: &Host, key: Option<char>, player: &Player) -> String {
+    let values = machine(host, player.names());
+    match key {
+        _ if hides_commits(player) => "?".to_owned(),
+        Some(key) if values.is_empty() => tr!("no {key}"),
+        _ => values,
+    }
 }
 
 /// The values of a state machine, without those that only the entries of a given log have set: `i1`, `i2` and so on.

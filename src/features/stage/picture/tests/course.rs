@@ -118,7 +118,7 @@ fn the_lessons_about_harm_members_and_time_draw_them() {
         ("read-stale", "✕ out of date"),
         ("bug-leader-deletes", "✕ lost"),
         ("client-retry", "✕ ran 2×"),
-        ("client-retry-session", "skipped #1"),
+        ("client-retry-session", "duplicate"),
         ("log-replication", "S1 knows of 2 of 3"),
         ("membership-two-majorities", "old S1 S2 S3 ✕"),
         ("task-split-vote", "+30 ms"),

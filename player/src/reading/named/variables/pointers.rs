@@ -1,0 +1,222 @@
+//! The values of the variables that a step names, each at its entry in one of the logs.
+
+use language::tr;
+use raft::{Body, LogIndex, ServerId, ServerSet, Term};
+use scenario::{AnswerKind, Line, Statement, Symbol};
+use sim::{Host, Packet, World};
+
+use super::{Kind, NamedIndex, NamedVariable, Owner, read};
+use crate::Player;
+use crate::servers::all_servers;
+
+/// A variable with its value.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Pointer {
+    /// The server into whose log it points.
+    pub server: ServerId,
+    /// The entry; `None` if a question hides the value, or a crash has erased it.
+    pub index: Option<u64>,
+    /// The name and the value: *S1's nextIndex 4*.
+    pub words: String,
+}
+
+impl Player {
+    /// The variables that the current step names, or that its question or `show indexes` is about.
+    pub fn pointers(&self) -> Vec<Pointer> {
+        let named = self.named();
+        let asked = self.asked_indexes();
+        let mut wanted = indexes(&named.variables);
+        wanted.extend(&asked);
+        if wanted.is_empty() {
+            wanted = self.shown_indexes(named.servers);
+        }
+        // After *S1's matchIndex 1*, a follower's *commitIndex 1* would read as the leader's.
+        let (leaders, own): (Vec<_>, Vec<_>) =
+            wanted.into_iter().partition(|variable| matches!(variable.kind, Kind::Match | Kind::Next));
+        let mut pointers = Vec::new();
+        for variable in own.into_iter().chain(leaders) {
+            let is_asked = match variable.kind {
+                Kind::Commit | Kind::Applied | Kind::LeaderCommit => self.hides_commits(),
+                kind => asked.iter().any(|asked| asked.kind == kind),
+            };
+            for pointer in variable.pointers(is_asked && self.asks_about_now(), self) {
+                if !pointers.contains(&pointer) {
+                    pointers.push(pointer);
+                }
+            }
+        }
+        pointers
+    }
+
+    /// Whether the open question is about this very moment, so that the picture could answer it. A question about a later
+    /// moment needs the present one as its premise.
+    pub fn asks_about_now(&self) -> bool {
+        self.open_question().is_some_and(|question| self.run.scenario().is_decided_at_once(&question))
+    }
+
+    /// The variable of a question that `decide S1 match S2` or `decide S1 next S2` decides.
+    fn asked_indexes(&self) -> Vec<NamedIndex> {
+        let is_in_lesson = self.current_lesson().is_some() && self.is_at_question();
+        let quiz = self.quiz().filter(|quiz| is_in_lesson && quiz.question.kind == AnswerKind::Number);
+        let code = quiz.map(|quiz| quiz.question.decided_by()).unwrap_or_default();
+        let words = code.replace(" match ", " matchIndex for ").replace(" next ", " nextIndex for ");
+        indexes(&read(&words, all_servers(self.world())))
+    }
+
+    /// What `show indexes` shows of the `named` followers in a lesson: nextIndex for as long as the leader has to guess, and
+    /// matchIndex in the first step.
+    fn shown_indexes(&self, named: ServerSet) -> Vec<NamedIndex> {
+        let world = self.world();
+        let leader = leader(world).filter(|_| self.current_lesson().is_some() && self.shows(Symbol::Indexes));
+        let (Some((_, leader)), Some(step)) = (leader.and_then(Host::leading), self.current_line()) else {
+            return Vec::new();
+        };
+        let is_show = |line: &Line| matches!(line.statement, Statement::Show(Symbol::Indexes));
+        let before = self.run.scenario().lines.iter().rev().skip_while(|line| line.number >= step.number);
+        let is_first = before.take_while(|line| !line.statement.is_step()).any(is_show);
+        let shown = leader
+            .followers()
+            .filter(|(follower, _)| named.contains(*follower) && self.you() != Some(*follower));
+        shown
+            .filter_map(|(follower, progress)| {
+                let (name, kind) = match progress.match_index {
+                    LogIndex::ZERO => ("nextIndex", Kind::Next),
+                    _ if is_first => ("matchIndex", Kind::Match),
+                    _ => return None,
+                };
+                Some(NamedIndex {
+                    name,
+                    kind,
+                    owner: Owner::Leader,
+                    followers: ServerSet::from_iter([follower]),
+                    nearby: named,
+                })
+            })
+            .collect()
+    }
+}
+
+fn indexes(named: &[NamedVariable]) -> Vec<NamedIndex> {
+    named
+        .iter()
+        .filter_map(|named| if let NamedVariable::Index(index) = named { Some(*index) } else { None })
+        .collect()
+}
+
+fn leader(world: &World) -> Option<&Host> {
+    world.host(world.leader()?)
+}
+
+/// The entry at which a variable points. The term is known where a name stands for it.
+type Place = (LogIndex, Term);
+
+impl NamedIndex {
+    fn pointers(self, is_hidden: bool, player: &Player) -> Vec<Pointer> {
+        let world = player.world();
+        let pointer = |server, name: &str, (index, term): Place| {
+            let value = if self.name.ends_with("Term") { term.0 } else { index.0 };
+            let value = if is_hidden { "?".to_owned() } else { value.to_string() };
+            Pointer { server, index: (!is_hidden).then_some(index.0), words: format!("{name} {value}") }
+        };
+        if matches!(self.kind, Kind::Match | Kind::Next | Kind::LeaderCommit | Kind::PrevLog) {
+            let Some(leader) = self.leader(world) else { return Vec::new() };
+            let followers = self.followers(leader.id(), player);
+            let mut places = followers
+                .iter()
+                .filter_map(|follower| Some((follower, self.of_leader(leader, follower, world)?)));
+            return if matches!(self.kind, Kind::Match | Kind::Next) {
+                let name = tr!("{}'s {}", leader.id(), self.name);
+                places.map(|(follower, place)| pointer(follower, &name, place)).collect()
+            } else {
+                // A message describes its sender's log.
+                Vec::from_iter(places.next().map(|(_, place)| pointer(leader.id(), self.name, place)))
+            };
+        }
+        let hosts = world.hosts();
+        let is_same_everywhere = hosts.iter().all(|host| self.of(host) == self.of(&hosts[0]));
+        let owners = self.owners(is_same_everywhere, player);
+        if let [_, .., last] = hosts
+            && let Some(place) = self.of(last).filter(|_| is_same_everywhere && owners == all_servers(world))
+        {
+            return vec![pointer(last.id(), &tr!("every server's {}", self.name), place)];
+        }
+        let of_host = |host: &Host| match self.of(host) {
+            Some(place) => Some(pointer(host.id(), self.name, place)),
+            // A question still names what the step before it has named, which may have been before the crash.
+            None if self.kind == Kind::LastIncluded || player.is_at_question() => None,
+            None => Some(Pointer { server: host.id(), index: None, words: tr!("{} is lost", self.name) }),
+        };
+        hosts.iter().filter(|host| owners.contains(host.id())).filter_map(of_host).collect()
+    }
+
+    /// Whose variable is meant. If the text doesn't say, it is the reader's, that of the servers in the text, or the leader's.
+    fn owners(self, is_same_everywhere: bool, player: &Player) -> ServerSet {
+        let world = player.world();
+        let (all, leader) = (all_servers(world), world.leader().into_iter().collect());
+        match self.owner {
+            Owner::Servers(servers) => servers,
+            Owner::Leader => leader,
+            Owner::Unsaid => {
+                let with_value = world.servers_where(&|host| self.of(host).is_some());
+                let guesses = [
+                    player.you().into_iter().collect(),
+                    self.nearby,
+                    if is_same_everywhere { all } else { leader },
+                ];
+                let mut guesses = guesses.into_iter().map(|guess| guess.intersection(with_value));
+                guesses.find(|guess| !guess.is_empty()).unwrap_or(with_value)
+            }
+        }
+    }
+
+    /// The value of a server's own variable. commitIndex and lastApplied are volatile (Figure 2).
+    fn of(self, host: &Host) -> Option<Place> {
+        Some(match self.kind {
+            Kind::Commit => (host.server()?.state().commit_index(), Term::ZERO),
+            Kind::Applied => (host.server()?.state().last_applied(), Term::ZERO),
+            Kind::LastIncluded => {
+                let meta = &host.snapshot()?.meta;
+                (meta.last_included_index, meta.last_included_term)
+            }
+            _ => (host.log().last_index(), host.log().last_term()),
+        })
+    }
+
+    /// The owner if it leads, which matters where two servers do.
+    fn leader(self, world: &World) -> Option<&Host> {
+        let is_owner =
+            |host: &&Host| matches!(self.owner, Owner::Servers(owners) if owners.contains(host.id()));
+        world.hosts().iter().filter(is_owner).find(|host| host.leading().is_some()).or_else(|| leader(world))
+    }
+
+    /// Those after *for*, or else those in the text, the reader, or all.
+    fn followers(self, leader: ServerId, player: &Player) -> ServerSet {
+        let guesses =
+            [self.followers, self.nearby, player.you().into_iter().collect(), all_servers(player.world())];
+        let mut guesses = guesses.into_iter().map(|guess| guess.difference(ServerSet::from_iter([leader])));
+        guesses.find(|guess| !guess.is_empty()).unwrap_or(ServerSet::EMPTY)
+    }
+
+    /// What a leader notes about a follower, or a field of its AppendEntries: the one on its way, or else the next one.
+    fn of_leader(self, leader: &Host, follower: ServerId, world: &World) -> Option<Place> {
+        let (state, leading) = leader.leading()?;
+        let (_, progress) = leading.followers().find(|(id, _)| *id == follower)?;
+        let sent = world.flights().find_map(|(_, flight)| match &flight.packet {
+            Packet::Raft(raft::Message { from, to, body: Body::AppendEntries(request), .. })
+                if (*from, *to) == (leader.id(), follower) =>
+            {
+                Some(request)
+            }
+            _ => None,
+        });
+        let index = match (self.kind, sent) {
+            (Kind::Match, _) => progress.match_index,
+            (Kind::Next, _) => progress.next_index,
+            (Kind::LeaderCommit, Some(request)) => request.leader_commit,
+            (Kind::LeaderCommit, None) => state.commit_index(),
+            (_, Some(request)) => return Some((request.prev_log_index, request.prev_log_term)),
+            (_, None) => LogIndex(progress.next_index.0.saturating_sub(1)),
+        };
+        Some((index, leader.log().term_at(index).unwrap_or(Term::ZERO)))
+    }
+}

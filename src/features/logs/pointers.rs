@@ -1,0 +1,75 @@
+//! The variables that a step names, in a line below the log that they point into.
+
+use player::Pointer;
+
+use super::columns::{Column, width_of};
+use crate::features::prelude::*;
+use crate::ui::style;
+
+/// The pointers of the current step. A server's view of the logs has the leader's indexes in its margin instead.
+pub(super) fn pointers(cx: &ViewContext) -> Vec<Pointer> {
+    if cx.screen.tools.sight.is_some() { Vec::new() } else { cx.player.pointers() }
+}
+
+/// How many logs have a line of pointers.
+pub(super) fn lines(pointers: &[Pointer]) -> usize {
+    pointers.iter().map(|pointer| pointer.server).collect::<ServerSet>().len() as usize
+}
+
+/// Their height in the lines of the foot, which have no border and no tip.
+pub(super) fn height(pointers: &[Pointer]) -> usize {
+    (3 * lines(pointers)).div_ceil(2)
+}
+
+/// The line below a server's log, if it has one. Pointers at the same entry share a label.
+pub(super) fn line(pointers: &[Pointer], server: ServerId, columns: &[Column]) -> Option<Html> {
+    let own = || pointers.iter().filter(|pointer| pointer.server == server);
+    own().next()?;
+    let total = width_of(columns).max(1);
+    let mut labels = Vec::new();
+    let (mut last_percent, mut last_letters) = (0, 0);
+    // The style sheet centers a label on its entry, as far as its neighbors and the edges allow.
+    let mut label = |percent: u64, is_here: &dyn Fn(u64) -> bool| {
+        let here = own().filter(|pointer| is_here(pointer.index.unwrap_or(0)));
+        let words = here.map(|pointer| pointer.words.as_str()).collect::<Vec<_>>().join(translated(", "));
+        let letters = language::width(&words);
+        if letters > 0 {
+            let gap =
+                format!("--from:{last_percent}%;--before:{last_letters};--to:{percent}%;--after:{letters}");
+            // As for the table, a prerendered element gets its style from `xtask/site/places.mjs`.
+            let prerendered = (!cfg!(target_arch = "wasm32")).then(|| gap.clone());
+            labels.push(html! { <><span ~style={style(gap)} data-style={prerendered} /><b>{ words }</b></> });
+            (last_percent, last_letters) = (percent, letters);
+        }
+    };
+    label(0, &|index| index == 0);
+    for (place, column) in columns.iter().enumerate() {
+        label((100 * width_of(&columns[..place]) + 50 * column.width()) / total, &|index| column.has(index));
+    }
+    let tip = |is_here: &dyn Fn(u64) -> bool| {
+        own().filter_map(|pointer| pointer.index).any(is_here).then(|| html! { <i /> })
+    };
+    Some(html! {
+        <tr key={format!("pointers-{server}")} class="pointers">
+            <td />
+            <td colspan={columns.len().to_string()}>
+                <div class="tips">
+                    { tip(&|index| index == 0) }
+                    for column in columns {
+                        <span class={column.class()}>{ tip(&|index| column.has(index)) }</span>
+                    }
+                </div>
+                <p>{ for labels }</p>
+            </td>
+            <td />
+        </tr>
+    })
+}
+
+/// The same for a reader who can't see it.
+pub(super) fn in_words(pointer: &Pointer) -> String {
+    tr!("{}.", tr!("{}: {}", pointer.server, pointer.words))
+}
+
+#[cfg(test)]
+mod tests;
