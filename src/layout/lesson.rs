@@ -26,7 +26,7 @@ pub(super) fn guide(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> H
 pub(super) fn trial(cx: &ViewContext, actions: Html, on: &Callback<Command>) -> Html {
     let player = cx.player;
     let told = player.quiz().map(|quiz| {
-        html! { <>{ question::asked(&quiz) }{ question::graded(&quiz) }{ question::verdict(player, &quiz) }</> }
+        html! { <>{ question::asked(&quiz) }{ question::verdict(player, &quiz) }</> }
     });
     let back = labeled_button(lesson::Command::Next, translatable("Back to the lesson"), on);
     html! {

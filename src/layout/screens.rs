@@ -9,7 +9,7 @@ use super::{account, drawer, lesson, more, narrator, playing, run, timeline, ver
 use crate::features::prelude::*;
 use crate::features::shared::context::Narrate;
 use crate::features::shared::part::{DownloadError, entry};
-use crate::features::{server, stage};
+use crate::features::{link_steps, server, stage};
 
 type On = Callback<Command>;
 type View = fn(&ViewContext, &On) -> Html;
@@ -76,9 +76,9 @@ const DETAILS: DetailViews = DetailViews {
     drawer: drawer::drawer,
 };
 
-entry! { fn load_lesson() -> &'static LessonViews, in lesson { &LESSON } }
-entry! { fn load_playing() -> &'static PlayingViews, in playing { &PLAYING } }
-entry! { fn load_details() -> &'static DetailViews, in details { &DETAILS } }
+entry! { fn load_lesson() -> &'static LessonViews, in lesson { link_steps(); &LESSON } }
+entry! { fn load_playing() -> &'static PlayingViews, in playing { stage::link_episodes(); &PLAYING } }
+entry! { fn load_details() -> &'static DetailViews, in details { stage::link_labels(); &DETAILS } }
 
 thread_local! {
     static LOADED_LESSON: Cell<Option<&'static LessonViews>> = const { unless_split(&LESSON) };

@@ -83,8 +83,8 @@ pub struct Shape {
 /// The layout depends on the size of the stage, which only the browser knows. So the page has some shapes to choose from, and
 /// the program keeps the chosen one until the size changes.
 pub(super) fn shapes(page: &mut Page) -> Vec<Shape> {
-    let wide = [(900, 770), (670, 550), (640, 425), (475, 500), (560, 300)];
-    let on_phone = [420, 330, 280, 230, 190, 150, 120, 85, 48, 30].map(|height| (PHONE_WIDTH, height));
+    let wide = [(900, 770), (670, 530), (640, 425), (475, 500), (640, 320), (560, 250)];
+    let on_phone = [470, 420, 365, 315, 270, 225, 180, 120, 48].map(|height| (PHONE_WIDTH, height));
     shapes_for(page, &[&wide[..], &on_phone].concat())
 }
 

@@ -134,9 +134,9 @@ async fn a_lesson_can_be_embedded_and_answered() {
     let answers = page.all(".quiz [data-control='answer']");
     assert_eq!(answers[1].text_content().as_deref(), Some("That x has no value"));
     answers[1].unchecked_ref::<HtmlElement>().click();
-    page.until_drawn("the answer is shown", ".graded .right").await;
+    page.until_drawn("the answer is shown", ".graded").await;
     let text = |selector| page.all(selector)[0].text_content().unwrap_or_default();
-    assert_eq!(text(".graded .right"), "✓ That x is 7");
+    assert!(text(".graded").contains("answer is “That x is 7”."));
     let lesson = lessons::Lesson::named("basics-1-crash").unwrap().text();
     let reply = lesson.lines().find_map(|line| line.strip_prefix("reply B: ")).unwrap();
     assert!(text(".said-reply").contains(reply));

@@ -131,10 +131,7 @@ test("a double click counts once, so that nobody skips a question, a sentence or
     if (await question(page)) {
       await page.getByRole("button", { name: "That x is 7", exact: true }).dblclick();
       await settle(page);
-      assert.match(
-        await look(page, (root) => root.querySelector(".guide").innerText),
-        /Right: the answer is “That x is 7”\.[^]*✓ That x is 7/,
-      );
+      assert.match(await look(page, (root) => root.querySelector(".guide").innerText), /Right: the answer is “That x is 7”\./);
     }
     read.push((await state(page)).scenario.sentence);
   }
@@ -155,7 +152,7 @@ test("after a wrong answer, the visitor tries it as long as they like, and the l
   const there = await state(page);
   await button("Try it").click();
   const told = () => look(page, (root) => root.querySelector(".turn > .told").innerText);
-  assert.match(await told(), /✕ 3\s+✓ 2[^]*Not quite: the answer is 2\.\s+You said: 3\./);
+  assert.match(await told(), /Not quite: the answer is 2\.\s+You said: 3\./);
   for (const server of [1, 2, 3]) await onServer(page, server, "crash");
   const { now_us } = await state(page);
   await pass(page, 2_000);

@@ -165,7 +165,7 @@ test("the search and the links to the glossary need no spaces, and the search kn
   }
   await page.getByRole("searchbox").fill("心跳");
   await page.getByRole("link", { name: "心跳（heartbeat）" }).waitFor();
-  await page.goto(`${site.url}zh/learn/log-figure-8/`);
+  await page.goto(`${site.url}zh/learn/election-you-terms/`);
   await ready(page);
   await page.locator('.word[data-word="term"]').first().focus();
   assert.match(await page.getByRole("tooltip").innerText(), /^任期（term）/);
@@ -182,7 +182,7 @@ test("the screens before the start and after a failure are Chinese without the c
 
 test("Raft and Paxos is Chinese, and a link to an English page says so", async () => {
   const { page } = await open("zh/learn/log-figure-8/", FIRST);
-  assert.deepEqual(await page.locator("#site a:has(small)").allTextContents(), ["你的集群（英文）", "教学（英文）"]);
+  assert.deepEqual(await page.locator("#site a:has(small)").allTextContents(), ["你的集群（英文）", "教学（英文）", "手册（英文）"]);
   await page.locator("#text").getByRole("link", { name: "手册（英文）" }).waitFor();
   await page.locator("#text").getByRole("link", { name: "Raft 与 Paxos" }).click();
   await page.getByRole("heading", { name: "相同之处" }).waitFor();

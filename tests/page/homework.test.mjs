@@ -48,7 +48,7 @@ test("a student answers, copies the completion code, and it is valid", async () 
   await reach(page, ".quiz input");
   await page.keyboard.type("5");
   await page.keyboard.press("Enter");
-  await shows(page, (root) => root.querySelector(".graded .right")?.innerText === "✓ 2");
+  await shows(page, (root) => root.querySelector(".graded")?.innerText.startsWith("Not quite: the answer is 2."));
   await readOn(page);
   assert.deepEqual(await axeFindings(page), []);
   await page.getByText("First answers count").waitFor();

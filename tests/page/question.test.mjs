@@ -49,7 +49,7 @@ async function come(options) {
   return visit;
 }
 
-const isDecided = (page) => shows(page, (root) => root.querySelector(".graded .right"));
+const isDecided = (page) => shows(page, (root) => root.querySelector(".graded"));
 
 test("a reader answers, sees what happens, and tries it, with the keyboard alone", async () => {
   const { page, errors } = await come();
@@ -67,14 +67,13 @@ test("a reader answers, sees what happens, and tries it, with the keyboard alone
   const answer = await said(page);
   assert.match(
     answer,
-    /Not quite: the answer is “Another server”\.\s+You said: S1\.\s+Two servers are left, and they are a majority\.[^]*Along the way: S1 has crashed\./,
+    /Not quite: the answer is “Another server”\.\s+You said: “S1”\.\s+Two servers are left, and they are a majority\.[^]*Along the way: S1 has crashed\./,
   );
-  assert.match(answer, /✕ S1\s+✓ Another server/);
   assert.deepEqual(await axeFindings(page), []);
 
   await press(page, "Try it");
   await holds(page, (state, now) => state.now_us === now, before.now_us);
-  assert.match(await said(page), /You said: S1\.\s+Change something/);
+  assert.match(await said(page), /You said: “S1”\.\s+Change something/);
   await page.keyboard.press("2");
   await page.keyboard.press("c");
   await holds(page, (state) => state.branches.length === 2);
@@ -96,7 +95,7 @@ test("a right answer gets no reply, and several servers can be an answer", async
   await press(page, "S3");
   await press(page, "Answer");
   await isDecided(page);
-  assert.match(await said(page), /Right: the answer is S2 and S3\.[^]*✓ S2 and S3/);
+  assert.match(await said(page), /Right: the answer is S2 and S3\./);
   assert.deepEqual(errors, []);
 });
 

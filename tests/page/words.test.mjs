@@ -43,7 +43,7 @@ test("the pointer opens an explanation and can move onto it", async () => {
 });
 
 test("on a phone an explanation stays in the window and covers no server", async () => {
-  const { page } = await open("?scenario=election-one-vote", { ...PHONE, firstVisit: true });
+  const { page } = await open("?scenario=election-silence", { ...PHONE, firstVisit: true });
   await page.locator(".sentence .word").first().waitFor();
   for (const word of await page.locator(".sentence .word").all()) {
     // The explanation before may lie on this word.

@@ -114,14 +114,15 @@ impl Player {
         }
     }
 
-    /// Whether the cluster has moved on from the end of the scenario, so that its last sentence may no longer be true.
+    /// Whether the cluster has moved on from the end of the scenario, so that its last sentence may no longer be true. An author's
+    /// last sentence may announce the actions after it, but ours describe their own moment.
     pub fn is_past_last_step(&self) -> bool {
         let mut rest = self.run.scenario().lines.iter().rev().take_while(|line| !line.statement.is_step());
         !self.has_next_step()
             && !self.is_at_step()
             && !self.is_hands_on_task()
             && self.sentence().is_some()
-            && (rest.all(|line| matches!(line.statement, Statement::Expect(_))) || self.has_changed_run())
+            && (rest.all(|line| matches!(line.statement, Statement::Expect(_))) || self.has_changed_run() || self.lesson().is_some())
     }
 
     /// Whether the open scenario has steps, and nothing to read before them.

@@ -163,36 +163,18 @@ fn has_many_choices(question: &QuizQuestion) -> bool {
     MAX_FEW < question.choices.len()
 }
 
-/// The reader's answer, and once the run has decided, the right one.
-pub(crate) fn graded(quiz: &Quiz) -> Html {
-    let item = |class: &'static str, mark, answer| html! { <li {class}>{ mark }{ words(&quiz.question, answer) }</li> };
-    let items = match (quiz.given, right(quiz)) {
-        (None, None) => return Html::default(),
-        (Some(given), None) => vec![item("chosen", "", given)],
-        (Some(given), Some(right)) if given != right => {
-            vec![item("missed", "✕ ", given), item("right", "✓ ", right)]
-        }
-        (_, Some(right)) => vec![item("right", "✓ ", right)],
-    };
-    html! { <ul class="graded" aria-hidden="true">{ for items }</ul> }
-}
-
-/// The reader's answer as a sentence, for screen readers, who don't get [`graded`].
-fn given_in_words(quiz: &Quiz) -> Html {
+/// The reader's answer, unless it has turned out to be right. The reply that follows it may refer to it as *that*.
+fn given(quiz: &Quiz) -> String {
     let given = quiz.given.filter(|given| Some(*given) != right(quiz));
-    html! { <span class="unseen">{ given.map(|given| tr!("You said: {}. ", bare(&quiz.question, given))) }</span> }
-}
-
-/// An answer without its period.
-fn bare(question: &QuizQuestion, answer: QuizAnswer) -> String {
-    words(question, answer).trim_end_matches(['.', '。']).to_owned()
+    given.map_or_else(String::new, |given| tr!("You said: {}. ", quoted(&quiz.question, given)))
 }
 
 /// An answer as a part of a sentence.
 fn quoted(question: &QuizQuestion, answer: QuizAnswer) -> String {
+    let words = words(question, answer);
     match answer {
-        QuizAnswer::Number(_) | QuizAnswer::Servers(_) => bare(question, answer),
-        _ => ["“", &bare(question, answer), "”"].concat(),
+        QuizAnswer::Number(_) | QuizAnswer::Servers(_) => words,
+        _ => ["“", words.trim_end_matches(['.', '。']), "”"].concat(),
     }
 }
 
@@ -211,7 +193,7 @@ pub(crate) fn pending(player: &Player, quiz: &Quiz) -> Html {
     } else {
         translated(CHANGE)
     };
-    html! { <p class="said-reply" aria-atomic="true">{ given_in_words(quiz) }{ advice }</p> }
+    html! { <p class="said-reply" aria-atomic="true">{ given(quiz) }{ advice }</p> }
 }
 
 /// The right answer and whether the reader gave it, then the reply to theirs, or else the reason for the right one.
@@ -228,9 +210,9 @@ pub(crate) fn verdict(player: &Player, quiz: &Quiz) -> Html {
             Some(_) => (grade, tr!("the answer is {answer}. ")),
             None => ("", tr!("The answer is {answer}. ")),
         };
-        html! { <b><span {class}>{ grade }</span>{ unmarked(&answer) }</b> }
+        html! { <b class="graded"><span {class}>{ grade }</span>{ unmarked(&answer) }</b> }
     });
-    html! { <p class="said-reply" aria-atomic="true">{ opening }{ given_in_words(quiz) }{ unmarked(&why) }</p> }
+    html! { <p class="said-reply" aria-atomic="true">{ opening }{ unmarked(&(given(quiz) + &why)) }</p> }
 }
 
 /// The answers to choose from, each with its votes.

@@ -64,7 +64,7 @@ fn picture_in_words(cx: &ViewContext) -> Html {
     html! { <p class="unseen">{ words }</p> }
 }
 
-/// The reader's answer beside the right one, and what the caption doesn't say about them.
+/// What the caption doesn't say about the reader's answer and the right one.
 fn answer(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let Some(quiz) = cx.player.quiz() else { return Html::default() };
     let explanation = match quiz.stage {
@@ -73,7 +73,7 @@ fn answer(cx: &ViewContext, on: &Callback<Command>) -> Html {
         // Beginners read some verdicts with the next sentence.
         QuizStage::Decided => html! { <>{ question::verdict(cx.player, &quiz) }{ reason(cx, &quiz, on) }</> },
     };
-    html! { <>{ question::graded(&quiz) }{ class::votes(&cx.for_feature()) }{ explanation }</> }
+    html! { <>{ class::votes(&cx.for_feature()) }{ explanation }</> }
 }
 
 /// Why the right answer is right, unless the verdict says so: in the lesson's words, or else by the rule that has decided. The
