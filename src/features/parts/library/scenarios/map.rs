@@ -3,7 +3,7 @@
 use lessons::{Chapter, LESSONS, Lesson, Path, Stop, chapters};
 use player::Audience;
 
-use super::way;
+use super::{State, way};
 use crate::features::prelude::*;
 use crate::features::shared::art;
 use crate::features::shared::context::Slot;
@@ -11,8 +11,19 @@ use crate::features::shared::draw::labeled_button;
 use crate::features::shared::route::{PAGES, page_href};
 use crate::features::{lesson, opening, practice, scenarios};
 
+/// The path that the map shows. The start page promises a newcomer the story, so that is their path until they choose one or
+/// read beyond the story.
+fn shown_path(cx: &ViewContext) -> Path {
+    let progress = &cx.player.progress;
+    let has_chosen = progress.path != Path::default() || cx.for_feature::<State>().state.has_chosen_path;
+    let has_read_more = LESSONS.iter().any(|lesson| !lesson.is_story() && progress.has_done(lesson));
+    let is_in_story = progress.next().is_some_and(Lesson::is_story) && !has_read_more;
+    if is_in_story && !has_chosen { Path::Story } else { progress.path }
+}
+
 /// The choice of a path.
 pub(super) fn paths(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let shown = shown_path(cx);
     let choice = |path: Path| {
         let command = Command::from(scenarios::Command::ChoosePath(path));
         let about = match path.among(LESSONS).filter(|lesson| !lesson.is_story()).count() {
@@ -20,7 +31,7 @@ pub(super) fn paths(cx: &ViewContext, on: &Callback<Command>) -> Html {
             more => tr!("+ {more} lessons"),
         };
         html! {
-            <button type="button" data-control={command.id()} aria-pressed={(path == cx.player.progress.path).to_string()} onclick={click(command, on)}>
+            <button type="button" data-control={command.id()} aria-pressed={(path == shown).to_string()} onclick={click(command, on)}>
                 <b>{ tr!("{} minutes", path.minutes()) }</b>{ " " }<small>{ about }</small>
             </button>
         }
@@ -36,6 +47,7 @@ pub(super) fn paths(cx: &ViewContext, on: &Callback<Command>) -> Html {
 /// The map, below the heading and the search.
 pub(super) fn map(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let progress = &cx.player.progress;
+    let path = shown_path(cx);
     let others = [LibraryPage::Recaps, LibraryPage::Practice, LibraryPage::Questions, LibraryPage::Study];
     html! {
         <>
@@ -44,7 +56,7 @@ pub(super) fn map(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 { way::resume(cx, on) }
             }
             <ol class="river" aria-label={translated("Chapters")}>
-                { for chapters().map(|chapter| station(chapter, cx, on)) }
+                { for chapters().map(|chapter| station(chapter, path, cx, on)) }
             </ol>
             <ul class="others" aria-label={translated("More ways to learn")}>
                 for page in others {
@@ -65,12 +77,12 @@ pub(super) fn map(cx: &ViewContext, on: &Callback<Command>) -> Html {
 }
 
 /// A chapter with its lessons on the path. The others are folded.
-fn station(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
+fn station(chapter: Chapter, path: Path, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let progress = &cx.player.progress;
     let (on_path, deeper): (Vec<&Lesson>, Vec<&Lesson>) =
-        chapter.lessons.iter().partition(|lesson| progress.path.has(Stop::Lesson(lesson)));
-    let ends = |path: Path| path.among(LESSONS).last().and_then(Lesson::chapter) == Some(chapter);
-    let is_here = progress.next().map_or(ends(progress.path), |next| chapter.lessons.contains(next));
+        chapter.lessons.iter().partition(|lesson| path.has(Stop::Lesson(lesson)));
+    let ends_path = path.among(LESSONS).last().and_then(Lesson::chapter) == Some(chapter);
+    let is_here = progress.next().map_or(ends_path, |next| chapter.lessons.contains(next));
     let list = |lessons: &[&'static Lesson]| {
         let item = |lesson: &&'static Lesson| {
             let adds = deeper.contains(lesson) && !lesson.repeats_path();
@@ -86,9 +98,6 @@ fn station(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
                 { art::picture(chapter) }
                 if is_here {
                     <span class="here">{ art::raft() }<span>{ translated("You are here") }</span></span>
-                }
-                if let Some(path) = [Path::Story, progress.path].into_iter().find(|path| ends(*path)) {
-                    <span class="flag">{ tr!("{} min", path.minutes()) }</span>
                 }
             </div>
             <h3><span aria-hidden="true">{ chapter.number }</span>{ page_link(LibraryPage::Chapter(chapter), cx, on) }</h3>
