@@ -5,6 +5,7 @@
 //
 // FILE has the output of src/bin/prerender.rs. Without it, as in `cargo xtask serve`, lessons have no text. If one of the two
 // serves the pages, they have its script that reloads them, and no policy, which would block that.
+import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { bundle } from "./esbuild.mjs";
@@ -37,6 +38,7 @@ function reloadScript() {
 }
 
 await addFonts(dist);
+cpSync("www/site/pictures", join(dist, "site/pictures"), { recursive: true });
 addTeachersPages(dist, site);
 addManual(dist, site);
 await addNotFound(dist, site);

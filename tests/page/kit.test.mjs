@@ -75,6 +75,7 @@ test("what the kit lacks says so", async () => {
   await ready(page);
   await control(page, "save-kit").click();
   await page.getByText("doesn't have that download").waitFor();
+  assert.deepEqual([await page.locator(".audience img").count(), await page.locator(".audience .art").count()], [0, 1]);
   for (const link of await page.locator("a[href]").evaluateAll((links) => links.map(({ href }) => href))) {
     assert.ok(link.startsWith(KIT) && (await fetch(link)).ok, link);
   }

@@ -1,11 +1,11 @@
 // Makes the pictures of the README and the manual, docs/NAME.png, from the built page; with the name `figure` the animation
-// docs/figure.svg, and with `icons` those of the installed site:
+// docs/figure.svg, with `icons` those of the installed site, and with `test`, `cluster` or `teach` that of the landing page:
 //
 //     cargo xtask pictures [NAME…]
 //
 // Each shows what its alt text says, so look at those that changed. They have 256 colors if Python has Pillow.
 import { spawnSync } from "node:child_process";
-import { readdirSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { PYTHON } from "../python.mjs";
 import { FACES } from "../../www/site/font-faces.js";
 import { MARK } from "../../www/site/mark.js";
@@ -124,6 +124,28 @@ const PICTURES = [
   }],
 ];
 
+/**
+ * The screenshots of two landing pages, www/site/pictures/NAME-THEME.png. After the steps come the elements to which a picture is cropped.
+ * The windows are narrow, so that a phone needn't shrink the pictures much. src/features/parts/info/audiences.rs has their alt texts.
+ */
+// biome-ignore format: a row begins on one line
+const LANDING = [
+  ["test", "test/", { viewport: { width: 556, height: 800 } }, async (page) => {
+    // The field `wrong` is a note for our tests, and would get a warning.
+    const log = readFileSync("tests/trace/commit-earlier-term.jsonl", "utf8").replace(/, ?"wrong": ?("[^"]*"|\w+)/, "");
+    const file = { name: "raft.log", mimeType: "text/plain", buffer: Buffer.from(log) };
+    await chooseFile(page, file, () => named(page, "Open logs").click());
+    await appears(page, page.locator(".trace .mistake").getByText("of an earlier term"));
+  }, ".trace, .picture, .logs"],
+  ["cluster", "cluster/", { viewport: { width: 540, height: 1200 } }, async (page) => {
+    await named(page, "See an incident").click();
+    await appears(page, page.locator(".incident-lanes"));
+    // In the middle, the cursor would cross a label.
+    await page.getByRole("slider", { name: "Moment" }).press("End");
+    await page.getByRole("slider", { name: "Moment" }).blur();
+  }, ".incident-lanes"],
+];
+
 /** Runs statements of the scenario language, separated by semicolons. */
 const run = (page, text) => page.evaluate((text) => document.querySelector("raft-playground").run(text), text.replaceAll("; ", "\n"));
 
@@ -148,8 +170,19 @@ async function addFonts([folder, faces]) {
   for (const { family, weight, file } of faces) document.fonts.add(await new FontFace(family, `url(${folder}${file})`, { weight }).load());
 }
 
+/** In the page: the rectangle around some elements, with a margin. */
+function boxAround(elements) {
+  const MARGIN = 6;
+  const boxes = elements.map((element) => element.getBoundingClientRect());
+  const x = Math.min(...boxes.map(({ left }) => left)) - MARGIN;
+  const y = Math.min(...boxes.map(({ top }) => top)) - MARGIN;
+  const width = Math.max(...boxes.map(({ right }) => right)) + MARGIN - x;
+  const height = Math.max(...boxes.map(({ bottom }) => bottom)) + MARGIN - y;
+  return { x, y, width, height };
+}
+
 /** Takes the steps of a row, as on a first visit, and returns the screenshot. */
-async function take([, address, window, steps]) {
+async function take([, address, window, steps, crop]) {
   const options = { firstVisit: true, ...window };
   const { page, errors, close } = await (window.realFrames ? learner(browser, null, options) : newPage(browser, options));
   await page.goto(site.url + address);
@@ -164,7 +197,7 @@ async function take([, address, window, steps]) {
   // Some panels are redrawn only a few times a second.
   if (!window.realFrames) await pass(page, 300);
   await drawn(page);
-  const png = await page.screenshot({ animations: "allow" });
+  const png = await page.screenshot({ animations: "allow", clip: crop && (await page.locator(crop).evaluateAll(boxAround)) });
   await close();
   if (errors.length) throw new Error(`${address}: ${errors.join("\n")}`);
   return png;
@@ -207,14 +240,37 @@ async function writeIcon(size) {
 }
 
 /** As a visitor saves it. It is laid out best where Arial or Liberation Sans is installed, which most readers have. */
-async function writeFigure() {
+async function savedFigure() {
   const { page, close } = await open("playground/?seed=1", { firstVisit: true });
   await makeFigure(page, LOST_WRITE);
-  writeFileSync("docs/figure.svg", (await savedBy(page, "figure-animation")).bytes);
+  const { bytes } = await savedBy(page, "figure-animation");
+  await close();
+  return bytes;
+}
+
+/** The step of the saved figure in which the network splits. A saved figure is white in any theme. */
+async function writeSlide() {
+  const svg = await savedFigure();
+  const { page, close } = await newPage(browser, { realFrames: true, deviceScaleFactor: 2 });
+  await page.setContent(`<style>[id^="step-"]:not(#step-2) { display: none } #step-2 { opacity: 1 !important }</style>${svg}`);
+  const png = await unveiled(page, () => page.locator("body > svg").screenshot());
+  writeFileSync("www/site/pictures/teach-light.png", withFewColors(png));
   await close();
 }
 
-const OTHERS = { figure: writeFigure, icons: () => Promise.all([192, 512].map(writeIcon)) };
+async function writeLanding([name, address, window, ...rest]) {
+  for (const colorScheme of ["light", "dark"]) {
+    const png = await take([name, address, { ...window, colorScheme, deviceScaleFactor: 2 }, ...rest]);
+    writeFileSync(`www/site/pictures/${name}-${colorScheme}.png`, withFewColors(png));
+  }
+}
+
+const OTHERS = {
+  figure: async () => writeFileSync("docs/figure.svg", await savedFigure()),
+  teach: writeSlide,
+  icons: () => Promise.all([192, 512].map(writeIcon)),
+  ...Object.fromEntries(LANDING.map((row) => [row[0], () => writeLanding(row)])),
+};
 const all = [...new Set(PICTURES.map(([name]) => name)), ...Object.keys(OTHERS)];
 const names = process.argv.length > 2 ? process.argv.slice(2) : all;
 const unknown = names.find((name) => !all.includes(name));

@@ -25,7 +25,7 @@ const BASE = /^(offline\/|manifest\.json|site\/(shell-\d\.html|(text|figure)\.cs
 /** In the top folder. */
 const SHARED_BASE = ["raft-playground.js", "header.js", "header.css", "site/fonts/fonts.css"];
 /** The manual comes without its pictures. */
-const SHARED_WHOLE = /^(write\/frame\.html|site\/fonts\/.*|manual\/(.*\/)?)$/;
+const SHARED_WHOLE = /^(write\/frame\.html|site\/(fonts|pictures)\/.*|manual\/(.*\/)?)$/;
 /** It is larger than all the rest, so it is stored only for those who use it. */
 const PYTHON = /\bpython\b/;
 /** In the folder of the version. After a reload, the part `sessions` opens the run again. */

@@ -61,13 +61,13 @@ fn panel(tab: Tab) -> Target {
     Place(Route::Tool(tab))
 }
 
-/// The headline of a page, and its sections.
+/// The headline of a page, and its sections. The first entry is the main one, and stands below the headline.
 #[rustfmt::skip]
 fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<AudienceEntry>)>) {
     match audience {
         Audience::Implementers => ("Find out whether your Raft is right.", vec![
             ("Test your code", vec![
-                ("Open logs", "See the first decision that Raft doesn't allow, and the rule that it breaks. The file never leaves this computer.",
+                ("Open logs", "Open the log of your implementation to see the first decision that Raft doesn't allow, and the rule that it breaks. The file never leaves this computer.",
                     Runs(opening::Command::PickFile.into())),
                 ("Run it under faults", "In a terminal, raft-lab runs your program with crashes, partitions and slow disks, and shortens the run that fails. It has adapters for Go, Python, JavaScript, Java and Rust. To get it, run this in a clone of the project:",
                     Terminal("cargo install --path lab")),
@@ -81,7 +81,7 @@ fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<Audience
         ]),
         Audience::Operators => ("See what has happened to your cluster, and what can.", vec![
             ("With your own cluster", vec![
-                ("Open logs", "Why did it lose its leader? See it in the ordinary logs of etcd, Consul, Nomad, Vault or TiKV. They never leave this computer.",
+                ("Open logs", "Why did it lose its leader? Find out from the ordinary logs of etcd, Consul, Nomad, Vault or TiKV. They never leave this computer.",
                     Place(Route::Scene(Scene::Incident))),
                 ("See an incident", "An example from a real etcd cluster: 13.6 s without a leader.", Runs(incidents::Command::Example.into())),
                 ("Plan a cluster", "Choose regions and a disk, and get a report: how slow a write is, how long a crashed leader is missing, and which settings fit.",
@@ -101,12 +101,12 @@ fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<Audience
         ]),
         Audience::Lecturers => ("Let your class predict, and the cluster decide.", vec![
             ("In a lecture", vec![
-                ("A plan for 90 minutes", "Lessons of the 90-minute path, from one server to Figure 8. A presentation remote is all you need.", Link(LECTURE)),
+                ("A plan for 90 minutes", "Present a lecture that leads from one server to Figure 8. A presentation remote is all you need.", Link(LECTURE)),
                 ("A plan for 30 minutes", "The 10-minute path and one election, for a class that has never heard of consensus.", Link(SHORT_LECTURE)),
                 ("Any lesson", "Open it and choose Present. At a question, you can type in the votes of the class.", Place(Route::Library(LibraryPage::Map))),
             ]),
             ("For slides and notes", vec![
-                ("Make a figure", "Play a run, and choose Make a figure beside the timeline. You get its steps with captions, as pictures, as a tag for your page, or as one HTML file.", Figures),
+                ("Make a figure", "Play a run, and choose Make a figure under More. You get its steps with captions, as pictures, as a tag for your page, or as one HTML file.", Figures),
                 ("A worksheet to print", "Eight exercises for free play, with answers for you.", Link("course/worksheet.html")),
                 ("Draw your own logs", "For an exam: see whether your logs can occur and who can win, and save them as a picture.", Place(Route::Scene(Scene::Exam))),
             ]),
@@ -126,31 +126,94 @@ fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<Audience
     }
 }
 
+/// A picture of what an audience gets, which `cargo xtask pictures` takes from the built page.
+struct Screenshot {
+    /// The name of its files in `www/site/pictures`.
+    name: &'static str,
+    /// Whether it also exists in dark. A saved figure is white in any theme.
+    has_dark: bool,
+    /// Its approximate width and height, which keep its place while it loads.
+    size: (u16, u16),
+    alt: &'static str,
+    caption: &'static str,
+}
+
+#[rustfmt::skip]
+fn screenshot(audience: Audience) -> Screenshot {
+    match audience {
+        Audience::Implementers => Screenshot {
+            name: "test",
+            has_dark: true,
+            size: (548, 299),
+            alt: "A report says that S1 commits entry 1 of an earlier term. Below it are three servers and their logs at that moment.",
+            caption: "The log of a faulty Raft, opened at its first wrong decision.",
+        },
+        Audience::Operators => Screenshot {
+            name: "cluster",
+            has_dark: true,
+            size: (482, 218),
+            alt: "A timeline of three etcd servers. Two of them stop, and the third loses seven elections before it becomes the leader again.",
+            caption: "Drawn from the logs of a real etcd cluster, which had no leader for 13.6 s.",
+        },
+        Audience::Lecturers => Screenshot {
+            name: "teach",
+            has_dark: false,
+            size: (574, 371),
+            alt: "Five servers in a split network. The leader and one follower have stored a write that the other three lack, so the client waits.",
+            caption: "One step of a figure for your slides, made from a run in the playground.",
+        },
+    }
+}
+
 /// The page for an audience.
 fn page(audience: Audience, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html {
-    let (headline, sections) = content(audience);
+    let (headline, mut sections) = content(audience);
+    let (_, first_entries) = &mut sections[0];
+    let (name, about, target) = first_entries.remove(0);
+    let (main, more) = way_to(name, target, cx, on);
     let handouts =
         (audience == Audience::Lecturers).then_some(" For a handout, open a chapter and print it.");
     html! {
         <div key={Scene::For(audience).name()} class="audience" role="group" aria-labelledby="audience" tabindex="-1">
-            <div>
-                <div class="audience-head">{ art::for_audience(audience) }<h2 id="audience">{ headline }</h2></div>
-                for (title, entries) in sections {
-                    <section>
-                        <h3>{ title }</h3>
-                        <ul>{ for entries.into_iter().map(|one| entry(one, cx, on)) }</ul>
-                    </section>
-                }
-                { (audience == Audience::Lecturers).then(from_raftscope) }
-                if let Some(root) = cx.screen.root() {
+            <div class="audience-head">
+                <div>
+                    <h2 id="audience">{ headline }</h2>
+                    <p>{ about }</p>
+                    <p class="audience-main">{ main }</p>
+                    { more }
+                </div>
+                { picture(audience, cx) }
+            </div>
+            for (title, entries) in sections {
+                <section>
+                    <h3>{ title }</h3>
+                    <ul>{ for entries.into_iter().map(|one| entry(one, cx, on)) }</ul>
+                </section>
+            }
+            { (audience == Audience::Lecturers).then(from_raftscope) }
+            if let Some(root) = cx.screen.root() {
+                <section>
+                    <h3>{ "Read more" }</h3>
                     <ul><li>
                         <a href={page_href("manual/", root, &cx.screen.location.address)}>{ "The manual" }</a>
                         <p>{ "All of this in detail." }{ handouts }</p>
                     </li></ul>
-                }
-            </div>
+                </section>
+            }
         </div>
     }
+}
+
+/// Only the site has the screenshots. The kit, the single file and a host page get a small drawing instead.
+fn picture(audience: Audience, cx: &ViewContext) -> Html {
+    let Some(root) = cx.screen.root() else { return art::for_audience(audience) };
+    let Screenshot { name, has_dark, size: (width, height), alt, caption } = screenshot(audience);
+    // The style hides one of the two, and the browser doesn't download a lazy image that is hidden.
+    let image = |theme: &'static str| {
+        let src = page_href(&format!("site/pictures/{name}-{theme}.png"), root, &cx.screen.location.address);
+        html! { <img class={has_dark.then_some(theme)} loading="lazy" {src} {alt} width={width.to_string()} height={height.to_string()} /> }
+    };
+    html! { <figure>{ image("light") }{ has_dark.then(|| image("dark")) }<figcaption>{ caption }</figcaption></figure> }
 }
 
 /// Many lecturers have taught with RaftScope, the picture on Raft's own site.
@@ -176,9 +239,20 @@ fn from_raftscope() -> Html {
 }
 
 fn entry((name, about, target): AudienceEntry, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html {
+    let (way, more) = way_to(name, target, cx, on);
+    html! { <li>{ way }<p>{ about }</p>{ more }</li> }
+}
+
+/// The link or button of an entry, and what stands below its description.
+fn way_to(
+    name: &'static str,
+    target: Target,
+    cx: &ViewContext,
+    on: &Callback<AnyCommand>,
+) -> (Html, Option<Html>) {
     let address = &cx.screen.location.address;
     let folder = &address[..address.rfind('/').map_or(0, |last| last + 1)];
-    let (name, more) = match target {
+    match target {
         Place(route) => (cx.link(route, name, on), None),
         Figures => {
             let on_open = on.reform(|session| figure::Command::Reopen(session).into());
@@ -196,8 +270,7 @@ fn entry((name, about, target): AudienceEntry, cx: &ViewContext, on: &Callback<A
         Link(page) => (html! { <a href={format!("{folder}{page}")}>{ name }</a> }, None),
         WriteRaft => (html! { <a href={format!("{address}?write")}>{ name }</a> }, None),
         Terminal(command) => (html! { <b>{ name }</b> }, Some(html! { <code>{ command }</code> })),
-    };
-    html! { <li>{ name }<p>{ about }</p>{ more }</li> }
+    }
 }
 
 #[cfg(test)]
@@ -218,6 +291,16 @@ mod tests {
                 }
                 _ => {}
             }
+        }
+    }
+
+    #[test]
+    fn the_files_of_every_screenshot_exist() {
+        let exists =
+            |name, theme| std::path::Path::new(&format!("www/site/pictures/{name}-{theme}.png")).exists();
+        for Screenshot { name, has_dark, .. } in Audience::ALL.map(screenshot) {
+            assert!(exists(name, "light"), "{name}");
+            assert_eq!(exists(name, "dark"), has_dark, "{name}");
         }
     }
 
