@@ -65,17 +65,82 @@ test("every page has the same header, which marks where you are and leads home",
     ["check.html", "Teach"],
     ["course.html", "Teach"],
     ["course/elections.html", "Teach"],
+    ["manual/guide/", "Manual"],
   ]) {
     await page.goto(site.url + path);
     await page.locator("#site [aria-current]").waitFor();
     const toText = path === "learn/log-figure-8/" ? ["Read as text ↓"] : [];
     if (toText.length) await page.locator("#site .down").waitFor();
-    const links = [...SECTIONS, ...toText, "Search", "Share", "Offline", "Help", "中文"];
+    const links = [...SECTIONS, ...toText, "Search", "Share", "Offline", "Manual", "Help", "中文"];
     assert.deepEqual(await page.locator("#site nav > *").allTextContents(), links, path);
     assert.deepEqual(await marked(page), [section], path);
     assert.equal(await control(page, "welcome").evaluate(({ href }) => href), site.url, path);
   }
   assert.deepEqual(errors, []);
+});
+
+test("the header leads to the manual in both languages, and fits every window", async () => {
+  const { page } = await newPage(browser, FIRST);
+  for (const folder of ["", "zh/"]) {
+    // Only a lesson has the link to its text.
+    await page.goto(`${site.url}${folder}learn/log-figure-8/`);
+    await ready(page);
+    await page.locator("#site .down").waitFor({ state: "attached" });
+    assert.equal(await control(page, "manual").evaluate(({ href }) => href), `${site.url}manual/`);
+    for (const width of [320, 831, 832, 900, 1023, 1024, 1100, 1366]) {
+      await page.setViewportSize({ width, height: 650 });
+      const fits = await page
+        .locator("#site")
+        .evaluate((header) => [header, ...header.querySelectorAll("nav, nav > *")].every((one) => one.scrollWidth <= one.clientWidth + 2));
+      assert.ok(fits, `${folder} at ${width}`);
+    }
+  }
+});
+
+test("a long page of the manual lists its sections", async () => {
+  const { page } = await newPage(browser, FIRST);
+  await page.goto(`${site.url}manual/guide/`);
+  const items = page.getByRole("navigation", { name: "On this page" }).getByRole("listitem");
+  assert.deepEqual(await items.allTextContents(), await page.locator("#text h2").allTextContents());
+});
+
+test("each landing page downloads and shows one picture, in the visitor's theme", async () => {
+  for (const [path, colorScheme, file] of [
+    ["test/", "light", "test-light"],
+    ["cluster/", "dark", "cluster-dark"],
+    ["cluster/?theme=light", "dark", "cluster-light"],
+    ["test/?theme=dark", "light", "test-dark"],
+    ["zh/teach/", "dark", "teach-light"],
+  ]) {
+    const { page, errors, close } = await newPage(browser, { ...FIRST, colorScheme });
+    const requested = [];
+    page.on("request", (request) => request.url().includes("/pictures/") && requested.push(request.url()));
+    await page.goto(site.url + path);
+    await ready(page);
+    await shows(page, (root) => [...root.querySelectorAll(".audience img")].some((image) => image.naturalWidth));
+    assert.match(await page.locator(".audience img:visible").getAttribute("alt"), /servers/);
+    assert.deepEqual([requested, errors], [[`${site.url}site/pictures/${file}.png`], []]);
+    await close();
+  }
+});
+
+test("the map has one marker, which covers no picture, and offers a newcomer the 10 minutes of the start page", async () => {
+  const { page } = await open("learn/", { ...FIRST, viewport: PHONE });
+  const chosen = () => page.locator('.paths [aria-pressed="true"] b').textContent();
+  assert.equal(await chosen(), "10 minutes");
+  for (const width of [320, 390, 760, 1366]) {
+    await page.setViewportSize({ width, height: 664 });
+    const marker = await page.locator(".bank > :not(.art)").boundingBox();
+    const picture = await page.locator(".river .art").first().boundingBox();
+    assert.ok(picture.x + picture.width < marker.x, String(width));
+  }
+  for (const path of ["90 minutes", "30 minutes"]) {
+    await page.getByRole("button", { name: path }).click();
+    await shows(page, (root, path) => root.querySelector('.paths [aria-pressed="true"] b').textContent === path, path);
+  }
+  await page.reload();
+  await shows(page, (root) => root.querySelector(".river"));
+  assert.equal(await chosen(), "30 minutes");
 });
 
 test("Tab goes through the header from left to right", async () => {

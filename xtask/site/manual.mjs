@@ -98,6 +98,7 @@ function overview(groups) {
 const textPage = (path, heading, description, content) => ({
   path,
   isTranslated: !path.startsWith("manual/"),
+  section: path.startsWith("manual/") ? "manual" : undefined,
   title: `${heading} · Raft Playground`,
   description,
   head: `<link rel="stylesheet" href="${rootOf(path)}site/text.css">`,
@@ -113,9 +114,13 @@ function page(path, markdown, groups) {
   const root = rootOf(path);
   const html = htmlOf(markdown, root);
   const [first, ...sections] = sectionsOf(html);
-  const headings = sections.filter(({ depth }) => depth === 2).map(({ id, heading }) => `<a href="#${id}">${escaped(heading)}</a>`);
+  const headings = sections
+    .filter(({ depth }) => depth === 2)
+    .map(({ id, heading }) => `<li><a href="#${id}">${escaped(heading)}</a></li>`);
   const hasContents = headings.length >= MIN_HEADINGS_FOR_CONTENTS && path !== "manual/";
-  const links = hasContents ? `<nav class="contents" aria-label="On this page">${headings.join(" ")}</nav>\n` : "";
+  const links = hasContents
+    ? `<nav class="contents" aria-label="On this page"><b>On this page</b><ul>${headings.join("")}</ul></nav>\n`
+    : "";
   // The list of all pages comes last, which is far away by keyboard and on a phone.
   const above = path === "manual/" ? "" : `<p class="above"><a href="${root}manual/">Manual</a></p>`;
   const description = part(textOf(part(first.body, /<p>[^]*?<\/p>/)), /^.*?([.?](?= )|$)/);

@@ -39,7 +39,7 @@ import { previewOf } from "./previews.mjs";
  * @property {string} [root] the way to the top folder, if the path doesn't tell it
  * @property {string} [title]
  * @property {string} [description]
- * @property {"learn" | "teach"} [section] what the header marks
+ * @property {"learn" | "teach" | "manual"} [section] what the header marks
  * @property {string} [head] HTML
  * @property {string[]} [styles] inline, instead of the header's style and script
  * @property {string} [content] HTML: below the playground, or instead of it
