@@ -155,11 +155,8 @@ pub fn label(entry: &Entry, host: Option<&Host>, names: Names<'_>) -> String {
         _ if let Some(Operation::Add { key, by }) = operation_in(command)
             && !names.0.lines.is_empty() =>
         {
-            if key.to_string() == "x" {
-                tr!("add {by}")
-            } else {
-                tr!("add {by} to {key}")
-            }
+            let is_usual_key = names.key() == Some(key) || key.to_string() == "x";
+            if is_usual_key { tr!("add {by}") } else { tr!("add {by} to {key}") }
         }
         command => text::entry_label(command),
     }

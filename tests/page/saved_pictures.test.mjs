@@ -156,6 +156,12 @@ test("Share saves Figure 7 with its logs and its sentence", async () => {
   assertWords(lines.join(" "), `S7 1 1 1 2 2 2 3 3 3 3 3 ${wordsOf("log-figure-7", "say")}`);
 });
 
+test("the figure of a lesson has the pointers of its steps", async () => {
+  const { page } = await figure("log-three-indexes");
+  const lines = await checked(await savedBy(page, "figure-svg"));
+  for (const words of ["commitIndex 2, leaderCommit 2", "S3's matchIndex 0"]) assert.ok(lines.includes(words), `${words} in ${lines}`);
+});
+
 test("drawn logs are saved even if they can't occur", async () => {
   const { page } = await open("exam/", { firstVisit: true });
   await page.locator(".exam textarea").fill("S1: 2 1\nS2: ?\nS3 term 4: 1");

@@ -16,8 +16,8 @@ pub(super) const CHOSEN_ID: &str = "chosen-cell";
 /// A fold shows the colors of its latest terms, and no more than this.
 const MAX_STRIPES: usize = 8;
 
-/// A longer label than *x←12* is in words.
-const MAX_COMMAND_LETTERS: usize = 4;
+/// Beside a longer label, *t2* would make its words look like code.
+const MAX_LETTERS_BESIDE_SHORT_TERM: usize = 6;
 
 /// A part of the frame around the entries in focus, if the column is one of them.
 fn frame(row: &Row, column: Column) -> Option<Html> {
@@ -83,7 +83,7 @@ pub(super) fn log_row((row, columns): &(Rc<Row>, Rc<[Column]>)) -> Html {
             if 0 < covered {
                 <td class={classes!("cell", "snapshot", unknown_snapshot, row.named.iter().any(|index| *index <= row.base).then_some("named"))} colspan={covered.to_string()} data-index={row.base.to_string()}
                     id={row.chosen.is_some_and(|cell| cell.index.is_some_and(|at| at.0 <= row.base)).then_some(CHOSEN_ID)}>
-                    { snapshot_label(row, width_of(&columns[..covered])) }
+                    { snapshot_label(row, width_of(&columns[..covered]), width_of(columns)) }
                 </td>
             }
             { for (covered..columns.len()).map(|place| cell(row, columns, place)) }
@@ -98,11 +98,14 @@ pub(super) fn log_row((row, columns): &(Rc<Row>, Rc<[Column]>)) -> Html {
 }
 
 /// The snapshot of a server, with the term of its last entry. A narrow one has fewer words.
-fn snapshot_label(row: &Row, width: u64) -> Html {
+fn snapshot_label(row: &Row, width: u64, total_width: u64) -> Html {
     let term = Term(row.base_term);
     let title = tr!("snapshot up to entry {}, term {}", row.base, term);
     let words = match (&row.snapshot, width) {
         (Some(words), 9..) => words.clone(),
+        (Some(words), 6..) if total_width <= 9 && language::width(words) <= "snapshot (x=10)".len() => {
+            words.clone()
+        }
         (_, 3..) => tr!("snapshot"),
         _ => String::new(),
     };
@@ -165,10 +168,11 @@ fn cell(row: &Row, columns: &[Column], place: usize) -> Html {
         1 => term.to_string(),
         _ => tr!("term {term}"),
     };
-    // Beside a command in one of many columns, a phone has only room for the short form. Beside words, that would look like code.
+    // Beside a command in one of many columns, a phone has only room for the short form. The full one wraps out of sight there.
     let full = (!row.is_plain).then(|| words.replace(' ', "\u{a0}"));
-    let letters = language::width(&cell.label);
-    let is_full = letters > MAX_COMMAND_LETTERS || letters < 4 && width_of(columns) < 11 && known.is_none();
+    let has_room = width_of(columns) < 11 && known.is_none();
+    let is_full =
+        has_room || !row.needs_terms || language::width(&cell.label) > MAX_LETTERS_BESIDE_SHORT_TERM;
     let beside = full.clone().map(|full| if is_full { full } else { format!("t{term}") });
     let full = full.filter(|_| width_of(columns) <= MAX_UNFOLDED && known.is_none());
     let mut description = if row.is_plain { cell.command.clone() } else { label(cell, column, term) };

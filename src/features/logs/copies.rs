@@ -60,8 +60,9 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
         let newest = world.hosts().iter().max_by_key(rank)?;
         Some((ServerSet::from_iter([newest.id()]), newest.log().last_index().0))
     };
+    let has_moved_on = player.is_hands_on_task() && !player.is_at_step();
+    let plays = (player.is_trying() || has_moved_on) && !player.has_guests();
     // In free play, only the request in the headline is counted.
-    let plays = (player.is_trying() || player.is_hands_on_task()) && !player.has_guests();
     let focus = if player.has_scenario() { None } else { player.subject_receipt() };
     let entry = focus.and_then(|receipt| receipt.entries.last());
     let requested = entry.map(|entry| (world.servers_where(&|host| entry.is_in(host)), entry.index.0));
@@ -71,10 +72,14 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
         .hosts()
         .iter()
         .find(|host| host.leading().is_some() && (host.membership().is_joint() || waits_for_members(host)));
-    let changing = changing.map(|host| (ServerSet::from_iter([host.id()]), host.log().last_index().0));
+    let step = player.named();
+    let changing = changing.map(|host| {
+        let index = subject::by_command(&step, player).pop().unwrap_or(host.log().last_index().0);
+        (ServerSet::from_iter([host.id()]), index)
+    });
     // The words that speak of copies are English, as all lessons are. The lists of members count in any case.
     let has_to_count = player.current_lesson().is_some() && !changes_members(player);
-    let (named, index) = subject::counted(&player.named(), has_to_count)
+    let (named, index) = subject::counted(&step, has_to_count)
         .or(requested)
         .or(changing)
         .or_else(|| plays.then(latest).flatten())?;

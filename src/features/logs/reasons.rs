@@ -38,9 +38,12 @@ fn servers(world: &World, columns: usize) -> Vec<Fact> {
 
 /// How many lines the logs need besides their rows: those below them, and those for the pointers of this step.
 pub(crate) fn foot_lines(cx: &ViewContext) -> usize {
+    let player = cx.player;
+    let is_foot_empty =
+        || !player.shows(Symbol::Matches) && reason(player).is_none() && copies(player, cx.screen).is_none();
     match (lines_below(cx), pointers::height(&pointers::pointers(cx))) {
         // Pointers take the line of a tally that isn't there.
-        (1, height @ 1..) if copies(cx.player, cx.screen).is_none() => height,
+        (1, height @ 1..) if is_foot_empty() => height,
         (below, height) => below + height,
     }
 }

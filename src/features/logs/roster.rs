@@ -148,6 +148,7 @@ impl List {
         let seat = |(place, voter): (u32, ServerId)| {
             let class = classes!(
                 counted.contains(voter).then_some("yes"),
+                self.counted.is_none().then_some("uncounted"),
                 (self.counted.is_some() && place == majority).then_some("enough")
             );
             html! { <i {class}>{ voter.to_string() }</i> }

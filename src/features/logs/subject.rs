@@ -5,17 +5,14 @@ use player::{Named, NamedVariable};
 
 use crate::features::prelude::*;
 
-/// The indexes of the entries that a step names by their commands, as in *x = 1*. In each log, that is the latest such entry.
+/// The indexes of the entries that a step names by their commands, as in *x = 1*. Of several equal ones, it means the latest.
 pub(super) fn by_command(named: &Named, player: &Player) -> Vec<u64> {
-    let mut indexes = Vec::new();
-    for variable in &named.variables {
-        let NamedVariable::Command(words) = variable else { continue };
-        for host in player.world().hosts() {
-            let entry = host.log().iter().rev().find(|entry| label(entry, None, player.names()) == *words);
-            indexes.extend(entry.map(|entry| entry.index.0).filter(|index| !indexes.contains(index)));
-        }
-    }
-    indexes
+    let latest = |variable: &NamedVariable| {
+        let NamedVariable::Command(words) = variable else { return None };
+        let entries = player.world().hosts().iter().flat_map(|host| host.log().iter());
+        entries.filter(|entry| label(entry, None, player.names()) == *words).map(|entry| entry.index.0).max()
+    };
+    named.variables.iter().filter_map(latest).collect()
 }
 
 /// The key whose value a step speaks of.

@@ -87,6 +87,8 @@ pub(crate) struct Row {
     pub(crate) framed: Vec<u64>,
     /// Whether beginners see it, who don't know terms yet.
     pub(crate) is_plain: bool,
+    /// Whether a cell without room for *term 1* says *t1*. In a lesson whose entries all have that term, it says nothing.
+    pub(crate) needs_terms: bool,
     /// Whether its server is selected.
     pub(crate) is_selected: bool,
     /// The selected cell, if it is in this row.
@@ -180,6 +182,8 @@ impl Table {
         let framed: Vec<u64> =
             framed.into_iter().filter(|index| columns.iter().any(|column| column.has(*index))).collect();
 
+        let needs_terms = player.current_lesson().is_none()
+            || world.hosts().iter().any(|host| host.log().last_term() > Term(1));
         let row = |&MarkedLog { host, base, .. }: &MarkedLog<'_>| {
             let cell =
                 |column: &Column| Cell::new(host, *column, player, has_tools).filter(|_| base < column.to);
@@ -191,6 +195,7 @@ impl Table {
                 snapshot: player.names().snapshot(host).or_else(|| snapshot(host, player)),
                 harmed: host.disk().corrupt().map(|index| index.0).or_else(|| harmed(host, player)),
                 is_plain,
+                needs_terms,
                 progress: progress(host),
                 is_named: named.servers.contains(host.id()),
                 named: own.map(|(_, index)| *index).collect(),
@@ -326,6 +331,7 @@ impl Row {
             named: Vec::new(),
             framed: Vec::new(),
             is_plain: false,
+            needs_terms: true,
             is_selected: false,
             chosen: None,
         }
@@ -349,7 +355,7 @@ impl Cell {
         let entry = host.log().entry(LogIndex(column.to))?;
         Some(Cell {
             terms: column.terms(host),
-            label: serial(entry, host, player).unwrap_or_else(|| label(entry, Some(host), player.names())),
+            label: cell_label(entry, host, player),
             command: player
                 .names()
                 .entry(&entry.command)
@@ -466,6 +472,19 @@ fn on_disk(host: &Host, player: &Player, has_tools: bool) -> u64 {
         || host.disk_latency().is_some()
         || player.current_lesson().is_some_and(|lesson| lesson.flaw().is_some()) && !player.has_own_buttons();
     host.server().filter(|_| is_shown).map_or(u64::MAX, |server| server.state().log().durable_index().0)
+}
+
+fn cell_label(entry: &Entry, host: &Host, player: &Player) -> String {
+    let is_long = |host: &Host| host.log().last_index().0 > MIN_COLUMNS;
+    match entry.command {
+        // In one of four columns, a phone has no room for *new session*.
+        Command::OpenSession(_)
+            if !player.names().are_given() && player.world().hosts().iter().any(is_long) =>
+        {
+            tr!("session")
+        }
+        _ => serial(entry, host, player).unwrap_or_else(|| label(entry, Some(host), player.names())),
+    }
 }
 
 /// The client and the serial number of an entry, if a lesson shows them: *Ana #1* or *add 1 (#1)*. A repeat is a

@@ -205,7 +205,7 @@ fn keys_move_between_cells_and_stop_at_the_edges() {
 }
 
 #[test]
-fn a_question_about_commits_hides_them_until_it_is_answered() {
+fn a_question_about_the_present_commits_hides_them_until_it_is_answered() {
     let committed = |decision: &str| {
         let text = format!("elect S1\nrequest set x 1\nuntil all commit 1\nask Q\n{decision}\n");
         let options = Options { text: Some(text), ..Options::default() };

@@ -25,7 +25,14 @@ impl Player {
     pub fn pointers(&self) -> Vec<Pointer> {
         let named = self.named();
         let asked = self.asked_indexes();
-        let mut wanted = indexes(&named.variables);
+        // The variables of a question leave no room for those of the sentences around it.
+        let quiz =
+            self.quiz().filter(|_| self.is_at_question() && !named.has_focus && !named.variables.is_empty());
+        let question = quiz.as_ref().map_or("", |quiz| quiz.question.text.as_str());
+        let mut wanted = indexes(&read(question, all_servers(self.world())));
+        if wanted.is_empty() {
+            wanted = indexes(&named.variables);
+        }
         wanted.extend(&asked);
         if wanted.is_empty() {
             wanted = self.shown_indexes(named.servers);
