@@ -32,6 +32,8 @@ pub struct LearningProgress {
     left: Option<&'static Lesson>,
     /// The path that the visitor has chosen.
     pub path: Path,
+    /// Whether the visitor has chosen that path, which may be the default one.
+    pub has_chosen_path: bool,
     /// The things to try that have succeeded in free play.
     pub tried: Feats,
     /// The visitor's tests for broken servers.
@@ -120,7 +122,8 @@ impl LearningProgress {
         let done = self.done.iter().map(|done| format!("{DONE}{}{}\n", done.lesson.name, missed(done)));
         let shown = self.shown.iter().map(|lesson| format!("{SHOWN}{}\n", lesson.name));
         let tried = self.tried.iter().map(|feat| format!("{TRIED}{}\n", feat.name()));
-        let path = (self.path != Path::default()).then(|| format!("{PATH}{}\n", self.path.minutes()));
+        let is_chosen = self.has_chosen_path || self.path != Path::default();
+        let path = is_chosen.then(|| format!("{PATH}{}\n", self.path.minutes()));
         format!(
             "{FIRST_LINE}\n{}{}{}",
             done.chain(shown).chain(tried).chain(path).collect::<String>(),
@@ -168,8 +171,10 @@ impl LearningProgress {
                 self.tried.insert_if(*feat, line.trim().strip_prefix(TRIED) == Some(feat.name()));
             }
             let minutes = line.trim().strip_prefix(PATH).and_then(|minutes| minutes.parse().ok());
-            self.path =
-                Path::ALL.into_iter().find(|path| Some(path.minutes()) == minutes).unwrap_or(self.path);
+            if let Some(path) = Path::ALL.into_iter().find(|path| Some(path.minutes()) == minutes) {
+                self.path = path;
+                self.has_chosen_path = true;
+            }
             if let Some(task) = line.trim().strip_prefix(SHOWN).and_then(Lesson::named) {
                 self.record_shown(task);
             }

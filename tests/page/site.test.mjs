@@ -134,13 +134,13 @@ test("the map has one marker, which covers no picture, and offers a newcomer the
     const picture = await page.locator(".river .art").first().boundingBox();
     assert.ok(picture.x + picture.width < marker.x, String(width));
   }
-  for (const path of ["90 minutes", "30 minutes"]) {
+  for (const path of ["30 minutes", "90 minutes"]) {
     await page.getByRole("button", { name: path }).click();
     await shows(page, (root, path) => root.querySelector('.paths [aria-pressed="true"] b').textContent === path, path);
   }
   await page.reload();
   await shows(page, (root) => root.querySelector(".river"));
-  assert.equal(await chosen(), "30 minutes");
+  assert.equal(await chosen(), "90 minutes");
 });
 
 test("Tab goes through the header from left to right", async () => {

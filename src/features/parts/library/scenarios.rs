@@ -24,8 +24,6 @@ pub struct State {
     searched: Option<LibraryPage>,
     /// The search text of the lessons.
     search: String,
-    /// Whether the visitor has chosen a path. The progress doesn't tell a choice of the default path from no choice.
-    has_chosen_path: bool,
     /// The text as the visitor has changed it; `None` while it is unchanged.
     pub(in crate::features) edited: Option<Rc<str>>,
     /// The errors in it.

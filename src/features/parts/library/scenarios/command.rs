@@ -93,7 +93,7 @@ impl CommandHandler<State> for Command {
             Command::ShowMap => screen.then(look::Command::Browse(LibraryPage::Map)),
             Command::ChoosePath(path) => {
                 player.progress.path = path;
-                state.has_chosen_path = true;
+                player.progress.has_chosen_path = true;
                 screen.save_progress();
             }
             Command::Extend(path) => {

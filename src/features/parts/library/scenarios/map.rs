@@ -3,7 +3,7 @@
 use lessons::{Chapter, LESSONS, Lesson, Path, Stop, chapters};
 use player::Audience;
 
-use super::{State, way};
+use super::way;
 use crate::features::prelude::*;
 use crate::features::shared::art;
 use crate::features::shared::context::Slot;
@@ -15,10 +15,9 @@ use crate::features::{lesson, opening, practice, scenarios};
 /// read beyond the story.
 fn shown_path(cx: &ViewContext) -> Path {
     let progress = &cx.player.progress;
-    let has_chosen = progress.path != Path::default() || cx.for_feature::<State>().state.has_chosen_path;
     let has_read_more = LESSONS.iter().any(|lesson| !lesson.is_story() && progress.has_done(lesson));
     let is_in_story = progress.next().is_some_and(Lesson::is_story) && !has_read_more;
-    if is_in_story && !has_chosen { Path::Story } else { progress.path }
+    if is_in_story && !progress.has_chosen_path { Path::Story } else { progress.path }
 }
 
 /// The choice of a path.
