@@ -2,6 +2,8 @@
 
 use scenario::{Line, Scenario, Statement};
 
+use crate::reading::FOCUS;
+
 /// Begins a comment that gives the next line the number under which it was released.
 const NUMBER: &str = "# line ";
 
@@ -13,10 +15,15 @@ pub(crate) fn released_number(text: &str, wanted: u32) -> u32 {
         match line.strip_prefix(NUMBER).and_then(|given| given.parse::<u32>().ok()) {
             Some(given) if at < wanted => number = given,
             Some(given) => return number.min(given - 1),
-            None => number += u32::from(at < wanted && !scenario::is_annotation(line)),
+            None => number += u32::from(at < wanted && !is_annotation(line)),
         }
     }
     number
+}
+
+/// Whether a line only says how the lesson is shown.
+fn is_annotation(line: &str) -> bool {
+    scenario::is_annotation(line) || line.trim_start().starts_with(FOCUS)
 }
 
 /// Gives the scenario of a stored run today's steps, if the lesson still does the same. Only those have translations.

@@ -62,6 +62,7 @@ mod frame;
 mod host_requests;
 mod known;
 mod lesson;
+mod linked;
 pub mod names;
 mod notices;
 mod opening;
@@ -105,7 +106,8 @@ pub use opening::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarant
 pub use playback::Speed;
 pub use progress::{LearningProgress, ReviewItem, Reviews, TestRecord};
 pub use reading::{
-    ANSWER_FIRST, ANSWER_SEPARATOR, Mention, Named, Prompt, Quiz, QuizStage, Reading, TaskLine, TaskState,
+    ANSWER_FIRST, ANSWER_SEPARATOR, Callout, Target, Mention, Named, NamedVariable, Pointer, Prompt, Quiz, QuizStage, Reading,
+    TaskLine, TaskState, link_steps,
 };
 pub use refusal::{LOCKED, Unavailable};
 pub use replay::TurningPoint;

@@ -25,7 +25,10 @@ use crate::undo::Undo;
 
 pub use completion::ANSWER_SEPARATOR;
 pub(crate) use completion::SHOWN;
-pub use named::{Mention, Named};
+pub use named::variables::{NamedVariable, Pointer};
+pub(crate) use named::focus::FOCUS;
+pub use named::focus::{Callout, Target};
+pub use named::{Mention, Named, link_steps};
 pub use position::Prompt;
 pub use questions::ANSWER_FIRST;
 pub(crate) use questions::link_reasons;

@@ -4,8 +4,6 @@ pub(crate) mod compare;
 mod moves;
 mod words;
 
-use std::sync::OnceLock;
-
 use experiment::Experiment;
 use raft::{LogIndex, ServerSet, Time};
 use scenario::{Scenario, Sentence};
@@ -36,18 +34,16 @@ pub(crate) struct Rerun {
     pub(crate) replay: Replay,
 }
 
-type Compare = fn(&Scenario, &Experiment) -> Option<Replay>;
-
-static LINKED: OnceLock<Compare> = OnceLock::new();
-
-pub(crate) fn link() {
-    LINKED.get_or_init(|| compare::task);
+crate::linked! {
+    static COMPARE: fn(&Scenario, &Experiment) -> Option<Replay> = compare::task;
+    fn comparer();
+    pub(crate) fn link();
 }
 
 impl Replay {
     /// For the replay of a task, which is at its first step.
     pub(crate) fn of(task: &Scenario, run: &Experiment) -> Option<Replay> {
-        if cfg!(feature = "split") { LINKED.get()?(task, run) } else { compare::task(task, run) }
+        comparer()?(task, run)
     }
 }
 

@@ -15,8 +15,8 @@
 //! The player and the crates keep tools out of the first file in two ways:
 //!
 //! - A value brings its own code, as `sim::Trace` and the player's `BranchComparison`, `InProgress` and `Spotlight` do.
-//! - A part links the code when it arrives: the log reader in `Scenario::parse`, the texts of all lessons, homework, and the
-//!   reason for an answer. `scenario::replayed` links the sentences about the mistakes in a trace.
+//! - A part links the code when it arrives: the log reader in `Scenario::parse`, the texts of all lessons, homework, the reason
+//!   for an answer, and what the picture shows of a step or an episode (`player::linked!`). `scenario::replayed` links the sentences about the mistakes in a trace.
 //!
 //! # Invariants
 //!

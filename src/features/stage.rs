@@ -9,6 +9,7 @@
 mod beside;
 mod clients;
 mod command;
+mod facts;
 mod focus;
 mod geometry;
 mod inputs;
@@ -31,6 +32,7 @@ use messages::traffic::Traffic;
 pub(crate) use beside::{beside, name_of_shown};
 pub(crate) use clients::{people, requests_card};
 pub use command::Command;
+pub(crate) use focus::{link_episodes, link_labels};
 pub(crate) use legend::symbols;
 pub(crate) use network::bar::toolbar;
 pub(crate) use picture::PANE;
@@ -38,6 +40,13 @@ pub(crate) use servers::arc::{Left, arc, timeout};
 pub(crate) use servers::menu::beside_server;
 pub(crate) use servers::{plain, timers};
 pub(crate) use still::{StillStep, still_cluster};
+
+/// Lets the picture follow the steps of a scenario.
+pub(crate) fn link_steps() {
+    link_labels();
+    picture::link_facts();
+    clients::link_active();
+}
 
 /// The state of the stage: the tool, the chosen link and the recent traffic.
 #[derive(Default)]

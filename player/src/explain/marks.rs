@@ -47,9 +47,10 @@ impl Player {
         if last == Some(run.moment()) || is_at_end { before } else { last }
     }
 
-    /// The marks of the player's run, or of another branch of it. An open question has none, because they could answer it.
+    /// The marks of the player's run, or of another branch of it. They could answer an open question, so it only keeps those
+    /// of its premise.
     pub fn marks<'a>(&self, run: &'a Experiment) -> Option<Marks<'a>> {
-        if self.waits_for_answer() || self.scene == Scene::Welcome {
+        if self.waits_for_answer() && !self.is_at_question_with_premise() || self.scene == Scene::Welcome {
             return None;
         }
         let is_told = !self.is_free() && self.sentences().next().is_some();

@@ -1,7 +1,7 @@
 //! Where the reader is in a detour or a replay (`lesson/aside.rs`, `branches/without.rs`).
 
 use language::lesson_line;
-use scenario::Statement;
+use scenario::{Line, Statement};
 use sim::Moment;
 
 use super::AsideKind;
@@ -11,8 +11,11 @@ use crate::replay::{Replay, Rerun, TurningPoint};
 impl Player {
     /// The sentence that invites the reader to replay their moves, once they have solved a task with `again`.
     pub fn replay_offer(&self) -> Option<String> {
-        let first = self.solved_task()?.lines.last()?.statement.block()?.first()?;
-        Some(lesson_line(first.statement.prose()?.as_str()))
+        Some(lesson_line(self.line_of_replay_offer()?.statement.prose()?.as_str()))
+    }
+
+    pub(super) fn line_of_replay_offer(&self) -> Option<&Line> {
+        self.solved_task()?.lines.last()?.statement.block()?.first()
     }
 
     /// Whether playback pauses when the goals are reached, so that the picture stays the one that the text speaks of.

@@ -1,7 +1,5 @@
 //! The questions of the open scenario, and what the reader has answered.
 
-use std::sync::OnceLock;
-
 use experiment::{MarkKind, News};
 use language::{lesson_line, translatable, words};
 use raft::ServerId;
@@ -15,18 +13,12 @@ use crate::{Player, text};
 /// Why time does not go on.
 pub const ANSWER_FIRST: &str = translatable("Answer first, or choose Show answer");
 
-/// The type of [`Player::find_reason`], which reaches all the code of *why not?*.
-type FindReason = fn(&Player, u32) -> Option<Sentence>;
-
-static LINKED: OnceLock<FindReason> = OnceLock::new();
-
-/// Lets players find the reason for an answer. Only a program with the feature `split` has to call this.
-pub(crate) fn link_reasons() {
-    LINKED.get_or_init(|| Player::find_reason);
-}
-
-fn reason_finder() -> Option<FindReason> {
-    if cfg!(feature = "split") { LINKED.get().copied() } else { Some(Player::find_reason) }
+// It reaches all the code of *why not?*.
+crate::linked! {
+    static FIND_REASON: fn(&Player, u32) -> Option<Sentence> = Player::find_reason;
+    fn reason_finder();
+    /// Lets players find the reason for an answer.
+    pub(crate) fn link_reasons();
 }
 
 impl Player {

@@ -2,18 +2,19 @@
 
 mod card;
 mod harm;
+mod present;
 mod receipts;
 
 use experiment::{Asked, End, Fate, Receipt};
 use player::harm::Harm;
 use player::names::{Names, is_refused};
 use raft::ClientId;
-use scenario::{Instruction, Statement, Subject};
+use scenario::Subject;
 use sim::{Answer, Endpoint, Operation};
 
 use super::focus::StageFocus;
 use super::geometry::{
-    ClientSet, ClientStyle, Layout, Needs, Plate, Trajectory, figure_of, fitted_line, translate, usual_width,
+    ClientStyle, Layout, Plate, Trajectory, figure_of, fitted_line, translate, usual_width,
 };
 use super::inputs::StageInputs;
 use super::label::Anchor;
@@ -24,6 +25,7 @@ use crate::ui::point::{px, vector};
 
 pub(crate) use card::requests_card;
 pub(super) use harm::harm_labels;
+pub(super) use present::{announces_request, link_active, upcoming, with_clients};
 pub(super) use receipts::{YouButton, ask_again};
 
 /// The longest request that fits below a figure, in letters.
@@ -67,39 +69,6 @@ impl Outcome {
             Outcome::Served | Outcome::Ticket => " ✓",
             Outcome::Unanswered | Outcome::Refused | Outcome::Harmed | Outcome::VoidTicket => " ✕",
         }
-    }
-}
-
-/// Adds the clients that have asked or will ask. They have their places from the beginning, so that no server moves for them. Where
-/// some have names, the others only set the scene up.
-pub(super) fn with_clients(needs: Needs, inputs: StageInputs<'_>) -> Needs {
-    let (world, mut clients) = (inputs.run.world(), ClientSet::default());
-    named(inputs.player.names()).for_each(|client| clients.insert(client));
-    if 0 < clients.len() {
-        return Needs { clients, has_column: true, keeps_clients: true, ..needs };
-    }
-    let mut has_task = false;
-    for line in &inputs.run.scenario().lines {
-        match line.statement {
-            Statement::Do(Instruction::Request { client, .. }) => clients.insert(client),
-            Statement::Goal { .. } => has_task = true,
-            _ => {}
-        }
-    }
-    world.clients().iter().for_each(|client| clients.insert(client.id()));
-    if let Some(visitor) = inputs.visitor
-        && inputs.player.is_free()
-    {
-        clients.insert(visitor);
-    }
-    if world.setup().load_interval.is_some() {
-        clients.insert(World::LOAD);
-    }
-    Needs {
-        clients,
-        has_column: has_task || 0 < clients.len(),
-        keeps_clients: !inputs.player.is_free() || inputs.is_figure_step,
-        ..needs
     }
 }
 
@@ -158,26 +127,12 @@ fn status(asked: Option<&Asked>, names: Names<'_>, has_room: bool) -> (Outcome, 
     }
 }
 
-/// What a client asks for right after the current step, whose sentence then speaks of it.
-fn upcoming(client: ClientId, player: &Player) -> Option<Operation> {
-    if !player.is_at_step() || player.names().are_given() || player.is_hands_on_task() {
-        return None;
-    }
-    let step = player.current_line()?;
-    match player.run.scenario().lines.iter().find(|line| step.number < line.number)?.statement {
-        Statement::Do(Instruction::Request { client: sender, operation, .. }) if sender == client => {
-            Some(operation)
-        }
-        _ => None,
-    }
-}
-
-fn name(client: ClientId, layout: Layout, inputs: StageInputs<'_>) -> String {
+fn name(client: ClientId, inputs: StageInputs<'_>) -> String {
     if let Some(name) = inputs.player.names().client(client) {
         name
     } else if inputs.visitor == Some(client) && inputs.player.scene == Scene::Frame {
         tr!("You")
-    } else if layout.clients.len() == 1 {
+    } else if present::all(inputs).len() == 1 {
         tr!("A client")
     } else if client == World::LOAD {
         tr!("Others")
@@ -229,7 +184,7 @@ pub(super) fn wires(
         .unzip()
 }
 
-/// What the picture says about a client. It also counts queued requests, and announces the one that a step speaks of.
+/// What the picture says about a client. It also counts queued requests.
 fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (Outcome, String) {
     if let Some(write) = write_of_start_page(inputs) {
         return match status(Some(write), inputs.player.names(), has_room) {
@@ -286,10 +241,10 @@ fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (O
     if 0 < queued {
         return (Outcome::Waiting, tr!("{} requests", queued + 1));
     }
-    if asked.is_none()
-        && let Some(operation) = upcoming(client, inputs.player)
-    {
-        return (Outcome::Idle, tr!("asks: {}", text::operation(operation)));
+    // Its earlier answer would look like the answer to the request that the step announces.
+    let is_about_to_ask = upcoming(inputs.player).is_some_and(|(sender, ..)| sender == client);
+    if is_about_to_ask && inputs.player.is_at_question() && asked.is_none_or(|asked| asked.end.is_some()) {
+        return (Outcome::Idle, String::new());
     }
     let (outcome, words) = status(asked, inputs.player.names(), has_room);
     if inputs.alone.is_some() && outcome != Outcome::Waiting {
@@ -343,7 +298,7 @@ pub(super) fn figure(client: ClientId, layout: Layout, inputs: StageInputs<'_>) 
     const MARGIN: f64 = 6.0;
     let names = inputs.player.names();
     let style = layout.client_style;
-    let name = name(client, layout, inputs);
+    let name = name(client, inputs);
     let (outcome, words) = shown_status(client, layout.is_large(), inputs);
     // Those with names are in the list of `people`.
     let (_, spoken) = match write_of_start_page(inputs) {

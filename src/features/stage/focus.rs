@@ -4,10 +4,14 @@
 //! | --- | --- |
 //! | the selected server | `sight` |
 //! | an episode of the account | `episode` |
-//! | a step of a lesson or a figure | `step` |
+//! | a step of a lesson or a figure | `step`, and the author's own from `callouts` |
+//!
+//! `facts` chooses the durations and options below the cluster.
 
+mod callouts;
 mod counters;
 mod episode;
+pub(super) mod facts;
 mod messages;
 mod replies;
 mod sight;
@@ -34,12 +38,30 @@ pub(super) struct StageFocus {
     pub(super) is_written: bool,
 }
 
+type Chooser = fn(StageInputs<'_>) -> StageFocus;
+
+player::linked! {
+    static OF_EPISODE: Chooser = episode::focus;
+    fn of_episode();
+    /// Lets the picture label an episode of the account. A lesson needs that only once the reader changes its run.
+    pub(crate) fn link_episodes();
+}
+
+player::linked! {
+    static OF_STEP: Chooser = step::focus;
+    fn of_step();
+    /// Lets the picture label a run that the account doesn't tell, such as a lesson, a replay or a learner's own servers.
+    pub(crate) fn link_labels();
+}
+
 impl StageFocus {
     pub(super) fn of(inputs: StageInputs<'_>) -> StageFocus {
         let mut focus = match inputs.sight {
             Some(sight) => sight::focus(sight, inputs),
-            None if follows_account(inputs) => episode::focus(inputs),
-            None => step::focus(inputs),
+            None => {
+                let focus = if follows_account(inputs) { of_episode() } else { of_step() };
+                focus.map(|focus| focus(inputs)).unwrap_or_default()
+            }
         };
         // A tap or a key reveals any message.
         if let Some(Selected::Message(selected)) = inputs.selection

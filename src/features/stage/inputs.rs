@@ -284,6 +284,14 @@ impl<'a> StageInputs<'a> {
         self.reduced_motion || self.is_figure_step || self.player.is_at_step() && !self.player.is_free()
     }
 
+    /// Whether the picture belongs to a sentence that is being read, and not to the tools or to a task.
+    pub(super) fn is_read(self) -> bool {
+        let player = self.player;
+        let has_tools = self.changed.is_some();
+        let is_open_task = player.is_hands_on_task() && !player.has_reached_goals();
+        player.is_at_step() && !player.is_free() && !is_open_task && !self.is_figure_step && !has_tools
+    }
+
     pub(super) fn cuts(self) -> bool {
         matches!(self.tool, Some(Tool::Cut(_)))
     }

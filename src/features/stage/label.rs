@@ -91,6 +91,11 @@ impl Anchor {
         }
     }
 
+    /// Whether both have an arrow between the same two ends, in either direction.
+    pub(crate) fn shares_link(self, other: Anchor) -> bool {
+        self.way().is_some_and(|[from, to]| [Some([from, to]), Some([to, from])].contains(&other.way()))
+    }
+
     fn is_in(self, layout: &Layout) -> bool {
         match self {
             Anchor::Client(client) => layout.has(Endpoint::Client(client)),

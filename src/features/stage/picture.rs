@@ -4,7 +4,8 @@ use player::Named;
 use player::servers::all_servers;
 
 use super::clients;
-use super::focus::StageFocus;
+use super::facts;
+use super::focus::{self, StageFocus};
 use super::geometry::{Layout, Needs, Space, rectangle, translate};
 use super::inputs::{Contents, StageInputs};
 use super::label::{self, Placed};
@@ -45,7 +46,7 @@ pub(crate) struct Background {
     seen_by: Option<ServerId>,
     focus: StageFocus,
     placed: Placed,
-    /// The clients, and the notes on links.
+    /// The clients, the notes on links, and the facts below the cluster.
     notes: Html,
     /// The wires of the clients, and the arrows of one-way cuts.
     wires: Html,
@@ -71,8 +72,6 @@ pub(crate) struct PictureView {
     losses: Vec<LossView>,
     flows: String,
     chain: Html,
-    /// The lengths of the timers.
-    lengths: Html,
 }
 
 impl PictureView {
@@ -89,27 +88,67 @@ impl PictureView {
 /// The size of a picture that isn't measured. Its words can be read on a phone.
 const UNMEASURED: (u32, u32) = (374, 300);
 
+/// At a step of a lesson, more gray dots than these would hide its subject, so none is drawn.
+const MAX_GRAY_DOTS: usize = 8;
+
 /// How far inside its leader's rim the arc of a lease runs.
 const LEASE_INSET: f64 = 3.0;
 
 /// The layout for the size of the picture, and for the sides of a split.
 pub(super) fn layout(inputs: StageInputs<'_>) -> Layout {
-    match inputs.seated_by {
-        Some(sides) => fitted(inputs).seated_by(sides),
-        None => fitted(inputs).seated_by(&player::servers::sides(inputs.run.world())),
-    }
+    layout_with_facts(inputs).0
 }
 
-fn fitted(inputs: StageInputs<'_>) -> Layout {
+/// The layout, and the panel of facts below the cluster with its area.
+fn layout_with_facts(inputs: StageInputs<'_>) -> (Layout, Option<(Rect, Html)>) {
+    let (width, height) = inputs.size.unwrap_or(UNMEASURED);
+    let pixels = vector(width.into(), height.into());
+    let with_facts = fit_with_facts().and_then(|fit| fit(inputs, pixels));
+    let (layout, facts) =
+        with_facts.map_or_else(|| (fitted(inputs, pixels), None), |(layout, facts)| (layout, Some(facts)));
+    let layout = match inputs.seated_by {
+        Some(sides) => layout.seated_by(sides),
+        None => layout.seated_by(&player::servers::sides(inputs.run.world())),
+    };
+    (layout, facts)
+}
+
+type FitWithFacts = fn(StageInputs<'_>, Vector) -> Option<(Layout, (Rect, Html))>;
+
+player::linked! {
+    static WITH_FACTS: FitWithFacts = fitted_with_facts;
+    fn fit_with_facts();
+    /// Lets the picture show the durations and options that a step names.
+    pub(super) fn link_facts();
+}
+
+/// None if the step has no facts, or if they would leave the cluster too little room.
+fn fitted_with_facts(inputs: StageInputs<'_>, pixels: Vector) -> Option<(Layout, (Rect, Html))> {
+    const MIN_CLUSTER_PX: f64 = 70.0;
+    let facts = focus::facts::of_step(inputs);
+    if facts.is_empty() || inputs.inspector.is_some() {
+        return None;
+    }
+    let alone = fitted(inputs, pixels);
+    let panel_px = facts::height(&facts) * alone.font_size * pixels.x / alone.view.size.x;
+    if pixels.y - panel_px < MIN_CLUSTER_PX {
+        return None;
+    }
+    let mut layout = fitted(inputs, pixels - vector(0.0, panel_px));
+    let extra = panel_px * layout.view.size.x / pixels.x;
+    layout.view.size.y += extra;
+    layout.view.center.y += extra / 2.0;
+    Some((layout, (facts::area(&facts, layout), facts::draw(&facts, layout))))
+}
+
+fn fitted(inputs: StageInputs<'_>, pixels: Vector) -> Layout {
     let needs = Needs {
         // Other labels come and go, and the servers must not move each time.
         has_labels: inputs.contents == Contents::Cells || !inputs.sites.is_empty(),
         min_zoom: inputs.min_zoom,
         ..Needs::of(all_servers(inputs.run.world()))
     };
-    let (width, height) = inputs.size.unwrap_or(UNMEASURED);
     let needs = if inputs.has_clients { clients::with_clients(needs, inputs) } else { needs };
-    let pixels = vector(width.into(), height.into());
     let Some(covered @ 1..) = inputs.inspector else { return needs.fit(pixels) };
     let keeps_clients =
         inputs.player.selected_flight().is_some_and(|(_, flight)| flight.packet.client().is_some());
@@ -125,12 +164,17 @@ fn covered(layout: Layout, inputs: StageInputs<'_>) -> Option<Rect> {
 
 /// The current background.
 pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
-    let (layout, focus) = (layout(inputs), StageFocus::of(inputs));
+    let (layout, facts) = layout_with_facts(inputs);
+    let focus = StageFocus::of(inputs);
     let sides = if inputs.alone.is_some() { Vec::new() } else { sides::groups(inputs.run.world()) };
     let (links, mut space) = (links::view(&sides, inputs), Space::new(layout));
     if let Some(area) = covered(layout, inputs) {
         space.reserve(area);
     }
+    let facts = facts.map(|(area, panel)| {
+        space.reserve(area);
+        panel
+    });
     // What is placed last is the first to be left out.
     let servers = server::views(&mut space, focus.named, inputs);
     let partition = islands::view(&sides, &mut space, inputs);
@@ -156,7 +200,7 @@ pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
         servers,
         focus,
         placed,
-        notes: html! { <><g>{ faults }</g><g>{ for figures }</g></> },
+        notes: html! { <><g>{ faults }</g><g>{ for figures }</g>{ facts }</> },
         wires: html! { <>{ cuts }{ for wires }</> },
         offers,
         you,
@@ -173,7 +217,12 @@ pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> Pictu
     let (world, layout, mut space) = (inputs.run.world(), background.layout, background.space.clone());
     let left = |(host, left): (&Host, Remaining)| (host.id(), left.on(host, world.now(), inputs.pace));
     let leases = world.hosts().iter().filter_map(|host| Some((host, lease(world, host)?)));
-    let messages = flights::place(&mut space, &background.placed.flights, &background.focus.messages, inputs);
+    let mut messages =
+        flights::place(&mut space, &background.placed.flights, &background.focus.messages, inputs);
+    let is_quiet = |(message, _): &(MessageView, Placement)| message.look == Look::Quiet;
+    if inputs.is_read() && messages.iter().filter(|message| is_quiet(message)).count() > MAX_GRAY_DOTS {
+        messages.retain(|message| !is_quiet(message));
+    }
     PictureView {
         timers: timers::running(inputs)
             .filter(|(host, _)| inputs.shows_inside(host.id()))
@@ -182,7 +231,6 @@ pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> Pictu
         leases: leases.filter(|(host, _)| inputs.shows_inside(host.id())).map(left).collect(),
         messages,
         losses: losses::losses(inputs, &mut space),
-        lengths: timers::lengths(&mut space, inputs),
         flows: match inputs.traffic {
             Some(traffic) if !inputs.is_plain => traffic.flows(layout),
             _ => String::new(),
@@ -242,7 +290,6 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
                 <g>{ for view.timers.iter().map(timer) }</g>
                 { memo(servers, (background.clone(), on.clone())) }
                 <g>{ for view.leases.iter().map(lease) }</g>
-                <g>{ view.lengths.clone() }</g>
                 { view.chain.clone() }
                 { losses::draw_losses(&view.losses) }
                 { messages(|look| matches!(look, Look::Label(_))) }

@@ -24,10 +24,25 @@ pub(super) fn in_words(client: ClientId, run: &Experiment) -> String {
     lines.map(|line| translated(", ").to_owned() + &line).collect()
 }
 
+/// Whether the picture shows a client's harm. In a lesson, that stays only until the cluster moves on, because a later sentence may
+/// be about a cluster that is fine. A write can get lost long after its answer, so a sentence about a loss brings it back.
+pub(super) fn is_told(client: ClientId, inputs: StageInputs<'_>) -> bool {
+    let Some(harm) = of(client, inputs.run) else { return false };
+    let receipt = inputs.run.chronicle().receipts().rfind(|receipt| figure_of(receipt.client) == client);
+    let step_before = inputs.player.step_before(inputs.run);
+    let is_old = receipt.is_some_and(|receipt| Some(receipt.changed) <= step_before);
+    if !is_old || !inputs.is_read() {
+        return true;
+    }
+    let named = inputs.player.named();
+    matches!(harm, Harm::Lost) && (!named.has_focus || named.says("lost,lose,gone,delet,replac"))
+}
+
 /// A label for each client that has come to harm.
 pub(crate) fn harm_labels(inputs: StageInputs<'_>) -> Vec<Label> {
     let label = |client: &sim::Client| {
-        let harm = of(client.id(), inputs.run).filter(|_| !inputs.sends_taps && inputs.alone.is_none())?;
+        let harm = of(client.id(), inputs.run)
+            .filter(|_| !inputs.sends_taps && inputs.alone.is_none() && is_told(client.id(), inputs))?;
         let without_sign = |words: String| words.trim_start_matches(Tone::No.sign()).to_owned();
         let whole = lines(harm, inputs.run).join(translated(", "));
         Some(

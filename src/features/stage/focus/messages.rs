@@ -6,6 +6,7 @@ use sim::{Endpoint, Flight, MessageId};
 
 use crate::features::prelude::*;
 use crate::features::shared::refusal;
+use crate::features::stage::clients;
 use crate::features::stage::inputs::StageInputs;
 use crate::features::stage::label::{Anchor, Label, Tone};
 use crate::features::stage::messages::wording;
@@ -16,7 +17,8 @@ pub(super) fn in_flight(id: MessageId, flight: &Flight, inputs: StageInputs<'_>)
     let words = wording.entry.map_or(wording.words, |(cell, _)| cell);
     // A reader who is the server knows that the message waits for them.
     let addition = if flight.held.is_some() {
-        inputs.player.you().is_none().then(|| tr!("held"))
+        let words = if inputs.player.is_at_step() { tr!("delayed") } else { tr!("held") };
+        inputs.player.you().is_none().then_some(words)
     } else if flight.waits {
         Some(tr!("waiting"))
     } else {
@@ -25,6 +27,13 @@ pub(super) fn in_flight(id: MessageId, flight: &Flight, inputs: StageInputs<'_>)
     };
     let anchor = Anchor::Flight { id, from: packet.from(), to: packet.to() };
     with_reason(anchor, wording.kind.tone(), words, addition).or(wording.short)
+}
+
+/// The request that a client sends right after the current step, whose sentence speaks of it.
+pub(super) fn upcoming_request(inputs: StageInputs<'_>) -> Option<Label> {
+    let (client, server, operation) = clients::upcoming(inputs.player)?;
+    let anchor = Anchor::Arrow { from: Endpoint::Client(client), to: Endpoint::Server(server) };
+    Some(Label::new(anchor, Tone::Neutral, wording::asked(operation)).or(text::operation(operation)))
 }
 
 /// A label such as *No: log behind*, which is only *No* in a small picture.

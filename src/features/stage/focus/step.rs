@@ -6,7 +6,7 @@ use player::{Mention, Named};
 use raft::{Body, Message};
 use sim::{Flight, MessageId, Packet};
 
-use super::{StageFocus, counters, messages, replies};
+use super::{StageFocus, callouts, counters, messages, replies};
 use crate::features::prelude::*;
 use crate::features::stage::clients;
 use crate::features::stage::inputs::{Contents, StageInputs, is_singled_out, visible};
@@ -15,12 +15,15 @@ use crate::features::stage::messages::{losses, wording};
 use crate::features::stage::network::sides;
 use crate::features::stage::servers::{news, timers};
 
+/// At a step, more messages than these are a knot.
+const MAX_IN_FOCUS: usize = 6;
+
 /// When a label is shown.
 #[derive(Clone, Copy, PartialEq)]
 enum Shown {
     /// A step that has it is about it.
     Always,
-    /// If the sentence speaks of it, or of nothing else that has a label.
+    /// If the sentence speaks of it, or if nothing in the sentence can be recognized, as in another language.
     Usually(Mention),
     /// Only if the sentence speaks of it.
     OnlyIf(Mention),
@@ -31,25 +34,45 @@ pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
     let mut flights = flights_in_focus(&named, inputs);
     if inputs.player.scene == Scene::Welcome {
         // A newcomer would take a red refusal for a failure of Raft.
-        flights.retain(|(_, flight)| when_shown(flight, inputs) != Shown::Usually(Mention::Refusal));
+        flights.retain(|(_, flight)| when_shown(flight, &named, inputs) != Shown::Usually(Mention::Refusal));
+    }
+    let mut labels = callouts::labels(&named, inputs);
+    for label in choose(candidates(&flights, &named, inputs), &named) {
+        // One link has room for one arrow, and the author's come first.
+        let is_twin = |other: &Label| other.anchor.shares_link(label.anchor);
+        if !labels.iter().any(is_twin) {
+            labels.push(label);
+        }
+    }
+    if inputs.is_read() && inputs.alone.is_none() {
+        // At a step, a message stands out only if it has a label.
+        flights.retain(|(id, _)| {
+            labels
+                .iter()
+                .any(|label| matches!(label.anchor, Anchor::Flight { id: labeled, .. } if labeled == *id))
+        });
+        flights.truncate(MAX_IN_FOCUS);
     }
     StageFocus {
         named: named.servers,
         messages: flights.iter().map(|(id, _)| *id).collect(),
-        labels: choose(candidates(&flights, &named, inputs), &named),
+        labels,
         is_about_reach: false,
         is_written: inputs.player.scene != Scene::Welcome,
     }
 }
 
+fn is_mentioned(shown: Shown, named: &Named) -> bool {
+    matches!(shown, Shown::Usually(mention) | Shown::OnlyIf(mention) if named.mentions.contains(&mention))
+}
+
 /// The labels that the sentence speaks of, those of its servers first. Each subject gets one label before any gets a second.
 fn choose(mut candidates: Vec<(Shown, Label)>, named: &Named) -> Vec<Label> {
-    let is_mentioned = |shown: Shown| matches!(shown, Shown::Usually(mention) | Shown::OnlyIf(mention) if named.mentions.contains(&mention));
-    let has_subject = candidates.iter().any(|(shown, _)| is_mentioned(*shown));
+    let has_subject = named.has_focus || !named.mentions.is_empty() || !named.variables.is_empty();
     candidates.retain(|(shown, _)| match shown {
         Shown::Always => true,
         Shown::Usually(_) if !has_subject => true,
-        _ => is_mentioned(*shown),
+        _ => is_mentioned(*shown, named),
     });
     let mut chosen: Vec<(Shown, Label)> = Vec::new();
     while let Some(best) = (0..candidates.len()).min_by_key(|index| {
@@ -58,11 +81,7 @@ fn choose(mut candidates: Vec<(Shown, Label)>, named: &Named) -> Vec<Label> {
         let order = candidates.iter().position(|(other, _)| other == shown);
         (is_repeated, order, std::cmp::Reverse(label.anchor.servers().intersection(named.servers).len()))
     }) {
-        let (shown, label) = candidates.remove(best);
-        // One way has room for one arrow.
-        candidates
-            .retain(|(_, other)| other.anchor.way().is_none() || other.anchor.way() != label.anchor.way());
-        chosen.push((shown, label));
+        chosen.push(candidates.remove(best));
     }
     chosen.into_iter().map(|(_, label)| label).collect()
 }
@@ -84,7 +103,7 @@ fn candidates(
     };
     let flying: Vec<(Shown, Label)> = flights
         .iter()
-        .map(|(id, flight)| (when_shown(flight, inputs), of_flight(*id, flight, named, inputs)))
+        .map(|(id, flight)| (when_shown(flight, named, inputs), of_flight(*id, flight, named, inputs)))
         .collect();
     let in_flight = |wanted: Shown| {
         flying.iter().filter(|(shown, _)| *shown == wanted).map(|(_, label)| label.clone()).collect()
@@ -94,8 +113,10 @@ fn candidates(
         |shown: Shown, labels: Vec<Label>| all.extend(labels.into_iter().map(|label| (shown, label)));
 
     add(Always, clients::harm_labels(inputs));
+    // The author's focus leaves out what is otherwise always worth a label.
+    let unless_focused = |mention| if named.has_focus { OnlyIf(mention) } else { Always };
     add(
-        Always,
+        unless_focused(Mention::Loss),
         of_hosts(&|host| {
             Some(Label::at(
                 host.id(),
@@ -106,6 +127,12 @@ fn candidates(
     );
     add(Always, Vec::from_iter(replies::deciding_message(inputs)));
     add(Always, in_flight(Always));
+    add(Always, of_hosts(&|host| variable(host, named, inputs)));
+    add(Usually(Mention::Delay), in_flight(Usually(Mention::Delay)));
+    if clients::announces_request(named) {
+        add(Always, Vec::from_iter(messages::upcoming_request(inputs)));
+    }
+    add(OnlyIf(Mention::Client), in_flight(OnlyIf(Mention::Client)));
     add(Usually(Mention::Refusal), in_flight(Usually(Mention::Refusal)));
     add(Usually(Mention::Refusal), of_hosts(&|host| replies::refusal(host, named, inputs)));
 
@@ -114,7 +141,7 @@ fn candidates(
     if inputs.has_counts && inputs.alone.is_none() && world.hosts().len() > 1 {
         let votes = counters::of_candidates(all_servers(world), world);
         if votes.is_empty() && inputs.contents == Contents::Cells {
-            add(Always, Vec::from_iter(counters::copies(inputs)));
+            add(unless_focused(Mention::Entry), Vec::from_iter(counters::copies(inputs)));
         }
         add(Usually(Mention::Election), votes);
     }
@@ -155,20 +182,59 @@ fn candidates(
         add(OnlyIf(Mention::Heartbeat), of_hosts(&|host| replies::heartbeat(host, world)));
     }
     add(OnlyIf(Mention::Side), sides::groups(world).iter().filter_map(|side| side.label(inputs)).collect());
+    let is_named = |host: &Host| named.servers.is_empty() || named.servers.contains(host.id());
+    let timer = timers::running(inputs).find(|(host, _)| is_named(host));
     add(
         OnlyIf(Mention::Timer),
-        timers::running(inputs)
-            .take(1)
-            .map(|(host, _)| Label::at(host.id(), Tone::Neutral, text::capitalize(&tr!("timer"))))
-            .collect(),
+        Vec::from_iter(
+            timer.map(|(host, _)| Label::at(host.id(), Tone::Neutral, text::capitalize(&tr!("timer")))),
+        ),
     );
+    if !player.is_free() && !named.has_focus {
+        let usual = world.setup().config.flaws;
+        add(
+            Always,
+            tags(Tone::No, tr!("has a flaw"), &|host| world.setup().of(host.id()).config.flaws != usual),
+        );
+    }
     all
 }
 
-/// A scenario holds a message to speak of it.
-fn when_shown(flight: &Flight, inputs: StageInputs<'_>) -> Shown {
+/// The variable of a server that the sentence names (Figure 2). Those that are indexes are in the logs.
+fn variable(host: &Host, named: &Named, inputs: StageInputs<'_>) -> Option<Label> {
+    let is_meant = match inputs.alone {
+        Some(you) => you == host.id(),
+        None if named.servers.is_empty() => host.status() == sim::Status::Candidate,
+        None => named.servers.contains(host.id()),
+    };
+    let words = if named.says("votedfor") {
+        tr!("{}: {}", "votedFor", host.vote().map_or_else(|| tr!("none"), |vote| vote.to_string()))
+    } else if named.says("currentterm") {
+        tr!("{}: {}", "currentTerm", host.term())
+    } else {
+        return None;
+    };
+    is_meant.then(|| Label::at(host.id(), Tone::Neutral, words))
+}
+
+/// Whether a sentence has the paper's name for a message.
+fn has_name_of(packet: &Packet, named: &Named) -> bool {
+    matches!(packet, Packet::Raft(_)) && named.says(&text::kind(packet).to_ascii_lowercase())
+}
+
+fn when_shown(flight: &Flight, named: &Named, inputs: StageInputs<'_>) -> Shown {
+    // A scenario holds a message to speak of it, but it holds heartbeats to keep them out of the way.
+    let is_held_for_step = !named.has_focus && !is_routine(&flight.packet, inputs.run.world());
+    let is_held = flight.held.is_some();
     Shown::Usually(match &flight.packet {
-        _ if flight.held.is_some() || inputs.alone.is_some() => return Shown::Always,
+        _ if inputs.alone.is_some() || is_held && (is_held_for_step || !inputs.is_read()) => {
+            return Shown::Always;
+        }
+        packet if has_name_of(packet, named) => return Shown::Always,
+        _ if is_held && named.mentions.contains(&Mention::Delay) => Mention::Delay,
+        Packet::Request { .. } if named.mentions.contains(&Mention::Client) => {
+            return Shown::OnlyIf(Mention::Client);
+        }
         packet if wording::of(packet, inputs.run, false).kind == wording::Kind::No => Mention::Refusal,
         packet if is_routine(packet, inputs.run.world()) => Mention::Heartbeat,
         Packet::Raft(Message { body: Body::RequestVote(_), .. }) => Mention::Election,
@@ -185,6 +251,9 @@ fn of_flight(id: MessageId, flight: &Flight, named: &Named, inputs: StageInputs<
     let mut label = messages::in_flight(id, flight, inputs);
     if let Some(check) = wording::check(&flight.packet, &named.entries) {
         label.forms.insert(0, check);
+    }
+    if has_name_of(&flight.packet, named) {
+        label.forms.insert(0, text::kind(&flight.packet).to_owned());
     }
     label
 }

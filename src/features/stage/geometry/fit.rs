@@ -43,7 +43,7 @@ const MIN_COLUMN: f64 = 125.0;
 /// The width of the room for a label, in em.
 const LABEL_WIDTH: f64 = 6.2;
 
-/// What needs room. The places of the servers depend on nothing that comes and goes within a lesson.
+/// What needs room. The places of the servers depend on nothing that comes and goes within a step.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Needs {
     pub(crate) servers: ServerSet,
@@ -52,6 +52,8 @@ pub(crate) struct Needs {
     pub(crate) has_column: bool,
     /// Whether a lesson speaks of the clients, so that they stay as long as the servers can be tapped.
     pub(crate) keeps_clients: bool,
+    /// Whether clients come and go. Then the servers stay in the middle if there is room beside them.
+    pub(crate) centers_servers: bool,
     /// Whether each server has a label.
     pub(crate) has_labels: bool,
     /// How much everything is enlarged at least.
@@ -78,7 +80,15 @@ impl Needs {
     /// Servers, and nothing else.
     pub(crate) fn of(servers: ServerSet) -> Needs {
         let clients = ClientSet::default();
-        Needs { servers, clients, has_column: false, keeps_clients: false, has_labels: false, min_zoom: 1.0 }
+        Needs {
+            servers,
+            clients,
+            has_column: false,
+            keeps_clients: false,
+            centers_servers: false,
+            has_labels: false,
+            min_zoom: 1.0,
+        }
     }
 
     /// The layout for a picture of this many pixels.
@@ -245,8 +255,12 @@ impl Needs {
             return;
         }
         let (column, font_size) = (layout.column.size.x, layout.font_size);
-        let distance = (layout.view.size.x - width - column).min(MAX_DISTANCE);
-        layout.view.center.x = -(column + distance) / 2.0;
+        let free = layout.view.size.x - width;
+        let stays_centered = self.centers_servers && free / 2.0 >= column;
+        let distance = (if stays_centered { free / 2.0 } else { free } - column).min(MAX_DISTANCE);
+        if !stays_centered {
+            layout.view.center.x = -(column + distance) / 2.0;
+        }
 
         let count = f64::from(self.clients.len().max(1));
         let most = layout.view.size.y / count;

@@ -125,7 +125,7 @@ pub(crate) fn of_answer(answer: Answer, operation: Option<Operation>, run: &Expe
 }
 
 /// What a client asks for.
-fn asked(operation: Operation) -> String {
+pub(crate) fn asked(operation: Operation) -> String {
     match operation {
         Operation::Set { key, value } => tr!("Set {key} to {value}"),
         Operation::Get { key } => tr!("What is {key}?"),

@@ -10,6 +10,8 @@ use crate::features::{Command, Page, lesson, look, server, stage, time};
 mod course;
 #[cfg(not(target_arch = "wasm32"))]
 mod laws;
+#[cfg(not(target_arch = "wasm32"))]
+mod subjects;
 
 fn view(page: &Page) -> PictureView {
     let inputs = StageInputs::of(&page.view_context().for_feature());

@@ -127,7 +127,9 @@ fn notes(host: &Host, inputs: StageInputs<'_>) -> Vec<String> {
     if host.clock_rate() == ClockRate::TRUE && lag.as_millis() > 0 && inputs.player.has_scenario() {
         notes.push(tr!("clock −{}", text::millis(lag)));
     }
-    if let Some(latency) = host.disk_latency() {
+    if let Some(latency) =
+        host.disk_latency().filter(|own| inputs.player.is_free() || own.max > world.setup().disk_latency.max)
+    {
         notes.push(tr!("disk {}", text::millis(latency.max)));
     }
     notes.extend(world.setup().of(id).apply_time.map(|time| tr!("applies in {}", text::millis(time))));

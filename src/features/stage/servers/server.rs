@@ -81,11 +81,12 @@ pub(crate) fn view(
     let (standing, radii) = (Standing::of(host, world), layout.shape.radii());
     let mut words = Words::of(host, standing, lasting.is_some(), layout, inputs);
     let is_spare = standing == Standing::NoMember && term == Term::ZERO;
+    let is_bystander = standing == Standing::NoMember && inputs.is_read() && !named.contains(id);
     let tag = if is_you {
         labels::tag(host, tr!("You"), space)
     } else if is_viewer {
         labels::tag(host, tr!("its view"), space)
-    } else if is_spare || is_silent {
+    } else if is_spare || is_silent || is_bystander {
         None
     } else {
         let role = role_on_tag(standing, words.role.is_some(), inputs);

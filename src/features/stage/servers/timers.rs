@@ -5,7 +5,6 @@ use sim::Status;
 
 use super::arc::{Remaining, timeout};
 use crate::features::prelude::*;
-use crate::features::stage::geometry::{Plate, Space};
 use crate::features::stage::inputs::StageInputs;
 
 /// Tasks lengthen timers so that no election spoils them. The reader must not wait for one.
@@ -48,13 +47,4 @@ pub(super) fn length(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
     let timer =
         timeout(inputs.run.world(), host).filter(|_| is_told && !is_long(inputs.run.world(), host))?;
     Some(text::millis(timer.all))
-}
-
-/// Those lengths, where there is room.
-pub(crate) fn lengths(space: &mut Space, inputs: StageInputs<'_>) -> Html {
-    let label = |host: &Host| {
-        let plate = Plate::line(length(host, inputs)?, space.layout);
-        Some(plate.label("notes length", space.beside(host.id(), plate.size)?))
-    };
-    inputs.run.world().hosts().iter().filter_map(label).collect()
 }

@@ -19,7 +19,7 @@ fn words(page: &Page) -> String {
 }
 
 /// The words at each step of a lesson.
-fn steps(name: &str) -> Vec<String> {
+pub(super) fn steps(name: &str) -> Vec<String> {
     let mut steps = Vec::new();
     each_step(name, |page, _| steps.push(words(page)));
     steps
@@ -78,7 +78,7 @@ fn a_seat_that_the_new_leader_has_sold_is_not_called_unsafe_beside_the_old_one()
 }
 
 /// The [`words`] at the end of an author's statements, which `;` separates.
-fn at_end(statements: &str) -> String {
+pub(super) fn at_end(statements: &str) -> String {
     let mut page = Page::new(
         &Options { text: Some(statements.replace("; ", "\n")), ..Options::default() },
         1,

@@ -1,0 +1,127 @@
+//! Which clients the picture has. A lesson only has those that its step is about, so that the servers get the room.
+
+use player::{Mention, Named, Target};
+use raft::ClientId;
+use scenario::{Instruction, Line, Statement, Who};
+use sim::{Endpoint, Operation};
+
+use super::{harm, named};
+use crate::features::prelude::*;
+use crate::features::stage::geometry::{ClientSet, Needs};
+use crate::features::stage::inputs::StageInputs;
+
+/// Adds the clients to what needs room. Where some have names, those are always there, and the others only set the scene up.
+pub(crate) fn with_clients(needs: Needs, inputs: StageInputs<'_>) -> Needs {
+    let player = inputs.player;
+    let mut clients = ClientSet::default();
+    named(player.names()).for_each(|client| clients.insert(client));
+    if clients.len() > 0 {
+        return Needs { clients, has_column: true, keeps_clients: true, ..needs };
+    }
+    let is_lesson = player.sentences().next().is_some() && !player.is_figure() && !player.is_free();
+    // In a task, the servers must not move when the reader sends a request.
+    let is_task = player.is_hands_on_task();
+    let clients = match active_clients() {
+        Some(active) if is_lesson && !is_task => active(inputs),
+        _ => all(inputs),
+    };
+    Needs {
+        clients,
+        has_column: is_task && player.solution().iter().any(is_request) || clients.len() > 0,
+        keeps_clients: !player.is_free() || inputs.is_figure_step,
+        centers_servers: is_lesson,
+        ..needs
+    }
+}
+
+fn is_request(line: &Line) -> bool {
+    matches!(line.statement, Statement::Do(Instruction::Request { .. }))
+}
+
+/// The clients that have asked or will ask.
+pub(super) fn all(inputs: StageInputs<'_>) -> ClientSet {
+    let (world, mut clients) = (inputs.run.world(), ClientSet::default());
+    for line in &inputs.run.scenario().lines {
+        if let Statement::Do(Instruction::Request { client, .. }) = line.statement {
+            clients.insert(client);
+        }
+    }
+    world.clients().iter().for_each(|client| clients.insert(client.id()));
+    if let Some(visitor) = inputs.visitor
+        && inputs.player.is_free()
+    {
+        clients.insert(visitor);
+    }
+    if world.setup().load_interval.is_some() {
+        clients.insert(World::LOAD);
+    }
+    clients
+}
+
+player::linked! {
+    static ACTIVE: fn(StageInputs<'_>) -> ClientSet = active;
+    fn active_clients();
+    /// Lets the picture leave out the clients that a step isn't about.
+    pub(crate) fn link_active();
+}
+
+fn active(inputs: StageInputs<'_>) -> ClientSet {
+    let named = inputs.player.named_by_latest_step();
+    let mut clients = ClientSet::default();
+    all(inputs)
+        .iter()
+        .filter(|client| is_active(*client, &named, inputs))
+        .for_each(|client| clients.insert(client));
+    clients
+}
+
+/// Whether a client has asked or got its answer since the step before, or the step speaks of it.
+fn is_active(client: ClientId, named: &Named, inputs: StageInputs<'_>) -> bool {
+    let (player, run) = (inputs.player, inputs.run);
+    let end = Endpoint::Client(client);
+    let has_label = named.callouts.iter().any(|callout| match callout.target {
+        Target::One(one) => one == end,
+        Target::Message { from, to } => from == end || to == end,
+        Target::Duration(_) | Target::Cluster => false,
+    });
+    let is_mentioned = named.mentions.contains(&Mention::Client);
+    let is_next = upcoming(player).is_some_and(|(sender, ..)| sender == client);
+    if has_label
+        || named.clients.contains(&client)
+        || is_next && announces_request(named)
+        || client == World::LOAD
+    {
+        return true;
+    }
+    let Some(asked) = run.operations().latest(client) else { return false };
+    let is_news = player.step_before(run).is_some_and(|step| asked.moment() >= step);
+    let is_latest = run.chronicle().receipts().next_back().is_some_and(|receipt| receipt.client == client);
+    let is_meant = (is_mentioned || named.mentions.contains(&Mention::Answer)) && named.clients.is_empty();
+    is_news || is_meant && (is_latest || asked.end.is_none()) || harm::is_told(client, inputs)
+}
+
+/// Whether a sentence speaks of a request that is still to come, and not of one that a client has sent.
+pub(crate) fn announces_request(named: &Named) -> bool {
+    named.mentions.contains(&Mention::Client)
+        && (named.has_focus || named.says("asks,will ask,sends,adds,reads,wants"))
+}
+
+/// The request that the scenario sends right after the current step: who asks which server for what.
+pub(crate) fn upcoming(player: &Player) -> Option<(ClientId, ServerId, Operation)> {
+    if !player.is_at_step() || player.names().are_given() || player.is_hands_on_task() {
+        return None;
+    }
+    let step = player.current_line()?;
+    let mut later = player.run.scenario().lines.iter().filter(|line| line.number > step.number);
+    let is_action = |statement: &Statement| {
+        !statement.is_annotation()
+            && (statement.is_step() || !matches!(statement, Statement::Quiz(_) | Statement::Expect(_)))
+    };
+    let Statement::Do(Instruction::Request { client, via, operation }) =
+        later.find(|line| is_action(&line.statement))?.statement
+    else {
+        return None;
+    };
+    let server = if let Some(Who::Server(server)) = via { server } else { player.world().leader()? };
+    Some((client, server, operation))
+}
