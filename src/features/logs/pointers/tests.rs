@@ -8,7 +8,7 @@ use crate::features::logs::table::Table;
 use crate::features::logs::{self, StillLogs};
 use crate::features::shared::options::Options;
 use crate::features::tests::inventing::read_until;
-use crate::features::tests::{page, texts};
+use crate::features::tests::{texts, visit};
 use crate::features::{Page, time};
 
 fn table(page: &Page) -> Table {
@@ -24,7 +24,7 @@ fn at_end(statements: &str) -> Page {
 }
 
 fn each_step(lesson: &str, mut check: impl FnMut(&Page)) {
-    let mut page = page(&format!("scenario={lesson}"));
+    let mut page = visit(&format!("scenario={lesson}"));
     loop {
         check(&page);
         if !page.player.has_next_step() {
@@ -242,7 +242,7 @@ fn cells_say_what_they_are_in_the_words_of_their_lesson() {
     let cases: [(&str, &[&str]); 3] = [
         ("client-retry-session", &["new session", "add 1 (#1)", "duplicate"]),
         ("membership-single-step", &["add S4, S5"]),
-        ("log-apply-again", &["add 5", "empty"]),
+        ("read-after-election", &["empty"]),
     ];
     for (lesson, expected) in cases {
         let mut labels = Vec::new();
