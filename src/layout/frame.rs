@@ -120,7 +120,9 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
 fn is_about_logs(player: &Player) -> bool {
     let has_table =
         [Symbol::Disks, Symbol::Majorities, Symbol::Serials].into_iter().any(|table| player.shows(table));
-    has_table || mentions(player, &[" log", "entr", "index", "lastapplied", "snapshot"])
+    let named = player.named();
+    let names_cell = !named.entries.is_empty() || !named.variables.is_empty();
+    has_table || names_cell || mentions(player, &[" log", "entr", "index", "lastapplied", "snapshot"])
 }
 
 /// Whether the current step of a lesson has a use for logs without an entry.

@@ -398,8 +398,8 @@ mod tests {
             changes command committing confirm copy created current decision differs earlier example final \
             guess hearing higher holds in knowing later latest list make makes memory most old ones or order part \
             parts passes period position prevents produced raft read reads refuses requiring retry seen sees \
-            send short single some something starting step stored stores such support tells time trial twice \
-            write";
+            send several short single some something starting step stored stores such support tells time trial twice \
+            winner write";
         let basics = LESSONS.iter().filter(|lesson| lesson.is_basic());
         let ordinary: Vec<String> = basics.flat_map(|lesson| words(lesson.text())).collect();
         let mut unknown = Vec::new();
@@ -477,6 +477,8 @@ mod tests {
         lesson.text().lines().filter_map(|line| match line.split_once(' ')? {
             ("say", text) => Some((text, !lesson.is_basic())),
             ("choice" | "reply", text) => Some((text.split_once(": ")?.1, false)),
+            // Only the label of a focus is shown.
+            ("#", text) if text.starts_with("focus ") => Some((text.split_once(": ")?.1, false)),
             ("#" | "title" | "ask" | "hint", text) => Some((text, false)),
             _ => None,
         })

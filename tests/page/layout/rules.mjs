@@ -496,6 +496,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
    * `premise` is the sentence that has led to a question.
    */
   function measure({ before, onPage, subject, required, premise } = {}) {
+    // Between two steps, the cluster glides to its new size.
+    for (const glide of one(".picture > svg")?.getAnimations() ?? []) glide.finish();
     [sight, found] = [sightOf(root), new Map()];
     minTarget = playground.clientHeight < LOW_FRAME ? SMALL_TARGET : screen.target;
     textIsWhole();
