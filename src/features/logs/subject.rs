@@ -10,7 +10,10 @@ pub(super) fn by_command(named: &Named, player: &Player) -> Vec<u64> {
     let latest = |variable: &NamedVariable| {
         let NamedVariable::Command(words) = variable else { return None };
         let entries = player.world().hosts().iter().flat_map(|host| host.log().iter());
-        entries.filter(|entry| label(entry, None, player.names()) == *words).map(|entry| entry.index.0).max()
+        let is_meant = |entry: &&raft::Entry| {
+            label(entry, None, player.names()) == *words || text::entry_label(&entry.command) == *words
+        };
+        entries.filter(is_meant).map(|entry| entry.index.0).max()
     };
     named.variables.iter().filter_map(latest).collect()
 }

@@ -239,10 +239,9 @@ fn an_entry_that_is_named_by_its_value_has_a_frame_and_a_named_key_shows_the_val
 
 #[test]
 fn cells_say_what_they_are_in_the_words_of_their_lesson() {
-    let cases: [(&str, &[&str]); 3] = [
+    let cases: [(&str, &[&str]); 2] = [
         ("client-retry-session", &["new session", "add 1 (#1)", "duplicate"]),
         ("membership-single-step", &["add S4, S5"]),
-        ("read-after-election", &["empty"]),
     ];
     for (lesson, expected) in cases {
         let mut labels = Vec::new();
@@ -259,5 +258,17 @@ fn cells_say_what_they_are_in_the_words_of_their_lesson() {
             expected.iter().all(|words| labels.iter().any(|label| label == words)),
             "{lesson}: {labels:?}"
         );
+    }
+}
+
+#[test]
+fn a_no_op_is_called_empty_where_the_steps_call_it_so() {
+    for (sentence, words) in
+        [("It adds an empty entry.; # focus no-op", "empty"), ("It adds a no-op.", "no-op")]
+    {
+        let table =
+            table(&at_end(&format!("servers 3; option no-op on; elect S1; until S1 log 1; say {sentence}")));
+        let row = &table.rows[0];
+        assert_eq!((row.cells[0].as_ref().unwrap().label.as_str(), &row.framed[..1]), (words, &[1][..]));
     }
 }
