@@ -106,8 +106,8 @@ pub use opening::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarant
 pub use playback::Speed;
 pub use progress::{LearningProgress, ReviewItem, Reviews, TestRecord};
 pub use reading::{
-    ANSWER_FIRST, ANSWER_SEPARATOR, Callout, Target, Mention, Named, NamedVariable, Pointer, Prompt, Quiz, QuizStage, Reading,
-    TaskLine, TaskState, link_steps,
+    ANSWER_FIRST, ANSWER_SEPARATOR, Callout, Mention, Named, NamedVariable, Pointer, Prompt, Quiz, QuizStage,
+    Reading, Target, TaskLine, TaskState, link_steps,
 };
 pub use refusal::{LOCKED, Unavailable};
 pub use replay::TurningPoint;

@@ -183,7 +183,7 @@ fn change(entry: &Entry, new: Membership, host: &Host, scenario: &Scenario) -> O
         1 if changed == added => format!("+{server}"),
         1 if changed == removed && is_told => tr!("remove {server}"),
         1 if changed == removed => format!("−{server}"),
-        1 => tr!("{server} votes"),
+        1 => tr!("voter {server}"),
         _ => return None,
     })
 }

@@ -25,9 +25,9 @@ use crate::undo::Undo;
 
 pub use completion::ANSWER_SEPARATOR;
 pub(crate) use completion::SHOWN;
-pub use named::variables::{NamedVariable, Pointer};
 pub(crate) use named::focus::FOCUS;
 pub use named::focus::{Callout, Target};
+pub use named::variables::{NamedVariable, Pointer};
 pub use named::{Mention, Named, link_steps};
 pub use position::Prompt;
 pub use questions::ANSWER_FIRST;

@@ -5,12 +5,14 @@ mod columns;
 mod command;
 mod copies;
 mod deleted;
+mod foot;
 mod matches;
 pub(crate) mod panel;
 mod pointers;
 mod reasons;
 mod roster;
 mod sight;
+mod steps;
 mod still;
 mod subject;
 mod table;
@@ -22,7 +24,8 @@ use table::Table;
 
 pub use command::Command;
 pub(crate) use deleted::deleted_rows;
-pub(crate) use reasons::foot_lines;
+pub(crate) use foot::foot_lines;
+pub(crate) use steps::link_steps;
 pub(crate) use still::StillLogs;
 
 /// The state of this feature.

@@ -1,6 +1,7 @@
 //! The one frame for the start page, lessons, free play, presenting and embedding. Its children are the areas of one grid, which
 //! `www/styles/playground/frame.css` arranges by the room that it has.
 
+use player::{Callout, Target};
 use scenario::Symbol;
 
 use super::drawings::{Drawings, PaneSlot, has_account};
@@ -118,11 +119,16 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
 
 /// Whether a question needs the logs more than the ring, on a screen that has room for only one of them.
 fn is_about_logs(player: &Player) -> bool {
-    let has_table =
-        [Symbol::Disks, Symbol::Majorities, Symbol::Serials].into_iter().any(|table| player.shows(table));
     let named = player.named();
+    let is_on_ring = |callout: &Callout| matches!(callout.target, Target::One(_) | Target::Message { .. });
     let names_cell = !named.entries.is_empty() || !named.variables.is_empty();
-    has_table || names_cell || mentions(player, &[" log", "entr", "index", "lastapplied", "snapshot"])
+    !named.callouts.iter().any(is_on_ring)
+        && (has_table(player) || names_cell || named.says("log,entr,index,snapshot"))
+}
+
+/// Whether a `show` line has put a table below the logs.
+fn has_table(player: &Player) -> bool {
+    [Symbol::Disks, Symbol::Majorities, Symbol::Serials].into_iter().any(|table| player.shows(table))
 }
 
 /// Whether the current step of a lesson has a use for logs without an entry.
@@ -131,7 +137,7 @@ fn needs_empty_logs(cx: &ViewContext) -> bool {
     let names_logs = mentions(player, &[" log", "index", "lastapplied"]);
     // In a task, the picture must not move when the reader adds the first entry.
     let has_use = names_logs || player.is_hands_on_task() || 1 < logs::foot_lines(cx);
-    has_use && player.expects_entries() || names_logs && mentions(player, &["empty"])
+    has_table(player) || has_use && player.expects_entries() || names_logs && mentions(player, &["empty"])
 }
 
 /// Empty logs are hidden in most steps of a lesson, in a learner's election, and in free play before its first request.

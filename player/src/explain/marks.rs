@@ -50,7 +50,8 @@ impl Player {
     /// The marks of the player's run, or of another branch of it. They could answer an open question, so it only keeps those
     /// of its premise.
     pub fn marks<'a>(&self, run: &'a Experiment) -> Option<Marks<'a>> {
-        if self.waits_for_answer() && !self.is_at_question_with_premise() || self.scene == Scene::Welcome {
+        let has_premise = || self.follows_sentence_here() && !self.is_question_the_step();
+        if self.waits_for_answer() && !has_premise() || self.scene == Scene::Welcome {
             return None;
         }
         let is_told = !self.is_free() && self.sentences().next().is_some();

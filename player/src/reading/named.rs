@@ -110,6 +110,8 @@ impl Named {
         }
         let mentions = self.mentions.len();
         self.read(if instead.is_empty() { text } else { &instead }, all_servers(world));
+        // A server that the sentence names is always highlighted.
+        self.servers = self.servers.union(Named::of(text, world).servers);
         if instead.is_empty() && !comments.is_empty() {
             // The author's labels replace those that the sentence would get.
             self.mentions.truncate(mentions);
@@ -299,14 +301,12 @@ impl Player {
             .filter(is_option)
     }
 
-    /// Whether the reader is at a question that follows a sentence at the same moment. They have just seen that sentence's picture.
-    pub fn is_at_question_with_premise(&self) -> bool {
-        let premise = self.current_stop().and_then(|index| index.checked_sub(1));
+    /// Whether the current step follows a sentence at the same moment, so that the reader has just seen this picture.
+    pub fn follows_sentence_here(&self) -> bool {
+        let before = self.current_stop().and_then(|index| index.checked_sub(1));
         let is_sentence =
             |index| self.stops().nth(index).is_some_and(|line| matches!(line.statement, Statement::Say(_)));
-        self.first_stop_here().is_some_and(|first| Some(first) <= premise)
-            && premise.is_some_and(is_sentence)
-            && !self.is_question_the_step()
+        self.first_stop_here().is_some_and(|first| Some(first) <= before) && before.is_some_and(is_sentence)
     }
 
     /// The servers that the `expect` lines after a step are about; none if one of them is about a group.

@@ -122,7 +122,9 @@ impl Player {
             && !self.is_at_step()
             && !self.is_hands_on_task()
             && self.sentence().is_some()
-            && (rest.all(|line| matches!(line.statement, Statement::Expect(_))) || self.has_changed_run() || self.lesson().is_some())
+            && (rest.all(|line| matches!(line.statement, Statement::Expect(_)))
+                || self.has_changed_run()
+                || self.lesson().is_some())
     }
 
     /// Whether the open scenario has steps, and nothing to read before them.

@@ -29,10 +29,18 @@ pub(crate) fn flaws(cx: &ViewContext) -> Html {
 }
 
 fn flaws_in_words(cx: &ViewContext) -> Option<String> {
-    let flaws = cx.player.world().setup().flaws();
-    let does: Vec<&str> = flaws.iter().map(|flaw| translated(flaw_does(flaw))).collect();
-    (!does.is_empty())
-        .then(|| tr!("In this lesson, Raft is wrong on purpose: {}.", does.join(translated("; "))))
+    let world = cx.player.world();
+    let does: Vec<&str> = world.setup().flaws().iter().map(|flaw| translated(flaw_does(flaw))).collect();
+    if does.is_empty() {
+        return None;
+    }
+    let flawed =
+        world.servers_where(&|host| world.setup().of(host.id()).config.flaws.iter().next().is_some());
+    Some(if flawed == player::servers::all_servers(world) {
+        tr!("In this lesson, Raft is wrong on purpose: {}.", does.join(translated("; ")))
+    } else {
+        tr!("In this lesson, Raft is wrong on purpose, but only on {}.", text::servers(flawed))
+    })
 }
 
 /// Whether the guide says what is wrong with Raft. Beginners don't know Raft yet, so their lesson says in its own words what the
@@ -63,7 +71,9 @@ pub(crate) fn line_before(player: &Player) -> Option<&Line> {
 
 /// The sentence that has led to the current question, if there is one.
 pub(crate) fn premise(player: &Player) -> Option<&str> {
-    Some(line_before(player).filter(|_| player.is_at_question())?.statement.prose()?.as_str())
+    // A reader who is a server gets each new situation with its question.
+    let is_current = player.you().is_none() || player.follows_sentence_here();
+    Some(line_before(player).filter(|_| player.is_at_question() && is_current)?.statement.prose()?.as_str())
 }
 
 /// Whether the current step, or the premise of its question, contains one of these English words in lowercase.

@@ -60,7 +60,7 @@ pub(crate) fn copies(player: &Player, screen: &Screen) -> Option<Copies> {
         let newest = world.hosts().iter().max_by_key(rank)?;
         Some((ServerSet::from_iter([newest.id()]), newest.log().last_index().0))
     };
-    let has_moved_on = player.is_hands_on_task() && !player.is_at_step();
+    let has_moved_on = player.is_hands_on_task() && !player.is_at_step() && !player.has_reached_goals();
     let plays = (player.is_trying() || has_moved_on) && !player.has_guests();
     // In free play, only the request in the headline is counted.
     let focus = if player.has_scenario() { None } else { player.subject_receipt() };

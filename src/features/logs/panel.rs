@@ -13,6 +13,7 @@ use super::matches::Matches;
 use super::pointers;
 use super::reasons::Reason;
 use super::roster::Roster;
+use super::steps;
 use super::table::{Row, Table};
 use crate::features::prelude::*;
 use crate::features::{logs, look};
@@ -163,7 +164,7 @@ fn grid(table: &Rc<Table>, on: &Callback<Command>) -> Html {
     );
     let lines = |row: &Rc<Row>| {
         let log = keyed(u64::from(row.server.number()), log_row, (row.clone(), table.columns.clone()));
-        [Some(log), pointers::line(&table.pointers, row.server, &table.columns)]
+        [Some(log), steps::line_of_pointers(&table.pointers, row.server, &table.columns)]
     };
     let size = format!("--columns:{width};--rows:{};--letters:{letters}", table.rows.len());
     // A prerendered table has no style property. `xtask/site/places.mjs` writes a rule for each such attribute.

@@ -6,11 +6,6 @@ use super::columns::{Column, width_of};
 use crate::features::prelude::*;
 use crate::ui::style;
 
-/// The pointers of the current step. A server's view of the logs has the leader's indexes in its margin instead.
-pub(super) fn pointers(cx: &ViewContext) -> Vec<Pointer> {
-    if cx.screen.tools.sight.is_some() { Vec::new() } else { cx.player.pointers() }
-}
-
 /// How many logs have a line of pointers.
 pub(super) fn lines(pointers: &[Pointer]) -> usize {
     pointers.iter().map(|pointer| pointer.server).collect::<ServerSet>().len() as usize

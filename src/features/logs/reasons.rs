@@ -3,8 +3,6 @@
 use raft::{Command as Request, Entry, LogIndex};
 use scenario::{Subject, Symbol};
 
-use super::copies::copies;
-use super::pointers;
 use crate::features::prelude::*;
 
 /// The table.
@@ -34,30 +32,6 @@ fn row(heading: String, facts: impl Iterator<Item = Fact>) -> Vec<Fact> {
 
 fn servers(world: &World, columns: usize) -> Vec<Fact> {
     row(String::new(), world.hosts().iter().map(|host| Fact { columns, ..fact(host.id(), false) }))
-}
-
-/// How many lines the logs need besides their rows: those below them, and those for the pointers of this step.
-pub(crate) fn foot_lines(cx: &ViewContext) -> usize {
-    let player = cx.player;
-    let is_foot_empty =
-        || !player.shows(Symbol::Matches) && reason(player).is_none() && copies(player, cx.screen).is_none();
-    match (lines_below(cx), pointers::height(&pointers::pointers(cx))) {
-        // Pointers take the line of a tally that isn't there.
-        (1, height @ 1..) if is_foot_empty() => height,
-        (below, height) => below + height,
-    }
-}
-
-/// How many lines to keep free below the logs: for the lesson's table, or else for the tally.
-fn lines_below(cx: &ViewContext) -> usize {
-    let player = cx.player;
-    match () {
-        () if cx.screen.detail(player) == Detail::Values || player.has_guests() => 0,
-        () if player.shows(Symbol::Disks) => 4,
-        () if player.shows(Symbol::Majorities) => 3,
-        () if player.shows(Symbol::Serials) => 2,
-        () => super::roster::lines(player),
-    }
 }
 
 /// The table that the current step has, if any.
@@ -150,7 +124,7 @@ fn serials(player: &Player) -> Option<Vec<Vec<Fact>>> {
 /// The backup of a scenario, until it is restored. No server has it, so no log shows it.
 fn backup(player: &Player) -> Option<Vec<Vec<Fact>>> {
     let world = player.world();
-    if !player.has_scenario() || world.has_new_cluster() || player.waits_for_answer() {
+    if !player.has_scenario() || world.has_new_cluster() || player.asks_about_now() {
         return None;
     }
     let backup = world.backup()?;

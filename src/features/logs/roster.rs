@@ -157,11 +157,15 @@ impl List {
             true => html! { <b class="safe">{ "✓" }</b> },
             false => html! { <b class="broken">{ "✕" }</b> },
         });
+        // It explains the bar, where the line has room.
+        let has_room = !has_verdict && self.counted.is_some() && self.voters.len() <= 5;
+        let needed = has_room.then(|| html! { <span>{ tr!("needs {majority}") }</span> });
         html! {
             <p role="img" aria-label={self.in_words()}>
                 <span>{ &self.name }</span>
                 { for (1..).zip(counted.iter().chain(self.voters.difference(counted).iter())).map(seat) }
                 { sign }
+                { needed }
             </p>
         }
     }

@@ -40,6 +40,8 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) traffic: Option<&'a Traffic>,
     /// The changes of the latest step, to be highlighted.
     pub(crate) changed: Option<&'a Changed>,
+    /// Whether *Details* is open.
+    pub(crate) has_tools: bool,
     /// Whether the words are those of beginners, who know no terms and entries.
     pub(crate) is_plain: bool,
     /// The only server whose state and messages are shown, if the others would give its decision away.
@@ -147,6 +149,7 @@ impl<'a> StageInputs<'a> {
             dropped: None,
             traffic: None,
             changed: None,
+            has_tools: false,
             is_plain: false,
             alone: player.deciding_alone(),
             sight: None,
@@ -221,6 +224,7 @@ impl<'a> StageInputs<'a> {
             dropped: state.dropped(&player.run),
             traffic: is_fast.then_some(&state.traffic),
             changed: has_tools.then(|| player.changed()),
+            has_tools,
             is_plain,
             contents,
             routine,
@@ -287,9 +291,8 @@ impl<'a> StageInputs<'a> {
     /// Whether the picture belongs to a sentence that is being read, and not to the tools or to a task.
     pub(super) fn is_read(self) -> bool {
         let player = self.player;
-        let has_tools = self.changed.is_some();
         let is_open_task = player.is_hands_on_task() && !player.has_reached_goals();
-        player.is_at_step() && !player.is_free() && !is_open_task && !self.is_figure_step && !has_tools
+        player.is_at_step() && !player.is_free() && !is_open_task && !self.is_figure_step && !self.has_tools
     }
 
     pub(super) fn cuts(self) -> bool {

@@ -72,7 +72,10 @@ export function pageOf(playground) {
     const isUnderWay = () => !isOver() && mode() !== "solved";
     // A step that needs no time is reached by itself, and a key would leave it.
     await window.testClock.pass(17, 17);
-    if (playground.state.playing && isUnderWay()) await key("PageDown");
+    // A solution plays by itself, but its time stands still while a step is being read.
+    const { now_us: start } = playground.state;
+    await window.testClock.pass(34, 17);
+    if (playground.state.playing && playground.state.now_us !== start && isUnderWay()) await key("PageDown");
     // A long jump takes several frames.
     for (let before; isUnderWay(); await window.testClock.pass(17, 17)) {
       const { now_us } = playground.state;

@@ -27,7 +27,7 @@ export function missingMarks() {
       // A snapshot stands in the place of the entries that it has replaced.
       () => has(".logs del, td.snapshot") || has(".plate", /Deleted/),
     ],
-    ["nextIndex", /nextIndex|matchIndex|one entry earlier/, () => has(".logs .next")],
+    ["nextIndex", /nextIndex|matchIndex|one entry earlier/, () => has(".logs .pointers") || has(".logs .next")],
     ["a serial number", /serial number|#\d|(same|command a) number/, () => has(".logs", /#\d/)],
     ["a snapshot", /\bsnapshot\b/, () => has("td.snapshot", /t(erm )?\d/) || has(".plate", /Snapshot/)],
     ["the members", /\b(members?|voter|(old|new) list|configurations?|C-old|C-new)\b/, () => has(".roster")],

@@ -22,14 +22,14 @@ pub(crate) fn with_clients(needs: Needs, inputs: StageInputs<'_>) -> Needs {
     // In a task, the servers must not move when the reader sends a request.
     let is_task = player.is_hands_on_task();
     let clients = match active_clients() {
-        Some(active) if is_lesson && !is_task => active(inputs),
+        Some(active) if is_lesson && !is_task && !inputs.has_tools => active(inputs),
         _ => all(inputs),
     };
     Needs {
         clients,
         has_column: is_task && player.solution().iter().any(is_request) || clients.len() > 0,
         keeps_clients: !player.is_free() || inputs.is_figure_step,
-        centers_servers: is_lesson,
+        is_lesson,
         ..needs
     }
 }

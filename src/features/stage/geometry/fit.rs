@@ -52,8 +52,8 @@ pub(crate) struct Needs {
     pub(crate) has_column: bool,
     /// Whether a lesson speaks of the clients, so that they stay as long as the servers can be tapped.
     pub(crate) keeps_clients: bool,
-    /// Whether clients come and go. Then the servers stay in the middle if there is room beside them.
-    pub(crate) centers_servers: bool,
+    /// Whether the picture is that of a lesson. Its clients come and go, so the servers stay in the middle if there is room beside them.
+    pub(crate) is_lesson: bool,
     /// Whether each server has a label.
     pub(crate) has_labels: bool,
     /// How much everything is enlarged at least.
@@ -85,7 +85,7 @@ impl Needs {
             clients,
             has_column: false,
             keeps_clients: false,
-            centers_servers: false,
+            is_lesson: false,
             has_labels: false,
             min_zoom: 1.0,
         }
@@ -170,6 +170,8 @@ impl Needs {
     /// The largest ring of this style, if the picture has room for one.
     fn ring(self, style: &RingStyle, pixels: Vector, radius_px: f64) -> Option<Layout> {
         const MAX_RADIUS: f64 = 300.0;
+        /// How much taller a lesson's ring can be on a phone, where it would otherwise leave empty bands above and below it.
+        const TALLER: f64 = 1.7;
         /// Between the island of a partition and the edge of the picture.
         const MARGIN: f64 = 7.0;
         let mut layout = self.scaled(style.shape, pixels, radius_px);
@@ -182,10 +184,15 @@ impl Needs {
         if room.x < 0.0 || room.y < 0.0 {
             return None;
         }
+        let tallness = if layout.is_phone && self.is_lesson { TALLER } else { 1.0 };
         let bounds = unit_ring(&mut layout.centers[..self.servers.len() as usize]);
         // One or two servers have no width, and `min` ignores the result of dividing by it.
-        let most = vector((room.x / bounds.size.x).min(MAX_RADIUS), (room.y / bounds.size.y).min(MAX_RADIUS));
-        let radius = vector(most.x.min(most.y * style.max_stretch), most.y.min(most.x * style.max_stretch));
+        let most = vector(
+            (room.x / bounds.size.x).min(MAX_RADIUS),
+            (room.y / bounds.size.y).min(MAX_RADIUS * tallness),
+        );
+        let radius =
+            vector(most.x.min(most.y * style.max_stretch), most.y.min(most.x * style.max_stretch * tallness));
         for center in &mut layout.centers {
             *center = vector(center.x * radius.x, center.y * radius.y);
         }
@@ -256,7 +263,7 @@ impl Needs {
         }
         let (column, font_size) = (layout.column.size.x, layout.font_size);
         let free = layout.view.size.x - width;
-        let stays_centered = self.centers_servers && free / 2.0 >= column;
+        let stays_centered = self.is_lesson && free / 2.0 >= column;
         let distance = (if stays_centered { free / 2.0 } else { free } - column).min(MAX_DISTANCE);
         if !stays_centered {
             layout.view.center.x = -(column + distance) / 2.0;

@@ -174,7 +174,9 @@ pub(crate) fn place(
                 let roomiest = || (250..=750).step_by(25).max_by_key(room).filter(|_| stands_out);
                 Some(Placement::still(way, part.or_else(roomiest)?))
             });
-            let look = if stands_out || flight.waits || in_focus.contains(&id) {
+            let is_only_held =
+                inputs.is_read() && flight.held.is_some() && inputs.selection != Some(Selected::Message(id));
+            let look = if stands_out && !is_only_held || flight.waits || in_focus.contains(&id) {
                 Look::Dot { heading: way.heading() }
             } else {
                 Look::Quiet

@@ -33,6 +33,9 @@ impl Player {
         if wanted.is_empty() {
             wanted = indexes(&named.variables);
         }
+        // A present value that the text doesn't give would suggest a wrong answer.
+        let is_given = |kind| wanted.iter().any(|variable| variable.kind == kind);
+        let hides_asked = self.waits_for_answer() && asked.iter().any(|asked| !is_given(asked.kind));
         wanted.extend(&asked);
         if wanted.is_empty() {
             wanted = self.shown_indexes(named.servers);
@@ -46,7 +49,7 @@ impl Player {
                 Kind::Commit | Kind::Applied | Kind::LeaderCommit => self.hides_commits(),
                 kind => asked.iter().any(|asked| asked.kind == kind),
             };
-            for pointer in variable.pointers(is_asked && self.asks_about_now(), self) {
+            for pointer in variable.pointers(is_asked && (hides_asked || self.asks_about_now()), self) {
                 if !pointers.contains(&pointer) {
                     pointers.push(pointer);
                 }

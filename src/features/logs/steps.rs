@@ -1,0 +1,46 @@
+//! What the logs have only for the steps of a scenario. Its code arrives with the lessons, so free play doesn't download it.
+
+use player::Pointer;
+
+use super::columns::Column;
+use super::matches::{self, Matches};
+use super::pointers;
+use super::reasons::{self, Reason};
+use crate::features::prelude::*;
+
+struct Parts {
+    pointers: fn(&Player) -> Vec<Pointer>,
+    line_of_pointers: fn(&[Pointer], ServerId, &[Column]) -> Option<Html>,
+    reason: fn(&Player) -> Option<Reason>,
+    matches: fn(&Player, &[Column]) -> Option<Matches>,
+}
+
+player::linked! {
+    static PARTS: &'static Parts = &Parts {
+        pointers: Player::pointers,
+        line_of_pointers: pointers::line,
+        reason: reasons::reason,
+        matches: matches::matches,
+    };
+    fn parts();
+    /// Lets the logs follow the steps of a scenario.
+    pub(crate) fn link_steps();
+}
+
+/// The pointers of the current step. A server's view of the logs has the leader's indexes in its margin instead.
+pub(super) fn pointers(cx: &ViewContext) -> Vec<Pointer> {
+    let parts = parts().filter(|_| cx.screen.tools.sight.is_none());
+    parts.map(|parts| (parts.pointers)(cx.player)).unwrap_or_default()
+}
+
+pub(super) fn line_of_pointers(pointers: &[Pointer], server: ServerId, columns: &[Column]) -> Option<Html> {
+    (parts()?.line_of_pointers)(pointers, server, columns)
+}
+
+pub(super) fn reason(player: &Player) -> Option<Reason> {
+    (parts()?.reason)(player)
+}
+
+pub(super) fn matches(player: &Player, columns: &[Column]) -> Option<Matches> {
+    (parts()?.matches)(player, columns)
+}
