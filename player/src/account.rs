@@ -88,6 +88,13 @@ impl Default for Account {
     }
 }
 
+crate::linked! {
+    static NEW: fn() -> Box<dyn Extension> = || Box::new(Account::default());
+    fn constructor();
+    /// Lets runs have an account. A lesson needs none until its reader changes the run, so it doesn't download this code.
+    pub fn link();
+}
+
 impl Account {
     /// An account that keeps all episodes, for the limited run of a figure.
     pub fn complete() -> Account {
@@ -106,7 +113,7 @@ impl Account {
 
     /// A new account for a run with this setup. The log of another implementation lacks the reasons that an account is made from.
     pub(crate) fn for_setup(setup: &sim::Setup) -> Option<Box<dyn Extension>> {
-        setup.trace.is_none().then(|| Box::new(Account::default()) as _)
+        if setup.trace.is_some() { None } else { Some(constructor()?()) }
     }
 
     /// Gives a run its account, unless it has one.

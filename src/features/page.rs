@@ -184,6 +184,7 @@ impl Page {
             }
         }
         let Page { player, screen, features } = self;
+        player.attach_account();
         features.each_mut().for_each(|feature| feature.sync(player, screen));
         screen.tick_off(player);
         let is_decorative =

@@ -77,7 +77,7 @@ const DETAILS: DetailViews = DetailViews {
 };
 
 entry! { fn load_lesson() -> &'static LessonViews, in lesson { link_steps(); &LESSON } }
-entry! { fn load_playing() -> &'static PlayingViews, in playing { stage::link_episodes(); &PLAYING } }
+entry! { fn load_playing() -> &'static PlayingViews, in playing { player::account::link(); stage::link_episodes(); &PLAYING } }
 entry! { fn load_details() -> &'static DetailViews, in details { stage::link_labels(); &DETAILS } }
 
 thread_local! {

@@ -12,6 +12,13 @@ impl Player {
         Account::of(&self.run)
     }
 
+    /// Gives the run its account, if the [code for that](crate::account::link) has arrived since the run began.
+    pub fn attach_account(&mut self) {
+        if !self.is_under_way() {
+            Account::attach_to(&mut self.run);
+        }
+    }
+
     /// When the visitor has acted last. The page's own writes don't count.
     pub fn last_action(&self) -> Option<Moment> {
         self.account()?.last_action()

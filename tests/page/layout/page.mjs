@@ -67,15 +67,27 @@ export function pageOf(playground) {
     await press(answers.at(one(".desk") ? tried : -1 - tried) ?? "[data-control=show-answer]");
   }
 
+  const sentence = () => one("#sentence")?.textContent;
+  let isSolutionShown = false;
+  let sentenceLeft;
+
+  /** Lets the open task play its solution, up to the first step of that. */
+  async function showSolution() {
+    isSolutionShown = true;
+    sentenceLeft = sentence();
+    // In front of a class, the second press shows it.
+    if (!(await press(one("[data-control=show-answer]")))) for (const _ of [1, 2]) await key("PageDown");
+    await arrive();
+  }
+
   /** Skips to the step that the lesson plays to. */
   async function arrive() {
     const isUnderWay = () => !isOver() && mode() !== "solved";
     // A step that needs no time is reached by itself, and a key would leave it.
     await window.testClock.pass(17, 17);
-    // A solution plays by itself, but its time stands still while a step is being read.
-    const { now_us: start } = playground.state;
-    await window.testClock.pass(34, 17);
-    if (playground.state.playing && playground.state.now_us !== start && isUnderWay()) await key("PageDown");
+    // A solution goes on playing while its step is read, and a key would leave that step, too.
+    const isAtNewStep = isSolutionShown && mode() === "reading" && sentence() !== sentenceLeft;
+    if (playground.state.playing && isUnderWay() && !isAtNewStep) await key("PageDown");
     // A long jump takes several frames.
     for (let before; isUnderWay(); await window.testClock.pass(17, 17)) {
       const { now_us } = playground.state;
@@ -87,12 +99,14 @@ export function pageOf(playground) {
 
   /** Goes to the next step. */
   async function step() {
+    sentenceLeft = sentence();
     await (mode() === "asked" ? answer() : key("PageDown"));
     await arrive();
   }
 
   async function open(name) {
     tries.clear();
+    isSolutionShown = false;
     // While it opens, the picture can have other sizes.
     fittedTo = undefined;
     await playground.open(name);
@@ -100,5 +114,5 @@ export function pageOf(playground) {
     await done();
   }
 
-  return { playground, root, one, all, pressable, mode, isOver, fitted, press, key, arrive, step, open };
+  return { playground, root, one, all, pressable, mode, isOver, fitted, press, key, arrive, showSolution, step, open };
 }

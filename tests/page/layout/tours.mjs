@@ -1,7 +1,7 @@
 // The ways through the page. Each tour stops at every screen on its way, and yields its `label` and its `faults`.
 
 /** Runs in the page, so it refers to nothing outside itself. */
-export function toursOf({ one, pressable, mode, isOver, fitted, press, key, arrive, step, open }, { measure }) {
+export function toursOf({ one, pressable, mode, isOver, fitted, press, key, arrive, showSolution, step, open }, { measure }) {
   const MAX_STEPS = 60;
   /** In long frames, which cost less. */
   const wait = (ms) => window.testClock.pass(ms, 100);
@@ -65,9 +65,7 @@ export function toursOf({ one, pressable, mode, isOver, fitted, press, key, arri
     }
     if (["solved", "finished"].includes(mode())) return;
     if (isThorough) await press("[data-control=start-over]");
-    // In front of a class, the second press shows it.
-    if (!(await press(one("[data-control=show-answer]")))) for (const _ of [1, 2]) await key("PageDown");
-    await arrive();
+    await showSolution();
   }
 
   /** The beginning of a replay, which has no step of its own. */
