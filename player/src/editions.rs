@@ -63,6 +63,12 @@ mod tests {
     }
 
     #[test]
+    fn a_focus_comment_moves_no_line() {
+        let text = "say A\n# focus S1: Slow\n  # focus entry 2\nwait 1ms\n# Another comment\nsay B";
+        assert_eq!([4, 6].map(|line| released_number(text, line)), [2, 4]);
+    }
+
+    #[test]
     fn a_step_that_is_split_without_the_comment_moves_a_line() {
         let then = moments("say A\nwait 1ms\nsay C");
         assert_eq!(then, [0, 0, 1_000]);

@@ -94,12 +94,15 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
         Detail::Tools => Some("with-tools"),
     };
     let has_inspector = cx.screen.has_inspector(player);
+    let question =
+        player.waits_for_answer().then(|| if has_desk { Subject::Logs } else { subject_of_question(player) });
     let states = [
         (player.is_presenting, "present"),
         (player.has_guests(), "guests"),
         (has_desk || shows_logs(cx), "with-board"),
         (has_desk, "with-desk"),
-        (player.waits_for_answer() && (has_desk || is_about_logs(player)), "about-logs"),
+        (question == Some(Subject::Logs), "about-logs"),
+        (question == Some(Subject::Both), "about-both"),
         (has_account(cx), "with-account"),
         (has_drawer && cx.screen.has_sheet(player), "with-sheet"),
         (has_drawer && matches!(cx.screen.open_panel(), Tab::World | Tab::Cluster), "with-cluster-tools"),
@@ -117,13 +120,30 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
     classes!("frame", kind, detail, states.map(|(holds, class)| holds.then_some(class)).to_vec())
 }
 
-/// Whether a question needs the logs more than the ring, on a screen that has room for only one of them.
-fn is_about_logs(player: &Player) -> bool {
+/// What a question needs on a screen that has no room for a full ring above the logs.
+#[derive(Clone, Copy, PartialEq)]
+enum Subject {
+    Cluster,
+    Logs,
+    /// A row of servers above the logs, or else only the cluster.
+    Both,
+}
+
+fn subject_of_question(player: &Player) -> Subject {
     let named = player.named();
     let is_on_ring = |callout: &Callout| matches!(callout.target, Target::One(_) | Target::Message { .. });
     let names_cell = !named.entries.is_empty() || !named.variables.is_empty();
-    !named.callouts.iter().any(is_on_ring)
-        && (has_table(player) || names_cell || named.says("log,entr,index,snapshot"))
+    let names_logs = has_table(player) || names_cell || named.says("log,entr,index,snapshot");
+    let hosts = player.world().hosts();
+    // Logs that differ decide elections and repairs, even if the question doesn't say so.
+    let logs_differ = hosts.windows(2).any(|pair| pair[0].log().end() != pair[1].log().end());
+    if names_logs && !named.callouts.iter().any(is_on_ring) {
+        Subject::Logs
+    } else if names_logs || logs_differ {
+        Subject::Both
+    } else {
+        Subject::Cluster
+    }
 }
 
 /// Whether a `show` line has put a table below the logs.

@@ -229,7 +229,7 @@ fn questions_change_no_run() {
         let mut asked = String::new();
         // What follows the buttons of a task can be a replay, which has no questions.
         let mut is_task = false;
-        let mut lines = text.lines().peekable();
+        let mut lines = text.lines().filter(|line| !line.starts_with('#')).peekable();
         while let Some(line) = lines.next() {
             asked += &format!("{line}\n");
             is_task |= line.starts_with("button ");

@@ -1,16 +1,14 @@
-//! What the current step speaks of, which is the focus of the picture.
+//! What a text names. For the current `step`, that is the focus of the picture.
 //!
 //! *S3* and *entry 4* are names, which a scenario writes in the same way in every language (docs/scenario-language.md).
 
 pub(super) mod focus;
+pub(super) mod step;
 pub(super) mod variables;
 
 use raft::{ClientId, ServerId, ServerSet};
-use scenario::{AnswerKind, Line, QuizLine, Statement};
 use sim::World;
 
-use super::Prompt;
-use crate::Player;
 use crate::servers::all_servers;
 use focus::Callout;
 use variables::NamedVariable;
@@ -161,174 +159,6 @@ impl Named {
 fn has_word(text: &str, beginnings: &str) -> bool {
     let begins_word = |(start, _): (usize, &str)| start == 0 || text[..start].ends_with([' ', '(']);
     beginnings.split(',').any(|beginning| text.match_indices(beginning).any(begins_word))
-}
-
-crate::linked! {
-    static READ_STEP: fn(&Player, Prompt) -> Named = Player::named_by;
-    fn step_reader();
-    /// Lets players read what a step names. Free play has no steps.
-    pub fn link_steps();
-}
-
-impl Player {
-    /// Whether the current step is a question.
-    pub fn is_at_question(&self) -> bool {
-        self.asked_here().is_some()
-    }
-
-    /// What the current step and its question name. A step names nothing while the cluster moves on from it.
-    pub fn named(&self) -> Named {
-        if self.has_guests() && !self.is_moving() {
-            return Named { entries: self.reading.guests_entries.clone(), ..Named::default() };
-        }
-        if let Some(point) = self.turning_point() {
-            let entries = Vec::from_iter(point.entry.map(|index| (point.servers, index.0)));
-            return Named { servers: point.servers, entries, ..Named::default() };
-        }
-        step_reader().map(|read| read(self, self.prompt())).unwrap_or_default()
-    }
-
-    /// What the latest step names, also while the cluster moves on from it.
-    pub fn named_by_latest_step(&self) -> Named {
-        let prompt = if self.is_at_question() { Prompt::StepBefore } else { Prompt::Step };
-        step_reader().map(|read| read(self, prompt)).unwrap_or_default()
-    }
-
-    fn named_by(&self, prompt: Prompt) -> Named {
-        let mut named = Named::default();
-        if self.replayed_moves().is_some() || self.is_free() {
-            return named;
-        }
-        let steps = self.steps_in_focus(prompt);
-        for step in &steps {
-            let reason = || self.quiz().and_then(|quiz| quiz.question.reason);
-            let text = step.statement.prose().cloned().or_else(reason);
-            let comments = self.focus_of(step);
-            named.read_step(text.as_ref().map_or("", |text| text.as_str()), &comments, self.world());
-            for option in
-                self.options_before(step).filter(|_| comments.iter().all(|comment| comment.contains(": ")))
-            {
-                named.settings.extend([" ", &option.statement.to_string()]);
-            }
-        }
-        if !self.is_at_step() {
-            // The author's words are only true of the step's own moment.
-            named.callouts.retain(|callout| {
-                matches!(callout.target, focus::Target::Cluster | focus::Target::Duration(_))
-            });
-        }
-        named.servers = named.servers.union(self.you().into_iter().collect());
-        // What is expected after a question would answer it.
-        if let [step] = steps[..]
-            && named.servers.is_empty()
-            && named.entries.is_empty()
-            && !named.has_focus
-            && self.quiz().is_none()
-        {
-            named.servers = self.expected_of(step.number);
-        }
-        named
-    }
-
-    /// The steps whose words choose the focus, the most important first. One with a `# focus` comment needs no other.
-    fn steps_in_focus(&self, prompt: Prompt) -> Vec<&Line> {
-        if self.solved_task().is_some() {
-            // A task ends on its offer of a replay, or else on the last sentence of its solution.
-            let has_outcome = || self.shows_solution() || self.outcome_of_task().is_some();
-            let outcome = || {
-                self.solution()
-                    .iter()
-                    .rfind(|line| line.statement.prose().is_some())
-                    .filter(|_| has_outcome())
-            };
-            return Vec::from_iter(self.line_of_replay_offer().or_else(outcome));
-        }
-        let Some(index) = self.current_stop() else { return Vec::new() };
-        let stop = |index: usize| self.stops().nth(index);
-        let sentence = |index: usize| stop(index).filter(|line| matches!(line.statement, Statement::Say(_)));
-        let Some(here) = stop(index) else { return Vec::new() };
-        let Statement::Quiz(quiz_line) = &here.statement else {
-            return if prompt == Prompt::Event { Vec::new() } else { vec![here] };
-        };
-        let before = |index: usize| index.checked_sub(1);
-        let others = match quiz_line {
-            _ if !self.focus_of(here).is_empty() => [None, None],
-            // A reader who is a server has only the question, and later its reason.
-            QuizLine::Decide(_) if self.is_question_the_step() => {
-                let has_reason = self.quiz().is_some_and(|quiz| quiz.question.reason.is_some());
-                [None, before(index).and_then(stop).filter(|_| !has_reason)]
-            }
-            // The sentence after an answer explains it, if nothing happens in between.
-            QuizLine::Decide(_) => match sentence(index + 1).filter(|_| self.has_more_to_read()) {
-                Some(explanation) if !self.focus_of(explanation).is_empty() => return vec![explanation],
-                explanation => {
-                    [explanation, before(index).and_then(stop).filter(|line| self.focus_of(line).is_empty())]
-                }
-            },
-            _ if prompt == Prompt::StepBefore && !self.is_question_the_step() => {
-                [before(index).and_then(sentence), None]
-            }
-            _ => [None, None],
-        };
-        [others[0], Some(here), others[1]].into_iter().flatten().collect()
-    }
-
-    /// The `# focus` comments after a step.
-    fn focus_of(&self, step: &Line) -> Vec<&str> {
-        let Some(text) = self.reading.text().filter(|text| text.contains(focus::FOCUS)) else {
-            return Vec::new();
-        };
-        // A detour is a scenario of its own, so its steps are found by their words.
-        let by_words = step
-            .statement
-            .prose()
-            .and_then(|prose| text.lines().position(|line| line.ends_with(prose.as_str())));
-        let number = by_words.map_or_else(|| self.line_in_text(step.number) as usize, |index| index + 1);
-        focus::comments(text.lines().skip(number))
-    }
-
-    /// The `option` lines between a step and the one before it. Before the first step, they only set the scene.
-    fn options_before(&self, step: &Line) -> impl Iterator<Item = &Line> {
-        let number = step.number;
-        let from =
-            self.stops().take_while(|line| line.number < number).last().map_or(number, |line| line.number);
-        let is_option = |line: &&Line| matches!(line.statement, Statement::Do(scenario::Instruction::Set(_)));
-        self.run
-            .scenario()
-            .lines
-            .iter()
-            .filter(move |line| (from..number).contains(&line.number))
-            .filter(is_option)
-    }
-
-    /// Whether the current step follows a sentence at the same moment, so that the reader has just seen this picture.
-    pub fn follows_sentence_here(&self) -> bool {
-        let before = self.current_stop().and_then(|index| index.checked_sub(1));
-        let is_sentence =
-            |index| self.stops().nth(index).is_some_and(|line| matches!(line.statement, Statement::Say(_)));
-        self.first_stop_here().is_some_and(|first| Some(first) <= before) && before.is_some_and(is_sentence)
-    }
-
-    /// The servers that the `expect` lines after a step are about; none if one of them is about a group.
-    fn expected_of(&self, step: u32) -> ServerSet {
-        const GROUPS: [&str; 8] =
-            ["all", "majority", "minority", "followers", "leader", "logs", "some", "none"];
-        let after = self.run.scenario().lines.iter().skip_while(|line| line.number <= step);
-        let is_expected = |line: &&Line| matches!(line.statement, Statement::Expect(_));
-        let code: Vec<String> =
-            after.take_while(is_expected).map(|line| line.statement.to_string()).collect();
-        let (code, mut named) = (code.join(" "), Named::default());
-        if !code.split(' ').any(|word| GROUPS.contains(&word)) {
-            named.read(&code, all_servers(self.world()));
-        }
-        named.servers
-    }
-
-    /// Whether only the messages of the named servers have words: not if the reader has to choose among all.
-    pub fn narrows_focus(&self) -> bool {
-        let is_choice = |kind| matches!(kind, AnswerKind::Server | AnswerKind::Servers);
-        !self.is_hands_on_task() && !self.open_question().is_some_and(|question| is_choice(question.kind))
-    }
 }
 
 #[cfg(test)]

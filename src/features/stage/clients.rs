@@ -130,7 +130,10 @@ fn status(asked: Option<&Asked>, names: Names<'_>, has_room: bool) -> (Outcome, 
 fn name(client: ClientId, inputs: StageInputs<'_>) -> String {
     if let Some(name) = inputs.player.names().client(client) {
         name
-    } else if inputs.visitor == Some(client) && inputs.player.scene == Scene::Frame {
+    } else if inputs.visitor == Some(client)
+        && inputs.player.scene == Scene::Frame
+        && !inputs.player.shows_solution()
+    {
         tr!("You")
     } else if present::all(inputs).len() == 1 {
         tr!("A client")

@@ -9,7 +9,7 @@
 //! `facts` chooses the durations and options below the cluster.
 
 mod callouts;
-mod counters;
+pub(super) mod counters;
 mod episode;
 pub(super) mod facts;
 mod messages;

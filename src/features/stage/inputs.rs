@@ -240,7 +240,11 @@ impl<'a> StageInputs<'a> {
                 || player.replays_taps() && !player.names().are_given(),
 
             // Otherwise *Heal* is one of the four actions, or a lesson does it.
-            offers_healing: has_tools || player.is_hands_on_task() && !is_plain && !player.has_own_buttons(),
+            offers_healing: has_tools
+                || player.is_hands_on_task()
+                    && !is_plain
+                    && !player.has_own_buttons()
+                    && !(player.shows_solution() && player.is_at_step()),
             offers_restart: plays_freely
                 && (has_tools || sight.is_none())
                 && screen.visible(player).shows(Panel::Caption)

@@ -142,9 +142,12 @@ fn fitted_with_facts(inputs: StageInputs<'_>, pixels: Vector) -> Option<(Layout,
 }
 
 fn fitted(inputs: StageInputs<'_>, pixels: Vector) -> Layout {
+    let player = inputs.player;
+    let may_have_values =
+        if inputs.is_read() { player.has_entry() } else { player.is_free() || player.expects_entries() };
     let needs = Needs {
         // Other labels come and go, and the servers must not move each time.
-        has_labels: inputs.contents == Contents::Cells || !inputs.sites.is_empty(),
+        has_labels: inputs.contents == Contents::Cells && may_have_values || !inputs.sites.is_empty(),
         min_zoom: inputs.min_zoom,
         ..Needs::of(all_servers(inputs.run.world()))
     };

@@ -59,6 +59,9 @@ fn narration(cx: &ViewContext) -> Words {
         Words::Event(player::roles(player.world()))
     } else if plays_as_written && !player.is_past_last_step() || !is_between_steps(player) {
         Words::Sentence(said(player))
+    } else if player.lesson().is_some() && player.is_past_last_step() && !player.has_changed_run() {
+        // Whatever has happened last is no part of the lesson.
+        Words::Event(player::roles(player.world()))
     } else {
         Words::Event(event(cx))
     }

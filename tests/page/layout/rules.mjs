@@ -383,6 +383,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     }
   }
 
+  /** The ring can be stretched to fill the picture, but a single server can't. */
   function noBandIsEmpty() {
     const shapes = sight.shown("button, input, .dots, .flawed, .logs, .desk, .client, .plate, .island, .stage > :not(.pictures, .unseen)");
     // The inside of the ring is for messages, and each server keeps room for the outline that marks it.
@@ -485,7 +486,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
     // As a server knows them, the cluster and the logs mark only what its card is about.
     if (["reading", "asked"].includes(mode()) && !one(".as-known")) namesAreMarked();
     if (one(".led") && !screen.presents) textIsForReading();
-    if (one(".led") && screen.isPhone && !one(CARDS)) noBandIsEmpty();
+    if (one(".led") && screen.isPhone && !one(CARDS) && all(".server").length !== 1) noBandIsEmpty();
     if (mode() === "asked" && screen.presents) questionIsLargest();
     if (mode() === "welcome" && LARGE_START.width <= innerWidth) startPageFillsTheWindow();
   }

@@ -1,7 +1,7 @@
 // The ways through the page. Each tour stops at every screen on its way, and yields its `label` and its `faults`.
 
 /** Runs in the page, so it refers to nothing outside itself. */
-export function toursOf({ one, pressable, mode, isOver, fitted, press, key, arrive, showSolution, step, open }, { measure }) {
+export function toursOf({ playground, one, pressable, mode, isOver, fitted, press, key, arrive, showSolution, step, open }, { measure }) {
   const MAX_STEPS = 60;
   /** In long frames, which cost less. */
   const wait = (ms) => window.testClock.pass(ms, 100);
@@ -85,11 +85,15 @@ export function toursOf({ one, pressable, mode, isOver, fitted, press, key, arri
     before = undefined;
     let hasTried = false;
     let sentence;
+    let readAt;
     for (let number = 1; number < MAX_STEPS; number += 1) {
       const label = `${name} ${number}`;
       const isNewTask = mode() === "task" && !hasTried;
-      yield look(label, { premise: mode() === "asked" && sentence });
+      // A reader who decides as a server gets a new situation with its question.
+      const isNewSituation = one(".desk") && playground.state.now_us !== readAt;
+      yield look(label, { premise: mode() === "asked" && !isNewSituation && sentence });
       sentence = mode() === "reading" && one(".sentence")?.textContent;
+      readAt = playground.state.now_us;
       // At a question, a click on a server may answer it.
       if (isThorough && mode() !== "asked" && (number === 1 || isNewTask || mode() === "finished")) yield* cards(label);
       if (mode() === "finished") return;

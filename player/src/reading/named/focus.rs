@@ -40,6 +40,11 @@ pub(super) fn comments<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<&'a str>
     lines.map_while(|line| line.trim().strip_prefix(FOCUS)).collect()
 }
 
+/// Whether a comment has a label, and not words to read instead of the sentence.
+pub(super) fn is_label(comment: &str) -> bool {
+    comment.contains(": ")
+}
+
 /// The callouts of a comment such as `S2 S3: Voted for S1`. None if it has no colon.
 pub(super) fn callouts(comment: &str, world: &World) -> Option<Vec<Callout>> {
     let (targets, words) = comment.split_once(": ")?;

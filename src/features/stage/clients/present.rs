@@ -13,12 +13,12 @@ use crate::features::stage::inputs::StageInputs;
 /// Adds the clients to what needs room. Where some have names, those are always there, and the others only set the scene up.
 pub(crate) fn with_clients(needs: Needs, inputs: StageInputs<'_>) -> Needs {
     let player = inputs.player;
+    let is_lesson = player.sentences().next().is_some() && !player.is_figure() && !player.is_free();
     let mut clients = ClientSet::default();
     named(player.names()).for_each(|client| clients.insert(client));
     if clients.len() > 0 {
-        return Needs { clients, has_column: true, keeps_clients: true, ..needs };
+        return Needs { clients, has_column: true, keeps_clients: true, is_lesson, ..needs };
     }
-    let is_lesson = player.sentences().next().is_some() && !player.is_figure() && !player.is_free();
     // In a task, the servers must not move when the reader sends a request.
     let is_task = player.is_hands_on_task();
     let clients = match active_clients() {

@@ -51,7 +51,7 @@ fn of_candidate(host: &Host) -> Option<Label> {
 }
 
 /// The latest value of a server that isn't safe yet, as beginners see it.
-pub(super) fn copies(inputs: StageInputs<'_>) -> Option<Label> {
+pub(crate) fn copies(inputs: StageInputs<'_>) -> Option<Label> {
     let (world, names) = (inputs.run.world(), inputs.player.names());
     let all = world.hosts().len() as u32;
     let latest = |host: &Host| Some((host.id(), plain::stored(host, inputs).pop()?));

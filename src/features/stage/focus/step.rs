@@ -44,6 +44,13 @@ pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
             labels.push(label);
         }
     }
+    let player = inputs.player;
+    if player.turning_point().is_some() {
+        labels.retain(|label| label.anchor.servers().difference(named.servers).is_empty());
+    } else if player.lesson().is_some() && player.is_past_last_step() && !player.has_changed_run() {
+        // They would be about the last sentence, which is gone.
+        labels.clear();
+    }
     if inputs.is_read() && inputs.alone.is_none() {
         // At a step, a message stands out only if it has a label.
         flights.retain(|(id, _)| {

@@ -34,6 +34,9 @@ const MIN_RING_HEIGHT_PX: f64 = 150.0;
 const FULL_SIZE_PX: Vector = vector(760.0, 540.0);
 /// The full size for up to three servers.
 const FULL_SIZE_OF_FEW_PX: Vector = vector(660.0, 480.0);
+/// A lesson's single server has no ring to fill the picture with, so it is enlarged from this size on.
+const SIZE_OF_ONE_PX: Vector = vector(250.0, 200.0);
+const MAX_ZOOM_OF_ONE: f64 = 1.5;
 /// The font size on a phone and on a laptop. The first is 12 even if the size of the picture was rounded up.
 const MIN_FONT_PX: f64 = 12.15;
 const MAX_FONT_PX: f64 = 14.0;
@@ -99,7 +102,11 @@ impl Needs {
         const MIN_RADII_ENLARGED: f64 = 10.5;
         let is_enlarged = 1.0 < self.min_zoom;
         let full = if self.servers.len() <= 3 { FULL_SIZE_OF_FEW_PX } else { FULL_SIZE_PX };
-        let zoom = (pixels.x / full.x).min(pixels.y / full.y).max(self.min_zoom);
+        let mut zoom = (pixels.x / full.x).min(pixels.y / full.y).max(self.min_zoom);
+        if self.is_lesson && self.servers.len() == 1 {
+            zoom =
+                (pixels.x / SIZE_OF_ONE_PX.x).min(pixels.y / SIZE_OF_ONE_PX.y).min(MAX_ZOOM_OF_ONE).max(zoom);
+        }
         // A hidden picture has no size.
         let pixels = vector(pixels.x.max(1.0), pixels.y.max(1.0)) / zoom;
         let alone = Needs { has_column: false, ..self };

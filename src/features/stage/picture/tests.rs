@@ -273,7 +273,7 @@ fn labels(view: &PictureView) -> Vec<String> {
 
 #[test]
 fn messages_say_what_they_are() {
-    assert_eq!(words(&at_step("log-replication", 1)), ["x←7"; 2]);
+    assert_eq!(words(&at_step("log-replication", 1)), ["AppendEntries"; 2], "its sentence has that name");
     assert_eq!(words(&at_step("log-replication", 3)), ["✓ Stored"; 2]);
     assert!(words(&at_step("election-first", 3)).contains(&"Heartbeat"));
 }
@@ -308,13 +308,15 @@ fn a_timer_is_drawn_in_free_play_and_once_a_lesson_says_so() {
 }
 
 #[test]
-fn a_client_has_its_place_before_it_asks_so_that_no_server_moves() {
+fn on_a_laptop_a_client_comes_and_goes_and_no_server_moves() {
     let mut places = Vec::new();
-    each_step("client-retry", |page, _| {
+    each_step("read-index", |page, _| {
+        update(page, Command::Stage(stage::Command::Resize(700, 330)));
         let layout = view(page).background.layout;
-        places.push((layout.clients.len(), layout.position(ServerId::new(2))));
+        places.push((layout.clients.len(), layout.position(ServerId::new(2)) - layout.view.min()));
     });
-    assert!(places[0].0 == 1 && places.iter().all(|place| *place == places[0]), "{places:?}");
+    assert!(places[0].0 == 0 && places[1].0 == 1, "{places:?}");
+    assert!(places.iter().all(|(_, place)| *place == places[0].1), "{places:?}");
 }
 
 #[test]

@@ -81,7 +81,10 @@ pub(crate) fn view(
     let (standing, radii) = (Standing::of(host, world), layout.shape.radii());
     let mut words = Words::of(host, standing, lasting.is_some(), layout, inputs);
     let is_spare = standing == Standing::NoMember && term == Term::ZERO;
-    let is_bystander = standing == Standing::NoMember && inputs.is_read() && !named.contains(id);
+    // During a question, the tag would suggest that the others know of the removal.
+    let is_bystander = standing == Standing::NoMember
+        && inputs.is_read()
+        && (!named.contains(id) || inputs.player.waits_for_answer());
     let tag = if is_you {
         labels::tag(host, tr!("You"), space)
     } else if is_viewer {

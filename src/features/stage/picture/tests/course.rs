@@ -65,8 +65,9 @@ fn a_rule_that_loses_answers_is_seen_before_any_is_lost() {
 
 #[test]
 fn a_seat_that_the_new_leader_has_sold_is_not_called_unsafe_beside_the_old_one() {
+    // Whether or not the sentence asks for that counter.
     let tallies = |page: &Page| {
-        view(page).background.focus.labels.iter().filter(|label| label.counter.is_some()).count()
+        focus::counters::copies(StageInputs::of(&page.view_context().for_feature())).iter().count()
     };
     let mut page = at_task("election-silence");
     tap(&mut page, lesson::Command::ShowMe);

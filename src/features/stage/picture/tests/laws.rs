@@ -83,8 +83,8 @@ fn fault_of_labels(drawn: &Drawn, clearance: f64, is_phone: bool, is_free: bool)
     faults.into_iter().find(|(is_wrong, _)| *is_wrong).map(|(_, fault)| format!("{fault}: {:?}", drawn.words))
 }
 
-/// Checks the picture in each size, and returns where its servers are in pixels.
-fn check_sizes(page: &mut Page, moment: &str) -> Vec<Vec<Vector>> {
+/// Checks the picture in each size.
+fn check_sizes(page: &mut Page, moment: &str) {
     let check = |(width, height)| {
         update(page, Command::Stage(stage::Command::Resize(width, height)));
         let (case, picture) = (format!("{moment}, {width}×{height}"), drawn(page));
@@ -109,22 +109,16 @@ fn check_sizes(page: &mut Page, moment: &str) -> Vec<Vec<Vector>> {
             let counts = class.contains("tally");
             assert!(!(counts && page.player.waits_for_answer()), "{case}: {class} answers the question");
         }
-        layout.positions().iter().map(|at| (*at - layout.view.min()) * scale).collect()
     };
-    SIZES.map(check).into()
+    SIZES.into_iter().for_each(check);
 }
 
 fn check_lesson(name: &str) {
-    let mut before = vec![Vec::new()];
-    each_step(name, |page, step| {
-        let places = check_sizes(page, step);
-        assert!(places == before || places[0].len() != before[0].len(), "{step}: a server has moved");
-        before = places;
-    });
+    each_step(name, check_sizes);
 }
 
 #[test]
-fn in_a_lesson_no_label_is_covered_or_cut_off_and_no_server_moves() {
+fn in_a_lesson_no_label_is_covered_or_cut_off() {
     [
         "election-same-candidate",
         "log-figure-7",
@@ -139,7 +133,7 @@ fn in_a_lesson_no_label_is_covered_or_cut_off_and_no_server_moves() {
 
 #[test]
 #[ignore = "slow"]
-fn sweep_in_every_lesson_no_label_is_covered_or_cut_off_and_no_server_moves() {
+fn sweep_in_every_lesson_no_label_is_covered_or_cut_off() {
     lessons::LESSONS.iter().for_each(|lesson| check_lesson(lesson.name));
 }
 

@@ -1,0 +1,188 @@
+//! Which texts choose the focus of the picture at each step, question and answer.
+
+use raft::ServerSet;
+use scenario::{AnswerKind, Instruction, Line, QuizLine, Statement, Text};
+
+use super::Named;
+use super::focus::{self, Target};
+use crate::Player;
+use crate::reading::Prompt;
+use crate::servers::all_servers;
+
+crate::linked! {
+    static READ_STEP: fn(&Player, Prompt) -> Named = Player::named_by;
+    fn step_reader();
+    /// Lets players read what a step names. Free play has no steps.
+    pub fn link_steps();
+}
+
+impl Player {
+    /// Whether the current step is a question.
+    pub fn is_at_question(&self) -> bool {
+        self.asked_here().is_some()
+    }
+
+    /// What the current step and its question name. A step names nothing while the cluster moves on from it.
+    pub fn named(&self) -> Named {
+        if self.has_guests() && !self.is_moving() {
+            return Named { entries: self.reading.guests_entries.clone(), ..Named::default() };
+        }
+        if let Some(point) = self.turning_point() {
+            let entries = Vec::from_iter(point.entry.map(|index| (point.servers, index.0)));
+            return Named { servers: point.servers, entries, ..Named::default() };
+        }
+        step_reader().map(|read| read(self, self.prompt())).unwrap_or_default()
+    }
+
+    /// What the latest step names, also while the cluster moves on from it.
+    pub fn named_by_latest_step(&self) -> Named {
+        let prompt = if self.is_at_question() { Prompt::StepBefore } else { Prompt::Step };
+        step_reader().map(|read| read(self, prompt)).unwrap_or_default()
+    }
+
+    fn named_by(&self, prompt: Prompt) -> Named {
+        let mut named = Named::default();
+        if self.replayed_moves().is_some() || self.is_free() {
+            return named;
+        }
+        let steps = self.steps_in_focus(prompt);
+        for step in &steps {
+            let reason = || self.quiz().and_then(|quiz| quiz.question.reason);
+            let text = step.statement.prose().cloned().or_else(reason);
+            let comments = self.focus_of(step);
+            named.read_step(text.as_ref().map_or("", Text::as_str), &comments, self.world());
+            let has_only_labels = comments.iter().all(|comment| focus::is_label(comment));
+            if has_only_labels {
+                named
+                    .settings
+                    .extend(self.options_before(step).map(|option| format!(" {}", option.statement)));
+            }
+        }
+        if !self.is_at_step() {
+            // A label on a server or a message is only true at the moment of its step.
+            named.callouts.retain(|callout| matches!(callout.target, Target::Cluster | Target::Duration(_)));
+        }
+        if prompt == Prompt::StepBefore
+            && let Some(premise) = self.premise().and_then(|line| line.statement.prose())
+        {
+            named.servers = named.servers.union(Named::of(premise.as_str(), self.world()).servers);
+        }
+        named.servers = named.servers.union(self.you().into_iter().collect());
+        // What is expected after a question would answer it.
+        if let [step] = steps[..]
+            && named.servers.is_empty()
+            && named.entries.is_empty()
+            && !named.has_focus
+            && self.quiz().is_none()
+        {
+            named.servers = self.expected_of(step.number);
+        }
+        named
+    }
+
+    /// The steps whose words choose the focus, the most important first.
+    fn steps_in_focus(&self, prompt: Prompt) -> Vec<&Line> {
+        if self.solved_task().is_some() {
+            return Vec::from_iter(self.line_of_replay_offer().or_else(|| self.line_of_outcome()));
+        }
+        let Some(here) = self.current_line() else { return Vec::new() };
+        let steps = match here.statement {
+            Statement::Say(_) if prompt == Prompt::Event => vec![],
+            _ if !self.focus_of(here).is_empty() => vec![Some(here)],
+            Statement::Quiz(QuizLine::Decide(_)) => return self.steps_of_answer(here),
+            Statement::Quiz(_) if prompt == Prompt::StepBefore => vec![self.premise(), Some(here)],
+            _ => vec![Some(here)],
+        };
+        steps.into_iter().flatten().collect()
+    }
+
+    /// The sentence after an answer explains it, if nothing happens in between. The question's own focus was for an earlier moment.
+    fn steps_of_answer<'a>(&'a self, answer: &'a Line) -> Vec<&'a Line> {
+        let question = self.stops().take_while(|line| line.number < answer.number).last();
+        if self.is_question_the_step() {
+            let has_reason = self.quiz().is_some_and(|quiz| quiz.question.reason.is_some());
+            return [answer].into_iter().chain(question.filter(|_| !has_reason)).collect();
+        }
+        let next = self.stops().find(|line| line.number > answer.number);
+        let explanation = next.filter(|line| is_sentence(line) && self.has_more_to_read());
+        let has_focus = |line: &&Line| !self.focus_of(line).is_empty();
+        if let Some(explanation) = explanation.filter(has_focus) {
+            return vec![explanation];
+        }
+        [explanation, Some(answer), question.filter(|line| !has_focus(line))].into_iter().flatten().collect()
+    }
+
+    /// The sentence before the current step. A reader who is a server has only the question, and later its reason.
+    fn premise(&self) -> Option<&Line> {
+        let before = self.stops().nth(self.current_stop()?.checked_sub(1)?)?;
+        (is_sentence(before) && !self.is_question_the_step()).then_some(before)
+    }
+
+    /// The last sentence of a task's solution, if the reader is shown it.
+    fn line_of_outcome(&self) -> Option<&Line> {
+        let is_shown = self.shows_solution() || self.outcome_of_task().is_some();
+        self.solution().iter().rfind(|line| is_sentence(line)).filter(|_| is_shown)
+    }
+
+    /// The `# focus` comments after a step.
+    fn focus_of(&self, step: &Line) -> Vec<&str> {
+        let Some(text) = self.reading.text().filter(|text| text.contains(focus::FOCUS)) else {
+            return Vec::new();
+        };
+        let number = self.line_in_text(step.number) as usize;
+        let words = step.statement.prose().map_or("", Text::as_str);
+        let is_step = |line: &str| line.trim_end().ends_with(words);
+        // A detour is a scenario of its own, so its steps may have other numbers.
+        let number = match text.lines().nth(number.saturating_sub(1)) {
+            Some(line) if is_step(line) => number,
+            _ => text.lines().position(is_step).map_or(usize::MAX, |index| index + 1),
+        };
+        focus::comments(text.lines().skip(number))
+    }
+
+    /// The `option` lines between a step and the one before it. Before the first step, they only set the scene.
+    fn options_before(&self, step: &Line) -> impl Iterator<Item = &Line> {
+        let number = step.number;
+        let from =
+            self.stops().take_while(|line| line.number < number).last().map_or(number, |line| line.number);
+        let is_option = |line: &&Line| matches!(line.statement, Statement::Do(Instruction::Set(_)));
+        self.run
+            .scenario()
+            .lines
+            .iter()
+            .filter(move |line| (from..number).contains(&line.number))
+            .filter(is_option)
+    }
+
+    /// Whether the current step follows a sentence at the same moment, so that the reader has just seen this picture.
+    pub fn follows_sentence_here(&self) -> bool {
+        let before = self.current_stop().and_then(|index| index.checked_sub(1));
+        let is_here = self.first_stop_here().is_some_and(|first| Some(first) <= before);
+        is_here && before.and_then(|index| self.stops().nth(index)).is_some_and(is_sentence)
+    }
+
+    /// The servers that the `expect` lines after a step are about; none if one of them is about a group.
+    fn expected_of(&self, step: u32) -> ServerSet {
+        const GROUPS: [&str; 8] =
+            ["all", "majority", "minority", "followers", "leader", "logs", "some", "none"];
+        let after = self.run.scenario().lines.iter().skip_while(|line| line.number <= step);
+        let is_expected = |line: &&Line| matches!(line.statement, Statement::Expect(_));
+        let code: Vec<String> =
+            after.take_while(is_expected).map(|line| line.statement.to_string()).collect();
+        let (code, mut named) = (code.join(" "), Named::default());
+        if !code.split(' ').any(|word| GROUPS.contains(&word)) {
+            named.read(&code, all_servers(self.world()));
+        }
+        named.servers
+    }
+
+    /// Whether only the messages of the named servers have words: not if the reader has to choose among all.
+    pub fn narrows_focus(&self) -> bool {
+        let is_choice = |kind| matches!(kind, AnswerKind::Server | AnswerKind::Servers);
+        !self.is_hands_on_task() && !self.open_question().is_some_and(|question| is_choice(question.kind))
+    }
+}
+
+fn is_sentence(line: &Line) -> bool {
+    matches!(line.statement, Statement::Say(_))
+}
