@@ -178,11 +178,9 @@ fn change(entry: &Entry, new: Membership, host: &Host, scenario: &Scenario) -> O
     let changed = added.union(removed).union(new.voters.difference(old_voters));
     let server = text::names(changed);
     let is_told = !scenario.lines.is_empty();
-    let has_wide_cells = host.log().last_index().0 - host.log().base_index().0 <= 3;
     Some(match changed.len() {
         1 | 2 if changed == added && is_told => tr!("add {server}"),
         1 if changed == added => format!("+{server}"),
-        1 if changed == removed && is_told && has_wide_cells => tr!("remove {server}"),
         1 if changed == removed && is_told => tr!("{server} out"),
         1 if changed == removed => format!("−{server}"),
         1 => tr!("voter {server}"),

@@ -44,6 +44,7 @@ pub(crate) use still::{StillStep, still_cluster};
 /// Lets the picture follow the steps of a scenario.
 pub(crate) fn link_steps() {
     link_labels();
+    focus::link_sentences();
     picture::link_facts();
     clients::link_active();
 }

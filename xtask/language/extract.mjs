@@ -16,7 +16,8 @@ import { callsIn } from "./scripts.mjs";
 /** The tools that stay English, although their controls have the markers `button` and `help`. */
 const ENGLISH = /^src\/features\/parts\/(files|homework|incidents|info\/audiences|plan|sharing|traces)/;
 /** The lines of a lesson that a reader sees. Of its comments, those are the first, the summary, and the labels of `# focus`. */
-const SHOWN = /^(?:title| *say|ask|hint|label|name (?:C\d|\w+ -?\d+)|(?:choice|reply|never) .*?:|# Now you know:| *# focus [^:\n]*:(?: [✓✕])?|#(?<!\n#[^]*#)) (.+)/gm;
+const SHOWN =
+  /^(?:title| *say|ask|hint|label|name (?:C\d|\w+ -?\d+)|(?:choice|reply|never) .*?:|# Now you know:| *# focus [^:\n]*:(?: [✓✕])?|#(?<!\n#[^]*#)) (.+)/gm;
 /** The label of a button. */
 const BUTTON = /^button (.+?):/gm;
 /** A key whose values have names. A reader sees it beside them. */

@@ -71,8 +71,9 @@ pub(crate) fn line_before(player: &Player) -> Option<&Line> {
 
 /// The sentence that has led to the current question, if there is one.
 pub(crate) fn premise(player: &Player) -> Option<&str> {
-    // A reader who is a server gets each new situation with its question.
-    let is_current = player.you().is_none() || player.follows_sentence_here();
+    // A reader who is a server gets a later situation with its question.
+    let is_same_time = player.step_before(&player.run).is_some_and(|step| step.at == player.world().now());
+    let is_current = player.you().is_none() || player.follows_sentence_here() || is_same_time;
     Some(line_before(player).filter(|_| player.is_at_question() && is_current)?.statement.prose()?.as_str())
 }
 

@@ -14,8 +14,17 @@ pub(crate) struct Roster {
     title: [String; 2],
     term: Term,
     lists: Vec<List>,
-    /// Whether it counts copies, so that a majority decides something.
-    has_verdicts: bool,
+    counted: Counted,
+}
+
+/// Which servers of a list are filled.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Counted {
+    /// Those that have an entry, so that a majority decides something.
+    Copies,
+    Running,
+    /// Those that go by this list. A majority of them means nothing.
+    Users,
 }
 
 #[derive(PartialEq, Eq, Debug)]
@@ -70,7 +79,7 @@ impl Roster {
             return Some(Roster {
                 title: [copies.name.clone(), words],
                 term: copies.term,
-                has_verdicts: true,
+                counted: Counted::Copies,
                 lists: by_members(copies.members, copies.holders),
             });
         }
@@ -81,10 +90,14 @@ impl Roster {
             };
             let lists = vec![list(tr!("old"), old, users(old)), list(tr!("new"), new, users(new))];
             return Some(Roster {
-                title: [tr!("Two lists"), if counts { tr!("and who has each") } else { String::new() }],
+                title: if counts {
+                    [tr!("Who uses"), tr!("which list")]
+                } else {
+                    [tr!("Two lists"), String::new()]
+                },
                 term,
                 lists,
-                has_verdicts: false,
+                counted: Counted::Users,
             });
         }
         let running = || world.hosts().iter().filter(|host| host.server().is_some());
@@ -95,7 +108,7 @@ impl Roster {
         Some(Roster {
             title,
             term,
-            has_verdicts: false,
+            counted: Counted::Running,
             lists: by_members(members, available(world, members.all())),
         })
     }
@@ -110,7 +123,7 @@ impl Roster {
         html! {
             <div class={classes!("roster", term_class(self.term))}>
                 <p><b>{ &self.title[0] }</b>{ " " }{ &self.title[1] }</p>
-                <div>{ for self.lists.iter().map(|list| list.draw(self.has_verdicts)) }</div>
+                <div>{ for self.lists.iter().map(|list| list.draw(self.counted)) }</div>
             </div>
         }
     }
@@ -142,23 +155,24 @@ impl List {
     }
 
     /// Those that count come first, so that they reach the bar if they are a majority.
-    fn draw(&self, has_verdict: bool) -> Html {
+    fn draw(&self, kind: Counted) -> Html {
         let counted = self.counted.unwrap_or(ServerSet::EMPTY);
         let majority = raft::majority(self.voters);
         let seat = |(place, voter): (u32, ServerId)| {
             let class = classes!(
                 counted.contains(voter).then_some("yes"),
                 self.counted.is_none().then_some("uncounted"),
-                (self.counted.is_some() && place == majority).then_some("enough")
+                (self.counted.is_some() && kind != Counted::Users && place == majority).then_some("enough")
             );
             html! { <i {class}>{ voter.to_string() }</i> }
         };
-        let sign = self.counted.filter(|_| has_verdict).map(|counted| match counted.len() >= majority {
-            true => html! { <b class="safe">{ "✓" }</b> },
-            false => html! { <b class="broken">{ "✕" }</b> },
-        });
+        let sign =
+            self.counted.filter(|_| kind == Counted::Copies).map(|counted| match counted.len() >= majority {
+                true => html! { <b class="safe">{ "✓" }</b> },
+                false => html! { <b class="broken">{ "✕" }</b> },
+            });
         // It explains the bar, where the line has room.
-        let has_room = !has_verdict && self.counted.is_some() && self.voters.len() <= 5;
+        let has_room = kind == Counted::Running && self.counted.is_some() && self.voters.len() <= 5;
         let needed = has_room.then(|| html! { <span>{ tr!("needs {majority}") }</span> });
         html! {
             <p role="img" aria-label={self.in_words()}>

@@ -185,6 +185,7 @@ impl Table {
 
         let needs_terms = player.current_lesson().is_none()
             || world.hosts().iter().any(|host| host.log().last_term() > Term(1));
+        let is_meant = |host: &Host| named.servers.is_empty() || named.servers.contains(host.id());
         let row = |&MarkedLog { host, base, .. }: &MarkedLog<'_>| {
             let cell =
                 |column: &Column| Cell::new(host, *column, player, has_tools).filter(|_| base < column.to);
@@ -192,7 +193,10 @@ impl Table {
             let row = Row {
                 cells: columns.iter().map(cell).collect(),
                 // Beginners see it at each server.
-                machine: host.server().filter(|_| !is_plain).map(|_| shown_machine(host, key, player)),
+                machine: host
+                    .server()
+                    .filter(|_| !is_plain)
+                    .map(|_| shown_machine(host, key.filter(|_| is_meant(host)), player)),
                 snapshot: player.names().snapshot(host).or_else(|| snapshot(host, player)),
                 harmed: host.disk().corrupt().map(|index| index.0).or_else(|| harmed(host, player)),
                 is_plain,
@@ -388,6 +392,10 @@ pub(super) fn hides_commits(player: &Player) -> bool {
 
 /// The last index that a server knows to be committed, unless a question asks about that.
 fn known(host: &Host, player: &Player) -> Option<u64> {
+    // A crashed server keeps its colors, unless the step is about the commitIndex that it has lost.
+    if host.server().is_none() && player.named().says("commitindex") {
+        return Some(0);
+    }
     (!hides_commits(player)).then(|| Commits::of(&player.run).known_at(host).0)
 }
 

@@ -20,7 +20,7 @@ pub(crate) fn because(reason: Reason, player: &Player) -> Option<String> {
         {
             Some(tr!("old term"))
         }
-        Reason::IgnoredCandidate { .. } => Some(tr!("has a leader")),
+        Reason::IgnoredCandidate { .. } => Some(tr!("heard a leader")),
         Reason::IgnoredOldSnapshot { .. } => Some(tr!("old snapshot")),
         _ => None,
     }

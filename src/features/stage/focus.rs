@@ -4,7 +4,7 @@
 //! | --- | --- |
 //! | the selected server | `sight` |
 //! | an episode of the account | `episode` |
-//! | a step of a lesson or a figure | `step`, and the author's own from `callouts` |
+//! | a step of a lesson or a figure | `step` and `sentence`, and the author's own from `callouts` |
 //!
 //! `facts` chooses the durations and options below the cluster.
 
@@ -14,6 +14,7 @@ mod episode;
 pub(super) mod facts;
 mod messages;
 mod replies;
+mod sentence;
 mod sight;
 mod step;
 
@@ -22,6 +23,8 @@ use sim::MessageId;
 use super::inputs::{StageInputs, visible};
 use super::label::{Anchor, Label};
 use crate::features::prelude::*;
+
+pub(super) use step::link_sentences;
 
 /// What stands out in the picture.
 #[derive(Clone, PartialEq, Default)]

@@ -205,6 +205,8 @@ impl<'a> StageInputs<'a> {
         };
         let sight = screen.tools.sight.as_deref();
         let has_inspector = screen.has_inspector(player);
+        let is_at_shown_solution = player.shows_solution() && player.is_at_step();
+        let is_by_hand = player.is_hands_on_task() && !is_at_shown_solution;
         let links = if matches!(state.tool, Some(Tool::Cut(_)))
             || cx.view.is_task_with(super::Command::Cut) && !player.has_own_buttons()
         {
@@ -240,11 +242,7 @@ impl<'a> StageInputs<'a> {
                 || player.replays_taps() && !player.names().are_given(),
 
             // Otherwise *Heal* is one of the four actions, or a lesson does it.
-            offers_healing: has_tools
-                || player.is_hands_on_task()
-                    && !is_plain
-                    && !player.has_own_buttons()
-                    && !(player.shows_solution() && player.is_at_step()),
+            offers_healing: has_tools || is_by_hand && !is_plain && !player.has_own_buttons(),
             offers_restart: plays_freely
                 && (has_tools || sight.is_none())
                 && screen.visible(player).shows(Panel::Caption)

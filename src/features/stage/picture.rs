@@ -20,7 +20,7 @@ use super::network::{islands, sides};
 use super::servers::arc::{Left, Remaining, arc, lease};
 use super::servers::offers::{self, Offer};
 use super::servers::server::{self, ServerView};
-use super::servers::timers;
+use super::servers::{plain, timers};
 use crate::features::look;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
@@ -106,10 +106,10 @@ fn layout_with_facts(inputs: StageInputs<'_>) -> (Layout, Option<(Rect, Html)>) 
     let with_facts = fit_with_facts().and_then(|fit| fit(inputs, pixels));
     let (layout, facts) =
         with_facts.map_or_else(|| (fitted(inputs, pixels), None), |(layout, facts)| (layout, Some(facts)));
-    let layout = match inputs.seated_by {
-        Some(sides) => layout.seated_by(sides),
-        None => layout.seated_by(&player::servers::sides(inputs.run.world())),
-    };
+    let sides =
+        inputs.seated_by.map_or_else(|| player::servers::sides(inputs.run.world()), <[ServerSet]>::to_vec);
+    let is_lesson = inputs.player.lesson().is_some() && !inputs.player.is_free();
+    let layout = if is_lesson { layout.grouped_by(&sides) } else { layout.seated_by(&sides) };
     (layout, facts)
 }
 
@@ -143,11 +143,14 @@ fn fitted_with_facts(inputs: StageInputs<'_>, pixels: Vector) -> Option<(Layout,
 
 fn fitted(inputs: StageInputs<'_>, pixels: Vector) -> Layout {
     let player = inputs.player;
-    let may_have_values =
-        if inputs.is_read() { player.has_entry() } else { player.is_free() || player.expects_entries() };
+    let has_values = |host| !plain::stored(host, inputs).is_empty();
+    let may_have_values = || match inputs.is_read() {
+        true => inputs.run.world().hosts().iter().any(has_values),
+        false => player.is_free() || player.expects_entries(),
+    };
     let needs = Needs {
         // Other labels come and go, and the servers must not move each time.
-        has_labels: inputs.contents == Contents::Cells && may_have_values || !inputs.sites.is_empty(),
+        has_labels: inputs.contents == Contents::Cells && may_have_values() || !inputs.sites.is_empty(),
         min_zoom: inputs.min_zoom,
         ..Needs::of(all_servers(inputs.run.world()))
     };

@@ -302,7 +302,8 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
 
   function logsAreInSight() {
     const namesEntry = all(".context, .asked").some((words) => /\bentry \d/i.test(words.textContent));
-    const mayGo = hasRoomForOneView() && !namesEntry && sight.shown(".server .body").length;
+    const isAboutCluster = !namesEntry || sight.shown(".plate.tag").length;
+    const mayGo = hasRoomForOneView() && isAboutCluster && sight.shown(".server .body").length;
     const areNeeded = one(".logs td.cell") && mode() !== "welcome" && !sight.shown(".desk").length && !mayGo;
     // A long log scrolls sideways, so its name and its last entry stand for its row.
     const parts = ".logs [data-log] > :is(th, td.named, :nth-last-child(1 of .cell))";
@@ -385,11 +386,14 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
 
   /** The ring can be stretched to fill the picture, but a single server can't. */
   function noBandIsEmpty() {
-    const shapes = sight.shown("button, input, .dots, .flawed, .logs, .desk, .client, .plate, .island, .stage > :not(.pictures, .unseen)");
-    // The inside of the ring is for messages, and each server keeps room for the outline that marks it.
+    const shapes = sight.shown(
+      "button, input, .dots, .flawed, .changing, .logs, .desk, .client, .plate, .island, .step-facts, .stage > :not(.pictures, .unseen)",
+    );
+    // The inside of a ring is for messages, and so is the room above a row. Each server keeps room for the outline that marks it.
     const servers = sight.shown(".server .body").map(sight.boxOf);
+    const isRow = servers.length > 1 && servers.every(({ top }) => Math.abs(top - servers[0].top) < HALO);
     const ring = {
-      top: Math.min(...servers.map(({ top }) => top - HALO)),
+      top: isRow ? sight.boxOf(one(".picture")).top : Math.min(...servers.map(({ top }) => top - HALO)),
       bottom: Math.max(...servers.map(({ bottom }) => bottom + HALO)),
     };
     const boxes = [...sight.texts.flatMap(({ lines }) => lines), ...shapes.map(sight.boxOf), ...(servers.length ? [ring] : [])];

@@ -54,6 +54,10 @@ impl Speaker<'_> {
                 tr!("The vote has split, so there is no winner."),
                 tr!("The servers will try again."),
             ),
+            // Only votes that were sent before a crash can still make a majority.
+            None if !candidates.is_empty() && matches!(Situation::of(self.world), Situation::TooFew(..)) => {
+                only(tr!("{}.", Situation::Election(candidates).headline()))
+            }
             None if !candidates.is_empty() => Words::new(
                 tr!("{}.", Situation::Election(candidates).headline()),
                 tr!("With the votes of a majority, a candidate becomes the leader."),

@@ -69,7 +69,7 @@ fn durations(named: &Named, run: &Experiment) -> Vec<Fact> {
     let mut add = |setting: &str, words: &str, name: &str, span: Span| {
         let millis = span.max.as_millis();
         let has_number = named.says(&format!("{millis} ms"))
-            || millis % 1_000 == 0 && named.says(&format!("{} second", millis / 1_000));
+            || millis.is_multiple_of(1_000) && named.says(&format!("{} second", millis / 1_000));
         if named.asks_for(setting) || has_number && named.says(words) {
             bars.push(Fact::bar(name, span));
         }
@@ -108,7 +108,7 @@ fn durations(named: &Named, run: &Experiment) -> Vec<Fact> {
         .chronicle()
         .receipts()
         .filter_map(|receipt| Some(receipt.answer?.0.at.since(receipt.asked.at)))
-        .last();
+        .next_back();
     if let Some(length) = latest {
         add("request-time", "took,answer after", &tr!("The request"), exactly(length));
     }

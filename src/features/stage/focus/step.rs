@@ -6,27 +6,23 @@ use player::{Mention, Named};
 use raft::{Body, Message};
 use sim::{Flight, MessageId, Packet};
 
-use super::{StageFocus, callouts, counters, messages, replies};
+use super::sentence::{self, SentenceLabels, Shown};
+use super::{StageFocus, counters, messages, replies};
 use crate::features::prelude::*;
 use crate::features::stage::clients;
-use crate::features::stage::inputs::{Contents, StageInputs, is_singled_out, visible};
+use crate::features::stage::inputs::{StageInputs, is_singled_out, visible};
 use crate::features::stage::label::{Anchor, Label, Tone};
 use crate::features::stage::messages::{losses, wording};
-use crate::features::stage::network::sides;
-use crate::features::stage::servers::{news, timers};
+use crate::features::stage::servers::news;
 
 /// At a step, more messages than these are a knot.
 const MAX_IN_FOCUS: usize = 6;
 
-/// When a label is shown.
-#[derive(Clone, Copy, PartialEq)]
-enum Shown {
-    /// A step that has it is about it.
-    Always,
-    /// If the sentence speaks of it, or if nothing in the sentence can be recognized, as in another language.
-    Usually(Mention),
-    /// Only if the sentence speaks of it.
-    OnlyIf(Mention),
+player::linked! {
+    static OF_SENTENCE: fn(&Named, StageInputs<'_>) -> SentenceLabels = sentence::labels;
+    fn of_sentence();
+    /// Lets the picture have the labels that only a scenario's sentence can ask for.
+    pub(crate) fn link_sentences();
 }
 
 pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
@@ -36,8 +32,11 @@ pub(super) fn focus(inputs: StageInputs<'_>) -> StageFocus {
         // A newcomer would take a red refusal for a failure of Raft.
         flights.retain(|(_, flight)| when_shown(flight, &named, inputs) != Shown::Usually(Mention::Refusal));
     }
-    let mut labels = callouts::labels(&named, inputs);
-    for label in choose(candidates(&flights, &named, inputs), &named) {
+    let SentenceLabels { written: mut labels, first, last } =
+        of_sentence().map(|labels| labels(&named, inputs)).unwrap_or_default();
+    let mut all = candidates(first, &flights, &named, inputs);
+    all.extend(last);
+    for label in choose(all, &named) {
         // One link has room for one arrow, and the author's come first.
         let is_twin = |other: &Label| other.anchor.shares_link(label.anchor);
         if !labels.iter().any(is_twin) {
@@ -93,8 +92,9 @@ fn choose(mut candidates: Vec<(Shown, Label)>, named: &Named) -> Vec<Label> {
     chosen.into_iter().map(|(_, label)| label).collect()
 }
 
-/// All that can be labeled, the most telling first.
+/// All that can be labeled in any run, the most telling first. The labels `of_sentence` come after those that are always shown.
 fn candidates(
+    of_sentence: Vec<(Shown, Label)>,
     flights: &[(MessageId, &Flight)],
     named: &Named,
     inputs: StageInputs<'_>,
@@ -115,30 +115,14 @@ fn candidates(
     let in_flight = |wanted: Shown| {
         flying.iter().filter(|(shown, _)| *shown == wanted).map(|(_, label)| label.clone()).collect()
     };
-    let mut all = Vec::new();
+    let always =
+        [clients::harm_labels(inputs), Vec::from_iter(replies::deciding_message(inputs)), in_flight(Always)];
+    let mut all: Vec<(Shown, Label)> = always.into_iter().flatten().map(|label| (Always, label)).collect();
+    all.extend(of_sentence);
     let mut add =
         |shown: Shown, labels: Vec<Label>| all.extend(labels.into_iter().map(|label| (shown, label)));
 
-    add(Always, clients::harm_labels(inputs));
-    // The author's focus leaves out what is otherwise always worth a label.
-    let unless_focused = |mention| if named.has_focus { OnlyIf(mention) } else { Always };
-    add(
-        unless_focused(Mention::Loss),
-        of_hosts(&|host| {
-            Some(Label::at(
-                host.id(),
-                Tone::No,
-                text::capitalize(&tr!("deleted {}", news::lost_value(host, inputs)?)),
-            ))
-        }),
-    );
-    add(Always, Vec::from_iter(replies::deciding_message(inputs)));
-    add(Always, in_flight(Always));
-    add(Always, of_hosts(&|host| variable(host, named, inputs)));
     add(Usually(Mention::Delay), in_flight(Usually(Mention::Delay)));
-    if clients::announces_request(named) {
-        add(Always, Vec::from_iter(messages::upcoming_request(inputs)));
-    }
     add(OnlyIf(Mention::Client), in_flight(OnlyIf(Mention::Client)));
     add(Usually(Mention::Refusal), in_flight(Usually(Mention::Refusal)));
     add(Usually(Mention::Refusal), of_hosts(&|host| replies::refusal(host, named, inputs)));
@@ -146,11 +130,7 @@ fn candidates(
     add(Usually(Mention::Vote), of_hosts(&|host| replies::vote(host, inputs)));
     add(Usually(Mention::Vote), in_flight(Usually(Mention::Vote)));
     if inputs.has_counts && inputs.alone.is_none() && world.hosts().len() > 1 {
-        let votes = counters::of_candidates(all_servers(world), world);
-        if votes.is_empty() && inputs.contents == Contents::Cells {
-            add(unless_focused(Mention::Entry), Vec::from_iter(counters::copies(inputs)));
-        }
-        add(Usually(Mention::Election), votes);
+        add(Usually(Mention::Election), counters::of_candidates(all_servers(world), world));
     }
     add(Usually(Mention::Loss), losses::labels(inputs));
     add(Usually(Mention::Loss), tags(Tone::No, tr!("hears nobody"), &|host| news::is_deaf(host, inputs)));
@@ -178,50 +158,8 @@ fn candidates(
             Usually(Mention::StepDown),
             tags(Tone::Neutral, tr!("stepped down"), &|host| marks.has_stepped_down(host)),
         );
-        add(
-            OnlyIf(Mention::Restart),
-            tags(Tone::Neutral, tr!("restarted"), &|host| marks.has_restarted(host)),
-        );
-        add(
-            OnlyIf(Mention::Redirect),
-            tags(Tone::Neutral, tr!("sent the client on"), &|host| marks.has_redirected(host)),
-        );
-        add(OnlyIf(Mention::Heartbeat), of_hosts(&|host| replies::heartbeat(host, world)));
-    }
-    add(OnlyIf(Mention::Side), sides::groups(world).iter().filter_map(|side| side.label(inputs)).collect());
-    let is_named = |host: &Host| named.servers.is_empty() || named.servers.contains(host.id());
-    let timer = timers::running(inputs).find(|(host, _)| is_named(host));
-    add(
-        OnlyIf(Mention::Timer),
-        Vec::from_iter(
-            timer.map(|(host, _)| Label::at(host.id(), Tone::Neutral, text::capitalize(&tr!("timer")))),
-        ),
-    );
-    if !player.is_free() && !named.has_focus {
-        let usual = world.setup().config.flaws;
-        add(
-            Always,
-            tags(Tone::No, tr!("has a flaw"), &|host| world.setup().of(host.id()).config.flaws != usual),
-        );
     }
     all
-}
-
-/// The variable of a server that the sentence names (Figure 2). Those that are indexes are in the logs.
-fn variable(host: &Host, named: &Named, inputs: StageInputs<'_>) -> Option<Label> {
-    let is_meant = match inputs.alone {
-        Some(you) => you == host.id(),
-        None if named.servers.is_empty() => host.status() == sim::Status::Candidate,
-        None => named.servers.contains(host.id()),
-    };
-    let words = if named.says("votedfor") {
-        tr!("{}: {}", "votedFor", host.vote().map_or_else(|| tr!("none"), |vote| vote.to_string()))
-    } else if named.says("currentterm") {
-        tr!("{}: {}", "currentTerm", host.term())
-    } else {
-        return None;
-    };
-    is_meant.then(|| Label::at(host.id(), Tone::Neutral, words))
 }
 
 /// Whether a sentence has the paper's name for a message.

@@ -6,17 +6,23 @@ use super::layout::{Layout, Shape};
 
 impl Layout {
     /// The layout in which no two sides cross, and the most servers have kept their seats.
-    pub(crate) fn seated_by(mut self, sides: &[ServerSet]) -> Layout {
+    pub(crate) fn seated_by(self, sides: &[ServerSet]) -> Layout {
+        // In a row, a band can pass over a stranger.
+        if self.shape == Shape::Row { self } else { self.grouped_by(sides) }
+    }
+
+    /// The same, also in a row. A lesson's sentence about two sides needs a picture with two sides.
+    pub(crate) fn grouped_by(mut self, sides: &[ServerSet]) -> Layout {
         let all: Vec<ServerId> = self.servers.iter().collect();
         let mut owners: Vec<ServerSet> = sides.iter().flat_map(|side| side.iter().map(|_| *side)).collect();
-        // In a row, a band can pass over a stranger.
-        if self.shape == Shape::Row || owners.len() != all.len() {
+        if owners.len() != all.len() {
             return self;
         }
         let moves = |turn: &usize| {
             (0..all.len()).filter(|seat| !owners[(seat + turn) % all.len()].contains(all[*seat])).count()
         };
-        let turn = (0..all.len()).min_by_key(moves).unwrap_or(0);
+        let turns = if self.shape == Shape::Row { 1 } else { all.len() };
+        let turn = (0..turns).min_by_key(moves).unwrap_or(0);
         owners.rotate_left(turn);
         let movers: Vec<usize> = (0..all.len()).filter(|seat| !owners[*seat].contains(all[*seat])).collect();
         let mut vacant = movers.clone();

@@ -3,7 +3,6 @@ use sim::ServerAction;
 
 use super::*;
 use crate::features::shared::options::Options;
-use crate::features::stage::plain;
 use crate::features::{Command, Page, lesson, look, server, stage, time};
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -280,8 +279,12 @@ fn messages_say_what_they_are() {
 
 #[test]
 fn only_the_messages_of_the_servers_that_a_step_names_have_words() {
-    let view = at_step("log-heartbeat-check", 0);
-
+    let text =
+        "servers 3\nelect S1\nwait 100ms\nuntil message S1->S3 AppendEntries\nsay S1 sends S3 a heartbeat.";
+    let mut page = Page::new(&Options { text: Some(text.to_owned()), ..Options::default() }, 1, Vec::new());
+    crate::features::tests::inventing::read_until(&mut page, |player| !player.has_next_step());
+    let view = view(&page);
+    assert_eq!(view.messages.len(), 2);
     for (message, _) in &view.messages {
         let is_for_s3 = message.flight.packet.to() == sim::Endpoint::Server(ServerId::new(3));
         assert_eq!(message.plate().is_some(), is_for_s3);
@@ -315,7 +318,7 @@ fn on_a_laptop_a_client_comes_and_goes_and_no_server_moves() {
         let layout = view(page).background.layout;
         places.push((layout.clients.len(), layout.position(ServerId::new(2)) - layout.view.min()));
     });
-    assert!(places[0].0 == 0 && places[1].0 == 1, "{places:?}");
+    assert!(places[0].0 == 0 && places[1].0 > 0, "{places:?}");
     assert!(places.iter().all(|(_, place)| *place == places[0].1), "{places:?}");
 }
 

@@ -81,10 +81,11 @@ pub(crate) fn view(
     let (standing, radii) = (Standing::of(host, world), layout.shape.radii());
     let mut words = Words::of(host, standing, lasting.is_some(), layout, inputs);
     let is_spare = standing == Standing::NoMember && term == Term::ZERO;
-    // During a question, the tag would suggest that the others know of the removal.
-    let is_bystander = standing == Standing::NoMember
-        && inputs.is_read()
-        && (!named.contains(id) || inputs.player.waits_for_answer());
+    // It is the leader's view. That would mislead during a question, or beside an author's label about another server's view.
+    let hides_removal = || {
+        !named.contains(id) || inputs.player.waits_for_answer() || !inputs.player.named().callouts.is_empty()
+    };
+    let is_bystander = standing == Standing::NoMember && inputs.is_read() && hides_removal();
     let tag = if is_you {
         labels::tag(host, tr!("You"), space)
     } else if is_viewer {
