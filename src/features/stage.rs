@@ -32,7 +32,7 @@ use messages::traffic::Traffic;
 pub(crate) use beside::{beside, name_of_shown};
 pub(crate) use clients::{people, requests_card};
 pub use command::Command;
-pub(crate) use focus::{link_episodes, link_labels};
+pub(crate) use focus::link_episodes;
 pub(crate) use legend::symbols;
 pub(crate) use network::bar::toolbar;
 pub(crate) use picture::PANE;
@@ -43,7 +43,6 @@ pub(crate) use still::{StillStep, still_cluster};
 
 /// Lets the picture follow the steps of a scenario.
 pub(crate) fn link_steps() {
-    link_labels();
     focus::link_sentences();
     picture::link_facts();
     clients::link_active();

@@ -78,7 +78,7 @@ const DETAILS: DetailViews = DetailViews {
 
 entry! { fn load_lesson() -> &'static LessonViews, in lesson { link_steps(); &LESSON } }
 entry! { fn load_playing() -> &'static PlayingViews, in playing { player::account::link(); stage::link_episodes(); &PLAYING } }
-entry! { fn load_details() -> &'static DetailViews, in details { stage::link_labels(); &DETAILS } }
+entry! { fn load_details() -> &'static DetailViews, in details { &DETAILS } }
 
 thread_local! {
     static LOADED_LESSON: Cell<Option<&'static LessonViews>> = const { unless_split(&LESSON) };

@@ -130,7 +130,7 @@ const OF_PARTS = [
   "raft_playground::features::(lesson::task|time::timeline|time::transport|server::followers)",
   "raft_playground::platform::picture",
   "player::account::(steps|words)",
-  "raft_playground::features::stage::(facts|focus::(step|sentence|episode|facts|callouts))",
+  "raft_playground::features::stage::(facts|focus::(sentence|episode|facts|callouts))",
   "player::reading::named::(focus|variables)",
   "player::explain::(belief|decision)",
   "player::replay::(compare|moves|words)",

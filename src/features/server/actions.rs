@@ -160,6 +160,7 @@ fn value(
     on: &Callback<Command>,
 ) -> Html {
     let dial = setting.of(server);
+    super::command::link_settings();
     let label = if setting == ServerSetting::Clock {
         translatable("Clock speed")
     } else {

@@ -224,8 +224,12 @@ impl CommandHandler<State> for Command {
             {
                 player.crash_as_seen(server);
             }
-            (Command::Set(setting), Some(server)) => state.0.enter(setting.of(server), player),
-            (Command::Type(setting, text), Some(server)) => state.0.type_in(setting.of(server), text, player),
+            (Command::Set(setting), Some(server)) if let Some(edit) = editor() => {
+                edit(state, setting.of(server), None, player);
+            }
+            (Command::Type(setting, text), Some(server)) if let Some(edit) = editor() => {
+                edit(state, setting.of(server), Some(text), player);
+            }
             (Command::TypeRequest(request), _) => player.request.text = request,
             (command, _) => _ = player.act_if_possible(command.action(player)),
         }
@@ -233,5 +237,20 @@ impl CommandHandler<State> for Command {
         if !has_tools && !player.task_buttons().is_empty() {
             player.set_playing(player.replay_offer().is_none());
         }
+    }
+}
+
+player::linked! {
+    static EDIT: fn(&mut State, WorldSetting, Option<String>, &mut Player) = edit;
+    fn editor();
+    /// Lets the fields for a server's settings work. Only the parts that draw them need that code.
+    pub(super) fn link_settings();
+}
+
+/// Stores the text that is being typed for a setting, or else applies it.
+fn edit(state: &mut State, setting: WorldSetting, typed: Option<String>, player: &mut Player) {
+    match typed {
+        Some(text) => state.0.type_in(setting, text, player),
+        None => state.0.enter(setting, player),
     }
 }

@@ -41,30 +41,19 @@ pub(super) struct StageFocus {
     pub(super) is_written: bool,
 }
 
-type Chooser = fn(StageInputs<'_>) -> StageFocus;
-
 player::linked! {
-    static OF_EPISODE: Chooser = episode::focus;
+    static OF_EPISODE: fn(StageInputs<'_>) -> StageFocus = episode::focus;
     fn of_episode();
     /// Lets the picture label an episode of the account. A lesson needs that only once the reader changes its run.
     pub(crate) fn link_episodes();
-}
-
-player::linked! {
-    static OF_STEP: Chooser = step::focus;
-    fn of_step();
-    /// Lets the picture label a run that the account doesn't tell, such as a lesson, a replay or a learner's own servers.
-    pub(crate) fn link_labels();
 }
 
 impl StageFocus {
     pub(super) fn of(inputs: StageInputs<'_>) -> StageFocus {
         let mut focus = match inputs.sight {
             Some(sight) => sight::focus(sight, inputs),
-            None => {
-                let focus = if follows_account(inputs) { of_episode() } else { of_step() };
-                focus.map(|focus| focus(inputs)).unwrap_or_default()
-            }
+            None if follows_account(inputs) => of_episode().map(|focus| focus(inputs)).unwrap_or_default(),
+            None => step::focus(inputs),
         };
         // A tap or a key reveals any message.
         if let Some(Selected::Message(selected)) = inputs.selection

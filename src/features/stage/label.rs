@@ -249,7 +249,13 @@ pub(crate) fn place(labels: &[Label], must_show: bool, space: &mut Space) -> Pla
         let area = Rect::new(at, plate.size);
         space.reserve(area);
         placed.labels.push(label.draw(plate, at, server.filter(|_| fit == Fit::OnRim), layout.font_size));
-        if let Some(center) = server.map(|server| layout.position(server)) {
+        // The label of a message that has no room on its link still points at the link, and not at the sender.
+        let link = label.anchor.way().map(|[from, to]| layout.arrow(from, to));
+        if let (Anchor::Flight { .. }, Some(link)) = (label.anchor, link) {
+            placed.lines.push(arrow(label.tone.class(), link));
+        }
+        if let Some(server) = server {
+            let center = link.map_or_else(|| layout.position(server), |link| link.at(350));
             let end = area.inflated(-layout.clearance()).nearest(center);
             placed
                 .lines
