@@ -102,7 +102,8 @@ test("lecturers paste a table into a page, and get the results and the wrong ans
   const results = await page.locator("#each tr").evaluateAll((rows) => rows.map((row) => row.cells[4].textContent));
   assert.deepEqual(results.slice(0, 3), ["result", "valid", "made for another student's number"]);
   assert.match(results[3], /damaged/);
-  assertWords(await page.locator("#summary").innerText(), `1 answered 5: ${wordsOf("log-three-of-five", "reply 5:")}`);
+  // The summary quotes the released text, for which the code was made.
+  assertWords(await page.locator("#summary").innerText(), "1 answered 5: Three servers have entry 5, which is from term 2.");
   assert.deepEqual(await axeFindings(page), []);
   await page.locator("#file").setInputFiles({ name: "a.csv", mimeType: "text/csv", buffer: Buffer.from("\n") });
   await page.getByRole("status").filter({ hasText: "There are no codes in a.csv." }).waitFor();

@@ -48,7 +48,8 @@ test("dropped logs, some of them compressed, get a headline, and nothing leaves 
   await headline(page, QUORUM_LOST);
   await page.getByText("Nothing leaves this browser.").waitFor();
   assert.equal(await page.locator("[data-verdict], table").count(), 0);
-  const isOfProgram = (request) => /^GET [^?]*\/app-\w+\/(playground-[\w.-]+|lessons\/[\w-]+\.raft)$/.test(request);
+  const isOfProgram = (request) =>
+    /^GET [^?]*\/(app-\w+\/(playground-[\w.-]+|lessons\/[\w-]+\.raft)|site\/pictures\/cluster-light\.png)$/.test(request);
   assert.deepEqual([requests.filter((request) => !isOfProgram(request)), errors], [[], []]);
 });
 

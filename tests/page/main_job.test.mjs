@@ -28,6 +28,7 @@ test("a request by click is committed and applied on all five servers", async ()
 
 test("the map leads to a lesson, whose questions can be answered on the way to its end", async () => {
   const { page, errors } = await open("learn/", { firstVisit: true });
+  await page.getByRole("button", { name: "90 minutes" }).click();
   await named(page, "Two majorities always meet").click();
   await holds(page, ({ scenario }) => scenario?.name);
   let answered = 0;

@@ -159,7 +159,7 @@ test("Share saves Figure 7 with its logs and its sentence", async () => {
 test("the figure of a lesson has the pointers of its steps", async () => {
   const { page } = await figure("log-three-indexes");
   const lines = await checked(await savedBy(page, "figure-svg"));
-  for (const words of ["commitIndex 2, leaderCommit 2", "S3's matchIndex 0"]) assert.ok(lines.includes(words), `${words} in ${lines}`);
+  for (const words of ["lastApplied 1, commitIndex 1", "S3's matchIndex 0"]) assert.ok(lines.includes(words), `${words} in ${lines}`);
 });
 
 test("drawn logs are saved even if they can't occur", async () => {

@@ -434,6 +434,7 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
             && WIDE * count > room
             && (WIDE - 1) * count <= MAX_TIGHT
             && !cx.player.has_guests()
+            && !logs.iter().any(|log| log.host.log().iter().any(has_long_words))
             && (start..=last).all(|index| letters(index) <= MAX_TIGHT_LETTERS);
         let focus = if is_tight { (start..=last).collect() } else { Vec::new() };
         return Wanted { last, focus, single, narrow, room, is_tight };
@@ -458,6 +459,11 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
     let focus = chosen.into_iter().chain(framed.first().copied()).chain(latest).collect();
     let single = framed.iter().copied().chain(opened).chain(newest(3)).chain(empty).collect();
     Wanted { last, focus, single, narrow: Vec::new(), room, is_tight }
+}
+
+/// Whether the cell of an entry has whole words in a scenario. They may be short in one language, but the columns are the same in all.
+fn has_long_words(entry: &raft::Entry) -> bool {
+    matches!(entry.command, raft::Command::Configure(_) | raft::Command::OpenSession(_))
 }
 
 fn harmed(host: &Host, player: &Player) -> Option<u64> {
