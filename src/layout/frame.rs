@@ -101,6 +101,7 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
         (player.has_guests(), "guests"),
         (has_desk || shows_logs(cx), "with-board"),
         (has_desk, "with-desk"),
+        (!has_desk && has_only_foot(cx), "only-foot"),
         (question == Some(Subject::Logs), "about-logs"),
         (question == Some(Subject::Both), "about-both"),
         (has_account(cx), "with-account"),
@@ -151,13 +152,25 @@ fn has_table(player: &Player) -> bool {
     [Symbol::Disks, Symbol::Majorities, Symbol::Serials].into_iter().any(|table| player.shows(table))
 }
 
-/// Whether the current step of a lesson has a use for logs without an entry.
-fn needs_empty_logs(cx: &ViewContext) -> bool {
-    let player = cx.player;
+/// Whether the current step of a lesson has a use for the rows of logs without an entry.
+fn needs_empty_rows(player: &Player) -> bool {
     let names_logs = mentions(player, &[" log", "index", "lastapplied"]);
     // In a task, the picture must not move when the reader adds the first entry.
-    let has_use = names_logs || player.is_hands_on_task() || 1 < logs::foot_lines(cx);
-    has_table(player) || has_use && player.expects_entries() || names_logs && mentions(player, &["empty"])
+    let has_use = names_logs || player.is_hands_on_task();
+    has_use && player.expects_entries() || names_logs && mentions(player, &["empty"])
+}
+
+/// Whether the step has a table or a list of members, whose place is below the logs.
+fn has_foot(cx: &ViewContext) -> bool {
+    has_table(cx.player) || 1 < logs::foot_lines(cx) && cx.player.expects_entries()
+}
+
+/// Whether the place of the logs has only that table, because the logs are empty.
+fn has_only_foot(cx: &ViewContext) -> bool {
+    let player = cx.player;
+    let is_lesson =
+        matches!(cx.screen.mode(player), Mode::Lesson(_)) && cx.screen.detail(player) != Detail::Tools;
+    is_lesson && !player.has_entry() && !needs_empty_rows(player) && has_foot(cx)
 }
 
 /// Empty logs are hidden in most steps of a lesson, in a learner's election, and in free play before its first request.
@@ -169,7 +182,9 @@ pub(crate) fn shows_logs(cx: &ViewContext) -> bool {
             && player.run.chronicle().receipts().next().is_none();
     let has_use = match cx.screen.mode(player) {
         _ if !player.has_scenario() || cx.screen.detail(player) == Detail::Tools => true,
-        Mode::Lesson(_) if !player.shows.host_panels => player.has_entry() || needs_empty_logs(cx),
+        Mode::Lesson(_) if !player.shows.host_panels => {
+            player.has_entry() || needs_empty_rows(player) || has_foot(cx)
+        }
         _ => player.expects_entries(),
     };
     has_use
