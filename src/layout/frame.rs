@@ -170,7 +170,8 @@ fn has_only_foot(cx: &ViewContext) -> bool {
     let player = cx.player;
     let is_lesson =
         matches!(cx.screen.mode(player), Mode::Lesson(_)) && cx.screen.detail(player) != Detail::Tools;
-    is_lesson && !player.has_entry() && !needs_empty_rows(player) && has_foot(cx)
+    let is_empty = !player.has_entry() && logs::deleted_rows(cx).is_empty();
+    is_lesson && is_empty && !needs_empty_rows(player) && has_foot(cx)
 }
 
 /// Empty logs are hidden in most steps of a lesson, in a learner's election, and in free play before its first request.

@@ -50,7 +50,7 @@ test("in a lesson, the ruler finds each fault that can be seen, and no other", a
     [".sentence { font-size: 13px }", /smaller than on the page: the sentence/],
     [CURTAIN, /covered: sentence under other/],
     [CURTAIN, /covered: what the card is about/, { subject: ".server .body" }],
-    [".logs, .plate.tag { display: none }", /hidden: the logs/],
+    [".logs { display: none }", /hidden: the logs/],
     [".logs { clip-path: inset(0 0 50%) }", /out of sight: a row of the logs/],
     [".logs table { translate: 0 5px }", /moves: a row of the logs, by 5 px/],
     [".picture { display: none }", /hidden: the servers/],

@@ -302,7 +302,7 @@ export function rulesOf({ playground, root, one, all, mode }, sightOf, screen) {
 
   function logsAreInSight() {
     const namesEntry = all(".context, .asked").some((words) => /\bentry \d/i.test(words.textContent));
-    const isAboutCluster = !namesEntry || sight.shown(".plate.tag text").length;
+    const isAboutCluster = !namesEntry || (one(".about-both") && sight.shown(".plate.tag").length);
     const mayGo = hasRoomForOneView() && isAboutCluster && sight.shown(".server .body").length;
     const areNeeded = one(".logs td.cell") && mode() !== "welcome" && !sight.shown(".desk").length && !mayGo;
     // A long log scrolls sideways, so its name and its last entry stand for its row.

@@ -8,24 +8,24 @@ export function missingMarks() {
 
   /** A rule, a plan or a possibility tells of nothing that has happened. */
   const IS_GENERAL =
-    /\b(would|could|can|will|must|may|if|whenever|in Raft|in this cluster|rule|your turn|each time|everything)\b|^(so )?(a|an|each|every) /i;
+    /\b(would|could|can|will|must|may|if|whenever|in Raft|in this cluster|rule|your turn|each time|everything)\b|^(so |like )?(a|an|each|every) /i;
   const IS_ABOUT_SERVER = /\b(S\d|you|your|the (new )?leader|the others|the servers|they|it)\b/i;
   const SUBJECTS = [
     [
       "a vote",
       /\b(voted (for|again)|(?<!refuse[sd] to |Its )votes? for S\d|with the votes? of)/,
-      () => has(".plate", /voted|^✓ Yes/i) || has(".reason", /vote/),
+      () => has(".plate", /voted|^✓ (Yes|Vote)|counts once/i) || has(".reason", /vote/),
     ],
     [
       "a refusal",
       /\b(refuse[sd]?|rejects?|ignored|says no)\b/,
-      () => has(".plate", /^✕ (No|Ignored|Old term|Refused)/) || has(".client.refused"),
+      () => has(".plate", /^✕ (No|Ignored|Old term|Refused|Term \d)/) || has(".client.refused"),
     ],
     [
       "a deletion",
       /\b(deleted|replace[sd]|lost (entry|its copy))\b/,
       // A snapshot stands in the place of the entries that it has replaced.
-      () => has(".logs del, td.snapshot") || has(".plate", /Deleted/),
+      () => has(".logs del, td.snapshot") || has(".plate", /Deleted|Replaced/),
     ],
     ["nextIndex", /nextIndex|matchIndex|one entry earlier/, () => has(".logs .pointers") || has(".logs .next")],
     ["a serial number", /serial number|#\d|(same|command a) number/, () => has(".logs", /#\d/)],
