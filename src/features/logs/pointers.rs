@@ -61,7 +61,7 @@ pub(super) fn line(pointers: &[Pointer], server: ServerId, columns: &[Column]) -
     })
 }
 
-/// The same for a reader who can't see it.
+/// A pointer as a sentence, for a reader who can't see it.
 pub(super) fn in_words(pointer: &Pointer) -> String {
     tr!("{}.", tr!("{}: {}", pointer.server, pointer.words))
 }

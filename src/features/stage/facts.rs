@@ -47,8 +47,10 @@ pub(super) fn area(facts: &[Fact], layout: Layout) -> Rect {
 
 /// A bar is solid up to the shortest duration of its span, and pale from there to the longest.
 pub(super) fn draw(facts: &[Fact], layout: Layout) -> Html {
-    let (em, area) = (layout.font_size, area(facts, layout));
-    let (left, right) = (area.min().x + 2.0 * PADDING * em, area.max().x - 2.0 * PADDING * em);
+    let em = layout.font_size;
+    let area = area(facts, layout);
+    let left = area.min().x + 2.0 * PADDING * em;
+    let right = area.max().x - 2.0 * PADDING * em;
     let bars = || facts.iter().filter_map(|fact| Some((fact, fact.span?)));
     let longest = bars().map(|(_, span)| span.max.as_micros()).fold(1, u64::max);
     let start =

@@ -169,7 +169,8 @@ impl Player {
         let is_expected = |line: &&Line| matches!(line.statement, Statement::Expect(_));
         let code: Vec<String> =
             after.take_while(is_expected).map(|line| line.statement.to_string()).collect();
-        let (code, mut named) = (code.join(" "), Named::default());
+        let code = code.join(" ");
+        let mut named = Named::default();
         if !code.split(' ').any(|word| GROUPS.contains(&word)) {
             named.read(&code, all_servers(self.world()));
         }

@@ -162,7 +162,8 @@ fn each_variable_that_a_step_of_any_lesson_names_has_a_pointer_with_its_true_val
     let mut checked = 0;
     for lesson in LESSONS.iter().filter(|lesson| !variables_in(lesson.text()).is_empty()) {
         each_step(lesson.name, |page| {
-            let (player, table) = (&page.player, table(page));
+            let player = &page.player;
+            let table = table(page);
             let Some(line) = player.current_line() else { return };
             let place = format!("{}:{}", lesson.name, line.number);
             // A `# focus` comment replaces the sentence, and a question may speak of a leader that is yet to be elected.
@@ -176,7 +177,8 @@ fn each_variable_that_a_step_of_any_lesson_names_has_a_pointer_with_its_true_val
                 assert!(drawn.contains(&pointer.words), "{place}: {pointer:?} is not drawn");
                 if pointer.index.is_some() {
                     let value: u64 = pointer.words.rsplit(' ').next().unwrap().parse().unwrap();
-                    let (name, world) = (variables_in(&pointer.words)[0], player.world());
+                    let name = variables_in(&pointer.words)[0];
+                    let world = player.world();
                     assert!(
                         true_values(name, world.host(pointer.server).unwrap(), world).contains(&value),
                         "{place}: {pointer:?}"

@@ -40,7 +40,8 @@ fn is_request(line: &Line) -> bool {
 
 /// The clients that have asked or will ask.
 pub(super) fn all(inputs: StageInputs<'_>) -> ClientSet {
-    let (world, mut clients) = (inputs.run.world(), ClientSet::default());
+    let world = inputs.run.world();
+    let mut clients = ClientSet::default();
     for line in &inputs.run.scenario().lines {
         if let Statement::Do(Instruction::Request { client, .. }) = line.statement {
             clients.insert(client);
@@ -77,7 +78,8 @@ fn active(inputs: StageInputs<'_>) -> ClientSet {
 
 /// Whether a client has asked or got its answer since the step before, or the step speaks of it.
 fn is_active(client: ClientId, named: &Named, inputs: StageInputs<'_>) -> bool {
-    let (player, run) = (inputs.player, inputs.run);
+    let player = inputs.player;
+    let run = inputs.run;
     let end = Endpoint::Client(client);
     let has_label = named.callouts.iter().any(|callout| match callout.target {
         Target::One(one) => one == end,

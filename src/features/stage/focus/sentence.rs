@@ -69,7 +69,8 @@ fn first(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
 
 fn last(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
     use Shown::OnlyIf;
-    let (player, world) = (inputs.player, inputs.run.world());
+    let player = inputs.player;
+    let world = inputs.run.world();
     let mut all = Vec::new();
     let mut add = |shown: Shown, label: Option<Label>| all.extend(label.map(|label| (shown, label)));
     if let Some(marks) = inputs.marks().filter(|_| inputs.is_figure_step || player.is_at_step()) {

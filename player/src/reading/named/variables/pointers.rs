@@ -162,7 +162,8 @@ impl NamedIndex {
     /// Whose variable is meant. If the text doesn't say, it is the reader's, that of the servers in the text, or the leader's.
     fn owners(self, is_same_everywhere: bool, player: &Player) -> ServerSet {
         let world = player.world();
-        let (all, leader) = (all_servers(world), world.leader().into_iter().collect());
+        let all = all_servers(world);
+        let leader = world.leader().into_iter().collect();
         match self.owner {
             Owner::Servers(servers) => servers,
             Owner::Leader => leader,

@@ -87,7 +87,8 @@ fn fault_of_labels(drawn: &Drawn, clearance: f64, is_phone: bool, is_free: bool)
 fn check_sizes(page: &mut Page, moment: &str) {
     let check = |(width, height)| {
         update(page, Command::Stage(stage::Command::Resize(width, height)));
-        let (case, picture) = (format!("{moment}, {width}×{height}"), drawn(page));
+        let case = format!("{moment}, {width}×{height}");
+        let picture = drawn(page);
         let Drawn { plates, discs, font_sizes, .. } = &picture;
         let layout = layout(StageInputs::of(&page.view_context().for_feature()));
         let (scale, least) =
