@@ -2,8 +2,6 @@
 
 use scenario::{Line, Scenario, Statement};
 
-use crate::reading::FOCUS;
-
 /// Begins a comment that gives the next line the number under which it was released.
 const NUMBER: &str = "# line ";
 
@@ -23,7 +21,7 @@ pub(crate) fn released_number(text: &str, wanted: u32) -> u32 {
 
 /// Whether a line only says how the lesson is shown.
 fn is_annotation(line: &str) -> bool {
-    scenario::is_annotation(line) || line.trim_start().starts_with(FOCUS)
+    scenario::is_annotation(line) || line.trim_start().starts_with(lessons::FOCUS)
 }
 
 /// Gives the scenario of a stored run today's steps, if the lesson still does the same. Only those have translations.

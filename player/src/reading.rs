@@ -25,7 +25,6 @@ use crate::undo::Undo;
 
 pub use completion::ANSWER_SEPARATOR;
 pub(crate) use completion::SHOWN;
-pub(crate) use named::focus::FOCUS;
 pub use named::focus::{Callout, Target};
 pub use named::step::link_steps;
 pub use named::variables::{NamedVariable, Pointer};

@@ -161,8 +161,9 @@ impl Drawings {
                 && !backdrop.fits(&page.view_context())
             {
                 self.draw(slot, page);
-                // The logs must not lag behind the headline, or behind the quick moves of a replay.
-                if page.player.subject_receipt().is_some() || page.player.is_replaying_moves() {
+                // The logs must not lag behind the headline, a lesson's step, or the quick moves of a replay.
+                let player = &page.player;
+                if player.subject_receipt().is_some() || player.is_at_step() || player.is_replaying_moves() {
                     self.draw(PaneSlot::Logs, page);
                 }
                 // This frame has enough to do, so the others can wait for another one.

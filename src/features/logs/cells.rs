@@ -33,15 +33,18 @@ pub(super) fn indexes(
     has_room: bool,
     key: Option<&str>,
 ) -> Html {
+    // Beside *match* and *next*, the word would wrap, and its second line would take the room of the last row.
+    let has_indexes = first.and_then(|row| row.known.as_ref()).is_some_and(|known| known.has_indexes);
+    let tight_has_room = width_of(columns) <= MAX_TIGHT && !has_indexes;
     let header = |&column: &Column| {
         let Column { from, to: index, is_wide, is_tight } = column;
         let frame = first.and_then(|row| frame(row, column));
-        let words = match () {
-            () if column.is_fold() => format!("{from}–{index}"),
-            () if is_wide && (!is_tight || width_of(columns) <= MAX_TIGHT) && has_room && index < 1_000 => {
-                tr!("entry {index}")
-            }
-            () => index.to_string(),
+        let words = if column.is_fold() {
+            format!("{from}–{index}")
+        } else if is_wide && has_room && (tight_has_room || !is_tight) && index < 1_000 {
+            tr!("entry {index}")
+        } else {
+            index.to_string()
         };
         html! {
             <th scope="col" key={from} class={classes!(column.class(), frame.is_some().then_some("framed"))} aria-colindex={(from + 1).to_string()}>
@@ -49,11 +52,10 @@ pub(super) fn indexes(
             </th>
         }
     };
-    let margin = match first.and_then(|row| row.known.as_ref()) {
-        Some(known) if known.has_indexes => {
-            html! { <div class="indexes"><b>{ translated("match") }</b><b>{ translated("next") }</b></div> }
-        }
-        _ => html! { <span>{ key.unwrap_or(translated("state")) }</span> },
+    let margin = if has_indexes {
+        html! { <div class="indexes"><b>{ translated("match") }</b><b>{ translated("next") }</b></div> }
+    } else {
+        html! { <span>{ key.unwrap_or(translated("state")) }</span> }
     };
     html! {
         <thead>

@@ -2,11 +2,9 @@
 //!
 //! It is a comment, so older versions can still read the scenario, and completion codes don't depend on it.
 
+use lessons::FOCUS;
 use raft::{ClientId, Duration, ServerId};
 use sim::{Endpoint, Host, Span, Status, World};
-
-/// Begins the comment.
-pub(crate) const FOCUS: &str = "# focus ";
 
 /// A label whose words the author has written, as in `# focus S3: Lies`.
 #[derive(Clone, PartialEq, Eq, Debug)]

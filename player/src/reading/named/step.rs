@@ -126,7 +126,7 @@ impl Player {
 
     /// The `# focus` comments after a step.
     fn focus_of(&self, step: &Line) -> Vec<&str> {
-        let Some(text) = self.reading.text().filter(|text| text.contains(focus::FOCUS)) else {
+        let Some(text) = self.reading.text().filter(|text| text.contains(lessons::FOCUS)) else {
             return Vec::new();
         };
         let number = self.line_in_text(step.number) as usize;

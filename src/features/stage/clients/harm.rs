@@ -1,5 +1,6 @@
 //! The red label at a client whose latest answer the run has proven wrong.
 
+use experiment::Receipt;
 use player::harm::Harm;
 use player::names::Names;
 use raft::ClientId;
@@ -9,9 +10,13 @@ use crate::features::stage::geometry::figure_of;
 use crate::features::stage::inputs::StageInputs;
 use crate::features::stage::label::{Anchor, Label, Tone};
 
+fn latest_request(client: ClientId, run: &Experiment) -> Option<&Receipt> {
+    run.chronicle().receipts().rfind(|receipt| figure_of(receipt.client) == client)
+}
+
 /// What is wrong with a client's latest request.
 pub(super) fn of(client: ClientId, run: &Experiment) -> Option<Harm> {
-    Harm::of(run.chronicle().receipts().rfind(|receipt| figure_of(receipt.client) == client)?, run)
+    Harm::of(latest_request(client, run)?, run)
 }
 
 fn lines(harm: Harm, run: &Experiment) -> Vec<String> {
@@ -27,10 +32,9 @@ pub(super) fn in_words(client: ClientId, run: &Experiment) -> String {
 /// Whether the picture shows a client's harm. In a lesson, that stays only until the cluster moves on, because a later sentence may
 /// be about a cluster that is fine. A write can get lost long after its answer, so a sentence about a loss brings it back.
 pub(super) fn is_told(client: ClientId, inputs: StageInputs<'_>) -> bool {
-    let Some(harm) = of(client, inputs.run) else { return false };
-    let receipt = inputs.run.chronicle().receipts().rfind(|receipt| figure_of(receipt.client) == client);
-    let step_before = inputs.player.step_before(inputs.run);
-    let is_old = receipt.is_some_and(|receipt| Some(receipt.changed) <= step_before);
+    let Some(request) = latest_request(client, inputs.run) else { return false };
+    let Some(harm) = Harm::of(request, inputs.run) else { return false };
+    let is_old = Some(request.changed) <= inputs.player.step_before(inputs.run);
     if !is_old || !inputs.is_read() {
         return true;
     }
