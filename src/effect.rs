@@ -143,7 +143,7 @@ pub enum PictureFormat {
     Svg,
     /// A bitmap that is fine enough for a slide.
     Png,
-    /// A page of the picture's size, with a bitmap that is fine enough for print.
+    /// Pages with bitmaps that are fine enough for print.
     Pdf,
 }
 

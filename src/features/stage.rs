@@ -39,7 +39,7 @@ pub(crate) use picture::PANE;
 pub(crate) use servers::arc::{Left, arc, timeout};
 pub(crate) use servers::menu::beside_server;
 pub(crate) use servers::{plain, timers};
-pub(crate) use still::{StillStep, still_cluster};
+pub(crate) use still::{StillPlaces, StillStep, still_cluster};
 
 /// Lets the picture follow the steps of a scenario.
 pub(crate) fn link_steps() {

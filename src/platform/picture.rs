@@ -1,11 +1,14 @@
 //! Saving a picture as a file. `www/picture` makes the file from what the browser has laid out.
 
-use js_sys::{Function, Object, Promise, Reflect};
+mod pdf;
+
+use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{CustomEvent, CustomEventInit, Element, HtmlElement};
-use yew::{Callback, Html};
+use web_sys::{Blob, BlobPropertyBag, CustomEvent, CustomEventInit, Element, HtmlElement};
+use yew::Html;
 
+use super::file::save_blob;
 use super::{create, find};
 use crate::effect::{Picture, PictureFormat, SideEffect};
 use language::translatable;
@@ -20,7 +23,14 @@ const NOT_SAVED: &str =
 /// The side effect that saves a picture as the page shows it.
 pub(crate) fn save_picture(Picture { selector, name, form }: Picture) -> SideEffect {
     SideEffect::of_part(move |root, notify| match find(&root, selector) {
-        Some(shown) => save(&root, &shown, &name, form, notify, || ()),
+        Some(shown) => {
+            let saved = save(&root, &shown, &name, form);
+            yew::platform::spawn_local(async move {
+                if saved.await.is_err() {
+                    notify.emit(NOT_SAVED);
+                }
+            });
+        }
         None => notify.emit(NOT_THERE),
     })
 }
@@ -37,7 +47,16 @@ pub(crate) fn save_offprint(content: Html, name: String, form: PictureFormat) ->
         place.set_class_name("offprint");
         let props = yew::html::ChildrenProps { children: content.clone() };
         let drawn = yew::Renderer::<Offprint>::with_root_and_props(place.clone(), props).render();
-        save(&root, &place.clone(), &name, form, notify, move || {
+        let saved = save(&root, &place, &name, form);
+        let name = name.clone();
+        yew::platform::spawn_local(async move {
+            let result = match saved.await {
+                Ok(bitmaps) if form == PictureFormat::Pdf => save_pdf(&name, &bitmaps),
+                other => other.map(drop),
+            };
+            if result.is_err() {
+                notify.emit(NOT_SAVED);
+            }
             drawn.destroy();
             place.remove();
         });
@@ -49,14 +68,8 @@ fn Offprint(props: &yew::html::ChildrenProps) -> Html {
     props.children.clone()
 }
 
-fn save(
-    root: &HtmlElement,
-    picture: &Element,
-    name: &str,
-    form: PictureFormat,
-    notify: Callback<&'static str>,
-    clean_up: impl FnOnce() + 'static,
-) {
+/// Lets the script save an SVG or a PNG. For a PDF, it returns the bitmaps of the pages (`Bitmaps` in `www/picture/bitmaps.js`).
+fn save(root: &HtmlElement, picture: &Element, name: &str, form: PictureFormat) -> JsFuture {
     let saved = Promise::new(&mut |resolve: Function, _| {
         let (detail, init) = (Object::new(), CustomEventInit::new());
         let fields: [(&str, JsValue); 4] = [
@@ -72,10 +85,26 @@ fn save(
         init.set_detail(&detail);
         let _ = CustomEvent::new_with_event_init_dict(EVENT, &init).map(|event| root.dispatch_event(&event));
     });
-    yew::platform::spawn_local(async move {
-        if JsFuture::from(saved).await.is_err() {
-            notify.emit(NOT_SAVED);
-        }
-        clean_up();
-    });
+    JsFuture::from(saved)
+}
+
+fn save_pdf(name: &str, bitmaps: &JsValue) -> Result<(), JsValue> {
+    let field = |object: &JsValue, key: &str| Reflect::get(object, &key.into());
+    let text = |key: &str| field(bitmaps, key).map(|value| value.as_string().unwrap_or_default());
+    let page = |page: JsValue| {
+        let number = |key: &str| field(&page, key).map(|value| value.as_f64().unwrap_or_default());
+        Ok(pdf::Page {
+            size: [number("width")? as f32, number("height")? as f32],
+            resolution: [number("columns")? as i32, number("rows")? as i32],
+            pixels: Uint8Array::from(field(&page, "pixels")?).to_vec(),
+        })
+    };
+    let pages =
+        Array::from(&field(bitmaps, "pages")?).iter().map(page).collect::<Result<Vec<_>, JsValue>>()?;
+    let bytes = Uint8Array::from(&pdf::write(&text("title")?, &text("description")?, &pages)[..]);
+    let options = BlobPropertyBag::new();
+    options.set_type("application/pdf");
+    let file = Blob::new_with_u8_array_sequence_and_options(&Array::of1(&bytes), &options)?;
+    save_blob(&format!("{name}.pdf"), &file);
+    Ok(())
 }

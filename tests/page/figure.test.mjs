@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { savedBy } from "./figures.mjs";
+import { assertWords, wordsOf } from "./lesson_words.mjs";
 import { test } from "./test.mjs";
-import { inMore, appears, axeFindings, control, look, named, ready, shows, start } from "./visit.mjs";
+import { inMore, appears, axeFindings, control, elapse, look, named, newPage, ready, shows, start } from "./visit.mjs";
 
 const site = await start();
 after(site.stop);
@@ -115,6 +116,33 @@ test("an own question is handed over as a file, which starts under Canvas's poli
   assert.ok(sheet.height <= host.height, "the element grows with its steps");
   await page.evaluate(() => dispatchEvent(new Event("afterprint")));
   assert.equal(await page.locator(".printed-steps, [data-grows-in-print]").count(), 0);
+});
+
+test("a printed course page has all steps of its lessons", async () => {
+  const lesson = (name) => `<raft-playground id="${name}" scenario="${name}"></raft-playground>`;
+  const html = `${lesson("log-figure-8")}<p style="height: 4000px"></p>${lesson("election-first")}`;
+  site.site.pages.set("/lessons.html", `<!doctype html><script type="module" src="raft-playground.js"></script>${html}`);
+  const { page, errors } = await newPage(site.browser, { firstVisit: true, prefetches: true });
+  await page.goto(`${site.site.url}lessons.html`);
+  await ready(page);
+  await elapse(page, 1_000);
+  // The code for the steps arrives in the background.
+  await page.waitForFunction(
+    () => {
+      const captionsOf = ({ shadowRoot }) => [...shadowRoot.querySelectorAll(".printed-steps figcaption")].map((one) => one.textContent);
+      dispatchEvent(new Event("beforeprint"));
+      window.printed = [...document.querySelectorAll("raft-playground")].map(captionsOf);
+      dispatchEvent(new Event("afterprint"));
+      return window.printed.every((captions) => captions.length > 0);
+    },
+    null,
+    { polling: 50 },
+  );
+  const [near, far] = await page.evaluate(() => window.printed);
+  assertWords(near[0], wordsOf("log-figure-8", "say"));
+  assertWords(far[0], wordsOf("election-first", "say"));
+  assert.ok(near.length >= 6 && far.length >= 3, `${near.length} and ${far.length} steps`);
+  assert.deepEqual(errors, []);
 });
 
 test("Back closes the editor, and an edited figure is offered again, also in a later visit", async () => {

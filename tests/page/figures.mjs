@@ -1,4 +1,5 @@
 // Making a figure and saving its pictures, for tests and for the README.
+import { unzipSync } from "fflate";
 import { appears, control, openLesson, saved } from "./visit.mjs";
 
 /** The figure with which the README opens. */
@@ -26,6 +27,20 @@ until all commit 2
 wait 30ms
 say The split heals. x←8 was never committed, and is overwritten.`;
 
+/** The most that a picture has to fit. */
+export const CROWDED = `title Nine servers with long logs
+servers 9
+option load-interval 10ms
+elect S1
+wait 2s
+say Long logs.
+partition S1 S4
+compact S2
+pause S3
+crash S9
+wait 1s
+say A snapshot and faults.`;
+
 /** Opens a lesson or a scenario in the editor of figures. */
 export async function makeFigure(page, scenario) {
   await openLesson(page, scenario);
@@ -36,3 +51,15 @@ export async function makeFigure(page, scenario) {
 
 /** The file that a button saves. */
 export const savedBy = (page, name) => saved(page, () => control(page, name).click());
+
+/** The numbered files in a saved ZIP file, or else the saved file itself. */
+export function filesIn(file) {
+  if (!file.name.endsWith(".zip")) return [file];
+  return Object.entries(unzipSync(file.bytes)).map(([name, bytes]) => ({ name, bytes: Buffer.from(bytes) }));
+}
+
+/** Presses some of the editor's choices, such as `logs` and `slide`, and returns the files of a format. */
+export async function savedAs(page, choices, format = "svg") {
+  for (const choice of choices) await control(page, `figure-${choice}`).click();
+  return filesIn(await savedBy(page, `figure-${format}`));
+}

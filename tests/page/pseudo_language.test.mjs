@@ -15,7 +15,7 @@ after(stop);
 
 /** What stays as it is in every language: names, the paper's identifiers, keys and values, units, and the names of keys. */
 const NAMES =
-  /^([a-z]|[A-Z]|[a-z]+[A-Z]\w+|seat|order|bill|Ana|Ben|ms|Raft|Playground|(RequestVote|AppendEntries|InstallSnapshot)(Reply)?|TimeoutNow|success|true|false|Ctrl|Shift|Esc|Enter|Space|Page|Up|Down|Home|End)$/;
+  /^([a-z]|[A-Z]|[a-z]+[A-Z]\w+|seat|order|bill|Ana|Ben|ms|Raft|Playground|(RequestVote|AppendEntries|InstallSnapshot)(Reply)?|TimeoutNow|ReadIndex|success|true|false|Ctrl|Shift|Esc|Enter|Space|Page|Up|Down|Home|End)$/;
 const ROUTES = await readFile("www/site/routes.txt", "utf8");
 const manual = await readFile("docs/scenario-language.md", "utf8");
 /** The names of the flaws and the options. */
@@ -165,7 +165,7 @@ const behavior = (page, lesson) =>
     for (await window.ruler.open(lesson); ; await window.ruler.step()) {
       const elements = [
         ...playground.shadowRoot.querySelectorAll(
-          ".app :is([class], [data-control]):not(.word, .word *, .plate:not(.msg), .plate *, .server .status, .pointer, .trail, .trail *)",
+          ".app :is([class], [data-control]):not(.word, .word *, .phrase, .context, .plate:not(.msg), .plate *, .server .status, .pointer, .trail, .trail *)",
         ),
       ];
       // A message without room for its words is a dot, in a lower layer and without an arrow.

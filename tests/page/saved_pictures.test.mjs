@@ -1,10 +1,10 @@
-// The pictures that a visitor saves. src/features/parts/figure/pictures/tests.rs checks what they say.
+// The pictures that a visitor saves. src/features/parts/figure/sheet/tests.rs checks what they say.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after } from "node:test";
 import { inflateSync } from "node:zlib";
 import { LESSONS, sampleOf } from "../sweep.mjs";
-import { LOST_WRITE, makeFigure, savedBy } from "./figures.mjs";
+import { CROWDED, LOST_WRITE, makeFigure, savedAs, savedBy } from "./figures.mjs";
 import { assertWords, wordsOf } from "./lesson_words.mjs";
 import { test } from "./test.mjs";
 import { control, inShare, notice, openPanel, saved, start } from "./visit.mjs";
@@ -33,11 +33,26 @@ function misplacedTexts() {
   return [...outside, ...covered].map(({ text }) => text.textContent);
 }
 
-/** In the viewer: the size of the smallest text in points, if the picture is 16 cm wide. */
-function smallestTextAt16cm() {
-  const sizes = [...document.querySelectorAll("text")].map((text) => Number.parseFloat(getComputedStyle(text).fontSize) * text.getCTM().d);
-  return (Math.min(...sizes) / document.documentElement.width.baseVal.value) * (16 / 2.54) * 72;
+/** In the viewer: the labels of the diagram of messages that an arrow runs behind. Only its arrows are drawn with `H`. */
+function labelsOnArrows() {
+  const arrows = [...document.querySelectorAll("path[d*=H]")].map((path) => path.getBoundingClientRect());
+  const crosses = (box) => arrows.some(({ left, right, y }) => left < box.right && box.left < right && box.top < y && y < box.bottom);
+  return [...document.querySelectorAll("text")].filter((text) => crosses(text.getBoundingClientRect())).map((text) => text.textContent);
 }
+
+/** In the viewer: the size of the smallest text, as a share of the picture's width. */
+function smallestText() {
+  const sizes = [...document.querySelectorAll("text")].map((text) => Number.parseFloat(getComputedStyle(text).fontSize) * text.getCTM().d);
+  return Math.min(...sizes) / document.documentElement.width.baseVal.value;
+}
+
+/** The size of each kind of file in CSS pixels, its width on paper in points, and the least size of its text there. */
+const PAPERS = {
+  cropped: { points: (16 / 2.54) * 72, minText: 7 },
+  // An A4 page that is shrunk to Letter.
+  page: { size: 'width="793.7" height="1122.5"', points: (595.3 * 792) / 841.9, minText: 8 },
+  slide: { size: 'width="1280" height="720"', points: 960, minText: 14 },
+};
 
 /** The largest difference in color between an SVG and a PNG, in squares of the size of a letter, because programs smooth edges differently. */
 const difference = (svg, png) =>
@@ -67,25 +82,42 @@ const difference = (svg, png) =>
 const MAX_DIFFERENCE = 35;
 const byRsvg = (svg) => execFileSync("rsvg-convert", { input: svg, maxBuffer: 1e8 });
 
-/** Checks what holds for each still picture, and returns its lines of text. */
-async function checked({ name, bytes }) {
+/** Checks what holds for each file, and returns its lines of text. */
+async function readable({ name, bytes }, { size = "", points, minText }) {
+  assert.ok(String(bytes).split(">")[0].includes(size), `${name} has the size of its paper`);
   assert.doesNotMatch(String(bytes), /<(foreignObject|script|style|image)| (class|style|tabindex|textLength)=|var\(|NaN/, name);
   assert.match(String(bytes), /^<svg[^>]*role="img"[^>]*><title>[^<]+<\/title><desc>[^<]+<\/desc><rect[^>]*fill="#ffffff"/, name);
   assert.doesNotMatch(String(bytes), / opacity="0/, `nothing in ${name} is caught while it fades in`);
   const ids = String(bytes).match(/ id="[^"]*"/g) ?? [];
   assert.deepEqual([String(bytes).split("<svg").length, new Set(ids).size], [2, ids.length], `${name} is one SVG, with unique ids`);
   const lines = await view(bytes);
-  const points = await viewer.evaluate(smallestTextAt16cm);
-  assert.ok(points >= 7, `${name} has text of ${points} pt`);
+  const smallest = points * (await viewer.evaluate(smallestText));
+  assert.ok(smallest >= minText, `${name} has text of ${smallest} pt`);
   assert.deepEqual(await viewer.evaluate(misplacedTexts), [], name);
-  const found = await difference(bytes, byRsvg(bytes));
-  assert.ok(found < MAX_DIFFERENCE, `${name} differs by ${found} in rsvg-convert`);
+  if (name.includes("-messages")) assert.deepEqual(await viewer.evaluate(labelsOnArrows), [], name);
   return lines;
 }
 
+/** Checks a cropped picture, also against rsvg-convert, and returns its lines of text. */
+async function checked(file) {
+  const lines = await readable(file, PAPERS.cropped);
+  const found = await difference(file.bytes, byRsvg(file.bytes));
+  assert.ok(found < MAX_DIFFERENCE, `${file.name} differs by ${found} in rsvg-convert`);
+  return lines;
+}
+
+/** Saves and checks pages or slides, and returns the lines of text of each. */
+async function checkedPages(page, kind, paper) {
+  const pages = [];
+  for (const file of await savedAs(page, [kind, paper])) pages.push(await readable(file, PAPERS[paper]));
+  return pages;
+}
+
+/** The editor, in which one cropped picture is chosen. */
 async function figure(scenario, options) {
   const visit = await open("playground/?seed=1", { firstVisit: true, ...options });
   await makeFigure(visit.page, scenario);
+  await control(visit.page, "figure-cropped").click();
   return visit;
 }
 
@@ -103,9 +135,7 @@ test("a sheet is the same on any screen, in any theme, and as SVG, PNG and PDF",
   assert.ok(png.includes("(a) S5 leads term 1."), "it has the text alternative");
 
   const pdf = (await savedBy(page, "figure-pdf")).bytes.toString("latin1");
-  const objects = pdf.slice(pdf.match(/startxref\n(\d+)/)[1]).match(/\d{10}(?= 00000 n)/g);
-  for (const [index, offset] of objects.entries()) assert.ok(pdf.startsWith(`${index + 1} 0 obj`, Number(offset)));
-  const [, width, height, pixels] = pdf.match(/Width (\d+)\/Height (\d+).*?stream\n(.*)\nendstream/s);
+  const [, width, height, pixels] = pdf.match(/Width (\d+)\s+\/Height (\d+).*?stream\n(.*)\nendstream/s);
   assert.equal(inflateSync(Buffer.from(pixels, "latin1")).length, 3 * width * height);
 
   await page.emulateMedia({ colorScheme: "dark" });
@@ -114,6 +144,35 @@ test("a sheet is the same on any screen, in any theme, and as SVG, PNG and PDF",
   assert.equal(String((await savedBy(page, "figure-svg")).bytes), String(svg.bytes));
   await page.locator(".offprint").waitFor({ state: "detached" });
   assert.deepEqual(errors, []);
+});
+
+test("slides have one step each, as numbered files or in one PDF", async () => {
+  const { page, errors } = await figure(LOST_WRITE);
+  const slides = await checkedPages(page, "both", "slide");
+  assert.deepEqual(
+    slides.map((lines) => lines.filter((line) => /^(\(.\)|\d \/ \d|A cut-off.*write)$/.test(line))),
+    [..."abcd"].map((letter, index) => ["A cut-off leader loses a write", `${index + 1} / 4`, `(${letter})`]),
+  );
+  const pictures = await savedAs(page, [], "png");
+  assert.equal(pictures[3].name, "raft-a-cut-off-leader-loses-a-write-slides-4.png");
+  assert.deepEqual([pictures[3].bytes.readUInt32BE(16), pictures[3].bytes.readUInt32BE(20)], [3840, 2160]);
+  const [pdf] = await savedAs(page, [], "pdf");
+  assert.deepEqual(pdf.bytes.toString("latin1").match(/MediaBox \[.*?\]/g), Array(4).fill("MediaBox [0 0 960 540]"));
+  assert.deepEqual(errors, []);
+});
+
+test("a caption that is too long for a slide or a page goes on on the next one, and loses no word", async () => {
+  const { page } = await figure(LOST_WRITE);
+  const words = Array.from({ length: 90 }, (_, index) => `word${index}`);
+  await page.locator(".figure-editor textarea").nth(1).fill(words.join("\n"));
+  for (const [kind, paper] of [
+    ["both", "slide"],
+    ["both", "page"],
+    ["messages", "slide"],
+  ]) {
+    const lines = (await checkedPages(page, kind, paper)).flat();
+    assert.deepEqual(lines.join(" ").match(/word\d+/g), words, `${kind} for a ${paper}`);
+  }
 });
 
 test("a caption stays text, keeps its line breaks, and wraps in any script", async () => {
@@ -177,27 +236,17 @@ test("the visitor is told if the script for pictures can't be downloaded", async
   await notice(page, "The picture could not be created").waitFor();
 });
 
-const CROWDED = `title Nine servers with long logs
-servers 9
-option load-interval 10ms
-elect S1
-wait 2s
-say Long logs.
-partition S1 S4
-compact S2
-pause S3
-crash S9
-wait 1s
-say A snapshot and faults.`;
-
 for (const scenario of [CROWDED, ...sampleOf(LESSONS, 100)]) {
-  test(`${scenario.split("\n")[0]}: its sheets can be read, and look the same in rsvg-convert`, async () => {
+  test(`${scenario.split("\n")[0]}: its pictures, slides and pages can be read, and look the same in rsvg-convert`, async () => {
     const { page, errors } = await figure(scenario);
     await checked(await savedBy(page, "figure-svg"));
     for (const kind of ["figure-logs", "figure-messages"]) {
       await control(page, kind).click();
       await checked(await savedBy(page, "figure-svg"));
     }
+    await checkedPages(page, "both", "slide");
+    await checkedPages(page, "both", "page");
+    await checkedPages(page, "messages", "slide");
     assert.deepEqual(errors, []);
   });
 }

@@ -15,6 +15,7 @@ import { isolateEvents, releaseSwallowedContent } from "./manners.js";
 import { loadFonts } from "./own-page.js";
 import { PlaygroundRun } from "./playground-run.js";
 import { PrintLink } from "./print-link.js";
+import { prepareLessonForPrint } from "./printed-steps.js";
 import { newerVersion, renewPage, successorIn } from "./program/version.js";
 import { documentParsed, INTERFACE_VERSION, show, shownSeed } from "./run.js";
 import { SavedSessions } from "./saved-sessions.js";
@@ -229,6 +230,7 @@ class Controller {
     const { loader, settings } = this.#context;
     const program = await loader.whenLoaded(settings.language);
     if (signal.aborted) return;
+    prepareLessonForPrint(program, settings, signal);
     const isFigure = /^\s*at\s+\S+\s+event\s/m.test(settings.scenarioText ?? "");
     await Promise.all([...firstViews(settings).map(program.prepare_views), isFigure && program.prepare_print()]);
   }

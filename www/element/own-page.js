@@ -1,12 +1,10 @@
 // What a playground does only on its own page: it survives a reload, follows the site's addresses, and downloads in advance.
 import { downloadFonts, useStoredFonts } from "../site/fonts.js";
 import { followRoutes } from "../site/navigation.js";
+import { inAdvance } from "./in-advance.js";
 /** @import { PlaygroundRun } from "./playground-run.js" */
 /** @import { Run } from "./run.js" */
 /** @import { Playground } from "./types.js" */
-
-/** Downloads in advance begin after this time, so that they don't compete with the visitor's first tap. */
-const PREFETCH_DELAY_MS = 1_000;
 
 /**
  * @param {PlaygroundRun} run one that is ready
@@ -41,7 +39,7 @@ export function actAsOwnPage(run, playground, app) {
     run.onAbort(stop);
   }
 
-  inAdvance(run, () => playground.prefetch());
+  if (window === parent) inAdvance(signal, () => playground.prefetch());
 }
 
 /**
@@ -54,19 +52,6 @@ export function loadFonts(run) {
   if (!fonts || window !== parent) return;
   useStoredFonts(fonts);
   Promise.all([run.ready, run.firstResult])
-    .then(() => inAdvance(run, () => downloadFonts(fonts)))
+    .then(() => inAdvance(run.signal, () => downloadFonts(fonts)))
     .catch(() => {});
-}
-
-/**
- * Starts a download when the page is idle, unless the page is in a frame or the browser asks to save data.
- *
- * @param {Run} run one that is ready
- * @param {() => unknown} download
- */
-function inAdvance({ signal }, download) {
-  if (window !== parent || /** @type {{ connection?: { saveData: boolean } }} */ (navigator).connection?.saveData) return;
-  // Safari has no requestIdleCallback.
-  const whenIdle = globalThis.requestIdleCallback ?? setTimeout;
-  setTimeout(() => whenIdle(() => signal.aborted || download()), PREFETCH_DELAY_MS);
 }

@@ -5,7 +5,7 @@ import { instanceNumber } from "./loader.js";
 import { outliveTranslation } from "./machine-translation.js";
 import { dispatch, strayScenarioOf } from "./manners.js";
 import { actAsOwnPage } from "./own-page.js";
-import { followPrinting } from "./printed-steps.js";
+import { followPrinting, prepareLessonForPrint } from "./printed-steps.js";
 import { isPrinting } from "./printing.js";
 import { createWorker } from "./program/addresses.js";
 import { reload } from "./program/version.js";
@@ -103,6 +103,7 @@ export class PlaygroundRun extends Run {
     this.#isReady = true;
     this.#held = undefined;
     if (this.context.settings.ownsAddress) actAsOwnPage(this, playground, app);
+    prepareLessonForPrint(program, this.context.settings, this.signal);
     await held.replay();
     this.signal.throwIfAborted();
     this.#announce();

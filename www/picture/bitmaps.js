@@ -1,4 +1,4 @@
-// A drawing as PNG and as PDF, each with its text alternative.
+// A drawing as a PNG with its text alternative, or as the pixels for a page of a PDF.
 /** @import { Drawing } from "./save.js" */
 
 /** The largest canvas that every browser has. */
@@ -39,31 +39,28 @@ function textChunk(keyword, text) {
   return new Blob([bigEndian(chunk.length - 4), chunk, bigEndian(~crc)]);
 }
 
-/** A lossless bitmap on a page of its size. Real text would need the files of its fonts, which a page can't read. @param {Drawing} drawing */
-export async function pdf(drawing) {
-  const POINTS_PER_PIXEL = 0.75;
-  const pen = await rasterize(drawing, 4);
-  const { data, width, height } = pen.getImageData(0, 0, pen.canvas.width, pen.canvas.height);
-  const opaque = new Uint8Array(3 * width * height);
-  for (let from = 0, to = 0; from < data.length; from += 1) if (from % 4 < 3) opaque[to++] = data[from];
-  const pixels = await new Response(new Blob([opaque]).stream().pipeThrough(new CompressionStream("deflate"))).blob();
-  const [right, top] = [drawing.width * POINTS_PER_PIXEL, drawing.height * POINTS_PER_PIXEL];
-  /** @type {(entries: string, bytes: Blob) => Blob} */
-  const stream = (entries, bytes) => new Blob([`<<${entries}/Length ${bytes.size}>>\nstream\n`, bytes, "\nendstream"]);
-  const utf16 = (/** @type {string} */ text) => `<feff${text.replace(/./gs, (unit) => unit.charCodeAt(0).toString(16).padStart(4, "0"))}>`;
-  const objects = [
-    "<</Type/Catalog/Pages 3 0 R>>",
-    `<</Title${utf16(drawing.title)}/Subject${utf16(drawing.description)}>>`,
-    "<</Type/Pages/Kids[4 0 R]/Count 1>>",
-    `<</Type/Page/Parent 3 0 R/MediaBox[0 0 ${right} ${top}]/Contents 5 0 R/Resources<</XObject<</Picture 6 0 R>>>>>>`,
-    stream("", new Blob([`${right} 0 0 ${top} 0 0 cm/Picture Do`])),
-    stream(`/Subtype/Image/Width ${width}/Height ${height}/ColorSpace/DeviceRGB/BitsPerComponent 8/Filter/FlateDecode`, pixels),
-  ];
-  let [file, table] = [new Blob(["%PDF-1.4\n"]), `xref\n0 ${objects.length + 1}\n0000000000 65535 f \n`];
-  for (const [index, object] of objects.entries()) {
-    table += `${String(file.size).padStart(10, "0")} 00000 n \n`;
-    file = new Blob([file, `${index + 1} 0 obj\n`, object, "\nendobj\n"]);
+/**
+ * What src/platform/picture/pdf.rs makes a PDF from.
+ *
+ * @typedef {object} Bitmaps
+ * @property {string} title
+ * @property {string} description
+ * @property {{ width: number, height: number, columns: number, rows: number, pixels: Uint8Array }[]} pages
+ */
+
+/** @type {(drawings: Drawing[]) => Promise<Bitmaps>} */
+export async function bitmaps(drawings) {
+  /** That is about 360 dpi on paper, and more than a projector has. */
+  const COLUMNS = 3_000;
+  const pages = [];
+  // One at a time, because each takes many megabytes.
+  for (const drawing of drawings) {
+    const pen = await rasterize(drawing, Math.min(4, COLUMNS / drawing.width));
+    const { data, width: columns, height: rows } = pen.getImageData(0, 0, pen.canvas.width, pen.canvas.height);
+    const opaque = new Uint8Array(3 * columns * rows);
+    for (let from = 0, to = 0; from < data.length; from += 1) if (from % 4 < 3) opaque[to++] = data[from];
+    const packed = await new Response(new Blob([opaque]).stream().pipeThrough(new CompressionStream("deflate"))).arrayBuffer();
+    pages.push({ width: drawing.width, height: drawing.height, columns, rows, pixels: new Uint8Array(packed) });
   }
-  const trailer = `trailer\n<</Size ${objects.length + 1}/Root 1 0 R/Info 2 0 R>>\nstartxref\n${file.size}\n%%EOF\n`;
-  return new Blob([file, table, trailer], { type: "application/pdf" });
+  return { title: drawings[0].title, description: drawings.map(({ description }) => description).join("\n"), pages };
 }

@@ -3,7 +3,7 @@ import { escaped, isHidden, paint, rounded, tag } from "./markup.js";
 import { groupOf } from "./shapes.js";
 /** @import { Attributes, Box } from "./markup.js" */
 
-/** @typedef {(onScreen: DOMRect) => Box} Locate */
+/** @typedef {(onScreen: DOMRect) => Box | undefined} Locate the place in the file; undefined for what is on another page */
 
 /** @type {Record<string, string | undefined>} */
 const DASHES = { dashed: "4 2.5", dotted: "1.5 2" };
@@ -34,10 +34,11 @@ export function replacePseudoElements(root) {
 export function trace(element, locate) {
   const [style, box] = [getComputedStyle(element), locate(element.getBoundingClientRect())];
   if (isHidden(style)) return "";
-  if (element instanceof SVGSVGElement) return groupOf(element, box);
+  if (element instanceof SVGSVGElement) return box ? groupOf(element, box) : "";
   element.normalize();
   const children = [...element.childNodes].map((child) => (child instanceof Element ? trace(child, locate) : words(child, style, locate)));
-  const content = (element.matches(".band") ? band(style, box) : decoration(style, box)) + children.join("");
+  const shapes = box ? (element.matches(".band") ? band : decoration)(style, box) : "";
+  const content = shapes + children.join("");
   return element.matches("figure") ? tag("g", { id: element.id || undefined }, content) : content;
 }
 
@@ -96,12 +97,14 @@ function words(node, style, locate) {
   const look = {
     "font-size": size,
     "font-weight": Number(style.fontWeight) > 500 ? "bold" : undefined,
-    "font-family": node.parentElement?.closest("figcaption") ? style.fontFamily.replaceAll('"', "'") : undefined,
+    "font-family": node.parentElement?.closest("figcaption, h2") ? style.fontFamily.replaceAll('"', "'") : undefined,
     "text-anchor": isCentered ? "middle" : undefined,
     ...paint("fill", style.color),
   };
   const texts = linesOf(node).map((line) => {
-    const { x, y, width, height } = locate(line.getBoundingClientRect());
+    const box = locate(line.getBoundingClientRect());
+    if (!box) return "";
+    const { x, y, width, height } = box;
     // In common fonts, the baseline is this far below the middle of a line.
     return tag("text", { x: isCentered ? x + width / 2 : x, y: y + height / 2 + 0.35 * size, ...look }, escaped(line.toString()));
   });

@@ -1,7 +1,7 @@
 //! The logs in a figure. All its steps have the same columns, so that the eye finds what has changed.
 
 use player::Pointer;
-use player::servers::sides;
+use player::servers::{is_any_cut, sides};
 use raft::Term;
 use scenario::Symbol;
 use sim::Status;
@@ -35,6 +35,8 @@ pub(crate) struct StillLogs {
     sides: Vec<ServerSet>,
     /// Whether the cluster has a line between the sides.
     is_torn: bool,
+    /// Whether a link is cut without splitting the cluster.
+    has_cut_link: bool,
     /// The indexes that the step of a lesson names.
     named: Vec<u64>,
     pointers: Vec<Pointer>,
@@ -126,6 +128,7 @@ impl StillLogs {
             named.entries.iter().map(|(_, index)| *index).chain(subject::by_command(&named, player));
         StillLogs {
             is_torn,
+            has_cut_link: is_any_cut(player.world()) && sides(player.world()).is_empty(),
             logs: player.world().hosts().iter().map(|host| Log::of(host, sight.as_deref(), player)).collect(),
             sides: sides(player.world()),
             named: entries.chain(compared).chain(pointed).collect(),
@@ -226,6 +229,9 @@ impl StillLogs {
         };
         let entries =
             [false, true].into_iter().filter(|is_done| has(&|cell| cell.committed == Some(*is_done)));
+        let is_bare = |(cell, column): (&Option<Cell>, &Column)| cell.is_some() && !column.is_wide;
+        let has_bare_terms =
+            rows.iter().any(|row| !row.is_plain && row.cells.iter().zip(&columns).any(is_bare));
         let letters = rows
             .iter()
             .filter_map(|row| row.side)
@@ -235,6 +241,9 @@ impl StillLogs {
             <ul class="legend">
                 for is_done in entries {
                     <li>{ words::entry_symbol(is_done) }</li>
+                }
+                if has_bare_terms {
+                    <li>{ translated("A number in a cell is the entry's term.") }</li>
                 }
                 if has(&|cell| !cell.on_disk) {
                     <li><i class="swatch unsynced" />{ translated("not on disk") }</li>
@@ -249,6 +258,9 @@ impl StillLogs {
                 }
                 for status in signed {
                     <li><b>{ text::sign(status) }</b>{ translated(status.name()) }</li>
+                }
+                if !is_alone && steps[shown.clone()].iter().any(|step| step.has_cut_link) {
+                    <li><b class="cut-link">{ "×" }</b>{ translated("cut link") }</li>
                 }
                 if steps[shown].iter().any(|step| step.has_line(is_alone)) {
                     <li>{ zigzag(3) }{ translated("network split") }</li>

@@ -41,7 +41,7 @@ impl Page {
         // A host page prefetches nothing, but a visitor who has begun to play will soon tap a server.
         let is_playing = self.player.can_undo() && self.screen.plays_by_hand(&self.player);
         let card = is_playing.then_some(Need::Part(Part::Inside));
-        // Print can't wait for a download.
+        // Print can't wait for a download. For a lesson, the element starts this one when the page is idle.
         let print = self.player.is_figure().then_some(Need::Part(Part::Figure));
         let loading = &mut self.features.loading;
         let mut early: Vec<Need> = [soon, card, print].into_iter().flatten().collect();

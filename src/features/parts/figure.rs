@@ -10,6 +10,8 @@ mod captions;
 mod command;
 mod draft;
 mod editor;
+mod lesson_captions;
+mod messages;
 mod model;
 mod outputs;
 mod own_question;
@@ -18,11 +20,13 @@ mod questions;
 mod recording;
 mod script;
 mod sheet;
+mod step_names;
 mod view;
 
 use crate::features::prelude::*;
 use crate::features::shared::screen::Paper;
 use editor::Editor;
+use sheet::Fit;
 
 pub use command::Command;
 
@@ -33,8 +37,8 @@ pub struct State {
     editor: Option<Result<Editor, &'static str>>,
     outputs: outputs::Outputs,
     /// The diagram of messages, while that kind of picture is chosen. It takes a replay, so it is kept.
-    messages: Option<Html>,
-    /// All steps of the figure that the visitor reads, while the browser prints.
+    messages: Option<Rc<messages::Diagram>>,
+    /// All steps of the figure or the lesson that the visitor reads, while the browser prints.
     printed: Option<Html>,
     /// Whether the run plays on afterwards.
     was_playing: bool,
@@ -69,19 +73,28 @@ impl Feature for State {
             self.messages = self.outputs.messages(editor);
         }
         let printed = self.printed.take();
-        self.printed = screen.tools.printing.and_then(|paper| printed.or_else(|| for_print(player, paper)));
+        self.printed =
+            screen.tools.printing.and_then(|paper| printed.or_else(|| for_print(player, screen, paper)));
     }
 }
 
-/// All steps of the open figure. In homework, the later ones would give the answers away.
-fn for_print(player: &Player, paper: Paper) -> Option<Html> {
-    if !player.is_figure() || player.student().is_some() {
+/// All steps of the open figure or lesson. The site's own pages print the text of a lesson instead.
+fn for_print(player: &Player, screen: &Screen, paper: Paper) -> Option<Html> {
+    let is_embedded = paper == Paper::Frame || screen.location.site.is_none();
+    let has_steps = player.shows.steps && player.sentences().next().is_some() && player.practice().is_none();
+    if !screen.can_be_figure(player) || !(player.is_figure() || is_embedded && has_steps) {
         return None;
     }
-    let mut reader = Player::new(sim::Setup::default());
-    reader.begin(Experiment::new(player.run.scenario().clone()).ok()?);
+    // What the reader has done is not printed. The recording of one of our lessons leaves that out by itself.
+    let mut unchanged = Player::new(sim::Setup::default());
+    unchanged.begin(Experiment::new(player.run.scenario().clone()).ok()?);
+    let reader = if player.current_lesson().is_some() { player } else { &unchanged };
+    let fit = match paper {
+        Paper::Page => Fit::Cropped,
+        Paper::Frame => Fit::Frame,
+    };
     let sheet =
-        outputs::Outputs { paper, ..Default::default() }.sheet(&mut Editor::open(&reader, &[], false).ok()?);
+        outputs::Outputs { fit, ..Default::default() }.sheet(&mut Editor::open(reader, &[], false).ok()?);
     Some(html! { <div class="printed-steps"><h2>{ &sheet.title }</h2>{ sheet.draw() }</div> })
 }
 

@@ -82,14 +82,13 @@ pub enum Detail {
     Tools,
 }
 
-/// What the sheet of a figure is made for.
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+/// The room that a printed playground has for its steps.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Paper {
-    /// It has a fixed width, and grows downward.
-    #[default]
+    /// The element grows downward on its host page.
     Page,
-    /// It is wider than high.
-    Slide,
+    /// An iframe can't grow, so the steps shrink.
+    Frame,
 }
 
 /// The line of a session whose drawer is closed. Other scenes have no drawer, and lines of their own.
@@ -237,13 +236,15 @@ impl Screen {
             && !player.has_guests()
     }
 
-    /// Whether the run can become a figure. That would give away the answers of homework, and can't replay other servers than ours.
+    /// Whether the visitor can make a figure of the run.
     pub(crate) fn offers_figure(&self, player: &Player) -> bool {
+        self.can_be_figure(player) && self.allowed.allows("make-figure")
+    }
+
+    /// A figure would give away the answers of homework, and can't replay other servers than ours.
+    pub(crate) fn can_be_figure(&self, player: &Player) -> bool {
         let is_test = player.student().is_some() || self.tools.keeps_secret;
-        !is_test
-            && !player.has_guests()
-            && player.world().setup().trace.is_none()
-            && self.allowed.allows("make-figure")
+        !is_test && !player.has_guests() && player.world().setup().trace.is_none()
     }
 
     /// Whether a student has finished a lesson on a page that collects the codes, and opens the next lesson itself.

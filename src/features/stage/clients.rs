@@ -198,11 +198,10 @@ fn shown_status(client: ClientId, has_room: bool, inputs: StageInputs<'_>) -> (O
     }
     let is_own =
         |receipt: &&Receipt| figure_of(receipt.client) == client && receipt.client != World::START_PAGE;
+    // A figure's wire leads to where a request waits, so the words must be about that request.
+    let prefers_waiting = inputs.player.replays_taps() || inputs.is_figure_step;
     let latest = inputs.run.chronicle().receipts().filter(is_own).max_by_key(|receipt| {
-        (
-            inputs.player.replays_taps().then_some((receipt.fate == Fate::Waiting, receipt.changed)),
-            receipt.asked,
-        )
+        (prefers_waiting.then_some((receipt.fate == Fate::Waiting, receipt.changed)), receipt.asked)
     });
     if let Some(receipt) = latest.filter(|receipt| receipt.client != client) {
         let harm = Harm::of(receipt, inputs.run);

@@ -100,10 +100,10 @@ pub(super) fn layout(inputs: StageInputs<'_>) -> Layout {
 }
 
 /// The layout, and the panel of facts below the cluster with its area.
-fn layout_with_facts(inputs: StageInputs<'_>) -> (Layout, Option<(Rect, Html)>) {
+fn layout_with_facts(inputs: StageInputs<'_>) -> (Layout, Option<FactsPanel>) {
     let (width, height) = inputs.size.unwrap_or(UNMEASURED);
     let pixels = vector(width.into(), height.into());
-    let with_facts = fit_with_facts().and_then(|fit| fit(inputs, pixels));
+    let with_facts = facts_code().and_then(|code| (code.fit)(inputs, pixels));
     let (layout, facts) =
         with_facts.map_or_else(|| (fitted(inputs, pixels), None), |(layout, facts)| (layout, Some(facts)));
     let sides =
@@ -113,17 +113,35 @@ fn layout_with_facts(inputs: StageInputs<'_>) -> (Layout, Option<(Rect, Html)>) 
     (layout, facts)
 }
 
-type FitWithFacts = fn(StageInputs<'_>, Vector) -> Option<(Layout, (Rect, Html))>;
+/// The code for the panel of facts, which only a scenario needs.
+#[derive(Clone, Copy)]
+struct FactsCode {
+    fit: fn(StageInputs<'_>, Vector) -> Option<(Layout, FactsPanel)>,
+    draw: fn(StageInputs<'_>, Layout) -> Option<FactsPanel>,
+}
+
+/// The area of the panel, and the panel.
+type FactsPanel = (Rect, Html);
 
 player::linked! {
-    static WITH_FACTS: FitWithFacts = fitted_with_facts;
-    fn fit_with_facts();
+    static FACTS: FactsCode = FactsCode { fit: fitted_with_facts, draw: draw_facts };
+    fn facts_code();
     /// Lets the picture show the durations and options that a step names.
     pub(super) fn link_facts();
 }
 
+/// The panel at the bottom of a layout, if the step has facts.
+pub(super) fn facts_panel(inputs: StageInputs<'_>, layout: Layout) -> Option<FactsPanel> {
+    (facts_code()?.draw)(inputs, layout)
+}
+
+fn draw_facts(inputs: StageInputs<'_>, layout: Layout) -> Option<FactsPanel> {
+    let facts = focus::facts::of_step(inputs);
+    (!facts.is_empty()).then(|| (facts::area(&facts, layout), facts::draw(&facts, layout)))
+}
+
 /// None if the step has no facts, or if they would leave the cluster too little room.
-fn fitted_with_facts(inputs: StageInputs<'_>, pixels: Vector) -> Option<(Layout, (Rect, Html))> {
+fn fitted_with_facts(inputs: StageInputs<'_>, pixels: Vector) -> Option<(Layout, FactsPanel)> {
     const MIN_CLUSTER_PX: f64 = 70.0;
     let facts = focus::facts::of_step(inputs);
     if facts.is_empty() || inputs.inspector.is_some() {
@@ -134,14 +152,12 @@ fn fitted_with_facts(inputs: StageInputs<'_>, pixels: Vector) -> Option<(Layout,
     if pixels.y - panel_px < MIN_CLUSTER_PX {
         return None;
     }
-    let mut layout = fitted(inputs, pixels - vector(0.0, panel_px));
-    let extra = panel_px * layout.view.size.x / pixels.x;
-    layout.view.size.y += extra;
-    layout.view.center.y += extra / 2.0;
-    Some((layout, (facts::area(&facts, layout), facts::draw(&facts, layout))))
+    let layout = fitted(inputs, pixels - vector(0.0, panel_px)).with_room_below(panel_px / pixels.x);
+    Some((layout, draw_facts(inputs, layout)?))
 }
 
-fn fitted(inputs: StageInputs<'_>, pixels: Vector) -> Layout {
+/// What the picture needs room for.
+pub(super) fn needs(inputs: StageInputs<'_>) -> Needs {
     let player = inputs.player;
     let has_values = |host| !plain::stored(host, inputs).is_empty();
     let may_have_values = || match inputs.is_read() {
@@ -154,7 +170,11 @@ fn fitted(inputs: StageInputs<'_>, pixels: Vector) -> Layout {
         min_zoom: inputs.min_zoom,
         ..Needs::of(all_servers(inputs.run.world()))
     };
-    let needs = if inputs.has_clients { clients::with_clients(needs, inputs) } else { needs };
+    if inputs.has_clients { clients::with_clients(needs, inputs) } else { needs }
+}
+
+fn fitted(inputs: StageInputs<'_>, pixels: Vector) -> Layout {
+    let needs = needs(inputs);
     let Some(covered @ 1..) = inputs.inspector else { return needs.fit(pixels) };
     let keeps_clients =
         inputs.player.selected_flight().is_some_and(|(_, flight)| flight.packet.client().is_some());
@@ -171,6 +191,15 @@ fn covered(layout: Layout, inputs: StageInputs<'_>) -> Option<Rect> {
 /// The current background.
 pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
     let (layout, facts) = layout_with_facts(inputs);
+    background_in(layout, facts, inputs)
+}
+
+/// The background in a given layout.
+pub(super) fn background_in(
+    layout: Layout,
+    facts: Option<FactsPanel>,
+    inputs: StageInputs<'_>,
+) -> Rc<Background> {
     let focus = StageFocus::of(inputs);
     let sides = if inputs.alone.is_some() { Vec::new() } else { sides::groups(inputs.run.world()) };
     let (links, mut space) = (links::view(&sides, inputs), Space::new(layout));

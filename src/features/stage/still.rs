@@ -1,15 +1,16 @@
 //! The cluster in a figure: the stage without the visitor's tools, selection and routine messages.
 
 use player::Highlight;
-use player::servers::sides;
+use player::servers::{all_servers, sides};
 use scenario::Symbol;
 
-use super::geometry::figure_of;
+use super::geometry::{Layout, Needs, figure_of};
 use super::inputs::{Contents, Routine, StageInputs};
 use super::network::tears;
-use super::picture::{background, layout, picture, view};
+use super::picture::{background_in, facts_panel, needs, picture, view};
 use crate::features::prelude::*;
 use crate::features::shared::sight::Sight;
+use crate::ui::point::vector;
 
 /// Two such pictures fit across a page.
 const WIDTH: u32 = 356;
@@ -22,30 +23,120 @@ pub(crate) struct StillStep {
     pub(crate) has_clients: bool,
 }
 
-/// The cluster at this moment, its size in pixels, and whether it has the line of a split.
-pub(crate) fn still_cluster(player: &Player, step: Option<&StillStep>) -> (Html, (u32, u32), bool) {
-    let is_plain = !player.has_taught_terms();
-    let highlight = Highlight::NOTHING;
-    // A lesson's labels need more room.
-    let is_told = is_plain || player.lesson().is_some() || player.names().are_given();
-    let height = match (is_told, player.world().hosts().len()) {
+/// What any step of a figure needs room for. With that, each server has the same place in all of them.
+#[derive(Clone, Default)]
+pub(crate) struct StillPlaces {
+    needs: Option<Needs>,
+    height: u32,
+    /// The height of the largest panel of facts, in pixels.
+    panel: f64,
+    /// The sides of each different split.
+    splits: Vec<Vec<ServerSet>>,
+}
+
+impl StillPlaces {
+    /// Makes room for the player's picture.
+    pub(crate) fn include(&mut self, player: &Player, step: Option<&StillStep>) {
+        /// Between the panel and the cluster, in pixels.
+        const GAP: f64 = 6.0;
+        let highlight = Highlight::NOTHING;
+        let inputs = inputs(player, step, &highlight);
+        let own = needs(inputs);
+        self.needs = Some(self.needs.map_or(own, |others| joined(own, others)));
+        self.height = self.height.max(height(player));
+        let layout = own.fit(vector(WIDTH.into(), self.height.into()));
+        if let Some((area, _)) = facts_panel(inputs, layout) {
+            self.panel = self.panel.max(area.size.y * f64::from(WIDTH) / layout.view.size.x + GAP);
+        }
+        self.include_split(player.world());
+    }
+
+    /// Lets the servers of each side sit together, if earlier splits allow that.
+    pub(crate) fn include_split(&mut self, world: &World) {
+        let sides = sides(world);
+        if !sides.is_empty() && !self.splits.contains(&sides) {
+            self.splits.push(sides);
+        }
+    }
+
+    fn layout(&self, inputs: StageInputs<'_>) -> Layout {
+        let own = needs(inputs);
+        let shared = self.needs.unwrap_or(own);
+        let pixels = vector(WIDTH.into(), f64::from(self.height) - self.panel);
+        let servers = shared.servers.union(own.servers);
+        let fitted = Needs { servers, clients: own.clients, ..shared }.fit(pixels);
+        let mut layout = fitted.with_room_below(self.panel / pixels.x).grouped_by(&self.groups(servers));
+        // New servers have the highest numbers, so the others keep their seats.
+        layout.servers = own.servers;
+        layout
+    }
+
+    /// The servers in groups, in an order around the ring in which a line can show each split, or at least the first two.
+    fn groups(&self, servers: ServerSet) -> Vec<ServerSet> {
+        let is_together = |side: &ServerSet| {
+            let inside: Vec<bool> = servers.iter().map(|server| side.contains(server)).collect();
+            inside.windows(2).filter(|pair| pair[0] != pair[1]).count() <= 2
+        };
+        if self.splits.iter().flatten().all(is_together) {
+            return Vec::new();
+        }
+        let mut groups = vec![servers];
+        for sides in &self.splits {
+            let mut finer = Vec::new();
+            for (index, group) in groups.iter().enumerate() {
+                let mut parts: Vec<ServerSet> = sides.iter().map(|side| side.intersection(*group)).collect();
+                parts.push(sides.iter().fold(*group, |rest, side| rest.difference(*side)));
+                // So the last part of one group is on the same side as the first part of the next.
+                if index % 2 == 1 {
+                    parts.reverse();
+                }
+                finer.extend(parts.into_iter().filter(|part| !part.is_empty()));
+            }
+            groups = finer;
+        }
+        groups
+    }
+}
+
+fn joined(one: Needs, other: Needs) -> Needs {
+    Needs {
+        servers: one.servers.union(other.servers),
+        has_column: one.has_column || other.has_column,
+        keeps_clients: one.keeps_clients || other.keeps_clients,
+        is_lesson: one.is_lesson || other.is_lesson,
+        has_labels: one.has_labels || other.has_labels,
+        ..one
+    }
+}
+
+/// Whether the picture has the labels of a lesson, which need more room.
+fn is_told(player: &Player) -> bool {
+    !player.has_taught_terms() || player.lesson().is_some() || player.names().are_given()
+}
+
+fn height(player: &Player) -> u32 {
+    match (is_told(player), all_servers(player.world()).len()) {
         (false, ..=3) => 215,
         (false, ..=5) => 250,
-        (true, ..=3) if !is_plain => 250,
+        (true, ..=3) if player.has_taught_terms() => 250,
         _ => 310,
-    };
-    let size = (WIDTH, height);
+    }
+}
+
+fn inputs<'a>(player: &'a Player, step: Option<&'a StillStep>, highlight: &'a Highlight) -> StageInputs<'a> {
+    let is_plain = !player.has_taught_terms();
+    let is_told = is_told(player);
     let has_clients = is_told || step.is_none_or(|step| step.has_clients);
     let has_one_client =
         player.world().clients().iter().all(|client| figure_of(client.id()) == World::VISITOR);
     let usual = StageInputs::at(player);
-    let inputs = StageInputs {
+    StageInputs {
         sight: step.and_then(|step| step.sight.as_deref()),
         is_figure_step: step.is_some() || usual.is_figure_step,
         step_before: step.map(|step| step.since),
         sends_taps: has_clients && has_one_client && !is_told && (player.is_free() || player.replays_taps()),
         selection: None,
-        highlight: &highlight,
+        highlight,
         visitor: None,
         is_plain,
         contents: if is_plain { Contents::Cells } else { Contents::Term },
@@ -54,10 +145,22 @@ pub(crate) fn still_cluster(player: &Player, step: Option<&StillStep>) -> (Html,
         labels_sides: is_told && !is_plain,
         has_timers: player.shows(Symbol::Timers),
         has_delays: player.shows(Symbol::Delays),
-        size: Some(size),
         min_zoom: 1.0,
         ..usual
-    };
-    let view = view(background(inputs), inputs).without_noise(is_told);
-    (picture(&(view, false, Callback::noop())), size, tears::separate(&sides(player.world()), layout(inputs)))
+    }
+}
+
+/// The cluster at this moment, its size in pixels, and whether it has the line of a split.
+pub(crate) fn still_cluster(
+    player: &Player,
+    step: Option<&StillStep>,
+    places: &StillPlaces,
+) -> (Html, (u32, u32), bool) {
+    let highlight = Highlight::NOTHING;
+    let size = (WIDTH, places.height);
+    let inputs = StageInputs { size: Some(size), ..inputs(player, step, &highlight) };
+    let layout = places.layout(inputs);
+    let background = background_in(layout, facts_panel(inputs, layout), inputs);
+    let view = view(background, inputs).without_noise(is_told(player));
+    (picture(&(view, false, Callback::noop())), size, tears::separate(&sides(player.world()), layout))
 }

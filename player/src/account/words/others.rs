@@ -41,7 +41,12 @@ impl Speaker<'_> {
             (_, Some(stored)) => tr!("{follower} stored {}.", range(stored)),
             (_, None) => String::new(),
         };
-        let detail = joined([refused, snapshot.unwrap_or_default(), entries]);
+        let snapshot = snapshot.unwrap_or_default();
+        // A caption may have room for only one of these, and deleted entries matter most.
+        let detail = match repair.deleted {
+            Some(_) => joined([entries, refused, snapshot]),
+            None => joined([refused, snapshot, entries]),
+        };
         match self.episode.start == self.episode.latest() {
             true => Words::new(tr!("{follower} caught up with the leader {leader}."), detail),
             false => Words::new(

@@ -156,11 +156,13 @@ pub(super) const MAX_SENTENCES: usize = 3;
 /// A caption with what has happened since the step before, and with the most important texts about its picture. It leaves out what the
 /// `previous` caption has said.
 pub(super) fn caption(happened: &[String], picture: &[String], previous: &str) -> String {
-    let is_new = |sentence: &String| sentences_in(previous).all(|earlier| earlier != *sentence);
-    let mut own: Vec<String> = picture.iter().flat_map(|text| sentences_in(text)).filter(is_new).collect();
+    let is_new = |sentence: &&str| !sentences_in(previous).contains(sentence);
+    let mut own: Vec<String> =
+        picture.iter().flat_map(|text| sentences_in(text)).filter(is_new).map(str::to_owned).collect();
     own.truncate(MAX_SENTENCES - usize::from(!happened.is_empty()));
     let room = MAX_SENTENCES - own.len();
-    let mut context: Vec<String> = happened.iter().flat_map(|text| sentences_in(text)).collect();
+    let mut context: Vec<String> =
+        happened.iter().flat_map(|text| sentences_in(text)).map(str::to_owned).collect();
     if context.len() > room {
         let rest = context.split_off(room - 1);
         context.push(in_one_sentence(&rest));
@@ -172,9 +174,21 @@ pub(super) fn caption(happened: &[String], picture: &[String], previous: &str) -
 }
 
 /// The sentences of a text in any of our languages.
-pub(super) fn sentences_in(text: &str) -> impl Iterator<Item = String> {
-    let parts = text.split_inclusive(". ").flat_map(|part| part.split_inclusive('。'));
-    parts.map(|sentence| sentence.trim().to_owned()).filter(|sentence| !sentence.is_empty())
+pub(super) fn sentences_in(text: &str) -> Vec<&str> {
+    let mut sentences = Vec::new();
+    let mut start = 0;
+    for (index, sign) in text.char_indices() {
+        let end = index + sign.len_utf8();
+        let rest = &text[end..];
+        let is_before_space = matches!(sign, '.' | '?' | '!') && rest.starts_with(' ');
+        if is_before_space || matches!(sign, '。' | '？' | '！') && !rest.starts_with('”') {
+            sentences.push(text[start..end].trim());
+            start = end;
+        }
+    }
+    sentences.push(text[start..].trim());
+    sentences.retain(|sentence| !sentence.is_empty());
+    sentences
 }
 
 /// Several short sentences as one, with semicolons. Of many, only the latest are kept.

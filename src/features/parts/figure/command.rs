@@ -7,12 +7,11 @@ use player::account::words::caption::{about_cursor, rules_off};
 use super::editor::Editor;
 use super::model::Step;
 use super::outputs::{Chosen, Outputs};
-use super::pictures::{Show, Still, letter};
-use super::sheet::{self, Sheet};
+use super::pictures::{Show, Still};
+use super::sheet::{self, Fit, Sheet};
 use super::{State, captions, script};
 use crate::effect::PictureFormat;
 use crate::features::prelude::*;
-use crate::features::shared::screen::Paper;
 use crate::features::{embed, sessions, share};
 use crate::platform::figures;
 
@@ -64,8 +63,8 @@ commands! {
         AddAt(usize);
         /// Choose what the pictures show.
         Show(Show);
-        /// Make the sheet fit a page or a slide.
-        Fit(Paper);
+        /// Choose pages, slides or one picture.
+        Fit(Fit);
         /// Choose the steps to save.
         Choose(Chosen);
         /// Leave the questions out of the pictures, or put them in.
@@ -134,7 +133,7 @@ impl CommandHandler<State> for Command {
                 screen.then(sessions::Command::OpenText(SessionSource::Reload, Ok(session)));
             }
             Command::Show(show) => state.outputs.show = Some(show),
-            Command::Fit(paper) => state.outputs.paper = paper,
+            Command::Fit(fit) => state.outputs.fit = fit,
             Command::Choose(chosen) => state.outputs.chosen = chosen,
             Command::ToggleQuestions => state.outputs.hides_questions ^= true,
             Command::SaveMoment(format) => screen.effects.push(sheet_of_moment(player).save(format)),
@@ -176,9 +175,10 @@ impl Command {
             Command::Embed => screen.then(embed::Command::OpenFigure(editor.scenario().to_string())),
             Command::SaveFile => screen.then(embed::Command::SaveFigure(editor.scenario().to_string())),
             Command::Save(format) => screen.effects.push(outputs.sheet(editor).save(format)),
-            Command::SaveAnimation => screen
-                .effects
-                .push(Sheet { is_animated: true, ..outputs.sheet(editor) }.save(PictureFormat::Svg)),
+            Command::SaveAnimation => screen.effects.push(
+                Sheet { is_animated: true, fit: Fit::Cropped, ..outputs.sheet(editor) }
+                    .save(PictureFormat::Svg),
+            ),
             edit => {
                 edit.edit(editor, player, screen);
                 keep(editor, player, screen);
@@ -231,7 +231,7 @@ impl Command {
         if let Some(index) = lost {
             player.inform(&tr!(
                 "Step ({}) no longer asks its question, because no next step answers it",
-                letter(index)
+                editor.names.of(index)
             ));
         }
     }
@@ -297,5 +297,5 @@ fn sheet_of_moment(player: &Player) -> Sheet {
     }
     let title =
         player.run.scenario().title.as_ref().map_or_else(String::new, |title| lesson_line(title.as_str()));
-    Sheet::new(title, vec![sheet::Step { still: Still::of(player, None), caption, question }])
+    Sheet::new(title, vec![sheet::Step { still: Still::alone(player), caption, question }])
 }

@@ -2,9 +2,10 @@
 
 use super::draft::Draft;
 use super::model::{Facts, Figure, Step};
-use super::pictures::{Still, letter};
+use super::pictures::Still;
 use super::recording::{Outcome, Recording};
 use super::script;
+use super::step_names::StepNames;
 use crate::features::prelude::*;
 
 /// One for each letter.
@@ -25,6 +26,7 @@ pub(super) struct Editor {
     /// The step whose question the author has chosen last.
     pub(super) asking: Option<usize>,
     pub(super) draft: Draft,
+    pub(super) names: StepNames,
 }
 
 impl Editor {
@@ -48,15 +50,27 @@ impl Editor {
                 .max()
                 .unwrap_or(recording.opening);
             let room = (MAX_PROPOSED - 1).min(MAX_STEPS.saturating_sub(figure.steps.len()));
-            let frozen = has_frozen.then(|| recording.changes[cursor].moment);
+            // An author who pauses in the calm after the story doesn't mean its last reply.
+            let change = recording.changes[cursor].moment;
+            let is_after_story = cursor + 1 == recording.changes.len() && change < player.run.moment();
+            let frozen = (has_frozen && !is_after_story).then_some(change);
             let last_change = recording.last_visible_change;
             let proposed = recording.whole().0.steps_after(known, frozen, last_change, room);
             draft.proposed = recording.changes.last().map(|last| last.moment);
             figure.steps.extend(proposed.into_iter().map(Step::at));
         }
 
-        let mut editor =
-            Editor { recording, figure, facts: Vec::new(), cursor, preview: None, asking: None, draft };
+        let names = StepNames::for_scenario(&recording.source);
+        let mut editor = Editor {
+            recording,
+            figure,
+            facts: Vec::new(),
+            cursor,
+            preview: None,
+            asking: None,
+            draft,
+            names,
+        };
         editor.refresh();
         Ok(editor)
     }
@@ -82,11 +96,16 @@ impl Editor {
                 index,
                 tr!(
                     "The question of step ({}) isn't finished. {}, or choose “No question”",
-                    letter(index),
+                    self.names.of(index),
                     translated(lack)
                 ),
             ))
         })
+    }
+
+    /// The English sentence of the scenario that a step comes from.
+    pub(super) fn written(&self, step: &Step) -> Option<&scenario::Text> {
+        self.recording.stops.get(step.stop?)?.line.statement.prose()
     }
 
     pub(super) fn stills(&self) -> Vec<Still> {

@@ -144,6 +144,7 @@ impl Facts {
         let of_lesson = step.stop.and_then(|stop| recording.stops.get(stop)?.still.clone());
         let has_clients = recording.has_clients();
 
+        let places = recording.places.clone();
         let player = recording.at(moment);
         let world = player.world().clone();
         let decider = decision.as_ref().map(|decision| decision.server);
@@ -155,7 +156,7 @@ impl Facts {
         Facts {
             still: match of_lesson {
                 Some(still) if sight.is_none() => still,
-                _ => Still::of(player, Some(StillStep { since, sight, has_clients })),
+                _ => Still::of(player, Some(StillStep { since, sight, has_clients }), &places),
             },
             caption,
             decider,

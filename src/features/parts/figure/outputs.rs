@@ -3,15 +3,15 @@
 use std::ops::Range;
 
 use super::editor::Editor;
-use super::pictures::{self, Show, letter};
-use super::sheet::{self, Sheet, question_lines};
+use super::lesson_captions::{self, Drawn};
+use super::messages::{Diagram, DiagramStep};
+use super::model::{Facts, Step};
+use super::pictures::{self, Show};
+use super::sheet::{self, Fit, Sheet, question_lines};
 use crate::features::prelude::*;
-use crate::features::shared::screen::Paper;
-use crate::features::still_messages;
 
 /// The steps to save.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-
 pub enum Chosen {
     #[default]
     All,
@@ -27,7 +27,7 @@ pub enum Chosen {
 pub(super) struct Outputs {
     /// `None` leaves it to the run.
     pub(super) show: Option<Show>,
-    pub(super) paper: Paper,
+    pub(super) fit: Fit,
     pub(super) chosen: Chosen,
     pub(super) hides_questions: bool,
 }
@@ -54,22 +54,47 @@ impl Outputs {
     }
 
     /// The diagram of the messages between the chosen steps, if the author wants one.
-    pub(super) fn messages(self, editor: &mut Editor) -> Option<Html> {
+    pub(super) fn messages(self, editor: &mut Editor) -> Option<Rc<Diagram>> {
         if self.show != Some(Show::Messages) {
             return None;
         }
-        let steps: Vec<_> = self
-            .shown(editor)
-            .map(|index| (editor.figure.steps[index].moment, format!("({})", letter(index))))
-            .collect();
-        let beats: Vec<Moment> = editor.recording.changes.iter().map(|change| change.moment).collect();
-        Some(still_messages(editor.recording.at(steps[0].0), &steps, &beats, self.paper))
+        let step = |step: &Step| DiagramStep {
+            moment: step.moment,
+            needs_heartbeats: editor.written(step).is_some_and(|text| text.as_str().contains("heartbeat")),
+        };
+        let steps: Vec<DiagramStep> = editor.figure.steps[self.shown(editor)].iter().map(step).collect();
+        Some(Rc::new(Diagram::new(editor.recording.at(steps[0].moment), &steps)))
+    }
+
+    /// The sentences of a caption from one of our lessons that point at something which the chosen pictures lack.
+    pub(super) fn not_drawn(self, step: &Step, facts: &Facts, editor: &Editor) -> Vec<String> {
+        let Some(text) = editor.written(step).filter(|_| editor.recording.lesson.is_some()) else {
+            return Vec::new();
+        };
+        let show = self.show(editor);
+        let cluster = matches!(show, Show::ClusterAndLogs | Show::Cluster);
+        let drawn = Drawn { cluster, logs: pictures::has_logs(&editor.stills(), show) };
+        let mut sentences = lesson_captions::not_drawn(text, drawn);
+        sentences.retain(|sentence| step.caption(facts).contains(sentence));
+        sentences
+    }
+
+    /// The caption without those sentences. If none is left, the run says what happens.
+    fn caption(self, step: &Step, facts: &Facts, editor: &Editor) -> String {
+        let mut caption = step.caption(facts).to_owned();
+        for sentence in self.not_drawn(step, facts, editor) {
+            caption = caption.replace(&(sentence.clone() + language::gap()), "").replace(&sentence, "");
+            if caption.trim().is_empty() {
+                return facts.caption.clone();
+            }
+        }
+        caption
     }
 
     pub(super) fn sheet(self, editor: &mut Editor) -> Sheet {
         let steps = editor.steps().map(|(step, facts)| sheet::Step {
             still: facts.still.clone(),
-            caption: step.caption(facts).to_owned(),
+            caption: self.caption(step, facts, editor),
             question: match step.question(facts) {
                 Some(question) if !self.hides_questions => question_lines(&question),
                 _ => Vec::new(),
@@ -79,7 +104,8 @@ impl Outputs {
         Sheet {
             shown: self.shown(editor),
             show: self.show(editor),
-            paper: self.paper,
+            fit: self.fit,
+            names: editor.names,
             messages: self.messages(editor),
             ..whole
         }

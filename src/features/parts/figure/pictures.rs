@@ -4,7 +4,7 @@
 use std::ops::Range;
 
 use crate::features::prelude::*;
-use crate::features::{StillLogs, StillStep, still_cluster};
+use crate::features::{StillLogs, StillPlaces, StillStep, still_cluster};
 use crate::ui::style;
 
 /// The cluster and its logs at one moment.
@@ -40,9 +40,16 @@ impl Still {
         &self.0.roles
     }
 
+    /// The player's moment, as the only picture of its figure.
+    pub(super) fn alone(player: &Player) -> Still {
+        let mut places = StillPlaces::default();
+        places.include(player, None);
+        Still::of(player, None, &places)
+    }
+
     /// Without a `step`, it has the marks that the player shows.
-    pub(super) fn of(player: &Player, step: Option<StillStep>) -> Still {
-        let (cluster, size, is_torn) = still_cluster(player, step.as_ref());
+    pub(super) fn of(player: &Player, step: Option<StillStep>, places: &StillPlaces) -> Still {
+        let (cluster, size, is_torn) = still_cluster(player, step.as_ref(), places);
         Still(Rc::new(Captured {
             cluster,
             size,
@@ -65,7 +72,9 @@ pub(super) fn draw(stills: &[Still], show: Show) -> Vec<Html> {
             <div class={classes!("still-picture", is_alone.then_some("only-logs"))} ~style={style(sizes.clone())} role="img" aria-label={label}>
                 <div inert=true>
                     { (!is_alone).then(|| still.cluster.clone()) }
-                    { has_logs.then_some(table) }
+                    if has_logs {
+                        <div class="still-logs">{ table }</div>
+                    }
                 </div>
             </div>
         }
@@ -94,11 +103,4 @@ pub(super) fn are_logs_idle(stills: &[Still]) -> bool {
 
 fn logs(stills: &[Still]) -> Vec<&StillLogs> {
     stills.iter().map(|still| &still.0.logs).collect()
-}
-
-/// The name of a step: *a* to *z*, then *aa*.
-pub(super) fn letter(index: usize) -> String {
-    let mut name = (index / 26).checked_sub(1).map(letter).unwrap_or_default();
-    name.push(char::from(b'a' + (index % 26) as u8));
-    name
 }

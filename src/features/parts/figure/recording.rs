@@ -13,6 +13,7 @@ use sim::{Action, ServerAction, Status, TimedAction};
 use super::captions::Told;
 use super::pictures::Still;
 use crate::features::prelude::*;
+use crate::features::{StillPlaces, StillStep};
 
 /// A figure replays its run from the start, so its readers would wait for seconds.
 const MAX_EVENTS: u64 = 300_000;
@@ -52,6 +53,8 @@ pub(super) struct Recording {
     pub(super) rules_off: Vec<String>,
     /// When the first of them was switched off.
     pub(super) flawed_since: Option<Moment>,
+    /// The places of the servers in all pictures.
+    pub(super) places: StillPlaces,
     /// The digest at each moment that was asked for.
     digests: Vec<(Moment, u64)>,
 }
@@ -102,7 +105,16 @@ impl Recording {
             reader.begin(player.run.clone());
         }
         let author = player;
-        let stops = play_scenario(&mut reader)?;
+        let mut places = StillPlaces::default();
+        let is_lesson = reader.lesson().is_some();
+        if is_lesson {
+            play_scenario(&mut reader, &mut |reader| {
+                places.include(reader, None);
+                None
+            })?;
+        }
+        let stops =
+            play_scenario(&mut reader, &mut |reader| is_lesson.then(|| Still::of(reader, None, &places)))?;
         let questions = reader.run.director().questions().collect();
         let (source_end, mut run) = (reader.run.moment(), reader.run);
         let actions = run.history().actions(run.branch().id()).map_err(|_| TOO_LONG)?;
@@ -135,6 +147,7 @@ impl Recording {
             opening,
             rules_off: Vec::new(),
             flawed_since: None,
+            places,
             digests: Vec::new(),
         };
         recording.note_change(false);
@@ -142,6 +155,9 @@ impl Recording {
         actions.into_iter().for_each(|timed| recording.repeat(timed));
         recording.play_to(run.moment());
         recording.opening = recording.find_opening();
+        if !is_lesson {
+            recording.find_places();
+        }
         recording.outcomes = recording.find_outcomes();
         if lesson.is_none() && author.run.moment() <= run.moment() {
             recording.note_pause(author.run.moment());
@@ -215,6 +231,13 @@ impl Recording {
         &self.deeds[index(from)..index(until)]
     }
 
+    /// No server or client ever leaves the picture, so the last one needs the most room.
+    fn find_places(&mut self) {
+        let step = StillStep { since: self.end, sight: None, has_clients: self.has_clients() };
+        self.at(self.end);
+        self.places.include(&self.player, Some(&step));
+    }
+
     fn find_outcomes(&mut self) -> Vec<Outcome> {
         let opening = self.opening;
         let (account, run) = self.whole();
@@ -253,6 +276,9 @@ impl Recording {
         // It was possible in the same run.
         let _ = run.act(timed.action.clone());
         self.deeds.push(Deed { told: Told::of(&timed, run), timed });
+        if self.lesson.is_none() {
+            self.places.include_split(self.player.world());
+        }
         self.note_change(true);
         self.last_visible_change = self.player.run.moment();
         self.note_flaws();
@@ -321,8 +347,11 @@ pub(super) fn names(scenario: &Scenario) -> Vec<Statement> {
     scenario.names().map(|(subject, name)| Statement::Name(subject, name.clone())).collect()
 }
 
-/// Plays a run from its start to the end of its scenario.
-fn play_scenario(reader: &mut Player) -> Result<Vec<Stop>, &'static str> {
+/// Plays a run from its start to the end of its scenario. `capture` is called at each stop.
+fn play_scenario(
+    reader: &mut Player,
+    capture: &mut dyn FnMut(&Player) -> Option<Still>,
+) -> Result<Vec<Stop>, &'static str> {
     let mut stops: Vec<Stop> = Vec::new();
     reader.run.seek(reader.run.history().begins_at());
     loop {
@@ -339,11 +368,10 @@ fn play_scenario(reader: &mut Player) -> Result<Vec<Stop>, &'static str> {
         }
         for line in lines.into_iter().rev() {
             reader.select_stop(stops.len());
-            let still = reader.lesson().map(|_| Still::of(reader, None));
             stops.push(Stop {
                 moment,
                 line,
-                still,
+                still: capture(reader),
                 is_as_known: reader.lesson().is_none() && reader.you().is_some(),
             });
         }

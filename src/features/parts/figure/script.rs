@@ -3,10 +3,11 @@
 use experiment::{Landmark, Session, SessionError};
 use scenario::{Claim, Condition, Fact, QuizLine, Scenario, Statement, Text};
 
+use super::lesson_captions;
 use super::model::{Facts, Figure, Step};
 use super::own_question::{OWN, OwnQuestion};
-use super::pictures::letter;
 use super::recording::{Recording, Stop, names};
+use super::step_names::letter;
 use crate::features::prelude::*;
 use crate::features::shared::screen::WITHOUT_TOOLS;
 
@@ -58,8 +59,11 @@ pub(super) fn write(figure: &Figure, facts: &[Facts], recording: &mut Recording)
 /// The steps of the scenario that was played. A lesson keeps only its ready questions, because the run decides all its answers.
 pub(super) fn read(recording: &mut Recording) -> Figure {
     let Recording { source, stops, questions, .. } = &*recording;
-    let mut figure =
-        Figure { title: source.title.as_ref().map(|title| lesson_line(title.as_str())), ..Figure::default() };
+    let title = |title: &Text| match recording.lesson {
+        Some(_) => lesson_captions::title(title),
+        None => lesson_line(title.as_str()),
+    };
+    let mut figure = Figure { title: source.title.as_ref().map(title), ..Figure::default() };
     let mut asked = Vec::new();
     for (index, Stop { moment, line, is_as_known, .. }) in stops.iter().enumerate() {
         let question = questions
@@ -86,12 +90,17 @@ pub(super) fn read(recording: &mut Recording) -> Figure {
         };
         let words = |text: Text| {
             if text.as_str() == blank(figure.steps.len()) {
-                return String::new();
+                return Some(String::new());
             }
-            question_before(index, &text, recording).unwrap_or_default() + &lesson_line(text.as_str())
+            if recording.lesson.is_none() {
+                return Some(lesson_line(text.as_str()));
+            }
+            let caption = lesson_captions::caption(&text, line.number, source);
+            (!caption.is_empty())
+                .then(|| question_before(index, &text, recording).unwrap_or_default() + &caption)
         };
         figure.steps.push(Step {
-            caption: text.map(words),
+            caption: text.and_then(words),
             stop: Some(index),
             is_as_known: *is_as_known,
             ..Step::at(*moment)

@@ -1,19 +1,34 @@
-//! The steps of a figure on one sheet, for a file or for print.
+//! The steps of a figure on one sheet, for a file or for print. `www/picture/pages.js` cuts a sheet into pages or slides.
 
 use std::ops::Range;
 
+use super::messages::Diagram;
 use super::own_question::answer_letter;
-use super::pictures::{self, Show, Still, letter};
+use super::pictures::{self, Show, Still};
 use super::questions::Question;
+use super::step_names::StepNames;
 use crate::effect::PictureFormat;
 use crate::features::prelude::*;
-use crate::features::shared::screen::Paper;
 use crate::platform::picture::save_offprint;
 use crate::ui::style;
 
 /// How long the animation shows a step: for its picture, and for each word.
 const PICTURE_MS: usize = 2_000;
 const WORD_MS: usize = 250;
+
+/// What a sheet must fit.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum Fit {
+    /// Pages that print on A4 and on Letter.
+    #[default]
+    Pages,
+    /// Slides of 16:9.
+    Slides,
+    /// One picture that is as high as its steps need.
+    Cropped,
+    /// A printed iframe, which is wider than high.
+    Frame,
+}
 
 /// A picture with its caption, which is plain text.
 pub(super) struct Step {
@@ -30,9 +45,10 @@ pub(super) struct Sheet {
     pub(super) steps: Vec<Step>,
     pub(super) shown: Range<usize>,
     pub(super) show: Show,
-    pub(super) paper: Paper,
+    pub(super) fit: Fit,
+    pub(super) names: StepNames,
     /// The diagram that takes the place of the pictures.
-    pub(super) messages: Option<Html>,
+    pub(super) messages: Option<Rc<Diagram>>,
     /// Whether it shows the steps in turn.
     pub(super) is_animated: bool,
 }
@@ -48,14 +64,15 @@ pub(super) fn lettered(answers: impl Iterator<Item = String>) -> impl Iterator<I
 }
 
 impl Sheet {
-    /// All steps, with the cluster and the logs, for a page.
+    /// All steps, with the cluster and the logs, in one picture.
     pub(super) fn new(title: String, steps: Vec<Step>) -> Sheet {
         Sheet {
             title,
             shown: 0..steps.len(),
             steps,
             show: Show::ClusterAndLogs,
-            paper: Paper::Page,
+            fit: Fit::Cropped,
+            names: StepNames::default(),
             messages: None,
             is_animated: false,
         }
@@ -76,16 +93,42 @@ impl Sheet {
     }
 
     pub(super) fn draw(&self) -> Html {
-        let paper = if self.paper == Paper::Page { "for-page" } else { "for-slide" };
-        let title = self.name().to_owned();
-        if let Some(diagram) = self.messages.clone() {
-            return html! {
-                <div class={classes!("still-sheet", "of-messages", paper)} {title}>
-                    { diagram }
-                    <div class="captions">{ for self.shown.clone().map(|index| html! { <figure>{ self.caption(index) }</figure> }) }</div>
-                </div>
-            };
+        let (class, paper) = match self.fit {
+            Fit::Pages => ("for-page", Some("page")),
+            Fit::Slides => ("for-slide", Some("slide")),
+            Fit::Cropped => ("for-page", None),
+            Fit::Frame => ("for-frame", None),
+        };
+        let (kind, content) = match &self.messages {
+            Some(diagram) => (classes!("of-messages"), self.with_diagram(diagram)),
+            None => self.with_pictures(),
+        };
+        let across = (self.fit == Fit::Frame).then(|| across_a_frame(self.shown.len()));
+        html! {
+            <div class={classes!("still-sheet", class, kind)} data-paper={paper} title={self.name().to_owned()}
+                ~style={style(format!("--across:{}", across.unwrap_or(1)))}>
+                if paper.is_some() {
+                    <h2>{ &self.title }</h2>
+                }
+                { content }
+            </div>
         }
+    }
+
+    fn with_diagram(&self, diagram: &Diagram) -> Html {
+        let caption = |step: usize, is_first_piece: bool| {
+            let index = self.shown.start + step;
+            if is_first_piece {
+                self.caption(index)
+            } else {
+                html! { <figcaption><b>{ tr!("({}) continued", self.names.of(index)) }</b></figcaption> }
+            }
+        };
+        html! { <>{ diagram.draw(&caption) }{ diagram.key() }</> }
+    }
+
+    /// The classes that say how the steps are arranged, and the steps with their key.
+    fn with_pictures(&self) -> (Classes, Html) {
         let stills: Vec<Still> = self.steps.iter().map(|step| step.still.clone()).collect();
         let pictures = pictures::draw(&stills, self.show);
         let has_logs = pictures::has_logs(&stills, self.show);
@@ -98,20 +141,13 @@ impl Sheet {
             html! { <figure data-duration={duration}>{ pictures[index].clone() }{ self.caption(index) }</figure> }
         };
         let is_one_at_a_time = is_animated || count == 1;
-        let across =
-            if is_one_at_a_time { 1 } else { across_a_slide(count, has_logs && self.show != Show::Logs) };
-        let class = classes!(
-            "still-sheet",
-            paper,
+        let kind = classes!(
             is_one_at_a_time.then_some("one-step"),
+            (is_one_at_a_time || self.fit == Fit::Slides).then_some("beside"),
             (!has_logs).then_some("no-logs")
         );
-        html! {
-            <div {class} ~style={style(format!("--across:{across}"))} {title}>
-                { for self.shown.clone().map(figure) }
-                { pictures::key(&stills, self.shown.clone(), self.show) }
-            </div>
-        }
+        let key = pictures::key(&stills, self.shown.clone(), self.show);
+        (kind, html! { <>{ for self.shown.clone().map(figure) }{ key }</> })
     }
 
     fn caption(&self, index: usize) -> Html {
@@ -119,7 +155,7 @@ impl Sheet {
         html! {
             <figcaption>
                 if self.shown.len() > 1 {
-                    <b>{ format!("({}) ", letter(index)) }</b>
+                    <b>{ format!("({}) ", self.names.of(index)) }</b>
                 }
                 { caption.trim() }
                 for line in question {
@@ -138,21 +174,26 @@ impl Sheet {
         };
         let steps = match self.shown.len() {
             count if count == self.steps.len() => String::new(),
-            1 => format!("-{}", letter(self.shown.start)),
-            _ => format!("-{}-{}", letter(self.shown.start), letter(self.shown.end - 1)),
+            1 => format!("-{}", self.names.of(self.shown.start)),
+            _ => format!("-{}-{}", self.names.of(self.shown.start), self.names.of(self.shown.end - 1)),
         };
-        [text::file_stem(self.name()).as_str(), kind, &steps, if self.is_animated { "-animated" } else { "" }]
-            .concat()
+        let form = match self.fit {
+            Fit::Pages => "-pages",
+            Fit::Slides => "-slides",
+            Fit::Cropped if self.is_animated => "-animated",
+            Fit::Cropped | Fit::Frame => "",
+        };
+        [text::file_stem(self.name()).as_str(), kind, &steps, form].concat()
     }
 }
 
-/// How many steps in a row are the largest on a slide of 16:9. A page leaves that to its style sheet.
-fn across_a_slide(count: usize, has_both: bool) -> usize {
+/// How many steps in a row are the largest in a frame of 16:9.
+fn across_a_frame(count: usize) -> usize {
     const STEP_WIDTH: usize = 380;
-    let step_height = if has_both { 500 } else { 350 };
-    let slide_width =
-        |across: &usize| (across * STEP_WIDTH).max(count.div_ceil(*across) * step_height * 16 / 9);
-    (1..=count).min_by_key(slide_width).unwrap_or(1)
+    const STEP_HEIGHT: usize = 500;
+    let frame_width =
+        |across: &usize| (across * STEP_WIDTH).max(count.div_ceil(*across) * STEP_HEIGHT * 16 / 9);
+    (1..=count).min_by_key(frame_width).unwrap_or(1)
 }
 
 #[cfg(test)]

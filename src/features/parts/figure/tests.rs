@@ -1,6 +1,7 @@
 //! A figure shows its author's run, and nothing that they have written is lost.
 
 mod asking;
+mod of_lessons;
 mod points;
 
 use player::SessionSource;
@@ -58,7 +59,7 @@ fn ask(step: usize, key: &str) -> Do {
 }
 
 /// The editor of a scenario.
-fn figure_of(text: &str) -> Page {
+pub(super) fn figure_of(text: &str) -> Page {
     let mut page = visit("");
     update(&mut page, lesson::Command::OpenText(text.to_owned()));
     update(&mut page, Do::Open);
@@ -292,10 +293,10 @@ fn check_lessons(every: usize) {
         update(&mut page, Do::Open);
         let all = captions(&mut page);
         for line in &original.scenario().lines {
-            assert!(
-                !matches!(&line.statement, Statement::Say(text) if !all.iter().any(|caption| caption.ends_with(text.as_str()))),
-                "{line:?}"
-            );
+            if let Statement::Say(text) = &line.statement {
+                let expected = lesson_captions::caption(text, line.number, original.scenario());
+                assert!(all.iter().any(|caption| caption.ends_with(&expected)), "{line:?}");
+            }
         }
         check_figure(&mut page, original);
     }

@@ -10,7 +10,7 @@ use super::Command as Do;
 use super::command::Edit;
 use super::editor::Editor;
 use super::model::{Facts, Step};
-use super::pictures::{self, letter};
+use super::pictures;
 use super::recording::Outcome;
 use crate::control::icon;
 use crate::features::prelude::*;
@@ -86,7 +86,9 @@ fn cards(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
         None => pictures::draw(&editor.stills(), cx.state.outputs.show(editor)),
     };
     let card = |(index, ((step, facts), picture)): (usize, ((&Step, &Facts), Html))| {
-        let (letter, caption) = (letter(index), step.caption(facts).to_owned());
+        let letter = editor.names.of(index);
+        let caption = step.caption(facts).to_owned();
+        let not_drawn = cx.state.outputs.not_drawn(step, facts, editor);
         let is_long = language::width(&caption) > LONG_CAPTION.max(language::width(&facts.caption));
         let viewer = if cx.state.messages.is_none() { facts.decider } else { None };
         let current = (editor.recording.change_at(step.moment) == editor.cursor).then_some("figure-current");
@@ -108,6 +110,9 @@ fn cards(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
                 if is_long {
                     <small>{ translated("On a phone, a caption this long crowds out the cluster.") }</small>
                 }
+                if !not_drawn.is_empty() {
+                    <small>{ tr!("The saved file leaves out a sentence that doesn't fit this kind of picture: “{}”", not_drawn.join(language::gap())) }</small>
+                }
                 if let Some(server) = viewer {
                     { checkbox("figure-known", tr!("Only what {server} knows"), step.is_as_known, Do::Edit(index, Edit::ToggleKnown), on) }
                 }
@@ -117,10 +122,24 @@ fn cards(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
     };
     html! {
         <div class="figure-work">
-            { cx.state.messages.clone() }
+            { diagram(cx, editor) }
             <ol class="figure-steps">{ for editor.steps().zip(pictures).enumerate().map(card) }</ol>
         </div>
     }
+}
+
+/// The diagram of messages, if it is chosen. The captions are on the cards, so it has only the names of the steps.
+fn diagram(cx: &Cx, editor: &Editor) -> Option<Html> {
+    let diagram = cx.state.messages.as_ref()?;
+    let first = cx.state.outputs.shown(editor).start;
+    let name = |step: usize, is_first_piece: bool| {
+        let name = is_first_piece.then(|| format!("({})", editor.names.of(first + step)));
+        html! { <figcaption><b>{ name }</b></figcaption> }
+    };
+    let label = translated("Messages");
+    Some(
+        html! { <div class="of-messages" role="group" aria-label={label} tabindex="0">{ diagram.draw(&name) }{ diagram.key() }</div> },
+    )
 }
 
 /// Each action and decision gets the same room, so that a long calm doesn't crowd out an election.
@@ -144,7 +163,7 @@ fn timeline(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
                     aria-valuetext={format!("{} s: {}", text::seconds(changes[cursor].moment.at), preview.caption)} {oninput} />
                 <i class="figure-knob" ~style={at(cursor)} />
                 for (index, step) in editor.figure.steps.iter().enumerate() {
-                    <b aria-hidden="true" ~style={at(editor.recording.change_at(step.moment))}>{ letter(index) }</b>
+                    <b aria-hidden="true" ~style={at(editor.recording.change_at(step.moment))}>{ editor.names.of(index) }</b>
                 }
                 <div class="figure-preview" aria-hidden="true" ~style={at(cursor)}>
                     { for pictures::draw(std::slice::from_ref(&preview.still), cx.state.outputs.show(editor)) }

@@ -5,8 +5,6 @@ mod diagram;
 mod drawing;
 pub(crate) mod panel;
 mod state;
-mod still;
-mod strip;
 mod words;
 
 use crate::features::prelude::*;
@@ -14,7 +12,6 @@ use crate::features::shared::pane::Drawing;
 
 pub use command::Command;
 pub use state::{Pixel, State};
-pub(crate) use still::still_messages;
 
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "space-time",

@@ -145,6 +145,14 @@ impl Layout {
         self.font_size < MAX_FONT_SIZE
     }
 
+    /// The same layout in a taller picture. The new room is this share of the picture's width.
+    pub(crate) fn with_room_below(mut self, share: f64) -> Layout {
+        let extra = share * self.view.size.x;
+        self.view.size.y += extra;
+        self.view.center.y += extra / 2.0;
+        self
+    }
+
     /// How many lines of text fit into a server.
     pub(crate) fn lines(&self) -> usize {
         const MAX_FONT_SIZE_OF_TWO: f64 = 26.0;

@@ -25,11 +25,8 @@ fn played(pieces: &[&str]) -> Vec<Player> {
 }
 
 fn sheet_of(pieces: &[&str], show: Show, only: Option<usize>) -> Sheet {
-    let step = |player: &Player| Step {
-        still: Still::of(player, None),
-        caption: String::new(),
-        question: Vec::new(),
-    };
+    let step =
+        |player: &Player| Step { still: Still::alone(player), caption: String::new(), question: Vec::new() };
     let shown = only.map_or(0..pieces.len(), |index| index..index + 1);
     Sheet { show, shown, ..Sheet::new(String::new(), played(pieces).iter().map(step).collect()) }
 }
@@ -88,7 +85,7 @@ fn all_steps_have_the_same_columns_and_no_cell_says_anything_false_about_an_entr
             "heal\nrestart S3\nwait 700ms",
         ]);
         let pictures: Vec<String> = pictures::draw(
-            &players.iter().map(|player| Still::of(player, None)).collect::<Vec<_>>(),
+            &players.iter().map(|player| Still::alone(player)).collect::<Vec<_>>(),
             Show::Logs,
         )
         .into_iter()
@@ -129,10 +126,10 @@ fn a_file_is_named_after_its_title_and_what_it_shows() {
     assert_eq!(name("A run of Raft", Show::ClusterAndLogs, ALL), "a-run-of-raft");
     assert_eq!(name("../网络分区。", Show::Cluster, Some(1)), "raft-网络分区-cluster-b");
     assert!(name(&"long ".repeat(99), Show::Logs, ALL).len() < 100);
-    assert_eq!(letter(26), "aa");
+    assert_eq!(StepNames::Letters.of(26), "aa");
 }
 
 #[test]
-fn a_slide_has_no_row_with_a_single_step() {
-    assert_eq!([2, 3, 4, 5, 6, 7, 8].map(|count| across_a_slide(count, true)), [2, 3, 4, 3, 3, 4, 4]);
+fn a_printed_frame_has_no_row_with_a_single_step() {
+    assert_eq!([2, 3, 4, 5, 6, 7, 8].map(|count| across_a_frame(count)), [2, 3, 4, 3, 3, 4, 4]);
 }

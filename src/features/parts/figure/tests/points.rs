@@ -163,24 +163,11 @@ fn a_long_run_lists_each_outcome_that_is_left_out_and_a_click_adds_it() {
 }
 
 #[test]
-fn the_diagram_names_its_messages_faults_and_symbols_and_a_long_calm_adds_nothing() {
-    let [short, long] = [300, 9_000].map(|calm| {
-        let mut page = played("seed=7", &format!("send; {calm}; crash; timeout S1; 100"));
-        update(&mut page, Do::Show(Show::Messages));
-        render(page.state::<State>().messages.clone().unwrap())
-    });
-    for words in [">RequestVote<", ">x←8, t1<", "S3 crashes<", ">Yes<", "candidate", "is lost"] {
-        assert!(short.contains(words), "{words}");
-    }
-    assert_eq!(short.matches("heartbeat, t1").count(), long.matches("heartbeat, t1").count());
-}
-
-#[test]
 fn figure_8_ends_with_a_caption_that_its_picture_bears_out() {
     let mut page = visit("scenario=log-figure-8");
     update(&mut page, Do::Open);
     let last = captions(&mut page).pop().unwrap();
-    assert!(last.contains("S1 caught up with the leader S5") && !last.contains("wait"), "{last}");
+    assert!(last.contains("S1 deleted its entries 2–3") && !last.contains("wait"), "{last}");
 }
 
 #[test]
@@ -190,7 +177,7 @@ fn a_proposed_caption_has_at_most_three_sentences_and_repeats_none_of_the_one_be
         played("seed=7", &["timeout S1; 300; send; send; crash S4; 100; restart S4; 100"; 3].join("; "));
     for mut page in SCENES.into_iter().map(|(name, _)| scene(name)).chain([restriction(), long_run]) {
         let all = captions(&mut page);
-        let sentences: Vec<Vec<String>> = all.iter().map(|caption| sentences_in(caption).collect()).collect();
+        let sentences: Vec<Vec<&str>> = all.iter().map(|caption| sentences_in(caption)).collect();
         assert!(sentences.iter().all(|caption| caption.len() <= MAX_SENTENCES), "{all:#?}");
         assert!(
             sentences.windows(2).all(|pair| pair[1].iter().all(|sentence| !pair[0].contains(sentence))),

@@ -5,10 +5,10 @@ use crate::effect::PictureFormat::{Pdf, Png, Svg};
 use crate::features::parts::figure::Command as Do;
 use crate::features::parts::figure::editor::Editor;
 use crate::features::parts::figure::outputs::Chosen;
-use crate::features::parts::figure::pictures::{Show, letter};
+use crate::features::parts::figure::pictures::Show;
+use crate::features::parts::figure::sheet::Fit;
 use crate::features::prelude::*;
 use crate::features::shared::draw::menu;
-use crate::features::shared::screen::Paper;
 use crate::ui::input_value;
 
 pub(super) fn outputs(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
@@ -21,9 +21,10 @@ pub(super) fn outputs(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html 
         (Do::Show(Show::Logs), "figure-logs", translated("logs only")),
         (Do::Show(Show::Messages), "figure-messages", translated("messages")),
     ];
-    let papers = [
-        (Do::Fit(Paper::Page), "figure-page", translated("for a page")),
-        (Do::Fit(Paper::Slide), "figure-slide", translated("for a slide")),
+    let fits = [
+        (Do::Fit(Fit::Pages), "figure-page", translated("for a page")),
+        (Do::Fit(Fit::Slides), "figure-slide", translated("for a slide")),
+        (Do::Fit(Fit::Cropped), "figure-cropped", translated("one picture")),
     ];
     let has_question = editor.steps().any(|(step, facts)| step.question(facts).is_some());
     html! {
@@ -41,14 +42,14 @@ pub(super) fn outputs(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html 
             <section>
                 <h3>{ translated("Pictures") }</h3>
                 { one_of(&kinds, &Do::Show(outputs.show(editor)), on) }
-                { one_of(&papers, &Do::Fit(outputs.paper), on) }
+                { one_of(&fits, &Do::Fit(outputs.fit), on) }
                 { steps(cx, editor, on) }
                 if has_question {
                     { checkbox("figure-questions", tr!("With the questions"), !outputs.hides_questions, Do::ToggleQuestions, on) }
                 }
                 <p>{ output(Do::Save(Svg), "figure-svg", "SVG") }{ output(Do::Save(Png), "figure-png", "PNG") }{ output(Do::Save(Pdf), "figure-pdf", "PDF") }</p>
+                <small>{ about(outputs.fit) }</small>
                 { output(Do::SaveAnimation, "figure-animation", translated("Animated SVG")) }
-                { crowding(cx, editor).map(|advice| html! { <small>{ advice }</small> }) }
             </section>
         </div>
     }
@@ -61,15 +62,17 @@ fn steps(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
     let between = |first, last| Do::Choose(Chosen::Between { first, last });
     let last = shown.end - 1;
     let range = between(shown.start, last);
-    let mut items = vec![(tr!("All steps on one sheet"), Do::Choose(Chosen::All).into())];
+    let mut items = vec![(tr!("All steps"), Do::Choose(Chosen::All).into())];
     items.extend(
-        (0..count).map(|index| (tr!("Only step ({})", letter(index)), Do::Choose(Chosen::One(index)).into())),
+        (0..count).map(|index| {
+            (tr!("Only step ({})", editor.names.of(index)), Do::Choose(Chosen::One(index)).into())
+        }),
     );
     items.push((tr!("From one step to another"), range.clone().into()));
-    let firsts =
-        (0..count).map(|index| (tr!("from ({})", letter(index)), between(index, last.max(index)).into()));
+    let firsts = (0..count)
+        .map(|index| (tr!("from ({})", editor.names.of(index)), between(index, last.max(index)).into()));
     let lasts = (0..count)
-        .map(|index| (tr!("to ({})", letter(index)), between(shown.start.min(index), index).into()));
+        .map(|index| (tr!("to ({})", editor.names.of(index)), between(shown.start.min(index), index).into()));
     let chosen = cx.state.outputs.chosen;
     let has_ends = matches!(chosen, Chosen::Between { .. }) || cx.state.messages.is_some();
     html! {
@@ -85,14 +88,13 @@ fn steps(cx: &Cx, editor: &Editor, on: &Callback<Command>) -> Html {
     }
 }
 
-/// What to do if the chosen steps are too many for one page or slide.
-fn crowding(cx: &Cx, editor: &Editor) -> Option<String> {
-    let outputs = cx.state.outputs;
-    let most = match outputs.show(editor) {
-        Show::ClusterAndLogs => 4,
-        Show::Cluster => 6,
-        Show::Logs => 8,
-        Show::Messages => return None,
-    };
-    (outputs.shown(editor).len() > most).then(|| tr!("One printed page or slide has room for about {most} of these steps. To save some at a time, choose “From one step to another”."))
+/// What the files are like.
+fn about(fit: Fit) -> &'static str {
+    match fit {
+        Fit::Pages => {
+            translated("Pages for A4 or Letter. Several SVG or PNG pages are saved as one ZIP file.")
+        }
+        Fit::Slides => translated("Slides in 16:9. Several SVG or PNG slides are saved as one ZIP file."),
+        Fit::Cropped | Fit::Frame => translated("One cropped picture, for LaTeX or a web page."),
+    }
 }

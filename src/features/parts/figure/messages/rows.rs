@@ -1,0 +1,200 @@
+//! The rows of the diagram: the messages that matter, without repeats.
+
+use raft::{Body, Term};
+use sim::{Endpoint, Packet};
+
+use super::record::{End, Mark, NoteKind, Record, Trip, What, is_reply};
+use super::{Content, Ending, Row, Stretch, words};
+use crate::features::prelude::*;
+
+/// Between two steps, more rows than this lose their middle.
+const MAX_ROWS: usize = 36;
+
+/// A stretch for each step.
+pub(super) fn choose(record: &Record) -> Vec<Stretch> {
+    let mut chooser = Chooser {
+        record,
+        names_clients: has_several_clients(record),
+        is_shown: vec![false; record.trips.len()],
+        idle_terms: Vec::new(),
+        seen: Vec::new(),
+        rows: Vec::new(),
+    };
+    let mut stretches: Vec<Stretch> = Vec::new();
+    let mut roles = record.marks[0].roles.clone();
+    for marks in record.marks.split_inclusive(|mark| matches!(mark.what, What::Step)) {
+        chooser.idle_terms = idle_terms(marks);
+        marks.iter().for_each(|mark| chooser.add(mark));
+        let mut rows = std::mem::take(&mut chooser.rows);
+        shorten(&mut rows);
+        let after = marks[marks.len() - 1].roles.clone();
+        stretches.push(Stretch { roles: std::mem::replace(&mut roles, after), rows });
+    }
+    stretches
+}
+
+/// Whether the same message can mean something new after this.
+fn changes_situation(mark: &Mark) -> bool {
+    matches!(mark.what, What::Network(_) | What::Call | What::Note { kind: NoteKind::Fault, .. })
+}
+
+fn has_several_clients(record: &Record) -> bool {
+    let clients = || record.trips.iter().filter_map(|trip| trip.packet.client());
+    // One-shot clients are all drawn as the visitor.
+    let lasting = || clients().filter(|client| !sim::Client::is_one_shot(*client));
+    lasting().min() != lasting().max()
+}
+
+/// The terms of the failed elections between the first and the last one. They only repeat those.
+fn idle_terms(marks: &[Mark]) -> Vec<Term> {
+    let kinds = || {
+        marks
+            .iter()
+            .filter_map(|mark| if let What::Note { kind, .. } = mark.what { Some(kind) } else { None })
+    };
+    let mut failed: Vec<Term> = Vec::new();
+    for kind in kinds() {
+        if let NoteKind::Candidacy(term) = kind
+            && !failed.contains(&term)
+            && kinds().all(|other| other != NoteKind::Win(term))
+        {
+            failed.push(term);
+        }
+    }
+    failed.pop();
+    failed.into_iter().skip(1).collect()
+}
+
+/// Chooses the rows, one mark at a time.
+struct Chooser<'a> {
+    record: &'a Record,
+    names_clients: bool,
+    /// For each trip, whether the diagram has it.
+    is_shown: Vec<bool>,
+    /// Those of the current stretch.
+    idle_terms: Vec<Term>,
+    /// The messages since the situation has changed.
+    seen: Vec<Seen>,
+    /// Those of the current stretch.
+    rows: Vec<Row>,
+}
+
+/// A message with a row. One that is equal to it is a repeat.
+#[derive(PartialEq)]
+struct Seen {
+    link: (Endpoint, Endpoint),
+    words: String,
+    ending: Ending,
+    is_heartbeat: bool,
+}
+
+impl Chooser<'_> {
+    fn add(&mut self, mark: &Mark) {
+        if changes_situation(mark) {
+            self.seen.clear();
+        }
+        match &mark.what {
+            What::Sent(index) => self.add_start(*index, mark),
+            What::Ended(index) => self.add_end(*index, mark),
+            What::Note { kind: NoteKind::Candidacy(term), .. } if self.idle_terms.contains(term) => {}
+            What::Note { server, words, .. } => self.push(Content::Note(*server), words.clone(), mark),
+            What::Network(words) => self.push(Content::Banner, words.clone(), mark),
+            // The next caption may be about heartbeats again.
+            What::Step => self.seen.retain(|seen| !seen.is_heartbeat),
+            What::Call => {}
+        }
+    }
+
+    /// A request has its row where it is sent, so that its copies share one. A late message has a row here, and one at its end.
+    fn add_start(&mut self, index: usize, mark: &Mark) {
+        let trip = &self.record.trips[index];
+        let subject = trip.request.map_or(trip, |request| &self.record.trips[request]);
+        if !trip.matters || self.is_in_idle_election(subject) {
+            return;
+        }
+        self.is_shown[index] = if trip.is_late || trip.end.is_none() {
+            self.add_message(trip, self.label(trip), Ending::OnItsWay, mark)
+        } else {
+            is_reply(&trip.packet) || self.add_message(trip, self.label(trip), ending_of(trip), mark)
+        };
+    }
+
+    /// A reply has its row where it arrives, so that a commit or a win follows the reply that has decided it.
+    fn add_end(&mut self, index: usize, mark: &Mark) {
+        let trip = &self.record.trips[index];
+        if trip.is_from_before && trip.matters || trip.is_late && self.is_shown[index] {
+            self.add_message(trip, tr!("{} (sent earlier)", self.label(trip)), ending_of(trip), mark);
+        } else if self.is_shown[index] && is_reply(&trip.packet) {
+            self.add_message(trip, self.label(trip), ending_of(trip), mark);
+        }
+    }
+
+    fn is_in_idle_election(&self, trip: &Trip) -> bool {
+        let Packet::Raft(message) = &trip.packet else { return false };
+        matches!(message.body, Body::RequestVote(_)) && self.idle_terms.contains(&message.term)
+    }
+
+    fn label(&self, trip: &Trip) -> String {
+        match &trip.packet {
+            Packet::Request { client, .. } if self.names_clients => words::with_client(&trip.words, *client),
+            _ => trip.words.clone(),
+        }
+    }
+
+    /// Returns false for a repeat, which gets no row.
+    fn add_message(&mut self, trip: &Trip, words: String, ending: Ending, mark: &Mark) -> bool {
+        let from = trip.packet.from();
+        let receiver = trip.packet.to();
+        let seen =
+            Seen { link: (from, receiver), words: words.clone(), ending, is_heartbeat: trip.is_heartbeat };
+        if self.seen.contains(&seen) {
+            return false;
+        }
+        self.seen.push(seen);
+        match self.broadcast(from, &words, ending) {
+            Some(receivers) if !receivers.contains(&receiver) => receivers.push(receiver),
+            _ => self.push(Content::Message { from, to: vec![receiver], ending }, words, mark),
+        }
+        true
+    }
+
+    /// The receivers of the row in which a server has just sent the same message to others, with the same ending.
+    fn broadcast(&mut self, sender: Endpoint, words: &str, wanted: Ending) -> Option<&mut Vec<Endpoint>> {
+        for row in self.rows.iter_mut().rev() {
+            match &mut row.content {
+                Content::Message { from, to, ending } if *from == sender && row.words == words => {
+                    if *ending == wanted {
+                        return Some(to);
+                    }
+                }
+                _ => break,
+            }
+        }
+        None
+    }
+
+    fn push(&mut self, content: Content, words: String, mark: &Mark) {
+        self.rows.push(Row { content, words, roles: mark.roles.clone() });
+    }
+}
+
+fn ending_of(trip: &Trip) -> Ending {
+    match trip.end {
+        Some(End::Arrives) => Ending::Arrives,
+        Some(End::Lost) => Ending::Lost,
+        None => Ending::OnItsWay,
+    }
+}
+
+/// Replaces the middle of a long stretch with one row that says so.
+fn shorten(rows: &mut Vec<Row>) {
+    if rows.len() > MAX_ROWS {
+        let middle = MAX_ROWS / 2..rows.len() + 1 - MAX_ROWS / 2;
+        let gap = Row {
+            content: Content::Banner,
+            words: tr!("{} more rows are left out here", text::thousands(middle.len() as u64)),
+            roles: rows[middle.end - 1].roles.clone(),
+        };
+        rows.splice(middle, [gap]);
+    }
+}

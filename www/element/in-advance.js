@@ -1,0 +1,17 @@
+// Downloads that nothing waits for yet.
+
+/** They begin after this time, so that they don't compete with the visitor's first tap. */
+const DELAY_MS = 1_000;
+
+/**
+ * Starts a download when the page is idle, unless the browser asks to save data.
+ *
+ * @param {AbortSignal} signal cancels it
+ * @param {() => unknown} download
+ */
+export function inAdvance(signal, download) {
+  if (/** @type {{ connection?: { saveData: boolean } }} */ (navigator).connection?.saveData) return;
+  // Safari has no requestIdleCallback.
+  const whenIdle = globalThis.requestIdleCallback ?? setTimeout;
+  setTimeout(() => whenIdle(() => signal.aborted || download()), DELAY_MS);
+}
