@@ -6,7 +6,7 @@ use raft::{LogIndex, Term};
 use super::columns::{Column, width_of};
 use super::sight::KnownLog;
 
-use super::table::{Cell, MAX_TIGHT, MAX_UNFOLDED, Row};
+use super::table::{Cell, MAX_UNFOLDED, Row};
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
 
@@ -15,6 +15,9 @@ pub(super) const CHOSEN_ID: &str = "chosen-cell";
 
 /// A fold shows the colors of its latest terms, and no more than this.
 const MAX_STRIPES: usize = 8;
+
+/// Up to this width in narrow columns, a small embed has room for *entry 5* above a tight column.
+const MAX_WIDTH_WITH_WORD: u64 = 10;
 
 /// Beside a longer label, *t2* would make its words look like code.
 const MAX_LETTERS_BESIDE_SHORT_TERM: usize = 6;
@@ -35,7 +38,7 @@ pub(super) fn indexes(
 ) -> Html {
     // Beside *match* and *next*, the word would wrap, and its second line would take the room of the last row.
     let has_indexes = first.and_then(|row| row.known.as_ref()).is_some_and(|known| known.has_indexes);
-    let tight_has_room = width_of(columns) <= MAX_TIGHT && !has_indexes;
+    let tight_has_room = width_of(columns) <= MAX_WIDTH_WITH_WORD && !has_indexes;
     let header = |&column: &Column| {
         let Column { from, to: index, is_wide, is_tight } = column;
         let frame = first.and_then(|row| frame(row, column));

@@ -124,8 +124,8 @@ pub(crate) struct Cell {
 /// A lesson's logs don't fold up to this length, which a phone can show.
 pub(super) const MAX_UNFOLDED: u64 = 14;
 
-/// Up to this width in narrow columns, a phone has room for *entry 6* above a tight one, and for so many letters in it.
-pub(super) const MAX_TIGHT: u64 = 12;
+/// Up to this width in narrow columns, a phone has room for tight columns with so many letters.
+const MAX_TIGHT: u64 = 12;
 const MAX_TIGHT_LETTERS: usize = 5;
 
 /// The narrow columns that fit beside the cluster on a phone, while the drawer is open.
