@@ -22,7 +22,10 @@ const MARGIN = 200;
 
 /** The words of an SVG, with their boxes in its own units. */
 function wordsIn(svg) {
-  const [width, height] = svg.match(/viewBox="0 0 (\S+) (\S+)"/).slice(1).map(Number);
+  const [width, height] = svg
+    .match(/viewBox="0 0 (\S+) (\S+)"/)
+    .slice(1)
+    .map(Number);
   const size = `width="${width + 2 * MARGIN}pt" height="${height + 2 * MARGIN}pt"`;
   const view = `viewBox="${-MARGIN} ${-MARGIN} ${width + 2 * MARGIN} ${height + 2 * MARGIN}"`;
   const widened = svg.replace(/width="\S+" height="\S+" viewBox="[^"]*"/, `${size} ${view}`);
@@ -88,7 +91,8 @@ test("rsvg-convert draws the last step of an animation, and the picture from Sha
 test("a word that collides or is cut off would be found", async () => {
   const [{ bytes }] = await savedAs(await figure(LOST_WRITE), ["both", "slide"]);
   const [, x, y] = String(bytes).match(/<text x="(\S+)" y="(\S+)"[^>]*>A cut-off/);
-  const planted = (left, words) => faultsOf(String(bytes).replace("</svg>", `<text x="${left}" y="${y}" font-size="12">${words}</text></svg>`));
+  const planted = (left, words) =>
+    faultsOf(String(bytes).replace("</svg>", `<text x="${left}" y="${y}" font-size="12">${words}</text></svg>`));
   assert.match(planted(Number(x) + 20, "Intruder").join(), /collides/);
   assert.deepEqual(planted(-60, "Outside"), ["“Outside” is cut off"]);
 });

@@ -104,11 +104,10 @@ impl Diagram {
                         .push(((index as f64 + if is_own { 0.5 } else { 0.0 }) * ROW, row.roles.get(server)));
                 }
             }
-            let ends: Vec<f64> = parts.iter().skip(1).map(|(top, _)| *top).chain([height]).collect();
-            let part = |((top, role), bottom): (&(f64, Option<&(Status, Term)>), f64)| {
-                role.map(|role| life(self.x_of_server(server), *top..bottom, *role))
-            };
-            parts.iter().zip(ends).filter_map(part).collect::<Html>()
+            let bottoms = parts.iter().skip(1).map(|(top, _)| *top).chain([height]);
+            let x = self.x_of_server(server);
+            let parts = parts.iter().zip(bottoms);
+            parts.filter_map(|((top, role), bottom)| Some(life(x, *top..bottom, *(*role)?))).collect::<Html>()
         };
         html! {
             <>

@@ -84,13 +84,11 @@ fn all_steps_have_the_same_columns_and_no_cell_says_anything_false_about_an_entr
             "compact S2\ncrash S3\nwait 100ms",
             "heal\nrestart S3\nwait 700ms",
         ]);
-        let pictures: Vec<String> = pictures::draw(
-            &players.iter().map(|player| Still::alone(player)).collect::<Vec<_>>(),
-            Show::Logs,
-        )
-        .into_iter()
-        .map(render)
-        .collect();
+        let pictures: Vec<String> =
+            pictures::draw(&players.iter().map(Still::alone).collect::<Vec<_>>(), Show::Logs)
+                .into_iter()
+                .map(render)
+                .collect();
         for (player, picture) in players.iter().zip(&pictures) {
             assert_eq!(
                 between(picture, "aria-colindex", "</th>"),
@@ -131,5 +129,5 @@ fn a_file_is_named_after_its_title_and_what_it_shows() {
 
 #[test]
 fn a_printed_frame_has_no_row_with_a_single_step() {
-    assert_eq!([2, 3, 4, 5, 6, 7, 8].map(|count| across_a_frame(count)), [2, 3, 4, 3, 3, 4, 4]);
+    assert_eq!([2, 3, 4, 5, 6, 7, 8].map(across_a_frame), [2, 3, 4, 3, 3, 4, 4]);
 }

@@ -19,7 +19,7 @@ fn saved(page: &mut Page, show: Show) -> String {
 }
 
 /// Calls `check` with each sentence of each lesson, and with its caption.
-fn for_all_sentences(check: impl Fn(&str, &scenario::Text, String)) {
+fn for_all_sentences(mut check: impl FnMut(&str, &scenario::Text, String)) {
     for lesson in lessons::LESSONS {
         let whole = Scenario::parse(lesson.text()).expect("a lesson is valid");
         for line in &whole.lines {
@@ -78,17 +78,17 @@ fn no_caption_points_at_a_symbol_that_its_picture_lacks() {
 #[test]
 fn a_step_that_loses_a_sentence_has_as_many_sentences_in_chinese() {
     let catalog = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/po/zh-Hans.po")).unwrap();
-    let mismatches = std::cell::RefCell::new(Vec::new());
+    let mut mismatches = Vec::new();
     for_all_sentences(|_, text, caption| {
         if caption != text.as_str() || !not_drawn(text, Drawn { cluster: false, logs: false }).is_empty() {
             let entry = catalog.split_once(&format!("msgid \"{}\"\nmsgstr \"", text.as_str()));
             let chinese = entry.and_then(|(_, rest)| rest.split_once("\"\n")).map_or("", |(words, _)| words);
             if sentences_in(chinese).len() != sentences_in(text.as_str()).len() {
-                mismatches.borrow_mut().push(format!("{} {chinese}", text.as_str()));
+                mismatches.push(format!("{} {chinese}", text.as_str()));
             }
         }
     });
-    assert_eq!(mismatches.into_inner(), [""; 0]);
+    assert_eq!(mismatches, [""; 0]);
 }
 
 #[test]
