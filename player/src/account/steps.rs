@@ -1,7 +1,7 @@
 //! Which key moments become the steps of a figure: outcomes first, and then what has led to them.
 
 use raft::Reason;
-use sim::Moment;
+use sim::{Action, LinkAction, Moment, ServerAction};
 
 use super::{Account, Cause, Effect, ElectionOutcome, Episode, KeyMoment, Kind, Milestone};
 
@@ -35,6 +35,31 @@ impl Episode {
             || self.need_of(key) == Need::ChangeOfLeader
     }
 
+    /// The last step before a restart or a healed link has let it go on. That step shows where it was stuck.
+    fn stall(&self) -> Option<&KeyMoment> {
+        let is_remedy = |key: &KeyMoment| {
+            matches!(
+                key.milestone,
+                Milestone::Acted(
+                    Action::Server(_, ServerAction::Restart) | Action::Links(_, LinkAction::Heal)
+                )
+            )
+        };
+        self.key_moments.windows(2).find(|pair| is_remedy(&pair[1])).map(|pair| &pair[0])
+    }
+
+    /// Whether a server only stands again in vain, and will stand once more.
+    fn is_idle_campaign(&self, key: &KeyMoment) -> bool {
+        let candidate = |key: &KeyMoment| match key.milestone {
+            Milestone::Decided { server, reason: Reason::StartedElection { .. } } => Some(server),
+            _ => None,
+        };
+        let own = || self.key_moments.iter().filter(|other| candidate(other) == candidate(key));
+        candidate(key).is_some()
+            && own().any(|other| other.moment < key.moment)
+            && own().any(|other| other.moment > key.moment)
+    }
+
     fn need_of(&self, key: &KeyMoment) -> Need {
         let is_caused_by_action = matches!(self.cause, Cause::Action(_));
         match (&self.kind, &key.milestone) {
@@ -54,6 +79,7 @@ impl Episode {
                 Milestone::Decided { reason: Reason::Committed { .. }, .. } => Need::Outcome,
                 Milestone::Outcome if request.commit.is_none() => Need::Outcome,
                 Milestone::Acted(_) => Need::None,
+                _ if !request.is_harmed() && self.stall() == Some(key) => Need::Turn,
                 _ => Need::Detail,
             },
             (Kind::Violation { .. }, _) => Need::Harm,
@@ -67,9 +93,10 @@ impl Episode {
                     Need::Turn
                 }
                 Milestone::Outcome | Milestone::Tie { .. } => Need::Outcome,
+                _ if self.stall() == Some(key) => Need::Turn,
+                _ if self.is_idle_campaign(key) => Need::None,
                 _ => Need::Detail,
             },
-            (Kind::StepDown { .. }, _) if self.is_side_effect() => Need::Detail,
             (Kind::Repair(repair), Milestone::Outcome) if !repair.is_complete => Need::None,
             (Kind::Repair(repair), Milestone::Outcome) if repair.deleted.is_some() => Need::Turn,
             (Kind::Repair(_), Milestone::Outcome | Milestone::Acted(_)) if is_caused_by_action => {

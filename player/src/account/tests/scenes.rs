@@ -96,8 +96,8 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
         (
             "repair",
             "Repair 136489-236792",
-            "S3 caught up with the leader S1 in 100 ms. It refused 4 times, because their logs didn't match. \
-             S3 deleted its entries 3–4, and stored the leader's entries 3–5.",
+            "S3 caught up with the leader S1 in 100 ms. S3 deleted its entries 3–4, and stored the leader's \
+             entries 3–5. It refused 4 times, because their logs didn't match.",
         ),
         (
             "late-message",

@@ -49,6 +49,8 @@ impl Speaker<'_> {
                 tr!("{leader} won term {term}, after {} without a working leader.", self.duration()),
                 reason,
             )
+        } else if election.terms > 1 {
+            Words::new(tr!("{leader} won term {term}, {} after the first attempt.", self.duration()), reason)
         } else {
             Words::new(tr!("{leader} won term {term}, {} after the election began.", self.duration()), reason)
         }
@@ -99,8 +101,8 @@ impl Speaker<'_> {
         let leaderless = election.leaderless(self.world.now());
         match election.last_candidate {
             None => Words::new(
-                tr!("A majority hears the leader {leader} again."),
-                tr!("No server asked for votes during those {}.", duration(leaderless)),
+                tr!("The leader {leader} can reach a majority again."),
+                tr!("It couldn't for {}, but no server asked for votes.", duration(leaderless)),
             ),
             Some(candidate) if election.campaigns == 0 => Words::new(
                 tr!("{candidate} timed out, but {leader} stayed the leader."),

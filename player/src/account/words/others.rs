@@ -22,6 +22,13 @@ impl Speaker<'_> {
         if self.outlook.is_blocked() {
             return Words::new(tr!("{leader} can't repair the log of {follower}."), self.obstacle());
         }
+        // A figure's step can show the very moment at which a repair becomes possible.
+        let is_before_messages =
+            self.episode.start == self.run.moment() && refusals == 0 && repair.deleted.is_none();
+        if self.episode.is_open() && self.voice == Voice::Reader && is_before_messages {
+            let headline = tr!("{follower} lacks entries that the leader {leader} has.");
+            return Words::new(headline, tr!("{leader} can reach it now, and will send them."));
+        }
         if self.episode.is_open() {
             let rule =
                 tr!("{leader} looks for the last entry that they share, and sends all entries after it.");

@@ -209,13 +209,24 @@ fn in_one_sentence(sentences: &[String]) -> String {
     tr!("{}.", latest.iter().enumerate().map(clause).collect::<Vec<_>>().join(translated("; ")))
 }
 
-/// A title for a run that has come this far. It stands above each question, so it must not give an answer away.
-pub(super) fn title(run: &Experiment) -> String {
+/// A title for a run that has come this far, with these actions. It stands above each question, so it must not give an answer away.
+pub(super) fn title(run: &Experiment, actions: &[Action]) -> String {
+    let has_crash = actions.iter().any(|action| matches!(action, Action::Server(_, ServerAction::Crash)));
+    let has_cut = actions.iter().any(|action| {
+        matches!(action, Action::Cluster(ClusterAction::Partition(_)) | Action::Links(_, LinkAction::Cut))
+    });
+    let is_request = |action: &Action| matches!(action, Action::Cluster(ClusterAction::Request { .. }));
     let has_any = |feats: &[Feat]| feats.iter().any(|feat| run.chronicle().feats().contains(*feat));
     if has_any(&[Feat::Overwritten, Feat::RunsTwice, Feat::FigureEight, Feat::LostWrite]) {
         tr!("The fate of a write")
     } else if has_any(&[Feat::NewLeader, Feat::SplitVote]) && !has_any(&[Feat::Commit]) {
         tr!("An election")
+    } else if has_crash && !has_cut {
+        tr!("When servers crash")
+    } else if has_cut && !has_crash {
+        tr!("When the network fails")
+    } else if !actions.is_empty() && actions.iter().all(is_request) {
+        tr!("How Raft handles a request")
     } else {
         tr!("A run of Raft")
     }

@@ -144,6 +144,9 @@ impl Facts {
         let of_lesson = step.stop.and_then(|stop| recording.stops.get(stop)?.still.clone());
         let has_clients = recording.has_clients();
 
+        let done = recording.deeds_between(recording.opening.min(moment), moment).iter();
+        let actions: Vec<_> =
+            done.filter(|deed| deed.told.is_some()).map(|deed| deed.timed.action.clone()).collect();
         let places = recording.places.clone();
         let player = recording.at(moment);
         let world = player.world().clone();
@@ -160,7 +163,7 @@ impl Facts {
             },
             caption,
             decider,
-            title: captions::title(&player.run),
+            title: captions::title(&player.run, &actions),
             premise: if coming.is_empty() {
                 tr!("Time passes.")
             } else {

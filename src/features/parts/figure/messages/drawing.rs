@@ -154,6 +154,7 @@ impl Diagram {
             let all = self.stretches.iter().map(|stretch| &stretch.roles).chain(rows().map(|row| &row.roles));
             all.flat_map(|roles| roles.iter())
         };
+        let terms = || roles().map(|(_, term)| term);
         let item = |width: u32, sample: Html, words: &str| {
             html! { <li><svg class="sequence" width={width.to_string()} height="14">{ sample }</svg>{ words }</li> }
         };
@@ -171,6 +172,9 @@ impl Diagram {
                 { for [Status::Leader, Status::Candidate, Status::Follower].into_iter().filter_map(role) }
                 { for endings.map(|(ending, words)| item(36, arrows(vector(3.0, 7.0), &[45.0], *ending), words)) }
                 <li>{ translated("Time runs downward.") }</li>
+                if terms().min() != terms().max() {
+                    <li>{ translated("Each term has a color.") }</li>
+                }
                 if self.omits_heartbeats {
                     <li>{ translated("Heartbeats without an effect are left out.") }</li>
                 }

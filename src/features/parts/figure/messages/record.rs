@@ -137,24 +137,27 @@ impl Record {
         let has_new_roles = self.note_roles(world);
         run.happened().iter().for_each(|event| self.note_event(&event.kind, world));
         let has_effect = has_new_roles || marks < self.marks.len();
+        let is_at_step = run.moment().events == next_step.events;
+        let applies = run.happened().iter().any(|event| matches!(event.kind, EventKind::Applied { .. }));
         if let Some(trip) = arrival
-            && (has_effect || run.moment().events == next_step.events && self.is_news(trip, run))
+            && (has_effect || is_at_step && applies)
         {
             self.keep(trip);
         }
         for event in run.happened() {
             match &event.kind {
+                // Otherwise the reply says that, but it would come after the caption of this step.
+                &EventKind::Explained { server, reason: Reason::AppendedEntries { first, last, .. } }
+                    if is_at_step =>
+                {
+                    let words = tr!("stores {}", scenario::entry_range(first, last));
+                    self.mark(What::Note { server, kind: NoteKind::Other, words });
+                }
                 EventKind::Sent { id, packet, .. } => self.send(*id, packet, run),
                 EventKind::Lost { id, .. } => _ = self.end_trip(*id, End::Lost, world),
                 _ => {}
             }
         }
-    }
-
-    /// Whether a message that has just arrived has made its receiver apply an entry.
-    fn is_news(&self, trip: usize, run: &Experiment) -> bool {
-        let applies = run.happened().iter().any(|event| matches!(event.kind, EventKind::Applied { .. }));
-        applies && self.trips[trip].is_heartbeat
     }
 
     /// Makes a message a part of the story, with the request that it replies to.
@@ -322,16 +325,17 @@ fn roles_in(world: &World) -> Roles {
     world.hosts().iter().map(|host| (host.status(), host.term())).collect()
 }
 
-/// Whether a server has a read that waits for its answer.
+/// Whether a server has a read for which it must still confirm that it leads.
 fn has_open_read(server: ServerId, run: &Experiment) -> bool {
     let open = Account::of(run).into_iter().flat_map(Account::open_episodes);
     open.filter_map(|episode| episode.request())
+        .filter(|request| request.confirmation.is_none())
         .any(|request| request.receipt.operation.is_read() && request.receipt.server == server)
 }
 
-/// Whether it is the reply of one server to another.
+/// Whether it is a reply, to a server or to a client.
 pub(super) fn is_reply(packet: &Packet) -> bool {
-    let Packet::Raft(message) = packet else { return false };
+    let Packet::Raft(message) = packet else { return matches!(packet, Packet::Answer { .. }) };
     matches!(
         message.body,
         Body::RequestVoteReply(_) | Body::AppendEntriesReply(_) | Body::InstallSnapshotReply(_)

@@ -79,7 +79,7 @@ struct Chooser<'a> {
     rows: Vec<Row>,
 }
 
-/// A message with a row. One that is equal to it is a repeat.
+/// A message with a row. One that is equal to it is a repeat. If it has arrived, the ending of the other one doesn't matter.
 #[derive(PartialEq)]
 struct Seen {
     link: (Endpoint, Endpoint),
@@ -147,7 +147,8 @@ impl Chooser<'_> {
         let receiver = trip.packet.to();
         let seen =
             Seen { link: (from, receiver), words: words.clone(), ending, is_heartbeat: trip.is_heartbeat };
-        if self.seen.contains(&seen) {
+        let has_arrived = Seen { ending: Ending::Arrives, words: words.clone(), ..seen };
+        if self.seen.contains(&seen) || self.seen.contains(&has_arrived) {
             return false;
         }
         self.seen.push(seen);

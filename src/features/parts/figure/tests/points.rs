@@ -185,3 +185,19 @@ fn a_proposed_caption_has_at_most_three_sentences_and_repeats_none_of_the_one_be
         );
     }
 }
+
+#[test]
+fn a_write_that_has_waited_for_a_majority_gets_a_step_while_it_waits() {
+    let mut page = played("seed=45", "crash S1; 20; crash S2; 20; crash S3; 20; send; 220; restart S1; 300");
+    let stuck = step_with(&mut page, "first follower to store x←8");
+    assert!(stuck < step_with(&mut page, "S1 restarts"));
+}
+
+#[test]
+fn a_leader_that_is_deposed_by_a_cut_off_follower_gets_a_step_and_idle_campaigns_get_none() {
+    let mut page =
+        figure_of("servers 5\nseed 1\nelect S1\nwait 100ms\npartition S2\nwait 1500ms\nheal\nwait 900ms");
+    step_with(&mut page, "S1 stepped down");
+    let all = captions(&mut page);
+    assert!(all.iter().filter(|caption| caption.contains("S2 starts an election")).count() <= 2, "{all:#?}");
+}
