@@ -37,6 +37,25 @@ pub(crate) fn save_picture(Picture { selector, name, form }: Picture) -> SideEff
 
 /// The side effect that saves an *offprint*: a picture that is drawn only for its file, out of sight and on white.
 pub(crate) fn save_offprint(content: Html, name: String, form: PictureFormat) -> SideEffect {
+    if form == PictureFormat::Pdf {
+        offprint(content, name, form, save_pdf)
+    } else {
+        save_as_image(content, name, form)
+    }
+}
+
+/// Saves an offprint as SVG or PNG. A part that calls only this one doesn't download the code that writes a PDF.
+pub(crate) fn save_as_image(content: Html, name: String, form: PictureFormat) -> SideEffect {
+    offprint(content, name, form, |_, _| Ok(()))
+}
+
+/// `finish` gets the file's name and the result of the script.
+fn offprint(
+    content: Html,
+    name: String,
+    form: PictureFormat,
+    finish: fn(&str, &JsValue) -> Result<(), JsValue>,
+) -> SideEffect {
     SideEffect::of_part(move |root, notify| {
         // Outside the frame, whose styles depend on the screen.
         let Some(place) =
@@ -50,11 +69,7 @@ pub(crate) fn save_offprint(content: Html, name: String, form: PictureFormat) ->
         let saved = save(&root, &place, &name, form);
         let name = name.clone();
         yew::platform::spawn_local(async move {
-            let result = match saved.await {
-                Ok(bitmaps) if form == PictureFormat::Pdf => save_pdf(&name, &bitmaps),
-                other => other.map(drop),
-            };
-            if result.is_err() {
+            if saved.await.and_then(|result| finish(&name, &result)).is_err() {
                 notify.emit(NOT_SAVED);
             }
             drawn.destroy();

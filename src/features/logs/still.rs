@@ -242,6 +242,9 @@ impl StillLogs {
                 for is_done in entries {
                     <li>{ words::entry_symbol(is_done) }</li>
                 }
+                if has_logs && steps[shown.clone()].windows(2).any(|pair| pair[1].has_forgotten(pair[0])) {
+                    <li>{ translated("A restarted server must learn again what is committed.") }</li>
+                }
                 if has_bare_terms {
                     <li>{ translated("A number in a cell is the entry's term.") }</li>
                 }
@@ -270,6 +273,14 @@ impl StillLogs {
                 }
             </ul>
         }
+    }
+
+    /// Whether a server no longer knows of a commit that it knew of at the step before. commitIndex is only in memory (Figure 2).
+    fn has_forgotten(&self, before: &StillLogs) -> bool {
+        let known = |log: &Log| {
+            log.cells.iter().filter(|cell| cell.committed == Some(true)).count() as u64 + log.base
+        };
+        self.logs.iter().zip(&before.logs).any(|(now, before)| known(now) < known(before))
     }
 
     /// Whether a line shows a split. Otherwise the names get the letters of their sides.

@@ -5,6 +5,7 @@
 //! | the selected server | `sight` |
 //! | an episode of the account | `episode` |
 //! | a step of a lesson or a figure | `step` and `sentence`, and the author's own from `callouts` |
+//! | a key moment of an election, in the picture of a recorded run | `still` |
 //!
 //! `facts` chooses the durations and options below the cluster.
 
@@ -17,6 +18,7 @@ mod replies;
 mod sentence;
 mod sight;
 mod step;
+pub(super) mod still;
 
 use sim::MessageId;
 

@@ -191,16 +191,16 @@ fn covered(layout: Layout, inputs: StageInputs<'_>) -> Option<Rect> {
 /// The current background.
 pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
     let (layout, facts) = layout_with_facts(inputs);
-    background_in(layout, facts, inputs)
+    background_in(layout, facts, StageFocus::of(inputs), inputs)
 }
 
-/// The background in a given layout.
+/// The background in a given layout, and with a given focus.
 pub(super) fn background_in(
     layout: Layout,
     facts: Option<FactsPanel>,
+    focus: StageFocus,
     inputs: StageInputs<'_>,
 ) -> Rc<Background> {
-    let focus = StageFocus::of(inputs);
     let sides = if inputs.alone.is_some() { Vec::new() } else { sides::groups(inputs.run.world()) };
     let (links, mut space) = (links::view(&sides, inputs), Space::new(layout));
     if let Some(area) = covered(layout, inputs) {

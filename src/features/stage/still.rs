@@ -4,6 +4,7 @@ use player::Highlight;
 use player::servers::{all_servers, sides};
 use scenario::Symbol;
 
+use super::focus::{self, StageFocus};
 use super::geometry::{Layout, Needs, figure_of};
 use super::inputs::{Contents, Routine, StageInputs};
 use super::network::tears;
@@ -160,7 +161,10 @@ pub(crate) fn still_cluster(
     let size = (WIDTH, places.height);
     let inputs = StageInputs { size: Some(size), ..inputs(player, step, &highlight) };
     let layout = places.layout(inputs);
-    let background = background_in(layout, facts_panel(inputs, layout), inputs);
+    let is_of_run = step.is_some_and(|step| step.sight.is_none());
+    let of_election = if is_of_run { focus::still::of_election(inputs) } else { None };
+    let focus = of_election.unwrap_or_else(|| StageFocus::of(inputs));
+    let background = background_in(layout, facts_panel(inputs, layout), focus, inputs);
     let view = view(background, inputs).without_noise(is_told(player));
     (picture(&(view, false, Callback::noop())), size, tears::separate(&sides(player.world()), layout))
 }

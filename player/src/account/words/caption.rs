@@ -53,7 +53,7 @@ fn about_key_moment(episode: &Episode, run: &Experiment, decision: Option<&Decis
             [headline, detail].into_iter().chain(old_leader(run.world())).collect()
         }
         (Milestone::Tie { .. }, Kind::Election(election)) if let Some(round) = election.standing_tie() => {
-            let Words { headline, detail, .. } = election::tie(round);
+            let Words { headline, detail, .. } = election::new_tie(round, run.world());
             vec![headline, detail]
         }
         (&Milestone::Decided { reason, .. }, kind) if !episode.is_harm() => {

@@ -7,7 +7,9 @@ use sim::{Host, Status, World};
 use super::{Speaker, Voice, Words, joined, obstacle_of, share};
 use crate::Situation;
 use crate::account::leadership::heard_leader;
-use crate::account::{Account, Cause, Election, ElectionOutcome, Hindrance, Obstacle, Remedy, Round};
+use crate::account::{
+    Account, Campaign, Cause, Election, ElectionOutcome, Hindrance, Obstacle, Remedy, Round,
+};
 use crate::explain::situation::have_crashed;
 use crate::text::{duration, servers};
 
@@ -102,7 +104,10 @@ impl Speaker<'_> {
         match election.last_candidate {
             None => Words::new(
                 tr!("The leader {leader} can reach a majority again."),
-                tr!("It couldn't for {}, but no server asked for votes.", duration(leaderless)),
+                tr!(
+                    "It had no majority for {}, but no server asked for votes in that time.",
+                    duration(leaderless)
+                ),
             ),
             Some(candidate) if election.campaigns == 0 => Words::new(
                 tr!("{candidate} timed out, but {leader} stayed the leader."),
@@ -278,17 +283,33 @@ pub(super) fn in_vain(candidates: ServerSet) -> String {
     }
 }
 
-pub(super) fn tie(round: &Round) -> Words {
-    let shares: Vec<String> = round
-        .campaigns
-        .iter()
-        .map(|campaign| tr!("{} for {}", campaign.granted.len(), campaign.candidate))
-        .collect();
+/// The votes of a term, as in *2 for S1 and 2 for S2*.
+fn shares(round: &Round) -> String {
+    let share = |campaign: &Campaign| tr!("{} for {}", campaign.granted.len(), campaign.candidate);
+    language::list(&round.campaigns.iter().map(share).collect::<Vec<_>>())
+}
+
+/// A tie at the moment when it becomes certain. That can be before all servers have voted.
+pub(super) fn new_tie(round: &Round, world: &World) -> Words {
+    let cast: u32 = round.campaigns.iter().map(|campaign| campaign.granted.len()).sum();
+    if cast >= world.servers_where(&|host| host.server().is_some()).len() {
+        return tie(round);
+    }
+    Words::new(
+        tr!("Term {} will have no winner.", round.term),
+        tr!(
+            "Each server votes only once, and the votes so far have split ({}), so too few are left for a majority.",
+            shares(round)
+        ),
+    )
+}
+
+fn tie(round: &Round) -> Words {
     Words::new(
         tr!("Term {} is a tie, so it has no winner.", round.term),
         tr!(
             "Each server votes only once, and the votes have split: {}. A new term can break the tie.",
-            language::list(&shares)
+            shares(round)
         ),
     )
 }

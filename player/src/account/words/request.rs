@@ -182,6 +182,8 @@ impl Speaker<'_> {
             tr!("A leader takes no requests while it hands over to another server.")
         } else if self.episode.key_moments.iter().any(|key| was_taken(&key.milestone)) {
             tr!("{} stepped down before it could answer.", receipt.server)
+        } else if self.world.host(receipt.server).is_some_and(|host| host.leading().is_some()) {
+            tr!("{} wasn't the leader yet when the request arrived.", receipt.server)
         } else {
             tr!("Only a leader can take a request.")
         }

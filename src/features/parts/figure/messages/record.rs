@@ -69,7 +69,7 @@ pub(super) struct Trip {
     pub(super) is_heartbeat: bool,
     /// Whether it belongs to an episode, or changes something. A reply also matters if its request does.
     pub(super) matters: bool,
-    /// Whether it is slow, or is overtaken by a fault or a timeout. Then one row can't show both its start and its end.
+    /// Whether it is slow, or is overtaken by a fault, a timeout or a win. Then one row can't show both its start and its end.
     pub(super) is_late: bool,
 }
 
@@ -278,7 +278,7 @@ impl Record {
                 (_, Status::Follower) => continue,
             };
             if kind != NoteKind::Other {
-                self.overtake(host.id(), kind);
+                self.overtake(host.id());
             }
             self.mark(What::Note { server: host.id(), kind, words });
         }
@@ -286,11 +286,11 @@ impl Record {
     }
 
     /// A request is drawn where it is sent, and a reply where it arrives. That would mislead if this happens to a server in between.
-    fn overtake(&mut self, server: ServerId, kind: NoteKind) {
+    fn overtake(&mut self, server: ServerId) {
         for index in self.under_way.values() {
             let trip = &mut self.trips[*index];
             let far_end = if is_reply(&trip.packet) { trip.packet.from() } else { trip.packet.to() };
-            trip.is_late |= far_end == Endpoint::Server(server) && !matches!(kind, NoteKind::Win(_));
+            trip.is_late |= far_end == Endpoint::Server(server);
         }
     }
 

@@ -142,3 +142,10 @@ fn a_vote_without_its_request_would_be_found() {
     let without: Vec<&Row> = rows(&diagram).filter(|row| !row.words.starts_with("RequestVote")).collect();
     assert_eq!(false_rows(&without), ["S3 → S2: votes for S2."]);
 }
+
+#[test]
+fn a_refusal_that_arrives_after_its_sender_has_won_is_also_drawn_where_it_was_sent() {
+    let lines = "crash S1; timeout S2; wait 3ms; request C1 S2 set x 8; wait 100ms";
+    let rows = told(&diagram(lines));
+    assert!(place_of("not the leader", &rows) < place_of("★ leader of term 2", &rows), "{rows:#?}");
+}

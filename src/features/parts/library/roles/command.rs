@@ -6,7 +6,7 @@ use super::sample::Fault;
 use crate::effect::PictureFormat;
 use crate::features::prelude::*;
 use crate::features::share;
-use crate::platform::picture::save_offprint;
+use crate::platform::picture::save_as_image;
 
 commands! {
     "look", "View" {
@@ -43,7 +43,7 @@ impl CommandHandler<State> for Command {
                 let tracker = state.tracker.get_or_insert_default();
                 tracker.rest();
                 let picture = Picture::of(player.world(), tracker, player, screen).offprint();
-                screen.effects.push(save_offprint(picture, "raft-roles".to_owned(), format));
+                screen.effects.push(save_as_image(picture, "raft-roles".to_owned(), format));
             }
             Command::Try(fault) => {
                 if let Some(sample) = &mut state.sample {
