@@ -4,8 +4,7 @@
 //! * `split finish FILE GLUE LISTING` compacts the first file and its glue code after wasm-bindgen, and lists its functions
 //!   for a test.
 //!
-//! Both rewrite each function so that it compresses better (`function`, `layout`). `tests/page/histories.mjs` shows that the program still does
-//! the same.
+//! Both rewrite each function so that it compresses better (`function`, `layout`). docs/size.md says why, and how that is tested.
 
 mod chunk;
 mod compact;
@@ -16,6 +15,8 @@ mod listing;
 mod locals;
 mod order;
 mod parts;
+#[cfg(test)]
+mod tests;
 
 use std::path::Path;
 use std::{env, fs};

@@ -254,10 +254,11 @@ pub fn page(runner: &mut Runner) -> Result<Tally> {
     runner.run_node(&["tests/page/main_job"])
 }
 
-/// Lints the program that splits the page, and runs all tests of the page and of the judge.
+/// Lints and tests the program that splits the page, and runs all tests of the page and of the judge.
 pub fn shipped(runner: &mut Runner) -> Result<Tally> {
-    Ok(lint(&mut dist::splitter(&runner.tools, "build"))?
-        + runner.run_shipped(&["tests/page/", "tests/judge/"])?)
+    let lints = lint(dist::splitter(&runner.tools, "build").args(["--bins", "--tests"]))?;
+    let unit_tests = count(setup::with_clippy(&mut dist::splitter(&runner.tools, "test")))?;
+    Ok(lints + unit_tests + runner.run_shipped(&["tests/page/", "tests/judge/"])?)
 }
 
 /// The files of `cargo xtask test`.
