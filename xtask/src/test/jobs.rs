@@ -17,7 +17,8 @@ use crate::tally::Tally;
 
 /// A file that takes longer is named after the run: for a sample, and for a whole sweep.
 const BUDGETS: [Duration; 2] = [Duration::from_secs(60), Duration::from_secs(600)];
-/// A file that takes so many times its budget hangs, and is stopped. A native test has no limit of its own.
+/// A file that prints nothing for so many times its budget hangs, and is stopped. Each test prints something when it ends, so a slow
+/// computer can take any time for a whole file. A native test has no limit of its own.
 const HANGS_AFTER: u32 = 10;
 
 /// Files of tests that run in one process.
@@ -34,6 +35,9 @@ struct Running {
     start: Instant,
     /// Has what it prints, so that the outputs of two files don't mix.
     log: PathBuf,
+    /// The length of that file, and when it has last grown.
+    printed: u64,
+    last_progress: Instant,
 }
 
 /// How many jobs run side by side: one more than there are cores, because a browser often waits for its next frame.
@@ -74,8 +78,7 @@ pub fn run_all(mut jobs: Vec<Job>, is_whole: bool, times: &mut Times) -> Result<
         activity.update(&format!("{finished} of {count} files, now {}", names.join(", ")));
         thread::sleep(Duration::from_millis(20));
         running.retain_mut(|job| {
-            let further_files = job.files.len() as u32 - 1;
-            let Some((output, result)) = job.result((HANGS_AFTER + further_files) * budget) else {
+            let Some((output, result)) = job.result(HANGS_AFTER * budget) else {
                 return true;
             };
             let time = job.start.elapsed();
@@ -118,20 +121,29 @@ fn start(Job { files, mut command }: Job) -> io::Result<Running> {
     let log = folder.join(name_of(&files).replace('/', "-") + ".txt");
     let file = File::create(&log)?;
     let child = command.stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file).spawn()?;
-    Ok(Running { files, child, start: Instant::now(), log })
+    let start = Instant::now();
+    Ok(Running { files, child, start, log, printed: 0, last_progress: start })
 }
 
 impl Running {
-    /// Its output and its tally, once it has ended. After `limit`, it is stopped.
+    /// Its output and its tally, once it has ended. If it has printed nothing for `limit`, it is stopped.
     fn result(&mut self, limit: Duration) -> Option<(String, Tally)> {
         let status = self.child.try_wait().ok().flatten();
-        if status.is_none() && self.start.elapsed() < limit {
+        let printed = fs::metadata(&self.log).map_or(0, |file| file.len());
+        if printed > self.printed {
+            self.printed = printed;
+            self.last_progress = Instant::now();
+        }
+        if status.is_none() && self.last_progress.elapsed() < limit {
             return None;
         }
         let mut output = String::from_utf8_lossy(&fs::read(&self.log).unwrap_or_default()).into_owned();
         if status.is_none() {
             let _ = self.child.kill().and_then(|()| self.child.wait());
-            output += "\nerror: This file didn't end, and was stopped.";
+            output += &format!(
+                "\nerror: No test of this file has ended for {} s, so it was stopped.",
+                limit.as_secs()
+            );
         }
         let tally = Tally::of(&strip_colors(&output), status.is_some_and(|status| status.success()));
         Some((output, tally))
@@ -164,6 +176,21 @@ mod tests {
         );
         let script = "console.log('test result: FAILED. 2 passed; 3 failed;'); process.exitCode = 101";
         assert_eq!(tally_of("failure", script, Duration::MAX), Tally { passed: 2, failed: 3 });
+    }
+
+    #[test]
+    fn a_file_that_has_printed_something_goes_on_however_long_it_has_run() {
+        let limit = Duration::from_secs(5);
+        let mut command = Command::new("node");
+        command.args(["-e", "console.log('a test has passed'); setTimeout(() => {}, 600_000)"]);
+        let mut job = start(Job { files: vec!["slow".to_owned()], command }).unwrap();
+        while fs::metadata(&job.log).unwrap().len() == 0 {
+            thread::yield_now();
+        }
+        job.last_progress -= limit;
+        assert!(job.result(limit).is_none(), "it has made progress");
+        job.last_progress -= limit;
+        assert_eq!(job.result(limit).unwrap().1, Tally { passed: 0, failed: 1 });
     }
 
     #[test]
