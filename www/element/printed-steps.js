@@ -12,7 +12,7 @@ const GROWS = "data-grows-in-print";
  * @param {import("./types.js").Program} program @param {import("./settings.js").Settings} settings @param {AbortSignal} signal
  */
 export function prepareLessonForPrint(program, settings, signal) {
-  const hasSteps = settings.get("scenario") || /^\s*say\s/m.test(settings.scenarioText ?? "");
+  const hasSteps = settings.get("scenario") || (settings.scenarioText?.match(/^\s*(say|ask)\s/gm) ?? []).length > 1;
   const isOnSite = settings.site && window === parent;
   // If the download fails, the lesson is printed as one picture.
   if (hasSteps && !isOnSite && !settings.get("for")) inAdvance(signal, () => program.prepare_print().catch(() => {}));

@@ -81,7 +81,7 @@ impl Feature for State {
 /// All steps of the open figure or lesson. The site's own pages print the text of a lesson instead.
 fn for_print(player: &Player, screen: &Screen, paper: Paper) -> Option<Html> {
     let is_embedded = paper == Paper::Frame || screen.location.site.is_none();
-    let has_steps = player.shows.steps && player.sentences().next().is_some() && player.practice().is_none();
+    let has_steps = player.shows.steps && player.sentences().nth(1).is_some() && player.practice().is_none();
     if !screen.can_be_figure(player) || !(player.is_figure() || is_embedded && has_steps) {
         return None;
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use player::account::Account;
+use player::account::{Account, KeyMoment, Milestone};
 use player::servers::is_any_cut;
 use player::traffic::{is_heartbeat, is_routine};
 use raft::{AppendOutcome, Body, LogIndex, Message, Reason, Term};
@@ -64,6 +64,8 @@ pub(super) struct Trip {
     has_seen_network_change: bool,
     /// `None` if the figure ends first.
     pub(super) end: Option<End>,
+    /// Whether it arrives at the very moment of a step, whose caption is then about it.
+    pub(super) ends_at_step: bool,
     /// The trip of the request that it replies to.
     pub(super) request: Option<usize>,
     pub(super) is_heartbeat: bool,
@@ -139,10 +141,11 @@ impl Record {
         let has_effect = has_new_roles || marks < self.marks.len();
         let is_at_step = run.moment().events == next_step.events;
         let applies = run.happened().iter().any(|event| matches!(event.kind, EventKind::Applied { .. }));
-        if let Some(trip) = arrival
-            && (has_effect || is_at_step && applies)
-        {
-            self.keep(trip);
+        if let Some(trip) = arrival {
+            self.trips[trip].ends_at_step = is_at_step;
+            if has_effect || is_at_step && applies {
+                self.keep(trip);
+            }
         }
         for event in run.happened() {
             match &event.kind {
@@ -190,6 +193,7 @@ impl Record {
             sent_at: run.world().now(),
             has_seen_network_change: false,
             end: None,
+            ends_at_step: false,
             request: None,
             is_heartbeat: is_heartbeat(packet),
             matters: false,
@@ -325,12 +329,14 @@ fn roles_in(world: &World) -> Roles {
     world.hosts().iter().map(|host| (host.status(), host.term())).collect()
 }
 
-/// Whether a server has a read for which it must still confirm that it leads.
+/// Whether a server has begun a read, and must still confirm that it leads.
 fn has_open_read(server: ServerId, run: &Experiment) -> bool {
-    let open = Account::of(run).into_iter().flat_map(Account::open_episodes);
-    open.filter_map(|episode| episode.request())
-        .filter(|request| request.confirmation.is_none())
-        .any(|request| request.receipt.operation.is_read() && request.receipt.server == server)
+    let has_begun = |key: &KeyMoment| matches!(key.milestone, Milestone::Decided { server: reader, reason: Reason::BeganRead { .. } } if reader == server);
+    let mut open = Account::of(run).into_iter().flat_map(Account::open_episodes);
+    open.any(|episode| {
+        episode.request().is_some_and(|request| request.confirmation.is_none())
+            && episode.key_moments.iter().any(has_begun)
+    })
 }
 
 /// Whether it is a reply, to a server or to a client.

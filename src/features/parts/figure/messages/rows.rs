@@ -115,16 +115,15 @@ impl Chooser<'_> {
         self.is_shown[index] = if trip.is_late || trip.end.is_none() {
             self.add_message(trip, self.label(trip), Ending::OnItsWay, mark)
         } else {
-            is_reply(&trip.packet) || self.add_message(trip, self.label(trip), ending_of(trip), mark)
+            is_drawn_at_end(trip) || self.add_message(trip, self.label(trip), ending_of(trip), mark)
         };
     }
 
-    /// A reply has its row where it arrives, so that a commit or a win follows the reply that has decided it.
     fn add_end(&mut self, index: usize, mark: &Mark) {
         let trip = &self.record.trips[index];
         if trip.is_from_before && trip.matters || trip.is_late && self.is_shown[index] {
             self.add_message(trip, tr!("{} (sent earlier)", self.label(trip)), ending_of(trip), mark);
-        } else if self.is_shown[index] && is_reply(&trip.packet) {
+        } else if self.is_shown[index] && is_drawn_at_end(trip) {
             self.add_message(trip, self.label(trip), ending_of(trip), mark);
         }
     }
@@ -177,6 +176,12 @@ impl Chooser<'_> {
     fn push(&mut self, content: Content, words: String, mark: &Mark) {
         self.rows.push(Row { content, words, roles: mark.roles.clone() });
     }
+}
+
+/// A server's reply has its row where it arrives, so that a commit or a win follows the reply that has decided it. A client's answer
+/// stays with its commit, unless its arrival has a caption.
+fn is_drawn_at_end(trip: &Trip) -> bool {
+    is_reply(&trip.packet) && (trip.packet.client().is_none() || trip.ends_at_step)
 }
 
 fn ending_of(trip: &Trip) -> Ending {

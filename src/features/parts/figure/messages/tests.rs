@@ -50,6 +50,7 @@ fn a_write_has_its_request_its_copies_the_replies_the_commit_and_the_answer_and_
 fn the_answer_to_a_read_has_the_value() {
     let rows =
         told(&diagram("request C1 S1 set x 7; until C1 answered; request C1 S1 get x; until C1 answered"));
+    assert!(place_of("read x", &rows) < place_of("follows S1", &rows), "the leader confirms that it leads");
     assert!(place_of("read x", &rows) < place_of("S1 → client 1: x = 7", &rows));
 }
 
