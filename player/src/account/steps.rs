@@ -1,12 +1,15 @@
 //! Which key moments become the steps of a figure: outcomes first, and then what has led to them.
 
-use raft::Reason;
+use raft::{Duration, Reason};
 use sim::{Action, LinkAction, Moment, ServerAction};
 
 use super::{Account, Cause, Effect, ElectionOutcome, Episode, KeyMoment, Kind, Milestone};
 
 /// Details only fill up a short figure, to this many steps after the first.
 const SHORT: usize = 5;
+
+/// A write or an election takes up to about this long in any case, so a shorter wait doesn't deserve a step.
+const MIN_STALL: Duration = Duration::from_millis(100);
 
 /// How much a figure needs a step, the most needed first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -45,7 +48,8 @@ impl Episode {
                 )
             )
         };
-        self.key_moments.windows(2).find(|pair| is_remedy(&pair[1])).map(|pair| &pair[0])
+        let pair = self.key_moments.windows(2).find(|pair| is_remedy(&pair[1]))?;
+        (pair[1].moment.at.since(self.start.at) >= MIN_STALL).then_some(&pair[0])
     }
 
     /// Whether a server only stands again in vain, and will stand once more.

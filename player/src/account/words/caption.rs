@@ -8,7 +8,7 @@ use sim::World;
 
 use super::present::old_leader;
 use super::{Speaker, Voice, Words, election};
-use crate::account::{Account, Episode, Kind, Milestone};
+use crate::account::{Account, Episode, Kind, Milestone, Round};
 use crate::decision::Decision;
 use crate::servers::all_servers;
 use crate::text::servers;
@@ -53,7 +53,7 @@ fn about_key_moment(episode: &Episode, run: &Experiment, decision: Option<&Decis
             [headline, detail].into_iter().chain(old_leader(run.world())).collect()
         }
         (Milestone::Tie { .. }, Kind::Election(election)) if let Some(round) = election.standing_tie() => {
-            let Words { headline, detail, .. } = election::new_tie(round, run.world());
+            let Words { headline, detail, .. } = new_tie(round, run.world());
             vec![headline, detail]
         }
         (&Milestone::Decided { reason, .. }, kind) if !episode.is_harm() => {
@@ -82,6 +82,21 @@ fn about_key_moment(episode: &Episode, run: &Experiment, decision: Option<&Decis
         }
         _ => vec![headline, detail],
     }
+}
+
+/// A tie at the moment when it becomes certain. That can be before all servers have voted.
+fn new_tie(round: &Round, world: &World) -> Words {
+    let cast: u32 = round.campaigns.iter().map(|campaign| campaign.granted.len()).sum();
+    if cast >= world.servers_where(&|host| host.server().is_some()).len() {
+        return election::tie(round);
+    }
+    Words::new(
+        tr!("Term {} is a tie, so it will have no winner.", round.term),
+        tr!(
+            "Each server votes only once, and the votes so far have split ({}), so too few are left for a majority.",
+            election::shares(round)
+        ),
+    )
 }
 
 /// The situation, with its detail unless that predicts something or speaks to a visitor.

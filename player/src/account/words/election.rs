@@ -284,27 +284,12 @@ pub(super) fn in_vain(candidates: ServerSet) -> String {
 }
 
 /// The votes of a term, as in *2 for S1 and 2 for S2*.
-fn shares(round: &Round) -> String {
+pub(super) fn shares(round: &Round) -> String {
     let share = |campaign: &Campaign| tr!("{} for {}", campaign.granted.len(), campaign.candidate);
     language::list(&round.campaigns.iter().map(share).collect::<Vec<_>>())
 }
 
-/// A tie at the moment when it becomes certain. That can be before all servers have voted.
-pub(super) fn new_tie(round: &Round, world: &World) -> Words {
-    let cast: u32 = round.campaigns.iter().map(|campaign| campaign.granted.len()).sum();
-    if cast >= world.servers_where(&|host| host.server().is_some()).len() {
-        return tie(round);
-    }
-    Words::new(
-        tr!("Term {} will have no winner.", round.term),
-        tr!(
-            "Each server votes only once, and the votes so far have split ({}), so too few are left for a majority.",
-            shares(round)
-        ),
-    )
-}
-
-fn tie(round: &Round) -> Words {
+pub(super) fn tie(round: &Round) -> Words {
     Words::new(
         tr!("Term {} is a tie, so it has no winner.", round.term),
         tr!(

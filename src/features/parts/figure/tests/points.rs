@@ -197,7 +197,7 @@ fn a_write_that_has_waited_for_a_majority_gets_a_step_while_it_waits() {
 fn a_leader_that_is_deposed_by_a_cut_off_follower_gets_a_step_and_idle_campaigns_get_none() {
     let mut page =
         figure_of("servers 5\nseed 1\nelect S1\nwait 100ms\npartition S2\nwait 1500ms\nheal\nwait 900ms");
-    step_with(&mut page, "S1 stepped down");
+    step_with(&mut page, "S1 saw a higher term, and stepped down");
     let all = captions(&mut page);
     assert!(all.iter().filter(|caption| caption.contains("S2 starts an election")).count() <= 2, "{all:#?}");
 }
