@@ -17,6 +17,7 @@ mod lesson;
 mod more;
 mod narrator;
 mod playing;
+mod requests;
 mod run;
 pub(crate) mod screens;
 mod spoken;
@@ -49,7 +50,8 @@ pub(crate) fn layout(page: &Page, drawings: &Drawings, on: &Callback<Command>) -
             }
             { notices::notices(cx.player.notices.list(), on) }
             { content }
-            if cx.screen.tools.printing.is_some() && cx.player.scene == Scene::Frame {
+            // It is empty unless the browser prints.
+            if cx.player.scene == Scene::Frame {
                 { cx.feature_view_if_loaded(LazyFeature::Figure, on) }
             }
             { overlay(&cx.for_feature(), on) }

@@ -12,6 +12,7 @@ use crate::Player;
 use crate::account::Account;
 use crate::changed::Changed;
 use crate::event::PlayerEvent;
+use crate::origin::Origin;
 use crate::playback::Motion;
 use crate::reading::{OpenScenario, Reading};
 use crate::run::{fresh, start_of};
@@ -48,6 +49,7 @@ impl Player {
     pub(crate) fn replace_run(&mut self, mut run: Experiment, reading: Reading) -> Experiment {
         Account::attach_to(&mut run);
         self.caption.chosen_episode = None;
+        self.origin = Origin::Playground;
         (self.start, self.runs, self.reading) = (run.moment(), self.runs + 1, reading);
         (self.undo, self.branches, self.spotlight, self.cell, self.asked) = Default::default();
         (self.playback.remainder, self.playback.quiet_us) = (0, 0);

@@ -4,6 +4,7 @@
 //! | --- | --- |
 //! | [`decision`] | what a server has compared in one step, its verdict, and what has changed |
 //! | [`knowledge`], [`belief`] | what one server knows of the others, and a headline about that |
+//! | [`sight`] | the cluster as that server knows it, for the picture |
 //! | [`variables`] | its variables of Figure 2 |
 //! | [`marks`] | what has happened since the step before: deletions, votes and refusals |
 //! | [`harm`] | which answers the run has proven wrong |
@@ -21,6 +22,7 @@ pub mod marks;
 mod narrator;
 #[cfg(test)]
 pub(crate) mod random_runs;
+pub mod sight;
 pub(crate) mod situation;
 pub(crate) mod spotlight;
 pub mod variables;

@@ -39,7 +39,7 @@
 //! | `editions`, `known` | line numbers and stored runs after a lesson's text has changed; what a lesson's reader can know |
 //! | `traffic` | which messages are routine, and which will arrive |
 //! | `names` | clients and values by the names that a scenario gives them |
-//! | `host_requests`, `undo`, `explain::caption`, `notices`, `progress`, `request`, `run` | state that the other modules change |
+//! | `host_requests`, `undo`, `explain::caption`, `notices`, `origin`, `progress`, `request`, `run`, `things_to_try` | state that the other modules change |
 //! | [`account`], the rest of `explain` | values that are read from a run, and need no player |
 //!
 //! # Invariants
@@ -62,10 +62,12 @@ mod frame;
 mod host_requests;
 mod known;
 mod lesson;
+mod library_page;
 mod linked;
 pub mod names;
 mod notices;
 mod opening;
+mod origin;
 mod playback;
 mod progress;
 mod reading;
@@ -81,8 +83,11 @@ pub mod servers;
 mod session;
 mod taps;
 pub mod text;
+mod things_to_try;
 pub mod traffic;
 mod undo;
+
+use std::rc::Rc;
 
 use experiment::Experiment;
 use sim::{Moment, Setup};
@@ -97,12 +102,14 @@ pub use explain::situation::{Remark, Situation, roles};
 pub use explain::spotlight::{
     Cause, Collector, Highlight, Spotlight, Story, broken, broken_later, moment_of,
 };
-pub use explain::{belief, decision, harm, knowledge, marks, variables};
+pub use explain::{belief, decision, harm, knowledge, marks, sight, variables};
 pub use frame::OwnWrites;
 pub use host_requests::{HostRequest, StatementError, read_statement};
 pub use lesson::parse_lesson_or_text;
+pub use library_page::LibraryPage;
 pub use notices::{Notice, Notices};
 pub use opening::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
+pub use origin::Origin;
 pub use playback::Speed;
 pub use progress::{LearningProgress, ReviewItem, Reviews, TestRecord};
 pub use reading::{
@@ -118,6 +125,7 @@ pub use seek::{Pin, Place, StartPosition};
 pub use selection::{LogCell, Selected};
 pub use session::MAX_NOTE_LENGTH;
 pub use taps::Tap;
+pub use things_to_try::ThingsToTry;
 
 /// Lets players find the reason for an answer, and the turning point of a replay. Only a program with the feature `split` has to
 /// call this.
@@ -133,9 +141,13 @@ pub struct Player {
     runs: u64,
     /// Where the visitor started.
     start: Moment,
+    /// The tool that has made the run, if one has.
+    pub origin: Origin,
     changed: Changed,
     /// What the visitor sees.
     pub scene: Scene,
+    /// The page of the library that is open, or was open last.
+    pub library_page: LibraryPage,
     /// Whether a class watches.
     pub is_presenting: bool,
     /// What is visible of a lesson.
@@ -153,9 +165,15 @@ pub struct Player {
     pub caption: Caption,
     /// The event or the broken guarantee that is explained.
     pub spotlight: Spotlight,
+    /// The cluster as one server knows it, while the picture shows only that.
+    pub sight: Option<Rc<sight::Sight>>,
     reading: Reading,
     /// What the visitor has learned.
     pub progress: LearningProgress,
+    /// What the visitor has tried in free play.
+    pub things_to_try: ThingsToTry,
+    /// What the visitor has edited in *Make a figure*, as lines of a session. A reload keeps them, also if the editor stays closed.
+    pub figure_draft: Vec<String>,
     /// The setup of free play, which the visitor returns to after a lesson.
     free_setup: Option<Setup>,
     branches: Option<Box<BranchComparison>>,
@@ -176,6 +194,8 @@ pub struct LessonParts {
     /// Panels that the host page has named. A lesson then opens with the tools, and with its description instead of its
     /// first step.
     pub host_panels: bool,
+    /// What is wrong with the servers. It is hidden from a visitor who wants to find that out.
+    pub flaws: bool,
 }
 
 impl Player {
@@ -187,7 +207,7 @@ impl Player {
             start: run.moment(),
             run,
             runs: 0,
-            shows: LessonParts { steps: true, host_panels: false },
+            shows: LessonParts { steps: true, host_panels: false, flaws: true },
             is_presenting: false,
             selection: None,
             cell: None,
@@ -196,13 +216,18 @@ impl Player {
             seek: None,
             events: Vec::new(),
             changed: Default::default(),
+            origin: Default::default(),
             scene: Default::default(),
+            library_page: Default::default(),
             request: Default::default(),
             notices: Default::default(),
             caption: Default::default(),
             spotlight: Default::default(),
+            sight: None,
             reading: Default::default(),
             progress: Default::default(),
+            things_to_try: Default::default(),
+            figure_draft: Vec::new(),
             free_setup: None,
             lesson: Default::default(),
             opening: Default::default(),

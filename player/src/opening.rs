@@ -30,6 +30,8 @@ pub(crate) struct LoadState {
     /// The session that is being opened.
     session: Option<Box<dyn InProgress>>,
     incoming: Option<Box<dyn InProgress>>,
+    /// How much of a large log of a real cluster is read, in percent.
+    percent_of_cluster_log: Option<u64>,
     /// The log of another implementation that is open, and which of its runs is shown.
     log: Option<(Rc<OpenLog>, usize)>,
     /// Where the next session starts.
@@ -102,6 +104,16 @@ impl Player {
     /// The progress of opening, in percent.
     pub fn percent_opened(&self) -> Option<u64> {
         self.opening.session.as_ref().or(self.opening.incoming.as_ref()).map(|opening| opening.percent())
+    }
+
+    /// How much of a large log of a real cluster is read, in percent. Such a log doesn't become a run.
+    pub fn percent_of_cluster_log(&self) -> Option<u64> {
+        self.opening.percent_of_cluster_log
+    }
+
+    /// Reports how much of that log is read; `None` when none is being read.
+    pub fn report_cluster_log(&mut self, percent: Option<u64>) {
+        self.opening.percent_of_cluster_log = percent;
     }
 
     /// Cancels a jump, and what is being opened.

@@ -13,7 +13,7 @@ mod reasons;
 mod roster;
 mod sight;
 mod steps;
-mod still;
+pub(crate) mod still;
 mod subject;
 mod table;
 
@@ -26,7 +26,6 @@ pub use command::Command;
 pub(crate) use deleted::deleted_rows;
 pub(crate) use foot::foot_lines;
 pub(crate) use steps::link_steps;
-pub(crate) use still::StillLogs;
 
 /// The state of this feature.
 pub type State = LogView;

@@ -27,7 +27,7 @@ impl Feature for State {
         *self = State::default();
     }
 
-    fn sync(&mut self, player: &Player, _: &mut Screen) {
+    fn sync(&mut self, player: &mut Player, _: &mut Screen) {
         let flight = player.selected_flight().map(|(_, flight)| flight);
         let was_selected = std::mem::replace(&mut self.was_selected, flight.is_some());
         self.focus_next = flight.map_or(self.focus_next.filter(|_| was_selected), focus_after);

@@ -4,12 +4,12 @@
 //!
 //! | topic | modules |
 //! | --- | --- |
-//! | a feature's hooks, and what it sees | `feature`, `context`, [`screen`], [`mode`] |
+//! | a feature's hooks, and what it sees | `feature`, `context`, `frame_request`, [`screen`], [`mode`] |
 //! | commands, their controls and keys | [`command`], [`availability`], [`controls`], [`keys`] |
 //! | the host page's options and locks | [`options`], [`panels`], [`allowed`], `lists`, `session` |
 //! | loading on first use | [`part`], [`need`], [`views`] |
 //! | when to redraw | `pane`, `pace` |
-//! | views and inputs | `draw`, `art`, `card`, `classes`, `editor`, `request`, `local`, [`filter`] |
+//! | views and inputs | `draw`, `art`, `timer_arc`, `card`, `classes`, `editor`, `request`, `local`, [`filter`] |
 //! | settings of the simulated world | [`dial`], [`quantity`], `typed` |
 
 pub mod allowed;
@@ -27,8 +27,8 @@ pub(crate) mod editor;
 pub(crate) mod episodes;
 pub(crate) mod feature;
 pub mod filter;
+pub(crate) mod frame_request;
 pub mod keys;
-pub mod library_page;
 mod lists;
 pub(crate) mod local;
 pub mod mode;
@@ -46,7 +46,7 @@ pub mod route;
 pub(crate) mod rules;
 pub mod screen;
 pub(crate) mod session;
-pub(crate) mod sight;
 pub(crate) mod things_to_try;
+pub(crate) mod timer_arc;
 pub(crate) mod typed;
 pub mod views;

@@ -19,7 +19,7 @@ mod messages;
 mod network;
 mod picture;
 mod servers;
-mod still;
+pub(crate) mod still;
 
 use player::Dropped;
 use sim::BranchId;
@@ -36,10 +36,8 @@ pub(crate) use focus::link_episodes;
 pub(crate) use legend::symbols;
 pub(crate) use network::bar::toolbar;
 pub(crate) use picture::PANE;
-pub(crate) use servers::arc::{Left, arc, timeout};
 pub(crate) use servers::menu::beside_server;
 pub(crate) use servers::{plain, timers};
-pub(crate) use still::{StillPlaces, StillStep, still_cluster};
 
 /// Lets the picture follow the steps of a scenario.
 pub(crate) fn link_steps() {
@@ -97,7 +95,7 @@ impl Feature for State {
         }
     }
 
-    fn sync(&mut self, player: &Player, screen: &mut Screen) {
+    fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
         if screen.has_inspector(player) {
             self.glides = false;
             return;

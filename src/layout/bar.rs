@@ -1,5 +1,6 @@
 //! The bar above the frame: where the run belongs, its title, whether all guarantees hold, and the way to the tools.
 
+use super::requests;
 use super::screens;
 use crate::control::icon;
 use crate::features::prelude::*;
@@ -13,7 +14,7 @@ fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let title = player.scenario_title().map_or_else(|| tr!("Playground"), lesson_line);
     let title = html! { <b class="played">{ title }</b> };
     let is_figure =
-        player.lacks_description() && player.practice().is_none() && !cx.screen.tools.has_drawn_logs;
+        player.lacks_description() && player.practice().is_none() && !cx.player.origin.is_drawn_logs();
     let playing = if has_tools || !player.has_scenario() { screens::of_playing() } else { None };
     html! {
         <div class="top">
@@ -72,16 +73,13 @@ fn crumbs(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
             Some(html! { <>{ list(page)? }<span data-chapter={chapter}>{ count }</span></> })
         }
         (_, Some(_)) => list(LibraryPage::Practice),
-        _ if cx.screen.tools.has_drawn_logs => {
+        _ if cx.player.origin.is_drawn_logs() => {
             Some(cx.link(Route::Scene(Scene::Exam), translated("Your logs"), on))
         }
-        _ if !cx.screen.tools.sites.is_empty() => {
+        _ if !cx.player.origin.regions().is_empty() => {
             Some(cx.link(Route::Scene(Scene::Plan), translated("Your plan"), on))
         }
-        _ => cx
-            .screen
-            .tools
-            .has_incident
+        _ => requests::has_incident(cx)
             .then(|| cx.link(Route::Scene(Scene::Incident), translated("Your logs"), on)),
     }
 }

@@ -53,7 +53,7 @@ pub(super) fn tabs(cx: &ViewContext) -> Vec<Group> {
 
 fn chosen(cx: &ViewContext) -> Command {
     match cx.screen.open_panel() {
-        Tab::Scenario if cx.screen.tools.scenario_tab == ScenarioTab::Catch => CATCH,
+        Tab::Scenario if cx.screen.scenario_tab == ScenarioTab::Catch => CATCH,
         tab => open(tab),
     }
 }

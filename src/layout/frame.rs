@@ -5,6 +5,7 @@ use player::{Callout, Target};
 use scenario::Symbol;
 
 use super::drawings::{Drawings, PaneSlot, has_account};
+use super::requests;
 use super::{screens, spoken};
 use crate::features::lesson::desk::{self, deciding};
 use crate::features::lesson::step::{live, mentions};
@@ -18,7 +19,7 @@ pub(super) fn frame(cx: &ViewContext, drawings: &Drawings, on: &Callback<Command
     let details = screens::of_details(cx);
     let tabs = details.map_or_else(Vec::new, |details| (details.tabs)(cx));
     // It is beside the stage, or in the panel on narrow screens. The style sheet decides.
-    let compares = cx.screen.tab == Tab::Compare || cx.screen.tools.shows_both_runs;
+    let compares = cx.screen.tab == Tab::Compare || requests::shows_both_runs(cx);
     let beside = if compares && player.comparison().is_some() {
         details.map(|details| (details.beside)(cx, on))
     } else {
@@ -113,7 +114,7 @@ fn classes(cx: &ViewContext, mode: Mode, has_drawer: bool) -> Classes {
         (has_inspector, "with-inspector"),
         (has_inspector && player.selection().is_some() && !player.shows_decision(), "with-card-actions"),
         (player.shows_decision(), "with-decision"),
-        (cx.screen.tools.lists_tries, "with-tries"),
+        (requests::lists_things_to_try(cx), "with-tries"),
         (cx.screen.plays_by_hand(player), "by-hand"),
         (player.has_solution() && !player.has_own_buttons(), "with-taps"),
         (player.spotlight.evidence().is_some(), "with-evidence"),

@@ -2,6 +2,7 @@
 
 use experiment::Feat;
 
+use super::requests;
 use super::run;
 use crate::control::icon;
 use crate::features::prelude::*;
@@ -52,7 +53,7 @@ fn things_to_try(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let command = tries::Command::Toggle;
     let count = tr!("{} of {}", cx.screen.ticks(cx.player).iter().count(), Feat::ALL.len());
     html! {
-        <button type="button" data-control={command.control().id} aria-expanded={cx.screen.tools.lists_tries.to_string()} onclick={click(command, on)}>
+        <button type="button" data-control={command.control().id} aria-expanded={requests::lists_things_to_try(cx).to_string()} onclick={click(command, on)}>
             { translated("Things to try") }{ " " }<span class="ticks">{ count }</span>
         </button>
     }

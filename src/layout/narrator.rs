@@ -2,11 +2,11 @@
 
 use player::account::Episode;
 use player::account::words::{Voice, Words, joined};
+use player::sight::Sight;
 use player::{Remark, Situation, Speed, Verbosity};
 
 use super::spoken::announcements;
 use crate::features::prelude::*;
-use crate::features::shared::sight::Sight;
 use crate::features::shared::things_to_try::{next_try, title};
 use crate::features::{time, tries};
 use crate::ui::memo;
@@ -31,7 +31,7 @@ pub(super) fn words(cx: &ViewContext) -> (String, String) {
 /// The headline with the gray line, and what a screen reader announces.
 pub(super) fn narrator(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
     let player = cx.player;
-    if let Some(sight) = &cx.screen.tools.sight {
+    if let Some(sight) = &cx.player.sight {
         return of_server(sight, player);
     }
     if let Some(words) = of_others(cx) {

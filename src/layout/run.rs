@@ -60,7 +60,7 @@ pub(super) fn stamp(cx: &ViewContext, on: &Callback<Command>) -> Html {
             <b>{ first.name() }{ more }</b>
         </>
     };
-    if cx.screen.tools.keeps_secret {
+    if !cx.player.shows.flaws {
         return html! { <p class="stamp">{ translated("⚠ broken Raft") }</p> };
     }
     if !cx.screen.panels.shows(Panel::Tab(Tab::World)) {

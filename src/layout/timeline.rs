@@ -1,5 +1,6 @@
 //! The timeline, with what other features mark on it, and the playback.
 
+use super::requests;
 use crate::features::prelude::*;
 use crate::features::shared::pane::{Backdrop, Drawing};
 use crate::features::time::timeline::{Here, TimelinePanel, TimelineView, cursor, here};
@@ -31,7 +32,7 @@ pub(super) const PANE: Pane = Pane::new(Follows::Time, |cx, _| {
     Drawing::Moving(Box::new(TimelineBackdrop(
         Rc::new(TimelineView::new(
             cx.player,
-            &cx.screen.tools.chances,
+            requests::chances(cx),
             cx.screen.detail(cx.player) == Detail::Tools,
         )),
         here(cx.player),
@@ -49,6 +50,6 @@ impl Backdrop for TimelineBackdrop {
 
     fn show(&self, cx: &ViewContext, on: &Callback<Command>) -> Html {
         let TimelineBackdrop(timeline, here) = self;
-        html! { <TimelinePanel {timeline} cursor={cursor(cx.player, timeline, cx.screen.tools.window)} here={here.clone()} {on} /> }
+        html! { <TimelinePanel {timeline} cursor={cursor(cx.player, timeline, requests::time_window(cx))} here={here.clone()} {on} /> }
     }
 }

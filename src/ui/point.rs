@@ -169,6 +169,11 @@ pub(crate) fn points(corners: &[Vector]) -> String {
     corners.iter().map(Vector::to_string).collect::<Vec<_>>().join(" ")
 }
 
+/// Moves a drawing from the origin to a point.
+pub(crate) fn translate(point: Vector) -> String {
+    format!("translate({point})")
+}
+
 /// A number with one decimal, for SVG.
 pub(crate) fn px(value: f64) -> AttrValue {
     let mut text = String::new();

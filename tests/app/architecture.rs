@@ -16,6 +16,7 @@ static PLAYER: LazyLock<Modules> = LazyLock::new(|| read(Path::new("player/src/l
 
 /// The feature that a module belongs to. A part of the program is one feature, or a folder of them.
 fn feature_of(path: &[String]) -> Option<&str> {
+    APP.get(path)?;
     match &path.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["features", "parts", _, feature, ..] if APP[&path[..3]].is_folder => Some(feature),
         ["features", "parts", feature, ..] if !APP[&path[..3]].is_folder => Some(feature),
@@ -24,50 +25,91 @@ fn feature_of(path: &[String]) -> Option<&str> {
     }
 }
 
-/// The features that a module names, each with the item that it takes from there, if any. `features` re-exports those of parts.
-fn named(module: &Module) -> impl Iterator<Item = (&str, Option<&str>)> {
-    static FEATURES: LazyLock<BTreeSet<&str>> =
-        LazyLock::new(|| APP.keys().filter_map(|path| feature_of(path)).collect());
-    assert!(20 < FEATURES.len(), "the features are found");
-    module
-        .uses
-        .iter()
-        .chain(&module.through_imports)
-        .filter(|path| path.first().is_some_and(|first| first == "features"))
-        .filter_map(|path| {
-            let is_on_the_way = |at: &usize| *at == 1 || path[1] == "parts" && *at <= 3;
-            let at = (1..path.len()).take_while(is_on_the_way).find(|at| FEATURES.contains(&*path[*at]))?;
-            Some((&*path[at], path.get(at + 1).map(String::as_str)))
-        })
+/// The feature that a path leads into, and the item that it takes from there, if any. Re-exports on the way are followed.
+fn destination(modules: &Modules, path: &[String]) -> Option<(String, Option<String>)> {
+    for length in 0..=path.len() {
+        let (module, rest) = path.split_at(length);
+        if let Some(feature) = feature_of(module) {
+            return Some((feature.to_owned(), rest.first().cloned()));
+        }
+        let (name, rest) = rest.split_first()?;
+        // `use menu::menu` gives a function the name of its module.
+        let source = modules.get(module)?.names.get(name).filter(|source| !path.starts_with(source));
+        if let Some(source) = source {
+            return destination(modules, &[source, rest].concat());
+        }
+    }
+    None
+}
+
+/// The features that a module names, each with the item that it takes from there, if any.
+fn named(module: &Module) -> impl Iterator<Item = (String, Option<String>)> {
+    module.uses.iter().chain(&module.through_imports).filter_map(|path| destination(&APP, path))
+}
+
+/// Whether a module names one of these types or functions.
+fn names_any(module: &Module, items: &[&str]) -> bool {
+    items.iter().any(|item| module.identifiers.contains(*item))
 }
 
 /// The compiler does the rest: without the page, a feature gets only the state that it can name.
 #[test]
-fn a_feature_names_nothing_of_another_one_but_its_commands() {
+fn a_feature_names_nothing_of_another_one_but_its_commands_and_its_still_picture() {
     let mut wrong = Vec::new();
     for (path, module) in APP.iter() {
         let Some(own) = feature_of(path) else { continue };
         let is_whole =
             |used: &&Names| ["Page", "Features"].iter().any(|whole| used[..] == ["features", whole]);
         wrong.extend(module.uses.iter().filter(is_whole).map(|used| format!("{own} uses {}", used[1])));
-        for (other, item) in named(module).filter(|(other, _)| *other != own) {
-            wrong.extend(
-                item.filter(|item| *item != "Command").map(|item| format!("{own} uses {other}::{item}")),
-            );
+        if module.uses.iter().any(|used| used.ends_with(&["frame_request".into(), "frame_request".into()])) {
+            wrong.push(format!("{own} reads what features ask of the frame"));
+        }
+        for (other, item) in named(module).filter(|(other, _)| other != own) {
+            let item = item.filter(|item| item != "Command" && item != "still");
+            wrong.extend(item.map(|item| format!("{own} uses {other}::{item}")));
         }
     }
     assert_eq!(wrong, [""; 0]);
 }
 
+/// A figure draws the cluster and the logs of its own player. Only a context could lead from there to a feature's state.
+#[test]
+fn a_still_picture_is_drawn_from_a_player_alone() {
+    let is_still = |path: &Names| matches!(&path[..], [top, _, name] if top == "features" && name == "still");
+    let stills: Vec<_> = APP.iter().filter(|(path, _)| is_still(path)).collect();
+    assert_eq!(stills.iter().map(|(path, _)| &path[1]).collect::<Vec<_>>(), ["logs", "stage"]);
+    for (path, module) in stills {
+        assert!(!names_any(module, &["State", "Page", "ViewContext", "FeatureContext"]), "{path:?}");
+    }
+}
+
 #[test]
 fn what_a_feature_takes_from_another_one_is_found() {
     let clients = APP.iter().filter(|(path, _)| feature_of(path) == Some("clients"));
-    assert!(clients.flat_map(|(_, module)| named(module)).any(|named| named == ("time", Some("Command"))));
+    let command_of_time = ("time".to_owned(), Some("Command".to_owned()));
+    assert!(clients.flat_map(|(_, module)| named(module)).any(|named| named == command_of_time));
+}
+
+#[test]
+fn an_item_that_is_re_exported_twice_under_other_names_still_belongs_to_its_feature() {
+    let path = |text: &str| -> Names { text.split("::").map(str::to_owned).collect() };
+    let mut modules = read(Path::new("src/lib.rs"));
+    for (module, name, source) in [
+        ("features", "Drawing", "features::world::State"),
+        ("features::prelude", "Harmless", "features::Drawing"),
+    ] {
+        modules.get_mut(&path(module)).expect(module).names.insert(name.to_owned(), path(source));
+    }
+    let found = destination(&modules, &path("features::prelude::Harmless"));
+    assert_eq!(found, Some(("world".to_owned(), Some("State".to_owned()))));
 }
 
 #[test]
 fn what_features_share_imports_no_feature() {
-    let shared = APP.iter().filter(|(path, _)| path.starts_with(&["features".into(), "shared".into()]));
+    let is_shared = |path: &Names| {
+        ["shared", "prelude"].into_iter().any(|name| path.starts_with(&["features".into(), name.into()]))
+    };
+    let shared = APP.iter().filter(|(path, _)| is_shared(path));
     let wrong = shared.flat_map(|(path, module)| {
         named(module).map(move |(feature, _)| format!("{path:?} imports {feature}"))
     });
@@ -94,9 +136,9 @@ fn the_first_file_names_nothing_of_a_part_but_its_commands_and_entries() {
     let mut wrong = Vec::new();
     // `features` declares the parts.
     for (path, module) in APP.iter().filter(|(path, _)| !is_in_part(path) && path[..] != ["features"]) {
-        for (feature, item) in named(module).filter(|(feature, _)| lazy.contains(feature)) {
+        for (feature, item) in named(module).filter(|(feature, _)| lazy.contains(feature.as_str())) {
             wrong.extend(
-                item.filter(|item| !ALLOWED.contains(item))
+                item.filter(|item| !ALLOWED.contains(&item.as_str()))
                     .map(|item| format!("{path:?} uses {feature}::{item}")),
             );
         }

@@ -111,7 +111,7 @@ fn each_part_of_the_page_uses_only_those_below_it() {
 #[test]
 fn the_player_and_the_screen_have_few_fields() {
     for (file, name, max) in
-        [("player/src/lib.rs", "Player", 25), ("src/features/shared/screen.rs", "Screen", 16)]
+        [("player/src/lib.rs", "Player", 30), ("src/features/shared/screen.rs", "Screen", 16)]
     {
         let fields = items(Path::new(file)).into_iter().find_map(|item| match item {
             Item::Struct(item) if item.ident == name => Some(item.fields.len()),

@@ -20,6 +20,8 @@ pub(crate) struct Module {
     pub(crate) uses: BTreeSet<Names>,
     /// What it uses through an imported name, such as `time::Command`.
     pub(crate) through_imports: BTreeSet<Names>,
+    /// Every name that it mentions outside macros, wherever that is defined.
+    pub(crate) identifiers: BTreeSet<String>,
     /// Whether it begins with a public module.
     pub(crate) is_folder: bool,
     /// The methods that it gives to `Player`, each with `()`.
@@ -73,6 +75,10 @@ impl Visit<'_> for Reader<'_> {
             self.uses(&names);
         }
         visit::visit_path(self, path);
+    }
+
+    fn visit_ident(&mut self, name: &syn::Ident) {
+        self.module.identifiers.insert(name.to_string());
     }
 
     fn visit_macro(&mut self, item: &Macro) {

@@ -47,7 +47,7 @@ fn flaws_in_words(cx: &ViewContext) -> Option<String> {
 /// servers do. So does one in which the reader breaks a rule.
 pub(crate) fn names_flaws(cx: &ViewContext) -> bool {
     cx.screen.detail(cx.player) != Detail::Values
-        && !cx.screen.tools.keeps_secret
+        && cx.player.shows.flaws
         && !cx.player.has_own_buttons()
         && !cx.player.has_decisions()
 }
@@ -236,7 +236,7 @@ pub(crate) fn results(cx: &ViewContext, on: &Callback<Command>) -> Html {
         conclusions.truncate(usize::from(cx.screen.detail(cx.player) == Detail::Tools));
     }
     // The `expect` lines of such a run check our own answer. The visitor has predicted nothing.
-    if cx.screen.tools.has_drawn_logs {
+    if cx.player.origin.is_drawn_logs() {
         conclusions.retain(|(symbol, ..)| *symbol != '✓');
     }
     conclusions.iter().map(|conclusion| draw_conclusion(cx, conclusion, on)).collect()

@@ -1,6 +1,7 @@
 //! The entry in focus, with the number of its copies.
 
 use player::Commits;
+use player::sight::Count;
 
 use player::servers::{all_servers, halves, membership};
 use raft::{LogIndex, Term};
@@ -11,7 +12,6 @@ use super::deleted::Deletion;
 use super::subject;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
-use crate::features::shared::sight::Count;
 
 /// How many servers have an entry.
 #[derive(PartialEq, Eq, Debug)]

@@ -27,8 +27,7 @@ pub(crate) struct Deletion {
 pub(crate) fn deleted_rows(cx: &ViewContext) -> Vec<Deletion> {
     let player = cx.player;
     let is_known = |host: &&Host| {
-        cx.screen
-            .tools
+        player
             .sight
             .as_ref()
             .is_none_or(|sight| sight.knowledge.server == host.id() && player.shows_decision())

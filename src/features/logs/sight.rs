@@ -1,12 +1,12 @@
 //! The logs as one server knows them: its own, each follower's up to matchIndex, and what a message quotes.
 
+use player::sight::{ComparedCell, Sight};
 use player::variables::{EntryId, Value, Variable};
 use raft::{LogIndex, Term};
 
 use super::columns::Column;
 
 use crate::features::prelude::*;
-use crate::features::shared::sight::{ComparedCell, Sight};
 
 /// What the selected server knows of one row.
 #[derive(PartialEq, Eq, Debug)]

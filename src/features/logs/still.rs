@@ -2,6 +2,7 @@
 
 use player::Pointer;
 use player::servers::{is_any_cut, sides};
+use player::sight::Sight;
 use raft::Term;
 use scenario::Symbol;
 use sim::Status;
@@ -15,7 +16,6 @@ use super::sight::KnownLog;
 use super::table::{self, Cell, FollowerProgress, MAX_UNFOLDED, MIN_COLUMNS, Row};
 use super::{pointers, subject};
 use crate::features::prelude::*;
-use crate::features::shared::sight::Sight;
 use crate::ui::style;
 use crate::words;
 

@@ -1,6 +1,7 @@
 //! The content of the table of logs: a row for each server, with a cell in each of the `columns`.
 
 use experiment::{Fate, Harm};
+use player::sight::{Count, Sight};
 
 use player::names::{Names, key_name, label};
 use player::{Commits, LogCell, Pointer};
@@ -19,7 +20,6 @@ use super::sight::KnownLog;
 use super::steps::{matches, pointers, reason};
 use super::{LogView, State, subject};
 use crate::features::prelude::*;
-use crate::features::shared::sight::{Count, Sight};
 
 /// The logs of all servers, aligned by index.
 #[derive(PartialEq, Eq, Debug)]
@@ -145,7 +145,7 @@ impl Table {
     pub(crate) fn new(cx: &FeatureContext<State>) -> Table {
         let (player, world, detail) = (cx.player, cx.player.world(), cx.screen.detail(cx.player));
         let (is_plain, has_tools) = (detail == Detail::Values, detail == Detail::Tools);
-        let sight = cx.screen.tools.sight.as_deref();
+        let sight = cx.player.sight.as_deref();
         let named = if sight.is_some() { player::Named::default() } else { player.named() };
         let copies = copies(player, cx.screen).filter(|_| !is_plain && sight.is_none());
         let pointers = pointers(&cx.view);
@@ -409,7 +409,7 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
     let filled = longest.max(least);
     let last = filled.max(reach.unwrap_or(0));
     // Empty columns give way first. Beside a card, one that has only the mark of nextIndex stays narrow.
-    let empty = longest + 1..=if cx.screen.tools.sight.is_some() { filled } else { last };
+    let empty = longest + 1..=if cx.player.sight.is_some() { filled } else { last };
     let chosen = cx.player.cell.and_then(|cell| cell.index).map(|index| index.0);
     let newest = |count: u64| (start..=longest).rev().take(count as usize);
     let is_told = cx.player.has_scenario() || cx.player.has_guests();

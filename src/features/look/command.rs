@@ -8,7 +8,6 @@ use super::State;
 use crate::control::{Control, button};
 use crate::features::prelude::*;
 use crate::features::shared::options::Options;
-use crate::features::shared::screen::Paper;
 use crate::features::{files, lesson, loading, server, stage};
 
 commands! {
@@ -60,8 +59,6 @@ commands! {
         Adapt(String, Box<(Options, Option<String>)>);
         /// The visitor's preference for reduced motion has changed.
         ReduceMotion(bool) = IDLE;
-        /// The browser begins to print, with this room for a figure, or has ended.
-        Print(Option<Paper>) = IDLE;
     }
 }
 
@@ -205,7 +202,7 @@ impl CommandHandler<State> for Command {
             Command::EnterCard => screen.focus(Focus::Card),
             Command::Close => close(player, screen),
             Command::Open(tab) => {
-                (player.scene, screen.tools.scenario_tab) = (Scene::Frame, ScenarioTab::Text);
+                (player.scene, screen.scenario_tab) = (Scene::Frame, ScenarioTab::Text);
                 screen.open_tab(tab);
             }
             Command::OpenByKey(tab) => {
@@ -227,7 +224,7 @@ impl CommandHandler<State> for Command {
                 }
             }
             Command::Browse(page) => {
-                screen.tools.library = page;
+                player.library_page = page;
                 screen.then(Command::Show(Scene::Lessons));
             }
             Command::Play => {
@@ -249,7 +246,6 @@ impl CommandHandler<State> for Command {
             }
             Command::Adapt(name, settings) => apply_setting(&name, *settings, player, screen),
             Command::ReduceMotion(reduce) => screen.reduced_motion = reduce,
-            Command::Print(paper) => screen.tools.printing = paper,
         }
     }
 }
@@ -310,7 +306,8 @@ fn adjacent_message(player: &Player, forward: bool) -> Option<MessageId> {
 /// Whether something is in front of the stage, which closes first.
 fn is_covered(cx: &ViewContext) -> bool {
     let ViewContext { player, screen, .. } = cx;
-    let is_loading = player.is_under_way() || player.is_opening() || screen.tools.percent_read.is_some();
+    let is_loading =
+        player.is_under_way() || player.is_opening() || player.percent_of_cluster_log().is_some();
     screen.has_any_dialog() || player.is_presenting || is_loading
 }
 
@@ -336,7 +333,7 @@ fn close(player: &mut Player, screen: &mut Screen) {
         () if screen.has_any_dialog() => screen.close_dialog(player),
         () if ends_presenting && player.notices.list().is_empty() => screen.then(Command::EndPresenting),
         () if ends_presenting => player.notices.clear(),
-        () if screen.tools.percent_read.is_some() => {
+        () if player.percent_of_cluster_log().is_some() => {
             player.cancel_all();
             screen.then(files::Command::StopReading);
         }

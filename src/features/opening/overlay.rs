@@ -6,7 +6,7 @@ use crate::features::prelude::*;
 
 /// The progress bar while something opens, and the drop area while a file is dragged.
 pub(crate) fn overlay(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    let cluster = cx.screen.tools.percent_read;
+    let cluster = cx.player.percent_of_cluster_log();
     let what = if cx.player.is_opening_log() || cluster.is_some() {
         translated("Opening the log … ")
     } else {

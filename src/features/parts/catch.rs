@@ -8,6 +8,7 @@ mod suite;
 use raft::Flaw;
 
 use crate::features::prelude::*;
+use crate::features::shared::frame_request::FrameRequest;
 
 pub use command::Command;
 
@@ -46,12 +47,15 @@ impl Feature for State {
         panel::catch(&cx.for_feature(), on)
     }
 
-    fn sync(&mut self, player: &Player, screen: &mut Screen) {
+    fn sync(&mut self, player: &mut Player, _: &mut Screen) {
         if !std::mem::replace(&mut self.is_translated, true) {
             attempt::translate_scenarios();
         }
-        screen.tools.keeps_secret = self.keeps_secret(player);
-        screen.tools.shows_both_runs = self.shows_both_runs(player, screen);
+        player.shows.flaws = !self.keeps_secret(player);
+    }
+
+    fn frame_request(&self, cx: &ViewContext) -> Option<FrameRequest<'_>> {
+        self.shows_both_runs(cx.player, cx.screen).then_some(FrameRequest::Room)
     }
 
     fn tick(&mut self, _: u64, _: &mut Player, _: &mut Screen) {

@@ -26,8 +26,6 @@ pub struct State {
     quiz: Option<Quiz>,
     /// How many questions were asked.
     asked: u64,
-    /// The run that plays a history or a future of these logs.
-    played: Option<u64>,
 }
 
 /// A question of *Practice* about the logs.
@@ -51,7 +49,6 @@ impl Default for State {
             pen: Pen::Term(1),
             quiz: None,
             asked: 0,
-            played: None,
         }
     }
 }
@@ -93,8 +90,7 @@ impl Feature for State {
         html! { <div class="exam">{ editor::editor(&cx, on) }{ answers::answers(&cx, on) }</div> }
     }
 
-    fn sync(&mut self, player: &Player, screen: &mut Screen) {
-        screen.tools.has_drawn_logs = self.played == Some(player.runs());
+    fn sync(&mut self, player: &mut Player, _: &mut Screen) {
         // A link to this page leads to the editor.
         if player.scene == Scene::Lessons {
             self.quiz = None;

@@ -12,6 +12,7 @@ use swarm::Trouble;
 use trials::{Question, Survey};
 
 use crate::features::prelude::*;
+use crate::features::shared::frame_request::FrameRequest;
 use crate::features::shared::part::entry;
 
 use decision::PastChances;
@@ -89,8 +90,8 @@ impl Feature for State {
         panel::experiments(&cx.for_feature(), on)
     }
 
-    fn sync(&mut self, player: &Player, screen: &mut Screen) {
-        self.chances(player).clone_into(&mut screen.tools.chances);
+    fn frame_request(&self, cx: &ViewContext) -> Option<FrameRequest<'_>> {
+        Some(FrameRequest::Chances(self.chances(cx.player)))
     }
 
     fn begin_run(&mut self) {

@@ -24,11 +24,11 @@ mod step_names;
 mod view;
 
 use crate::features::prelude::*;
-use crate::features::shared::screen::Paper;
 use editor::Editor;
 use sheet::Fit;
 
 pub use command::Command;
+use command::Paper;
 
 /// The editor and its settings.
 #[derive(Default)]
@@ -38,6 +38,8 @@ pub struct State {
     outputs: outputs::Outputs,
     /// The diagram of messages, while that kind of picture is chosen. It takes a replay, so it is kept.
     messages: Option<Rc<messages::Diagram>>,
+    /// The room for the steps, while the browser prints.
+    paper: Option<Paper>,
     /// All steps of the figure or the lesson that the visitor reads, while the browser prints.
     printed: Option<Html>,
     /// Whether the run plays on afterwards.
@@ -60,21 +62,20 @@ impl Feature for State {
         self.outputs.chosen = outputs::Chosen::All;
     }
 
-    fn sync(&mut self, player: &Player, screen: &mut Screen) {
+    fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
         if player.scene != Scene::Figure {
             self.begin_run();
         } else if !screen.offers_figure(player) {
             self.editor = Some(Err(translatable("This run can't become a figure.")));
         } else if self.editor.is_none() {
             self.editor =
-                Some(Editor::open(player, &screen.tools.figure_draft, std::mem::take(&mut self.has_frozen)));
+                Some(Editor::open(player, &player.figure_draft, std::mem::take(&mut self.has_frozen)));
         }
         if let (Some(Ok(editor)), None) = (&mut self.editor, &self.messages) {
             self.messages = self.outputs.messages(editor);
         }
         let printed = self.printed.take();
-        self.printed =
-            screen.tools.printing.and_then(|paper| printed.or_else(|| for_print(player, screen, paper)));
+        self.printed = self.paper.and_then(|paper| printed.or_else(|| for_print(player, screen, paper)));
     }
 }
 

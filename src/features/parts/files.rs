@@ -34,9 +34,9 @@ impl Feature for State {
         fields::fields(&cx.for_feature(), on)
     }
 
-    fn sync(&mut self, _: &Player, screen: &mut Screen) {
+    fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
         self.unmapped.take_if(|_| !screen.has_dialog(DIALOG));
-        screen.tools.percent_read = self.percent_of_cluster();
+        player.report_cluster_log(self.percent_of_cluster());
     }
 
     fn preferences(&self, _: &Player, _: &Screen, lines: &mut Vec<String>) {

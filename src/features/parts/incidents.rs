@@ -7,6 +7,7 @@ pub(crate) mod view;
 use incident::{ClusterLogs, Incident, Millis, Naming, RaftGroup, RemedyResult, Window};
 
 use crate::features::prelude::*;
+use crate::features::shared::frame_request::FrameRequest;
 
 pub use command::Command;
 
@@ -18,8 +19,8 @@ pub struct State {
 }
 
 impl Feature for State {
-    fn sync(&mut self, _: &Player, screen: &mut Screen) {
-        screen.tools.has_incident = self.open.is_some();
+    fn frame_request(&self, _: &ViewContext) -> Option<FrameRequest<'_>> {
+        self.open.as_ref().map(|_| FrameRequest::LinkBack)
     }
 
     fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {

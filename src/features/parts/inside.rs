@@ -5,14 +5,13 @@ mod command;
 mod decides;
 mod knows;
 mod links;
-mod sight;
 
 use player::decision::Decision;
+use player::sight::Sight;
 
 use crate::features::prelude::*;
 use crate::features::{Command as AnyCommand, time};
 pub use command::Command;
-pub(crate) use sight::of as sight_of;
 
 /// The open card.
 #[derive(Default)]
@@ -45,10 +44,11 @@ impl Feature for State {
         }
     }
 
-    fn sync(&mut self, player: &Player, screen: &mut Screen) {
+    fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
         let Some(host) = player.selected_host().filter(|_| screen.looks_inside(player)) else {
             *self = State::default();
-            screen.tools.sight = sight::of_figure(player, screen.tools.sight.take());
+            let earlier = player.sight.take();
+            player.sight = Sight::of_figure(player, earlier);
             return;
         };
         // The moments on the way to the next decision mean nothing.
@@ -64,9 +64,9 @@ impl Feature for State {
         let is_wanted =
             screen.has_inspector(player) || self.decision.is_some() || opened == now && !player.is_playing();
         let is_known = !player.waits_for_answer() && !player.has_guests() && player.has_taught_entries();
-        let sight = (is_wanted && is_known).then(|| sight::of(host, self.decision.as_ref(), opened, player));
-        if sight.as_ref() != screen.tools.sight.as_deref() {
-            screen.tools.sight = sight.map(Rc::new);
+        let sight = (is_wanted && is_known).then(|| Sight::of(host, self.decision.as_ref(), opened, player));
+        if sight.as_ref() != player.sight.as_deref() {
+            player.sight = sight.map(Rc::new);
         }
     }
 
@@ -93,8 +93,7 @@ fn in_panel(cx: &ViewContext, host: &Host, decision: Option<&Decision>, on: &Cal
 
 /// The heading of a card. On a phone it covers the headline, and so says that instead.
 fn heading(title: String, cx: &ViewContext) -> Html {
-    let headline =
-        cx.screen.tools.sight.as_ref().map_or_else(|| title.clone(), |sight| sight.headline.clone());
+    let headline = cx.player.sight.as_ref().map_or_else(|| title.clone(), |sight| sight.headline.clone());
     html! { <h2><span class="in-short">{ title }</span><span class="in-full">{ headline }</span></h2> }
 }
 

@@ -68,10 +68,11 @@ impl Feature for State {
         view::plan(&cx.for_feature(), on)
     }
 
-    fn sync(&mut self, player: &Player, screen: &mut Screen) {
-        let is_new = screen.tools.sites.is_empty() && player.scenario_title() == Some(planner::TITLE);
+    fn sync(&mut self, player: &mut Player, _: &mut Screen) {
+        let is_new = player.origin.regions().is_empty() && player.scenario_title() == Some(planner::TITLE);
         if let Some(plan) = self.forecast.as_ref().filter(|_| is_new).map(Forecast::blueprint) {
-            screen.tools.sites = plan.members.iter().map(|site| plan.sites[*site].clone()).collect();
+            let regions = plan.members.iter().map(|site| plan.sites[*site].clone()).collect();
+            player.origin = player::Origin::Plan { regions };
         }
         self.is_shown = player.scene == Scene::Plan;
         if self.is_shown && self.forecast.is_none() && self.error.is_none() && !self.is_without_times {

@@ -8,6 +8,7 @@ mod recipes;
 use experiment::Feat;
 
 use crate::features::prelude::*;
+use crate::features::shared::frame_request::FrameRequest;
 use demonstration::Demonstration;
 
 commands! {
@@ -23,9 +24,13 @@ commands! {
     }
 }
 
-/// The recipe that is being shown.
+/// What is open of the things to try.
 #[derive(Default)]
-pub struct State(Option<Demonstration>);
+pub struct State {
+    is_list_open: bool,
+    /// The recipe that is being shown.
+    demonstration: Option<Demonstration>,
+}
 
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
@@ -36,18 +41,15 @@ impl CommandHandler<State> for Command {
         match self {
             Command::Toggle => {
                 player.end_demonstration();
-                screen.tools.lists_tries ^= true;
-                screen.focus(Focus::Control(if screen.tools.lists_tries {
-                    "open-try"
-                } else {
-                    "things-to-try"
-                }));
+                state.is_list_open ^= true;
+                screen.focus(Focus::Control(if state.is_list_open { "open-try" } else { "things-to-try" }));
             }
-            Command::Choose(feat) => screen.tools.chosen_try = Some(feat),
+            Command::Choose(feat) => player.things_to_try.chosen = Some(feat),
             Command::Show(feat) => {
                 player.begin_demonstration();
-                state.0 = Some(Demonstration::new(recipes::recipe(feat), player));
-                (screen.tools.lists_tries, screen.tools.chosen_try) = (false, Some(feat));
+                state.demonstration = Some(Demonstration::new(recipes::recipe(feat), player));
+                state.is_list_open = false;
+                player.things_to_try.chosen = Some(feat);
                 screen.focus(Focus::Control("end-try"));
             }
             Command::Return => {
@@ -60,29 +62,33 @@ impl CommandHandler<State> for Command {
 
 impl Feature for State {
     fn tick(&mut self, elapsed_us: u64, player: &mut Player, screen: &mut Screen) {
-        for command in self.0.iter_mut().flat_map(|shown| shown.advance(elapsed_us, player)) {
+        for command in self.demonstration.iter_mut().flat_map(|shown| shown.advance(elapsed_us, player)) {
             screen.then(command);
         }
     }
 
-    fn sync(&mut self, player: &Player, screen: &mut Screen) {
-        self.0.take_if(|_| !player.is_demonstrating());
-        screen.tools.lists_tries &= screen.plays_by_hand(player) && !player.is_presenting;
+    fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
+        self.demonstration.take_if(|_| !player.is_demonstrating());
+        self.is_list_open &= screen.plays_by_hand(player) && !player.is_presenting;
+    }
+
+    fn frame_request(&self, _: &ViewContext) -> Option<FrameRequest<'_>> {
+        self.is_list_open.then_some(FrameRequest::Room)
     }
 
     fn is_busy(&self) -> bool {
-        self.0.as_ref().is_some_and(Demonstration::has_paused)
+        self.demonstration.as_ref().is_some_and(Demonstration::has_paused)
     }
 
     fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
-        match &self.0 {
+        match &self.demonstration {
             Some(shown) => html! {
                 <div class="actions shown-try">
                     <p role="status"><small>{ shown.caption() }</small><b>{ &shown.pressed }</b></p>
                     { button(Command::Return, None, on) }
                 </div>
             },
-            None if cx.screen.tools.lists_tries => list::list(cx, on),
+            None if self.is_list_open => list::list(cx, on),
             None => Html::default(),
         }
     }

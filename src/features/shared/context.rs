@@ -43,6 +43,7 @@ pub(crate) enum Slot {
     Console,
     DueReviews,
     TaskActions,
+    VariantsOfRaft,
     Symbols,
 }
 
@@ -65,6 +66,7 @@ impl<'a> ViewContext<'a> {
     }
 
     /// Renders another feature's view.
+    #[inline(always)]
     pub(crate) fn slot(&self, slot: Slot, on: &Callback<Command>) -> Html {
         slot.draw(self.page, on)
     }

@@ -5,6 +5,7 @@ use player::{Player, PlayerEvent};
 use yew::{Callback, Html};
 
 use super::context::ViewContext;
+use super::frame_request::FrameRequest;
 use super::pane::Drawing;
 use super::screen::Screen;
 use crate::features::Command;
@@ -25,7 +26,7 @@ pub(crate) trait Feature {
     fn tick(&mut self, elapsed_us: u64, player: &mut Player, screen: &mut Screen) {}
 
     /// Called after each command and each frame. Anything may have changed: the run, the open panel, the open dialog.
-    fn sync(&mut self, player: &Player, screen: &mut Screen) {}
+    fn sync(&mut self, player: &mut Player, screen: &mut Screen) {}
 
     /// Whether the feature needs frames to finish its work.
     fn is_busy(&self) -> bool {
@@ -38,6 +39,11 @@ pub(crate) trait Feature {
     /// Restores a preference of an earlier visit. False if the line is not one of its own.
     fn restore_preference(&mut self, line: &str, player: &mut Player, screen: &mut Screen) -> bool {
         false
+    }
+
+    /// What a feature in a part wants to have drawn outside its own view.
+    fn frame_request(&self, cx: &ViewContext) -> Option<FrameRequest<'_>> {
+        None
     }
 
     /// The view of a feature in a part. The page calls the views of the other features by name.

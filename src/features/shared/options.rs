@@ -320,8 +320,8 @@ impl Options {
 
     /// Adapts a player to the panels.
     pub(crate) fn adapt(&self, player: &mut Player) {
-        player.shows =
-            player::LessonParts { steps: self.panels.shows(Panel::Caption), host_panels: self.names_panels };
+        player.shows.steps = self.panels.shows(Panel::Caption);
+        player.shows.host_panels = self.names_panels;
     }
 
     /// Parses a query such as `seed=42&servers=5&speed=1/50&load=250ms&paused`.

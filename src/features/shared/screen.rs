@@ -1,22 +1,17 @@
 //! The UI state that features share, and their queues of side effects and follow-up commands.
 
 use std::collections::VecDeque;
-use std::rc::Rc;
 
-use experiment::{Feat, Feats, SessionError};
-use player::{Notice, Player, PlayerEvent, Scene};
-use raft::Time;
+use experiment::{Feats, SessionError};
+use player::{Notice, Origin, Player, PlayerEvent, Scene};
 use scenario::Symbol;
-use trials::Chance;
 
 use super::allowed::Allowed;
 use super::filter::Filter;
-use super::library_page::LibraryPage;
 use super::need::Need;
 use super::pace::SteadyPace;
 use super::panels::{Panel, Panels, ScenarioTab};
 use super::route::Route;
-use super::sight::Sight;
 use super::views::Views;
 use crate::effect::{Focus, SideEffect};
 use crate::features::{Command, Part, Tab};
@@ -31,6 +26,8 @@ pub struct Screen {
     pub shows_tools: bool,
     /// The open panel in the drawer.
     pub tab: Tab,
+    /// The open tab of the Scenario panel.
+    pub(crate) scenario_tab: ScenarioTab,
     /// The controls that are not locked.
     pub allowed: Allowed,
     /// Where the playground is.
@@ -41,8 +38,6 @@ pub struct Screen {
     pub(crate) has_tried_full_screen: bool,
     /// Whether the browser is unpacking a link.
     pub(crate) is_unpacking: bool,
-    /// The state that lazy features publish.
-    pub(crate) tools: ToolFacts,
     /// Which events are listed.
     pub(crate) filter: Filter,
 
@@ -82,59 +77,11 @@ pub enum Detail {
     Tools,
 }
 
-/// The room that a printed playground has for its steps.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Paper {
-    /// The element grows downward on its host page.
-    Page,
-    /// An iframe can't grow, so the steps shrink.
-    Frame,
-}
-
 /// The line of a session whose drawer is closed. Other scenes have no drawer, and lines of their own.
 pub(crate) const WITHOUT_TOOLS: &str = "scene simple";
 
-/// Begins each line of [`ToolFacts::figure_draft`].
+/// Begins each line of [`Player::figure_draft`].
 pub(crate) const FIGURE_LINE: &str = "figure ";
-
-/// The state that lazy features publish for the rest of the page, which can't call their code.
-#[derive(Default)]
-pub(crate) struct ToolFacts {
-    /// The open page of the library.
-    pub(crate) library: LibraryPage,
-    /// The cluster as the selected server knows it.
-    pub(crate) sight: Option<Rc<Sight>>,
-    /// Whether nothing may say what is wrong with the servers, because the visitor wants to find out.
-    pub(crate) keeps_secret: bool,
-    /// Whether the stage shows a test on broken and on correct servers.
-    pub(crate) shows_both_runs: bool,
-    /// The things to try that have succeeded in this playground. The site has them in its progress instead.
-    tried: Feats,
-    /// Those of the run when it was last looked at.
-    seen_feats: Feats,
-    /// Whether the list of things to try is open.
-    pub(crate) lists_tries: bool,
-    /// The thing to try whose hint the visitor has opened.
-    pub(crate) chosen_try: Option<Feat>,
-    /// The open tab of the Scenario panel.
-    pub(crate) scenario_tab: ScenarioTab,
-    /// The region of each server if the run is one of a plan, which the visitor can go back to. Otherwise it is empty.
-    pub(crate) sites: Vec<String>,
-    /// Whether there are logs of a cluster to go back to.
-    pub(crate) has_incident: bool,
-    /// Whether the run is a history or a future of logs that the visitor has drawn.
-    pub(crate) has_drawn_logs: bool,
-    /// What the visitor has edited in *Make a figure*, as lines of a session.
-    pub(crate) figure_draft: Vec<String>,
-    /// The room for a figure, while the browser prints.
-    pub(crate) printing: Option<Paper>,
-    /// The time that the space–time diagram shows, while it is open.
-    pub(crate) window: Option<[Time; 2]>,
-    /// The chances at earlier moments of this branch, if they were asked for.
-    pub(crate) chances: Vec<Chance>,
-    /// How much of a large log of a cluster is read, in percent.
-    pub(crate) percent_read: Option<u64>,
-}
 
 /// The visitor's preferences, apart from those that a feature keeps.
 #[derive(Default)]
@@ -173,16 +120,15 @@ impl Screen {
         self.effects.push(SideEffect::Focus(focus));
     }
 
-    pub(in crate::features) fn on_event(&mut self, event: &PlayerEvent, player: &Player) {
+    pub(in crate::features) fn on_event(&mut self, event: &PlayerEvent, player: &mut Player) {
         match event {
             PlayerEvent::RunBegan => {
                 (self.filter.rule, self.dialog, self.is_unpacking) = (None, None, false);
-                self.tools.sites.clear();
                 // A log has no steps, so only the timeline moves through it.
                 self.shows_tools |= player.shows_trace();
             }
             PlayerEvent::Reopened(source, view) => {
-                self.restore_view(view, source.is_restore());
+                self.restore_view(view, source.is_restore(), player);
                 // A host page that names panels gets them.
                 self.shows_tools |= player.shows.host_panels && !source.is_restore();
             }
@@ -203,7 +149,7 @@ impl Screen {
 
     /// The things to try that are ticked off.
     pub(crate) fn ticks(&self, player: &Player) -> Feats {
-        if self.location.site.is_some() { player.progress.tried } else { self.tools.tried }
+        if self.location.site.is_some() { player.progress.tried } else { player.things_to_try.ticked }
     }
 
     /// Ticks off what has just succeeded in the visitor's own run. Only the site stores that.
@@ -211,13 +157,13 @@ impl Screen {
         let feats = player.feats();
         if !player.is_free_play()
             || player.is_demonstrating()
-            || std::mem::replace(&mut self.tools.seen_feats, feats) == feats
+            || std::mem::replace(&mut player.things_to_try.seen, feats) == feats
         {
             return;
         }
         let ticks = self.ticks(player).union(feats);
         if self.location.site.is_none() {
-            self.tools.tried = ticks;
+            player.things_to_try.ticked = ticks;
         } else if std::mem::replace(&mut player.progress.tried, ticks) != ticks {
             self.save_progress();
         }
@@ -243,7 +189,7 @@ impl Screen {
 
     /// A figure would give away the answers of homework, and can't replay other servers than ours.
     pub(crate) fn can_be_figure(&self, player: &Player) -> bool {
-        let is_test = player.student().is_some() || self.tools.keeps_secret;
+        let is_test = player.student().is_some() || !player.shows.flaws;
         !is_test && !player.has_guests() && player.world().setup().trace.is_none()
     }
 
@@ -313,12 +259,12 @@ impl Screen {
     pub fn route(&self, player: &Player) -> Route {
         let tool = (self.detail(player) == Detail::Tools).then(|| self.open_panel());
         match (player.scene, player.practice(), player.current_lesson(), tool) {
-            (Scene::Lessons, ..) => Route::Library(self.tools.library),
+            (Scene::Lessons, ..) => Route::Library(player.library_page),
             (scene, ..) if !matches!(scene, Scene::Frame | Scene::Figure) => Route::Scene(scene),
             (_, Some(practice), ..) => Route::Practice(practice),
             (_, _, Some(lesson), _) => Route::Lesson(lesson),
             (.., None | Some(Tab::Logs | Tab::Why)) => Route::Playground,
-            (.., Some(Tab::Scenario)) if self.tools.scenario_tab == ScenarioTab::Catch => Route::Catch,
+            (.., Some(Tab::Scenario)) if self.scenario_tab == ScenarioTab::Catch => Route::Catch,
             (.., Some(tab)) => Route::Tool(tab),
         }
     }
@@ -340,7 +286,7 @@ impl Screen {
 
     /// The parts that draw a panel, and the drawer around it.
     pub(crate) fn needs_for(&self, tab: Tab) -> Vec<Need> {
-        let is_catching = tab == Tab::Scenario && self.tools.scenario_tab == ScenarioTab::Catch;
+        let is_catching = tab == Tab::Scenario && self.scenario_tab == ScenarioTab::Catch;
         let own = tab.entry().pane.need().into_iter().chain(is_catching.then_some(Need::Part(Part::Catch)));
         own.chain(Views::OF_TOOLS.map(Need::Views)).collect()
     }
@@ -425,7 +371,7 @@ impl Screen {
     /// The session for a reload. Unlike a link, it has the captions that the visitor is still working on.
     pub(crate) fn own_session(&self, player: &Player) -> Result<String, SessionError> {
         let mut view = self.view(player);
-        view.extend_from_slice(&self.tools.figure_draft);
+        view.extend_from_slice(&player.figure_draft);
         self.session_with(view, player)
     }
 
@@ -437,7 +383,7 @@ impl Screen {
             _ if player.scene == Scene::Frame && !self.shows_tools => view.push(WITHOUT_TOOLS.to_owned()),
             _ => {}
         }
-        view.extend(self.tools.sites.iter().map(|site| format!("site {site}")));
+        view.extend(player.origin.regions().iter().map(|site| format!("site {site}")));
         view
     }
 
@@ -451,7 +397,7 @@ impl Screen {
         player.session_with(view)
     }
 
-    fn restore_view(&mut self, view: &[String], is_restore: bool) {
+    fn restore_view(&mut self, view: &[String], is_restore: bool, player: &mut Player) {
         self.filter.routine = view.iter().any(|line| line.split(' ').next() == Some("routine"));
         for name in view.iter().filter_map(|line| line.strip_prefix("tab ")) {
             // A shared moment opens with its explanation, not with its text.
@@ -460,15 +406,18 @@ impl Screen {
             self.open_tab(tab.unwrap_or(self.panels.first_tab()));
         }
         // The browser's *Back* must not bring an older draft.
-        if is_restore && self.tools.figure_draft.is_empty() {
-            self.tools.figure_draft =
-                view.iter().filter(|line| line.starts_with(FIGURE_LINE)).cloned().collect();
+        if is_restore && player.figure_draft.is_empty() {
+            player.figure_draft = view.iter().filter(|line| line.starts_with(FIGURE_LINE)).cloned().collect();
         }
-        self.tools.sites = view.iter().filter_map(|line| line.strip_prefix("site ")).map(short).collect();
+        let regions: Vec<String> =
+            view.iter().filter_map(|line| line.strip_prefix("site ")).map(short).collect();
+        if !regions.is_empty() {
+            player.origin = Origin::Plan { regions };
+        }
         self.shows_tools = !view.iter().any(|line| line.starts_with("scene "));
         match view.iter().find_map(|line| Route::parse(line.strip_prefix("at ")?)) {
-            Some(Route::Library(page)) => self.tools.library = page,
-            Some(Route::Catch) => self.tools.scenario_tab = ScenarioTab::Catch,
+            Some(Route::Library(page)) => player.library_page = page,
+            Some(Route::Catch) => self.scenario_tab = ScenarioTab::Catch,
             _ => {}
         }
     }

@@ -24,9 +24,9 @@ pub(crate) fn title(feat: Feat) -> &'static str {
 /// The one whose hint the visitor has opened, or else the first, unless it is ticked off.
 pub(crate) fn next_try(cx: &ViewContext) -> Option<Feat> {
     let ticks = cx.screen.ticks(cx.player);
-    cx.screen
-        .tools
-        .chosen_try
+    cx.player
+        .things_to_try
+        .chosen
         .into_iter()
         .chain(Feat::ALL.iter().copied())
         .find(|feat| !ticks.contains(*feat))

@@ -13,15 +13,13 @@ use scenario::Subject;
 use sim::{Answer, Endpoint, Operation};
 
 use super::focus::StageFocus;
-use super::geometry::{
-    ClientStyle, Layout, Plate, Trajectory, figure_of, fitted_line, translate, usual_width,
-};
+use super::geometry::{ClientStyle, Layout, Plate, Trajectory, figure_of, fitted_line, usual_width};
 use super::inputs::StageInputs;
 use super::label::Anchor;
 
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
-use crate::ui::point::{px, vector};
+use crate::ui::point::{px, translate, vector};
 
 pub(crate) use card::requests_card;
 pub(super) use harm::harm_labels;

@@ -14,6 +14,6 @@ pub(super) use fit::Needs;
 #[cfg(test)]
 pub(super) use layout::BODY;
 pub(super) use layout::{ClientSet, ClientStyle, Layout, Shape, figure_of};
-pub(super) use plate::{BASELINE, Plate, fitted_line, rectangle, translate, usual_width};
+pub(super) use plate::{BASELINE, Plate, fitted_line, rectangle, usual_width};
 pub(super) use space::Space;
 pub(super) use trajectory::Trajectory;

@@ -2,6 +2,7 @@
 
 use player::marks::Marks;
 use player::servers::needs_leader;
+use player::sight::Sight;
 use player::traffic::is_routine_reply;
 use player::{Changed, Dropped, Highlight};
 use raft::ClientId;
@@ -12,7 +13,6 @@ use super::messages::traffic::Traffic;
 use super::{State, Tool};
 use crate::features::prelude::*;
 use crate::features::shared::pace::SteadyPace;
-use crate::features::shared::sight::Sight;
 use crate::platform::keyboard;
 
 /// How far a message travels that will be lost, in thousandths of its path.
@@ -203,7 +203,7 @@ impl<'a> StageInputs<'a> {
         } else {
             base.routine
         };
-        let sight = screen.tools.sight.as_deref();
+        let sight = player.sight.as_deref();
         let has_inspector = screen.has_inspector(player);
         let is_at_shown_solution = player.shows_solution() && player.is_at_step();
         let is_by_hand = player.is_hands_on_task() && !is_at_shown_solution;
@@ -251,7 +251,7 @@ impl<'a> StageInputs<'a> {
             has_long_timers: has_tools || sight.is_some(),
             has_timers: has_timers(player, screen) || sight.is_some(),
             has_delays: screen.draws(Symbol::Delays, player),
-            sites: &screen.tools.sites,
+            sites: player.origin.regions(),
             size: state.size,
             ..base
         }

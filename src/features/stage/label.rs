@@ -5,11 +5,11 @@
 use raft::{ClientId, Term};
 use sim::{Endpoint, MessageId};
 
-use super::geometry::{Layout, Plate, Shape, Space, Trajectory, translate};
+use super::geometry::{Layout, Plate, Shape, Space, Trajectory};
 use super::messages::arrow::arrow;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
-use crate::ui::point::{Rect, Vector, px, vector};
+use crate::ui::point::{Rect, Vector, px, translate, vector};
 
 /// More labels can't be read at a glance.
 const MAX_LABELS: usize = 4;

@@ -7,9 +7,9 @@ use super::geometry::{Layout, Needs, Plate, Space};
 use super::inputs::StageInputs;
 use super::messages::message::{self, Look, draw_message};
 use super::messages::wording::{self, Kind};
-use super::servers::arc::{Left, arc, timeout};
 use super::servers::server::{self, draw_server};
 use crate::features::prelude::*;
+use crate::features::shared::timer_arc::{Left, arc, timeout};
 use crate::ui::point::{ORIGIN, Vector, vector};
 
 /// The meaning of a symbol, and how to find it in a cluster.

@@ -2,11 +2,12 @@
 
 use player::Named;
 use player::servers::all_servers;
+use player::sight::Sight;
 
 use super::clients;
 use super::facts;
 use super::focus::{self, StageFocus};
-use super::geometry::{Layout, Needs, Space, rectangle, translate};
+use super::geometry::{Layout, Needs, Space, rectangle};
 use super::inputs::{Contents, StageInputs};
 use super::label::{self, Placed};
 use super::messages::arrow::arrow;
@@ -17,7 +18,6 @@ use super::messages::message::{Look, MessageView, draw_message};
 use super::network::links::{self, LinksView};
 use super::network::pad::Pad;
 use super::network::{islands, sides};
-use super::servers::arc::{Left, Remaining, arc, lease};
 use super::servers::offers::{self, Offer};
 use super::servers::server::{self, ServerView};
 use super::servers::{plain, timers};
@@ -25,8 +25,8 @@ use crate::features::look;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::features::shared::pane::{Backdrop, Drawing};
-use crate::features::shared::sight::Sight;
-use crate::ui::point::{Rect, Vector, px, vector};
+use crate::features::shared::timer_arc::{Left, Remaining, arc, lease};
+use crate::ui::point::{Rect, Vector, px, translate, vector};
 use crate::ui::{keyed, memo, moving, use_size};
 
 /// The parts of the stage that only change when something happens.
@@ -417,7 +417,7 @@ pub(crate) const PANE: Pane = Pane::new(Follows::Events, |cx, _| {
     Drawing::Moving(Box::new(StageBackdrop {
         background,
         of: depends_on(cx.player),
-        sight: cx.screen.tools.sight.clone(),
+        sight: cx.player.sight.clone(),
     }))
 });
 
@@ -437,7 +437,7 @@ fn depends_on(player: &Player) -> (u64, ServerSet, Named) {
 impl Backdrop for StageBackdrop {
     fn fits(&self, cx: &ViewContext) -> bool {
         self.of == depends_on(cx.player)
-            && self.sight.as_ref().map(Rc::as_ptr) == cx.screen.tools.sight.as_ref().map(Rc::as_ptr)
+            && self.sight.as_ref().map(Rc::as_ptr) == cx.player.sight.as_ref().map(Rc::as_ptr)
     }
 
     fn show(&self, cx: &ViewContext, on: &Callback<Command>) -> Html {

@@ -1,6 +1,5 @@
 //! The servers, and what stands at them: timers, values, notes, buttons and the menu.
 
-pub(super) mod arc;
 pub(super) mod description;
 pub(super) mod labels;
 pub(super) mod menu;

@@ -2,6 +2,7 @@
 
 use player::Highlight;
 use player::servers::{all_servers, sides};
+use player::sight::Sight;
 use scenario::Symbol;
 
 use super::focus::{self, StageFocus};
@@ -10,7 +11,6 @@ use super::inputs::{Contents, Routine, StageInputs};
 use super::network::tears;
 use super::picture::{background_in, facts_panel, needs, picture, view};
 use crate::features::prelude::*;
-use crate::features::shared::sight::Sight;
 use crate::ui::point::vector;
 
 /// Two such pictures fit across a page.

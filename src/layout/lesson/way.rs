@@ -32,7 +32,7 @@ fn buttons(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Vec<Html> 
             ways_back(cx, undo, on).into_iter().chain([solve(cx, on)]).flatten().collect()
         }
         Phase::Solved => vec![labeled_button(Next, translatable("Replay with the rule"), on)],
-        Phase::Finished if cx.screen.tools.has_drawn_logs => end::after_drawn_logs(cx, on),
+        Phase::Finished if cx.player.origin.is_drawn_logs() => end::after_drawn_logs(cx, on),
         Phase::Finished => with_trial(end::onward(cx, on).unwrap_or_else(|| cx.button(Next, on))),
     }
 }

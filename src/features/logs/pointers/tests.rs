@@ -5,7 +5,7 @@ use scenario::Statement;
 
 use super::*;
 use crate::features::logs::table::Table;
-use crate::features::logs::{self, StillLogs};
+use crate::features::logs::{self, still::StillLogs};
 use crate::features::shared::options::Options;
 use crate::features::tests::inventing::read_until;
 use crate::features::tests::{texts, visit};

@@ -144,7 +144,7 @@ impl CommandHandler<State> for Command {
             Command::Play(_) => {
                 if let Some(script) = state.script(&self) {
                     player.open_host_text(&script);
-                    state.played = Some(player.runs());
+                    player.origin = player::Origin::DrawnLogs;
                     // A future first sets up the logs.
                     if !player.is_at_step() {
                         screen.then(lesson::Command::Next);
@@ -156,7 +156,7 @@ impl CommandHandler<State> for Command {
                 let world = if is_on_stage { Some(player.world().clone()) } else { state.world_with_logs() };
                 if let Some(world) = world {
                     player.play_on_from(&world);
-                    state.played = Some(player.runs());
+                    player.origin = player::Origin::DrawnLogs;
                     screen.shows_tools = player.shows.host_panels;
                     screen.focus(Focus::Lesson);
                 }

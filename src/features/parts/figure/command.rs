@@ -39,6 +39,15 @@ pub enum Edit {
     Reason(String),
 }
 
+/// The room that a printed playground has for its steps.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Paper {
+    /// The element grows downward on its host page.
+    Page,
+    /// An iframe can't grow, so the steps shrink.
+    Frame,
+}
+
 commands! {
     "share", "Sharing" {
         /// Show the run as steps.
@@ -81,6 +90,8 @@ commands! {
         SaveAnimation;
         /// Save a picture of the current moment, without the editor.
         SaveMoment(PictureFormat);
+        /// The browser begins to print on this paper, or has ended.
+        Print(Option<Paper>) = IDLE;
     }
 }
 
@@ -129,10 +140,11 @@ impl CommandHandler<State> for Command {
             }
             Command::Reopen(session) => {
                 // The session brings its own draft. That of the current figure is stored, too.
-                screen.tools.figure_draft.clear();
+                player.figure_draft.clear();
                 screen.then(sessions::Command::OpenText(SessionSource::Reload, Ok(session)));
             }
             Command::Show(show) => state.outputs.show = Some(show),
+            Command::Print(paper) => state.paper = paper,
             Command::Fit(fit) => state.outputs.fit = fit,
             Command::Choose(chosen) => state.outputs.chosen = chosen,
             Command::ToggleQuestions => state.outputs.hides_questions ^= true,
@@ -154,6 +166,12 @@ impl CommandHandler<State> for Command {
 }
 
 impl Command {
+    /// The command for the browser's print events.
+    pub(crate) fn print(is_printing: bool, is_in_frame: bool) -> Command {
+        let paper = if is_in_frame { Paper::Frame } else { Paper::Page };
+        Command::Print(is_printing.then_some(paper))
+    }
+
     fn run_in(self, editor: &mut Editor, outputs: Outputs, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Point(change) => editor.point_at(change),
@@ -257,14 +275,14 @@ impl Edit {
 }
 
 /// Puts the edits into the session. The site also stores the figure with its run, which the next run would take away.
-fn keep(editor: &mut Editor, player: &Player, screen: &mut Screen) {
-    screen.tools.figure_draft = editor.draft.write(&editor.figure, &mut editor.recording);
+fn keep(editor: &mut Editor, player: &mut Player, screen: &mut Screen) {
+    player.figure_draft = editor.draft.write(&editor.figure, &mut editor.recording);
     if screen.location.site.is_some()
         && let (Some(id), Ok(session)) = (editor.draft.id, screen.own_session(player))
     {
         screen.effects.push(figures::store(id, editor.figure.title(&editor.facts), &session));
     }
-    screen.tools.figure_draft.extend_from_slice(&editor.draft.others);
+    player.figure_draft.extend_from_slice(&editor.draft.others);
 }
 
 /// A text without control characters other than line breaks.

@@ -2,6 +2,7 @@
 
 use player::account::words::caption::about_cursor;
 use player::decision::Decision;
+use player::sight::Sight;
 
 use super::captions::{self, Told};
 use super::own_question::{OWN, OwnQuestion};
@@ -9,7 +10,7 @@ use super::pictures::Still;
 use super::questions::{self, Question};
 use super::recording::Recording;
 use crate::features::prelude::*;
-use crate::features::{StillStep, sight_of};
+use crate::features::stage::still::StillStep;
 
 /// What the author has chosen.
 #[derive(Clone, PartialEq, Default, Debug)]
@@ -155,7 +156,7 @@ impl Facts {
         if let Some(host) = viewer {
             caption = caption + language::gap() + &tr!("The picture shows what {} knows.", host.id());
         }
-        let sight = viewer.map(|host| Rc::new(sight_of(host, decision.as_ref(), moment, player)));
+        let sight = viewer.map(|host| Rc::new(Sight::of(host, decision.as_ref(), moment, player)));
         Facts {
             still: match of_lesson {
                 Some(still) if sight.is_none() => still,

@@ -3,8 +3,9 @@
 
 use std::ops::Range;
 
+use crate::features::logs::still::StillLogs;
 use crate::features::prelude::*;
-use crate::features::{StillLogs, StillPlaces, StillStep, still_cluster};
+use crate::features::stage::still::{StillPlaces, StillStep, still_cluster};
 use crate::ui::style;
 
 /// The cluster and its logs at one moment.

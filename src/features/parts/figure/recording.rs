@@ -13,7 +13,7 @@ use sim::{Action, ServerAction, Status, TimedAction};
 use super::captions::Told;
 use super::pictures::Still;
 use crate::features::prelude::*;
-use crate::features::{StillPlaces, StillStep};
+use crate::features::stage::still::{StillPlaces, StillStep};
 
 /// A figure replays its run from the start, so its readers would wait for seconds.
 const MAX_EVENTS: u64 = 300_000;

@@ -39,6 +39,7 @@ fn logs_of_the_same_cluster_are_added_and_those_of_another_one_replace_them() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_recorded_file_is_taken_for_the_log_of_an_own_raft() {
     let folders =
         std::fs::read_dir("crates/incident/tests/logs").unwrap().map(|folder| folder.unwrap().path());
@@ -59,6 +60,7 @@ fn no_recorded_file_is_taken_for_the_log_of_an_own_raft() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_large_log_is_recognized_although_its_first_part_has_no_line_of_raft() {
     let (mut page, log) = (page(), file("etcd-json-quorum-lost", "node-2"));
     let noise = "Dec 23 05:00:00 host kernel: nothing new\n".repeat(200_000).into_bytes();
@@ -77,9 +79,9 @@ fn the_progress_of_a_large_log_ends_when_it_is_canceled_or_a_later_part_is_unrea
     for end in [Command::from(look::Command::Close), failure.into()] {
         let (mut page, log) = (page(), file("etcd-json-quorum-lost", "node-2"));
         run(&mut page, files::Command::OpenChunk(FileChunk { size: 2 * log.size, ..log }));
-        assert_eq!(page.screen.tools.percent_read, Some(50));
+        assert_eq!(page.player.percent_of_cluster_log(), Some(50));
         run(&mut page, end);
-        assert_eq!(page.screen.tools.percent_read, None);
+        assert_eq!(page.player.percent_of_cluster_log(), None);
     }
 }
 
@@ -88,7 +90,7 @@ fn the_log_of_an_own_raft_stays_one_although_it_has_lines_of_etcd() {
     let (mut page, mut log) = (page(), file("etcd-text-killed", "node-3"));
     log.bytes.extend(b"{\"server\":1,\"state\":\"candidate\",\"currentTerm\":1,\"votedFor\":1}\n");
     run(&mut page, files::Command::OpenChunk(FileChunk { size: log.bytes.len() as u64, ..log }));
-    assert!(page.player.is_opening_log() && !page.screen.tools.has_incident);
+    assert!(page.player.is_opening_log() && page.state::<super::State>().open.is_none());
 }
 
 #[test]

@@ -78,14 +78,14 @@ impl Feature for State {
         }
     }
 
-    fn sync(&mut self, player: &Player, screen: &mut Screen) {
+    fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
         if !screen.is_open(Tab::Roles) || screen.detail(player) != Detail::Tools {
             self.tracker = None;
         } else if !player.is_under_way() {
             self.tracker.get_or_insert_default().follow(&player.run);
         }
         let is_recap =
-            matches!(screen.tools.library, LibraryPage::Recap(chapter) if chapter.name() == "elections");
+            matches!(player.library_page, LibraryPage::Recap(chapter) if chapter.name() == "elections");
         if is_recap && player.scene == Scene::Lessons {
             self.sample.get_or_insert_with(Sample::new);
         } else {

@@ -50,8 +50,8 @@ impl Feature for State {
         }
     }
 
-    fn sync(&mut self, player: &Player, screen: &mut Screen) {
-        let here = (player.scene == Scene::Lessons).then_some(screen.tools.library);
+    fn sync(&mut self, player: &mut Player, _: &mut Screen) {
+        let here = (player.scene == Scene::Lessons).then_some(player.library_page);
         // *Back* from a result returns to the page of the search, with the other results.
         let has_left_for_result = here.is_none() && self.searched == Some(LibraryPage::Search);
         if self.searched != here && !has_left_for_result {

@@ -7,9 +7,10 @@ mod state;
 use player::decision::Decision;
 use raft::{Flaw, Rule};
 
+use crate::features::look;
 use crate::features::prelude::*;
+use crate::features::shared::context::Slot;
 use crate::features::shared::pane::answer_first;
-use crate::features::{look, variants_of_raft};
 use crate::platform::scroll;
 use crate::ui::facts;
 
@@ -80,7 +81,7 @@ fn figure_two(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html
         |parts: &'static [FigureBox]| parts.iter().map(|part| figure.part(part, on)).collect::<Html>();
     html! {
         <Figure {step} server={figure.server} rule={cx.screen.filter.rule}>
-            if has_switches { <div class="variants">{ variants_of_raft(cx, false, on) }</div> }
+            if has_switches { <div class="variants">{ cx.slot(Slot::VariantsOfRaft, on) }</div> }
             <div>{ figure.state(on) }{ parts(rules::LEFT) }</div>
             <div>{ parts(rules::RIGHT) }</div>
             <div>{ parts(rules::MORE) }</div>

@@ -39,7 +39,7 @@ impl Feature for State {
         *self = State::default();
     }
 
-    fn sync(&mut self, player: &Player, _: &mut Screen) {
+    fn sync(&mut self, player: &mut Player, _: &mut Screen) {
         self.has_seen_flaws |= !player.world().setup().flaws().is_empty();
     }
 

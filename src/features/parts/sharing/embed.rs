@@ -34,7 +34,7 @@ impl Feature for State {
         dialog::embed(&cx.for_feature(), on)
     }
 
-    fn sync(&mut self, _: &Player, screen: &mut Screen) {
+    fn sync(&mut self, _: &mut Player, screen: &mut Screen) {
         self.start_search.take_if(|_| !screen.has_dialog(DIALOG));
         if !screen.has_any_dialog() {
             self.note.clear();

@@ -40,7 +40,7 @@ impl Feature for State {
         dialog::share(&cx.for_feature(), on)
     }
 
-    fn sync(&mut self, _: &Player, screen: &mut Screen) {
+    fn sync(&mut self, _: &mut Player, screen: &mut Screen) {
         if !screen.has_dialog(DIALOG) {
             *self = State::default();
         }

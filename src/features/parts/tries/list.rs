@@ -10,7 +10,7 @@ use crate::features::shared::things_to_try::{next_try, title};
 use crate::features::{evidence, tries};
 
 pub(super) fn list(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let open = cx.screen.tools.chosen_try.or_else(|| next_try(cx)).unwrap_or(Feat::Commit);
+    let open = cx.player.things_to_try.chosen.or_else(|| next_try(cx)).unwrap_or(Feat::Commit);
     let items = |needs_flaw: bool| {
         let feats = Feat::ALL.iter().filter(|feat| hints::rule(**feat).is_some() == needs_flaw);
         html! { <ul>{ for feats.map(|feat| item(*feat, *feat == open, cx, on)) }</ul> }

@@ -7,9 +7,9 @@ use sim::Span;
 
 use super::callouts;
 use crate::features::prelude::*;
+use crate::features::shared::timer_arc::timeout;
 use crate::features::stage::facts::Fact;
 use crate::features::stage::inputs::StageInputs;
-use crate::features::stage::servers::arc::timeout;
 
 /// More rows would take the room of the cluster.
 const MAX_FACTS: usize = 5;

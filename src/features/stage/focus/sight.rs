@@ -1,6 +1,7 @@
 //! How the selected server has learned what it knows: the message of its decision, or else those that it keeps hearing.
 
 use player::knowledge::Peer;
+use player::sight::Sight;
 use player::traffic::is_routine;
 use player::variables::Variable;
 use raft::Message;
@@ -8,7 +9,6 @@ use sim::{Packet, Status};
 
 use super::{StageFocus, counters, messages};
 use crate::features::prelude::*;
-use crate::features::shared::sight::Sight;
 use crate::features::stage::inputs::{StageInputs, visible};
 use crate::features::stage::label::{Anchor, Label, Tone};
 use crate::features::stage::messages::wording;

@@ -2,7 +2,7 @@
 
 use super::layout::{Layout, PADDING, plate_height};
 use crate::features::prelude::*;
-use crate::ui::point::{ORIGIN, Rect, Vector, px, vector};
+use crate::ui::point::{ORIGIN, Rect, Vector, px, translate, vector};
 
 /// How far the baseline of a line is below its middle, in em.
 pub(crate) const BASELINE: f64 = 0.35;
@@ -49,11 +49,6 @@ impl Plate {
 pub(crate) fn rectangle(class: &'static str, area: Rect, corner: f64) -> Html {
     let (min, size) = (area.min(), area.size);
     html! { <rect {class} x={px(min.x)} y={px(min.y)} width={px(size.x)} height={px(size.y)} rx={px(corner)} /> }
-}
-
-/// Moves a drawing from the origin to a point.
-pub(crate) fn translate(point: Vector) -> String {
-    format!("translate({point})")
 }
 
 /// The width of a text in a wide font, in em. The browser can't be asked, because the first picture is drawn without one.

@@ -3,8 +3,8 @@
 use sim::Endpoint;
 
 use crate::features::prelude::*;
-use crate::features::stage::geometry::{Layout, translate};
-use crate::ui::point::{Vector, draw_arrow};
+use crate::features::stage::geometry::Layout;
+use crate::ui::point::{Vector, draw_arrow, translate};
 
 /// The chain, as far as its messages have arrived.
 pub(crate) fn draw_chain(arrows: &[(Endpoint, Endpoint, u32)], layout: Layout) -> Html {

@@ -4,9 +4,9 @@ use player::servers::{is_cut_off, membership_for};
 use raft::{Role, Term};
 use sim::{ClockRate, Status};
 
-use super::arc::lease;
 use super::plain;
 use crate::features::prelude::*;
+use crate::features::shared::timer_arc::lease;
 use crate::features::stage::inputs::StageInputs;
 
 /// A server's role, or why it has none, or what is wrong with its disk after a crash.

@@ -7,9 +7,9 @@ use super::description;
 use super::plain::{self, StoredValue};
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
-use crate::features::stage::geometry::{Plate, Space, translate};
+use crate::features::stage::geometry::{Plate, Space};
 use crate::features::stage::inputs::{Contents, StageInputs};
-use crate::ui::point::{Vector, vector};
+use crate::ui::point::{Vector, translate, vector};
 
 /// The label that outlasts its roles: its values for beginners, and otherwise what is unusual about it.
 pub(super) fn lasting(host: &Host, space: &mut Space, inputs: StageInputs<'_>) -> Option<Html> {

@@ -2,9 +2,9 @@
 
 use crate::features::prelude::*;
 use crate::features::server;
-use crate::features::stage::geometry::{Layout, Plate, Shape, Space, rectangle, translate};
+use crate::features::stage::geometry::{Layout, Plate, Shape, Space, rectangle};
 use crate::features::stage::inputs::{StageInputs, press_handlers};
-use crate::ui::point::{Rect, Vector, vector};
+use crate::ui::point::{Rect, Vector, translate, vector};
 
 /// A button that has its place.
 #[derive(Clone, PartialEq)]

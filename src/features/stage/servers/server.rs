@@ -11,9 +11,9 @@ use crate::features::look;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 
-use crate::features::stage::geometry::{BASELINE, Layout, Space, fitted_line, translate, usual_width};
+use crate::features::stage::geometry::{BASELINE, Layout, Space, fitted_line, usual_width};
 use crate::features::stage::inputs::{Contents, StageInputs, press_handlers};
-use crate::ui::point::{Vector, px};
+use crate::ui::point::{Vector, px, translate};
 
 /// A server, except what moves.
 #[derive(Clone, PartialEq)]

@@ -3,8 +3,8 @@
 use scenario::Symbol;
 use sim::Status;
 
-use super::arc::{Remaining, timeout};
 use crate::features::prelude::*;
+use crate::features::shared::timer_arc::{Remaining, timeout};
 use crate::features::stage::inputs::StageInputs;
 
 /// Tasks lengthen timers so that no election spoils them. The reader must not wait for one.

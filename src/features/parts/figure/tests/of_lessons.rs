@@ -1,7 +1,6 @@
 //! A figure that is made from a lesson is true of its pictures, and so is a printed lesson.
 
 use super::*;
-use crate::features::look;
 use crate::prerender::render;
 use captions::sentences_in;
 use lesson_captions::{Drawn, not_drawn};
@@ -124,7 +123,7 @@ fn each_server_has_the_same_place_in_all_steps() {
 fn a_printed_lesson_has_all_its_steps_unless_it_is_homework() {
     let printed = |query: &str| {
         let mut page = visit(query);
-        update(&mut page, look::Command::Print(Some(Paper::Frame)));
+        update(&mut page, Command::Print(Some(Paper::Frame)));
         page.state::<State>().printed.clone().map(|steps| render(steps).matches("<figure").count())
     };
     let steps = editor(&mut of_lesson("log-figure-8")).facts.len();

@@ -7,9 +7,10 @@ use super::change::{Arrow, Change};
 use super::geometry::{EM, FULL_PITCH, Geometry};
 use super::sample::cut_off;
 use super::tracker::Tracker;
+use crate::features::look;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
-use crate::features::{TimerLeft, election_timeout, look, timer_arc};
+use crate::features::shared::timer_arc;
 use crate::ui::point::{ORIGIN, Rect, Vector, draw_arrow, px, vector};
 use crate::ui::{style, use_size};
 
@@ -37,7 +38,7 @@ struct Seated {
     role: Status,
     term: Term,
     is_paused: bool,
-    timer: Option<TimerLeft>,
+    timer: Option<timer_arc::Left>,
     trip: Option<(Arrow, f64)>,
 }
 
@@ -50,7 +51,7 @@ impl Picture {
             role: host.status(),
             term: host.term(),
             is_paused: host.is_paused(),
-            timer: election_timeout(world, host).map(|left| left.on(host, world.now(), pace)),
+            timer: timer_arc::timeout(world, host).map(|left| left.on(host, world.now(), pace)),
             trip: if screen.reduced_motion { None } else { tracker.trip(host.id()) },
         };
         let counts_votes = !is_panel || !player.hides_forecasts() && !world.is_replaying();
@@ -159,7 +160,7 @@ impl Picture {
             <g {class} data-seat={role.name()} transform={format!("translate({at})")}
                 onclick={on.map(|on| click(look::Command::Select(id), on))}>
                 <circle r={px(radius)} />
-                { timer.map(|left| timer_arc(classes!("role-timer"), ORIGIN, radius, left, 0)) }
+                { timer.map(|left| timer_arc::arc(classes!("role-timer"), ORIGIN, radius, left, 0)) }
                 <text class="role-name" y="-3">{ format!("{}{id}", text::sign(role)) }</text>
                 <text y="10">{ fact }</text>
             </g>

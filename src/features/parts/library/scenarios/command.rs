@@ -81,7 +81,7 @@ impl CommandHandler<State> for Command {
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Show(tab) => {
-                (player.scene, screen.tools.scenario_tab) = (Scene::Frame, tab);
+                (player.scene, screen.scenario_tab) = (Scene::Frame, tab);
                 screen.enter_tab(Tab::Scenario);
             }
             Command::Run => state.run_text(player, screen),
@@ -104,7 +104,7 @@ impl CommandHandler<State> for Command {
                 player.rewind_task();
                 screen.then(share::Command::Open);
             }
-            Command::Search(words) => (state.search, state.searched) = (words, Some(screen.tools.library)),
+            Command::Search(words) => (state.search, state.searched) = (words, Some(player.library_page)),
             Command::Type(text) => state.type_text(text, player),
             Command::Write(text) => state.write(text, player, screen),
             Command::Correct(text) => {

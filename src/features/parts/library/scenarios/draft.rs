@@ -99,12 +99,12 @@ impl State {
         if let Some(text) = self.kept.take() {
             self.keep();
             self.set_text(Some(text), player);
-            screen.tools.scenario_tab = ScenarioTab::Text;
+            screen.scenario_tab = ScenarioTab::Text;
         }
     }
 
     fn show_text(&mut self, screen: &mut Screen) {
-        screen.tools.scenario_tab = ScenarioTab::Text;
+        screen.scenario_tab = ScenarioTab::Text;
         screen.open_tab(Tab::Scenario);
     }
 

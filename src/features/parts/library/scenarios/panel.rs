@@ -8,7 +8,7 @@ use crate::features::shared::pane::homework_first;
 
 /// The Scenario panel.
 pub(crate) fn scenario(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    let chosen = cx.screen.tools.scenario_tab;
+    let chosen = cx.screen.scenario_tab;
     html! {
         <div class="scenario">
             if cx.state.kept.is_some() {

@@ -5,6 +5,7 @@ use sim::{Endpoint, MessageId};
 
 use crate::features::look;
 use crate::features::prelude::*;
+use crate::features::shared::frame_request::FrameRequest;
 use crate::features::shared::pane::Drawing;
 use crate::ui::point::Vector;
 
@@ -81,10 +82,14 @@ impl Feature for State {
         }
     }
 
+    fn frame_request(&self, cx: &ViewContext) -> Option<FrameRequest<'_>> {
+        cx.screen.is_open(Tab::SpaceTime).then(|| FrameRequest::TimeWindow([self.from, self.until()]))
+    }
+
     /// Follows the cursor, and collects the events of the visible part.
-    fn sync(&mut self, player: &Player, screen: &mut Screen) {
+    fn sync(&mut self, player: &mut Player, screen: &mut Screen) {
         if !screen.is_open(Tab::SpaceTime) {
-            (self.diagram, self.is_behind, screen.tools.window) = (None, false, None);
+            (self.diagram, self.is_behind) = (None, false);
             return;
         }
         let run = &player.run;
@@ -92,7 +97,6 @@ impl Feature for State {
         if !self.is_pinned {
             self.scroll_into_view(run.world().now());
         }
-        screen.tools.window = Some([self.from, self.until()]);
         let (from, until) = self.drawing();
         let diagram = self.diagram.get_or_insert_with(|| Box::new(SpaceTime::new(run, from, until)));
         self.is_behind = !diagram.cover(run, from, until, MAX_STEPS);

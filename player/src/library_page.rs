@@ -30,7 +30,8 @@ pub enum LibraryPage {
 }
 
 impl LibraryPage {
-    pub(crate) fn title(self) -> String {
+    /// Its heading.
+    pub fn title(self) -> String {
         let title = match self {
             LibraryPage::Recap(chapter) => return tr!("Recap: {}", translated(chapter.title())),
             LibraryPage::Recaps => translatable("Raft on one sheet"),
@@ -46,7 +47,8 @@ impl LibraryPage {
         translated(title).to_owned()
     }
 
-    pub(crate) fn about(self) -> &'static str {
+    /// The sentence below its heading, which may be empty.
+    pub fn about(self) -> &'static str {
         translated(match self {
             LibraryPage::Map
             | LibraryPage::Chapter(_)

@@ -4,8 +4,7 @@ use raft::Timer;
 
 use crate::features::prelude::*;
 use crate::features::shared::pace::SteadyPace;
-use crate::features::stage::geometry::translate;
-use crate::ui::point::{Vector, px};
+use crate::ui::point::{Vector, px, translate};
 use crate::ui::{Movement, moving};
 
 /// The remaining part of a time.

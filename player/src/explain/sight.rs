@@ -1,0 +1,180 @@
+//! The cluster as one server knows it. The stage, the logs and the headline draw this instead of the real cluster.
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+use experiment::Heard;
+use language::{tr, translated};
+use raft::{LogIndex, Message, Reason, ServerId, Term, Time};
+use sim::{Host, Moment};
+
+use super::belief::{Belief, Grounds};
+use super::decision::{Comparison, Decision, Letter, Side};
+use super::knowledge::{Knowledge, Peer};
+use super::variables::{Change, EntryId};
+use crate::Player;
+use crate::account::words::Voice;
+use crate::account::{Episode, Kind};
+use crate::names::entry_name;
+
+/// What the picture shows clearly. All else is quiet.
+#[derive(PartialEq, Debug)]
+pub struct Sight {
+    /// What the server knows of the others.
+    pub knowledge: Knowledge,
+    /// When the card was opened.
+    pub opened: Moment,
+    /// What the server believes, or has decided.
+    pub headline: String,
+    /// The reason.
+    pub detail: String,
+    /// What a screen reader hears after the headline.
+    pub spoken: String,
+    /// The copies of an entry that a leader knows of.
+    pub count: Option<Count>,
+    /// The message of the open decision.
+    pub message: Option<Message>,
+    /// The sender's entries that it tells of.
+    pub quoted: Vec<EntryId>,
+    /// The cells that the open decision is about.
+    pub cells: Vec<ComparedCell>,
+    /// What it has changed.
+    pub changes: Vec<Change>,
+}
+
+/// A cell of the logs that a server has compared or counted.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ComparedCell {
+    /// The server whose log has the cell.
+    pub server: ServerId,
+    /// Its index.
+    pub index: LogIndex,
+    /// What the card calls it. It may be empty.
+    pub label: String,
+}
+
+/// How many voters have an entry.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Count {
+    /// The entry's term.
+    pub term: Term,
+    /// What its cell says.
+    pub name: String,
+    /// The full dots, and all dots.
+    pub share: (u32, u32),
+    /// The count in words.
+    pub words: String,
+}
+
+impl Sight {
+    /// What a server knows, or has compared for a decision.
+    pub fn of(host: &Host, decision: Option<&Decision>, opened: Moment, player: &Player) -> Sight {
+        let mut knowledge = Knowledge::of(host, &player.run);
+        let Some(decision) = decision else {
+            let detail = Grounds::of(host, &knowledge).words(host);
+            return Sight {
+                knowledge,
+                opened,
+                headline: Belief::of(host, player.world()).words(host.id()),
+                spoken: detail.clone(),
+                detail,
+                count: host
+                    .leading()
+                    .and_then(|_| count(&Comparison::copies(host, host.log().last_index()), host)),
+                message: None,
+                quoted: Vec::new(),
+                cells: Vec::new(),
+                changes: Vec::new(),
+            };
+        };
+        let message = decision.letter.as_ref().and_then(|letter| letter.message());
+        // It has just heard the sender, if only in another term.
+        if let Some(message) = message.filter(|message| knowledge.peer(message.from).is_none()) {
+            let Heard { term, role, .. } = Heard::of(message, Time::ZERO);
+            knowledge.heard.push(Peer { id: message.from, term, role });
+        }
+        let (headline, detail) = handled_message(decision, player).unwrap_or_else(|| decision.sentence());
+        Sight {
+            knowledge,
+            opened,
+            headline,
+            detail,
+            spoken: spoken(decision),
+            count: decision.main().checks.iter().find_map(|check| count(&check.comparison, host)),
+            message: message.cloned(),
+            quoted: decision.letter.as_ref().map_or_else(Vec::new, Letter::quoted),
+            cells: cells(decision),
+            changes: decision.changes.clone(),
+        }
+    }
+
+    /// The sight of a figure's step, if its author has chosen one. It takes a replay, so the `earlier` one stays for its moment.
+    pub fn of_figure(player: &Player, earlier: Option<Rc<Sight>>) -> Option<Rc<Sight>> {
+        let host = player.world().host(player.viewpoint()?)?;
+        let now = player.run.moment();
+        let kept = earlier.filter(|sight| sight.opened == now && sight.knowledge.server == host.id());
+        kept.or_else(|| {
+            let decision = Decision::latest(&player.run).filter(|decision| decision.server == host.id());
+            Some(Rc::new(Sight::of(host, decision.as_ref(), now, player)))
+        })
+    }
+}
+
+/// If the step has brought a message that the visitor has handled, *Step* says what *Play* says about it.
+fn handled_message(decision: &Decision, player: &Player) -> Option<(String, String)> {
+    let is_it = |episode: &&Arc<Episode>| {
+        matches!(episode.kind, Kind::Message(_)) && episode.end == Some(decision.moment)
+    };
+    let words = player.account()?.episodes().rfind(is_it)?.words(&player.run, Voice::Visitor);
+    Some((words.headline, words.detail))
+}
+
+fn count(copies: &Comparison, leader: &Host) -> Option<Count> {
+    let Comparison::Copies { index, members, .. } = copies else { return None };
+    let entry = leader.log().entry(*index)?;
+    let committed = if *index <= leader.last_commit_index() { translated(", committed") } else { "" };
+    // One row of dots would suggest one majority.
+    let dots = if members.is_joint() { 0 } else { members.voters.len() };
+    let is_saving = copies.counted().is_empty() && leader.disk().writing() > 0;
+    let words = if is_saving {
+        tr!("{} is saving it", leader.id())
+    } else {
+        tr!("{} counts {}", leader.id(), copies.numbers()) + committed
+    };
+    Some(Count { term: entry.term, name: entry_name(entry), share: (copies.counted().len(), dots), words })
+}
+
+/// The cells that the server has compared or counted, or else the one that its decision is about.
+fn cells(decision: &Decision) -> Vec<ComparedCell> {
+    let ruling = decision.main();
+    let plain = |server, index: LogIndex| ComparedCell { server, index, label: String::new() };
+    let labeled = |server, side: Side| Some(ComparedCell { label: side.label, ..plain(server, side.index?) });
+    let mut cells = Vec::new();
+    for comparison in ruling.deciding_checks().into_iter().map(|check| &check.comparison) {
+        if let Comparison::Copies { index, .. } = comparison {
+            cells.extend(comparison.counted().iter().map(|server| plain(server, *index)));
+        } else if let Some((mut pair, sender)) = comparison.pair().zip(decision.sender()) {
+            if let Reason::DeletedConflict { .. } = ruling.reason {
+                pair.own.label = tr!("replaced");
+            }
+
+            cells.extend(labeled(decision.server, pair.own));
+            cells.extend(labeled(sender, pair.theirs));
+        }
+    }
+    if cells.is_empty() {
+        cells.extend(ruling.entry.as_ref().map(|entry| plain(decision.server, entry.index)));
+    }
+    cells
+}
+
+/// The comparisons and the verdict.
+fn spoken(decision: &Decision) -> String {
+    let mut sentences = Vec::new();
+    for check in decision.main().deciding_checks() {
+        sentences.extend([check.comparison.question(), tr!("{}.", check.comparison.numbers())]);
+        sentences.extend(check.is_skipped.then(|| tr!("{}.", translated("skipped"))));
+    }
+    sentences.push(tr!("{}.", decision.main().verdict().1));
+    sentences.join(language::gap())
+}

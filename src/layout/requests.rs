@@ -1,0 +1,37 @@
+//! What features in parts want the frame to draw for them. The frame can't name their state, which is downloaded later.
+
+use trials::Chance;
+
+use crate::features::prelude::*;
+use crate::features::shared::frame_request::{FrameRequest, frame_request};
+
+/// Whether the list of things to try is open.
+pub(super) fn lists_things_to_try(cx: &ViewContext) -> bool {
+    matches!(frame_request(LazyFeature::Tries, cx), Some(FrameRequest::Room))
+}
+
+/// Whether *Catch the bug* shows a test on broken and on correct servers.
+pub(super) fn shows_both_runs(cx: &ViewContext) -> bool {
+    matches!(frame_request(LazyFeature::Catch, cx), Some(FrameRequest::Room))
+}
+
+/// Whether there are logs of a cluster to go back to.
+pub(super) fn has_incident(cx: &ViewContext) -> bool {
+    matches!(frame_request(LazyFeature::Incidents, cx), Some(FrameRequest::LinkBack))
+}
+
+/// The chances at earlier moments of this branch, if the visitor has asked for them.
+pub(super) fn chances<'a>(cx: &ViewContext<'a>) -> &'a [Chance] {
+    match frame_request(LazyFeature::Experiments, cx) {
+        Some(FrameRequest::Chances(chances)) => chances,
+        _ => &[],
+    }
+}
+
+/// The time that the space–time diagram shows, while it is open.
+pub(super) fn time_window(cx: &ViewContext) -> Option<[Time; 2]> {
+    match frame_request(LazyFeature::SpaceTime, cx)? {
+        FrameRequest::TimeWindow(window) => Some(window),
+        _ => None,
+    }
+}
