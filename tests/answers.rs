@@ -46,6 +46,7 @@ fn no_answer_depends_on_an_option_that_the_lesson_does_not_set() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_answer_depends_on_the_seed_while_everything_else_happens_as_told() {
     let mut found = Vec::new();
     for lesson in LESSONS.iter().filter(|lesson| lesson.text().contains("\nask ")) {

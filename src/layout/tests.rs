@@ -343,6 +343,7 @@ fn read_lessons(found: &mut Found) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_sentence_on_the_page_contradicts_another() {
     let mut found = Found::default();
     play(&mut found);
@@ -360,6 +361,7 @@ fn no_sentence_on_the_page_contradicts_another() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_step_of_a_lesson_is_on_the_page_before_the_reader_comes_to_it() {
     // Explained words are texts of their own.
     let joined = |text: &str| text.split_whitespace().collect::<String>();

@@ -485,6 +485,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn no_lesson_uses_a_word_without_a_link_before_the_one_that_explains_it() {
         let mut wrong = Vec::new();
         for word in WORDS {

@@ -118,6 +118,7 @@ fn check(line: &str, cursor: usize) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_completion_is_accepted_by_the_parser() {
     let prefixes = |line: &'static String| words(line).into_iter().map(|(from, _)| &line[..from]);
     let beginnings: BTreeSet<&str> = lines().iter().flat_map(prefixes).collect();

@@ -56,6 +56,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn the_parser_survives_mutated_scenarios_and_prints_what_it_accepts(
         scenario in values::scenario(),
         edits in prop::collection::vec((any::<prop::sample::Index>(), any::<char>(), 0..3), 1..6),

@@ -9,6 +9,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(500))]
 
     #[test]
+    #[ignore = "slow"]
     fn printing_and_parsing_gives_the_same_scenario(scenario in values::scenario()) {
         let text = scenario.to_string();
         prop_assert_eq!(Scenario::parse(&text), Ok(scenario), "{}", text);

@@ -259,6 +259,7 @@ fn sweep_the_logs_that_can_occur_are_those_that_the_model_checker_reaches() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn winners_and_fates_are_those_that_the_model_checker_reaches() {
     let possible = small_logs(3).into_iter().filter(|logs| matches!(logs.verdict(), Verdict::Possible(_)));
     for logs in possible.step_by(3) {

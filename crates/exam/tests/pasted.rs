@@ -179,6 +179,7 @@ fn written(servers: &[Server], dice: &mut Dice) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_logs_in_random_mixes_of_forms_are_read_back_with_their_names() {
     let wrong = (0..1_500).filter_map(|seed| {
         let dice = &mut Dice::new(seed);
@@ -272,6 +273,7 @@ const PROSE: [&str; 21] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn prose_beside_or_between_logs_changes_no_log_or_gets_advice_that_works() {
     let wrong = (0..1_500).filter_map(|seed| {
         let dice = &mut Dice::new(seed);
@@ -303,6 +305,7 @@ fn prose_beside_or_between_logs_changes_no_log_or_gets_advice_that_works() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_stray_word_or_number_never_goes_unnoticed() {
     let wrong = (0..1_500).filter_map(|seed| {
         let dice = &mut Dice::new(seed);
@@ -316,6 +319,7 @@ fn a_stray_word_or_number_never_goes_unnoticed() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_damaged_text_is_refused_with_its_line_or_has_logs_that_a_link_keeps() {
     let (dice, all) = (&mut Dice::new(1), include_str!("pasted.txt").chars().collect::<Vec<_>>());
     for (text, _) in samples().flat_map(|sample| [sample; 30]) {

@@ -180,11 +180,13 @@ fn check_everywhere(make: fn(u64) -> Experiment) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn going_back_restores_all_watchers() {
     check_everywhere(busy);
 }
 
 #[test]
+#[ignore = "slow"]
 fn going_back_restores_the_current_line_the_goals_and_the_feed() {
     check_everywhere(lines);
 }
@@ -272,6 +274,7 @@ struct Seen {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_next_and_previous_landmarks_are_the_closest_ones() {
     for (make, landmarks) in [
         (

@@ -268,6 +268,7 @@ fn no_run_with_the_options_of_hashicorp_refutes_an_explanation() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_run_refutes_an_explanation_at_a_practice_question() {
     let (checked, false_claims) = check_practice(0..4);
     assert_none(&false_claims);

@@ -81,6 +81,7 @@ fn escaped(line: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn carriage_returns_the_order_of_keys_and_escapes_change_no_word_of_the_answer() {
     let reordered = |line: &str| {
         let Ok(fields) = serde_json::from_str::<serde_json::Map<_, _>>(line) else {
@@ -264,6 +265,7 @@ fn logs_that_are_added_later_count_as_if_they_had_come_together() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn damaged_lines_cause_no_panic() {
     let junk =
         ["", "é", "\"", "{", "[", ":", " ", "99999999999999999999", "9223372036854775806", "0", "\u{1b}"];

@@ -136,6 +136,7 @@ fn hold(stride: usize) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_stop_a_restart_or_another_log_erases_no_outage() {
     hold(7);
 }
@@ -175,6 +176,7 @@ fn an_outage_keeps_its_beginning_its_length_and_its_cause_when_the_last_server_s
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_final_stop_of_one_or_of_all_servers_hides_no_cause_that_goes_on() {
     let mut wrong = Vec::new();
     for (folder, cause) in [

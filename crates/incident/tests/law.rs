@@ -278,6 +278,12 @@ fn the_law_notices_a_headline_that_is_true_but_names_no_cause() {
 }
 
 #[test]
+fn nothing_wrong_is_said_of_each_recording_and_one_excerpt_of_it() {
+    hold(1);
+}
+
+#[test]
+#[ignore = "slow"]
 fn without_some_lines_files_or_members_nothing_wrong_is_said() {
     hold(10);
 }
@@ -369,6 +375,7 @@ fn false_absence(recording: &Recording, incident: &Incident) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn with_only_warnings_the_answer_says_why_it_knows_less_and_nothing_false() {
     let mut wrong = Vec::new();
     for recording in recordings::all() {

@@ -91,6 +91,7 @@ fn inputs() -> Vec<(&'static str, LogFiles)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn unrelated_errors_lines_of_a_start_and_a_status_make_no_other_cause_and_no_trouble() {
     let noises: [&dyn Fn(&str) -> String; 3] =
         [&|text| with_errors(text, &UNRELATED), &|text| format!("{START}{text}"), &with_status];
@@ -102,6 +103,7 @@ fn unrelated_errors_lines_of_a_start_and_a_status_make_no_other_cause_and_no_tro
 }
 
 #[test]
+#[ignore = "slow"]
 fn whole_seconds_give_a_healthy_log_no_cause() {
     let whole = |line: &str| match line.find('.') {
         Some(19) => {

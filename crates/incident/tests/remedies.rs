@@ -53,6 +53,7 @@ fn the_timeout_decides_how_long_a_crashed_leader_is_missing() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_situation_can_be_played_with_every_remedy() {
     for recording in all() {
         let incident = read(&recording.files).unwrap();

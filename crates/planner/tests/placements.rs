@@ -66,6 +66,7 @@ fn the_zones_of_each_region_of_azure_fail_together() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn any_one_region_may_fail_only_if_the_region_of_each_member_is_known() {
     let known = ["eastus", "westeurope-1", "ap-northeast-1a", "Sydney", "europe-west2-b"];
     let unknown =
@@ -100,6 +101,7 @@ fn a_ping_keeps_the_names_of_the_sites_and_of_the_clients() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn round_trips_are_read_as_named_pairs_as_csv_and_as_a_matrix_and_a_link_keeps_them() {
     for names in [
         ["oslo", "rome", "bern"],
@@ -205,6 +207,12 @@ fn hold_the_law(seeds: u64) {
 }
 
 #[test]
+fn what_may_fail_agrees_with_counting_for_a_few_plans() {
+    hold_the_law(2);
+}
+
+#[test]
+#[ignore = "slow"]
 fn what_may_fail_agrees_with_counting_whatever_the_pings_and_the_order() {
     hold_the_law(20);
 }

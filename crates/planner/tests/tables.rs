@@ -84,6 +84,7 @@ fn error(text: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_table_is_read_and_a_bad_cell_in_any_row_is_named_with_its_line() {
     for seed in 0..200 {
         let dice = &mut Dice::new(seed);

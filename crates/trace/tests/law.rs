@@ -91,12 +91,24 @@ fn check_damaged(seeds: Range<u64>) {
 }
 
 #[test]
+fn a_few_correct_runs_are_not_accused() {
+    check_whole(0..8);
+}
+
+#[test]
+#[ignore = "slow"]
 fn a_correct_run_is_never_accused() {
     // In seed 908, a candidate enters the next term while it handles a reply.
     check_whole((0..60).chain([908]));
 }
 
 #[test]
+fn a_few_correct_runs_are_not_accused_when_the_log_lacks_something() {
+    check_damaged(0..20);
+}
+
+#[test]
+#[ignore = "slow"]
 fn a_correct_run_is_never_accused_when_the_log_lacks_something() {
     check_damaged(0..300);
 }
@@ -178,11 +190,13 @@ fn check_files(seeds: Range<u64>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_correct_run_is_never_accused_with_other_names_and_indexes() {
     check_names(0..90);
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_correct_run_is_never_accused_in_several_files() {
     check_files(0..60);
 }

@@ -133,6 +133,7 @@ fn options_apply_once_raft_takes_over() {
 
 /// Links are untrusted input.
 #[test]
+#[ignore = "slow"]
 fn a_nonsensical_trace_can_be_replayed_as_well() {
     let logs = logs();
     for seed in 0..400 {

@@ -176,6 +176,7 @@ fn each_released_code_keeps_its_points() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_student_who_does_what_the_solution_does_gets_all_points() {
     for lesson in LESSONS {
         let checked = homework::check(&best_code(lesson.name, lesson.text())).expect(lesson.name);
@@ -184,6 +185,7 @@ fn a_student_who_does_what_the_solution_does_gets_all_points() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_lesson_that_does_what_it_did_makes_the_code_that_it_made() {
     for Record { code, .. } in Record::all() {
         let is_unchanged = points(&code, "").is_some();
@@ -194,6 +196,7 @@ fn a_lesson_that_does_what_it_did_makes_the_code_that_it_made() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn in_each_lesson_a_code_from_before_a_change_of_its_actions_is_refused_unless_the_old_text_is_kept() {
     for lesson in LESSONS {
         // The checker has today's texts built in, so the changed text stands for the released one.

@@ -68,6 +68,12 @@ fn check_runs(seeds: std::ops::Range<u64>) {
 }
 
 #[test]
+fn a_few_runs_of_random_taps_get_no_false_fate_or_tick() {
+    check_runs(1..5);
+}
+
+#[test]
+#[ignore = "slow"]
 fn random_taps_get_no_false_fate_or_tick_and_each_false_fate_is_noticed() {
     check_runs(1..41);
 }

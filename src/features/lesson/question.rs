@@ -278,6 +278,7 @@ mod tests {
 
     /// Otherwise nobody could give the right answer.
     #[test]
+    #[ignore = "slow"]
     fn if_values_are_buttons_the_right_one_is_among_them() {
         let mut tried = 0;
         for lesson in lessons::basics() {

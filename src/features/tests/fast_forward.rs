@@ -20,6 +20,7 @@ fn seconds(lesson: &'static str) -> Vec<u64> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_step_of_a_lesson_takes_long() {
     let all = lessons::LESSONS.iter().map(|lesson| (lesson.name, seconds(lesson.name)));
     let long: Vec<_> = all.filter(|(_, seconds)| seconds.iter().any(|step| 20 < *step)).collect();

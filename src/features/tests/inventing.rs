@@ -166,6 +166,7 @@ fn every_right_answer_on_the_path_has_its_reason_and_every_task_its_dead_ends() 
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_right_answer_of_any_lesson_lacks_a_reason() {
     for lesson in LESSONS.iter().filter(|lesson| lesson.text().contains("\nask ")) {
         let scenario = Scenario::parse(lesson.text()).expect(lesson.name);

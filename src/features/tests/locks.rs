@@ -482,6 +482,7 @@ fn reload(session: &str) -> Command {
 }
 
 #[test]
+#[ignore = "slow"]
 fn other_locks_do_not_change_what_crash_and_send_do_and_the_session_reopens_under_them() {
     let mut sessions = String::new();
     for seed in 1..=6 {

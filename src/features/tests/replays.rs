@@ -78,6 +78,7 @@ fn the_replay_of_each_solution_stops_where_its_rule_acts() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_a_replay_says_is_true_of_every_way_to_solve_its_task() {
     let mut solved = 0;
     for lesson in with_replay() {

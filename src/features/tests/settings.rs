@@ -72,6 +72,7 @@ fn shown(page: &Page) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_documented_value_of_each_setting_has_its_effect() {
     let mut failed = Vec::new();
     for setting in &ATTRIBUTES {

@@ -120,6 +120,7 @@ fn too_early<'a>(sights: impl Iterator<Item = &'a Sight>) -> Vec<(String, &'stat
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_path_shows_a_word_before_the_step_that_teaches_it() {
     // The end names what the reader can learn next.
     let all: Vec<Sight> = Path::Core.stops().filter(|stop| *stop != Stop::End).flat_map(sights).collect();

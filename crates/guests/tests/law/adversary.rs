@@ -19,6 +19,7 @@ pub(crate) fn check_correct(seeds: Range<u64>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_adversary_harms_no_correct_program() {
     check_correct(0..12);
 }

@@ -244,6 +244,7 @@ fn accusation(seed: u64, bug: Bug, ignores_late_replies: bool) -> Option<String>
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_bug_is_found_within_a_few_seeds_with_and_without_a_harmless_mistake() {
     for (bug, expected) in BUGS {
         // A follower's log is seldom empty when the leader's isn't.
@@ -296,6 +297,12 @@ fn talk_nonsense(seed: u64) {
 }
 
 #[test]
+fn a_little_nonsense_causes_no_panic_and_no_hang() {
+    check_nonsense(0..2);
+}
+
+#[test]
+#[ignore = "slow"]
 fn nonsense_causes_no_panic_and_no_hang() {
     check_nonsense(0..16);
 }

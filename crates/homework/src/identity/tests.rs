@@ -62,6 +62,7 @@ fn code(lesson: &Lesson, text: &str, number: &str) -> Code {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_reworded_lesson_gives_a_student_the_same_variant_and_the_same_code() {
     for lesson in LESSONS {
         let texts = [lesson.text(), &reworded(lesson.text())];

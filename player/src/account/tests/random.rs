@@ -297,10 +297,15 @@ impl Findings {
     }
 }
 
-fn check_runs(seeds: impl Iterator<Item = u64>) {
+fn findings_without_errors(seeds: impl Iterator<Item = u64>) -> Findings {
     let mut findings = Findings::default();
     seeds.for_each(|seed| findings.check_run(seed));
     assert!(findings.errors.is_empty(), "{:#?}", findings.errors);
+    findings
+}
+
+fn check_runs(seeds: impl Iterator<Item = u64>) {
+    let findings = findings_without_errors(seeds);
     let missing: Vec<&str> =
         ALL_TRAITS.split_whitespace().filter(|name| !findings.met.contains(*name)).collect();
     assert_eq!(missing, [""; 0], "the runs meet every kind, outcome and obstacle");
@@ -308,6 +313,12 @@ fn check_runs(seeds: impl Iterator<Item = u64>) {
 }
 
 #[test]
+fn the_accounts_of_a_few_random_runs_agree_with_their_events() {
+    findings_without_errors(0..8);
+}
+
+#[test]
+#[ignore = "slow"]
 fn the_account_of_a_random_run_agrees_with_its_events_however_it_is_reached_and_each_lie_is_noticed() {
     // In run 330, a leader's clock jumps while it is challenged. In run 443, two leaders of one term write at the same index.
     check_runs((0..60).chain([330, 443]));

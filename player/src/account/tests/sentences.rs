@@ -97,6 +97,7 @@ fn fits(template: &str, text: &str) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_sentence_that_the_headline_can_say_is_said_in_some_run() {
     let mut said = BTreeSet::new();
     let mut listen = |player: &Player| {

@@ -303,6 +303,13 @@ fn check_lessons(every: usize) {
 }
 
 #[test]
+fn the_figures_of_a_few_runs_and_lessons_replay_them() {
+    check_random_runs(1..3);
+    check_lessons(80);
+}
+
+#[test]
+#[ignore = "slow"]
 fn the_figure_of_a_random_run_or_a_lesson_replays_it_and_opens_as_the_same_figure() {
     check_random_runs(1..20);
     check_lessons(15);

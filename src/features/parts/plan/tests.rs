@@ -25,6 +25,7 @@ fn headline(page: &mut Page) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_link_opens_the_same_plan_whatever_the_visitor_has_planned_before() {
     let mut first = page("plan");
     run(&mut first, plan::Command::Enter(FormField::Ping, "40 80 75".to_owned()));

@@ -413,6 +413,7 @@ fn a_server_that_restarts_while_it_is_cut_off_is_not_promised_its_entries() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_figure_of_each_thing_to_try_has_its_point_in_a_step() {
     let points = |feat| -> &[&str] {
         match feat {

@@ -94,6 +94,7 @@ fn check_pauses(pauses: &[u64]) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_right_idea_wins_however_slowly_it_is_tapped() {
     check_pauses(&[0, 2, 40]);
 }

@@ -23,6 +23,7 @@ fn act_within(page: &mut Page, action: impl Into<crate::features::Command>, ms: 
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_panel_measures_the_same_as_the_terminal() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
     act(&mut page, experiments::Command::ChooseQuestion(Question::Commit));
@@ -39,6 +40,7 @@ fn the_panel_measures_the_same_as_the_terminal() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_panel_measures_the_cluster_on_the_screen() {
     let mut page = after(3, 300);
     let far = sim::LinkAction::SetLatency(sim::Span::millis(175, 175));

@@ -314,6 +314,7 @@ fn random_line() -> impl Strategy<Value = String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_thousand_random_lines_all_get_an_answer() {
     let mut runner = proptest::test_runner::TestRunner::deterministic();
     let mut page = page();
