@@ -35,7 +35,8 @@ pub struct Options {
 impl Options {
     /// Parses the arguments after `serve`.
     pub fn parse(args: &[&str]) -> Result<Options> {
-        let mut options = Options { port: 8080, profile: "serve".to_owned(), release: false, open: false };
+        let profile = unpacked::SERVE_PROFILE.to_owned();
+        let mut options = Options { port: 8080, profile, release: false, open: false };
         let mut args = args.iter().flat_map(|arg| match arg.split_once('=') {
             Some((option, value)) => vec![option, value],
             None => vec![*arg],
@@ -66,8 +67,7 @@ fn port(arg: Option<&str>) -> Result<u16> {
 /// Serves the page until interrupted.
 pub fn serve(options: &Options) -> Result<ExitCode> {
     let profile = if options.release { "page" } else { &options.profile };
-    // It is not dist/, so that tests can run at the same time.
-    let folder = run::target_directory().join("site").join(profile);
+    let folder = unpacked::served_folder(profile);
     let site = Arc::new(Mutex::new(Site { folder: folder.clone(), ..Site::default() }));
     http::start(listen(options.port)?, Arc::clone(&site));
     let (mut tools, address) = (Toolbox::new(), format!("http://127.0.0.1:{}/", options.port));

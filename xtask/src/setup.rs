@@ -205,8 +205,8 @@ pub fn log(name: &str) -> Result<PathBuf> {
     Ok(cache()?.join("log").join(name).with_extension("log"))
 }
 
-/// Deletes the files from compiling the tools. They are large and no longer needed, unless another command is compiling
-/// a tool right now.
+/// Deletes the large files from compiling the tools, unless another command is compiling a tool right now. `serve` leaves them, because
+/// the test runner reuses those of wasm-bindgen.
 pub fn remove_tool_builds() {
     if let Ok(cache) = cache() {
         let build = cache.join("build");
@@ -251,6 +251,17 @@ mod tests {
         assert!(is_in_use(&build));
         drop(lock);
         fs::remove_dir_all(build).unwrap();
+    }
+
+    #[test]
+    fn the_test_runner_has_the_same_crates_as_our_wasm_bindgen_so_that_it_can_reuse_them() {
+        let [lean, runner] = [include_str!("../bindgen/Cargo.lock"), include_str!("../runner/Cargo.lock")];
+        let checksums = lean.lines().filter(|line| line.starts_with("checksum = "));
+        let others: Vec<&str> = checksums.filter(|checksum| !runner.contains(checksum)).collect();
+        assert_eq!(
+            others, [""; 0],
+            "copy the runner's Cargo.lock to xtask/bindgen, and run `cargo fetch` there"
+        );
     }
 
     #[test]

@@ -23,10 +23,14 @@ use crate::sources;
 use crate::system::System;
 use crate::tally::Tally;
 use crate::toolbox::Toolbox;
-use crate::unpacked;
+use crate::unpacked::{self, SERVE_PROFILE};
 
 /// What [`setup::build_tests_command`] does.
 pub const COMPILING: &str = "compiling the native tests";
+
+/// Unlike [`setup::CLIPPY`], this doesn't make cargo compile anything again. So Clippy lints all that `serve` has not compiled for wasm,
+/// which includes the tests. The page's own code is the same natively, and is linted there.
+const CLIPPY_FOR_THE_REST: (&str, &str) = ("RUSTC_WRAPPER", "clippy-driver");
 
 /// Fewer browsers would save more starts, but leave cores idle at the end.
 const BROWSERS_PER_PLACE: usize = 4;
@@ -170,25 +174,28 @@ pub fn clippy(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
     lint(&mut setup::build_tests_command(tools))
 }
 
-/// Compiles the tests for wasm.
+/// Compiles and lints the tests for wasm.
 pub fn clippy_wasm(runner: &mut Runner) -> Result<Tally> {
-    lint(&mut build_wasm_tests_command(&runner.tools))
+    check_without_warnings(&mut build_wasm_tests_command(&runner.tools))
 }
 
 /// The build that wasm-pack begins with.
 pub fn build_wasm_tests_command(tools: &Toolbox) -> Command {
     let mut build = tools.cargo();
-    setup::with_clippy(&mut build)
-        .args(["build", "--tests", "--target", WASM])
-        .args(setup::quick_wasm_options());
+    build
+        .args(["build", "--tests", "--target", WASM, "--profile", SERVE_PROFILE])
+        .envs([CLIPPY_FOR_THE_REST]);
     build
 }
 
-/// Compiles with Clippy. A warning doesn't stop the build, but fails the check.
+/// Compiles with Clippy.
 fn lint(build: &mut Command) -> Result<Tally> {
-    run::check_output(setup::with_clippy(build), |output| {
-        Tally::check(output.is_success && !output.has_warning())
-    })
+    check_without_warnings(setup::with_clippy(build))
+}
+
+/// Runs a build. A warning doesn't stop it, but fails the check.
+fn check_without_warnings(build: &mut Command) -> Result<Tally> {
+    run::check_output(build, |output| Tally::check(output.is_success && !output.has_warning()))
 }
 
 /// Runs the native tests that aren't ignored.
@@ -240,16 +247,15 @@ pub fn swarm(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
 pub fn browser(Runner { tools, .. }: &mut Runner) -> Result<Tally> {
     let mut wasm_pack = tools.command("wasm-pack");
     wasm_pack.args(["test", "--headless", "--chrome", "--chromedriver"]).args(tools.find("node"));
-    wasm_pack.arg(".").args(setup::quick_wasm_options());
-    count(setup::with_clippy(&mut wasm_pack).env("CHROMEDRIVER_ARGS", "tests/page/chromedriver.mjs"))
+    wasm_pack.args([".", "--profile", SERVE_PROFILE]).envs([CLIPPY_FOR_THE_REST]);
+    count(wasm_pack.env("CHROMEDRIVER_ARGS", "tests/page/chromedriver.mjs"))
 }
 
-/// Runs the main job in a debug build. With the profile and the compiler of `browser`, little is left to compile.
+/// Runs the main job in the page as `serve` builds it.
 pub fn page(runner: &mut Runner) -> Result<Tally> {
     let (folder, mut tools) = (run::target_directory().join("tested-site"), runner.tools.clone());
     let _ = fs::remove_dir_all(&folder);
-    tools.set(setup::CLIPPY.0, setup::CLIPPY.1.to_owned());
-    unpacked::build(&mut tools, &[], "dev", &folder, &[])??;
+    unpacked::build(&mut tools, &[], SERVE_PROFILE, &folder, &[])??;
     runner.tools.set(BUILT_PAGE, folder.to_string_lossy().into_owned());
     runner.run_node(&["tests/page/main_job"])
 }
