@@ -6,9 +6,9 @@ import { setTimeout as timer } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { IS_WHOLE } from "../sweep.mjs";
 import { unveiled } from "./veil.mjs";
-import { LIMIT_MS, visits } from "./visit.mjs";
+import { LIMIT_MS, successfulWaits, visits } from "./visit.mjs";
 
-/** Longer than one wait, whose message says more. */
+/** How long a test may go on without progress. It is longer than one wait, whose message says more. */
 const TEST_LIMIT_MS = (IS_WHOLE ? 10 : 3) * LIMIT_MS;
 /** A page that hangs gives no screenshot. */
 const EVIDENCE_LIMIT_MS = 10_000;
@@ -47,11 +47,19 @@ export function test(name, body, { limitMs = TEST_LIMIT_MS } = {}) {
   });
 }
 
-/** The result of `work`, or an error if it takes longer than this. */
+/** The result of `work`, or an error if it makes no progress for this long. */
 async function within(ms, work) {
   const over = new AbortController();
-  const late = timer(ms, null, { signal: over.signal }).then(() => Promise.reject(new Error(`timed out after ${ms} ms`)));
-  return Promise.race([work, late]).finally(() => over.abort());
+  return Promise.race([work, failWithoutProgress(ms, over.signal)]).finally(() => over.abort());
+}
+
+async function failWithoutProgress(ms, signal) {
+  let before;
+  do {
+    before = successfulWaits;
+    await timer(ms, null, { signal });
+  } while (before < successfulWaits);
+  throw new Error(`timed out: no progress for ${ms} ms`);
 }
 
 async function keepEvidence(folder) {

@@ -156,6 +156,9 @@ const settled = (page) =>
     while ([...document.querySelectorAll("raft-playground")].some(isLoading));
   });
 
+/** How many waits have succeeded. While it grows, a test is slow, but not hung. */
+export let successfulWaits = 0;
+
 /** Lets time pass until something holds in the page. `condition` runs there, with `argument`. */
 export async function until(page, condition, argument, how = {}) {
   const call = `(${condition})(${JSON.stringify(argument)})`;
@@ -164,7 +167,10 @@ export async function until(page, condition, argument, how = {}) {
   while (Date.now() < end) {
     try {
       // As one string with the condition in it, because the page's policy forbids evaluating strings there.
-      if (await page.evaluate(`(${waitInPage})(() => ${call}, ${options})`)) return;
+      if (await page.evaluate(`(${waitInPage})(() => ${call}, ${options})`)) {
+        successfulWaits += 1;
+        return;
+      }
     } catch (error) {
       // The page was reloaded: wait in the new one.
       if (!error.message.includes("context was destroyed")) throw error;
