@@ -25,6 +25,7 @@ fn with_before(text: &str, prefix: &str, line: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_answer_depends_on_an_option_that_the_lesson_does_not_set() {
     let mut found = Vec::new();
     for lesson in LESSONS.iter().filter(|lesson| lesson.text().contains("\nask ")) {

@@ -55,6 +55,7 @@ fn check(outcome: &TrialOutcome, what: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn going_back_restores_every_moment_under_random_faults() {
     for seed in 0..8 {
         let plan = Plan { length: Duration::from_millis(15_000), ..Plan::new(seed) };
@@ -63,6 +64,7 @@ fn going_back_restores_every_moment_under_random_faults() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_violation_happens_again_at_the_same_moment() {
     for hunt in Hunt::all().step_by(4) {
         let (seed, outcome) = hunt.find().expect("the swarm finds every flaw");

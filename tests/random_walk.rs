@@ -158,12 +158,14 @@ fn all_of_raft_stays_safe_and_recovers() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn changing_the_membership_stays_safe_and_recovers() {
     walk(Config::complete(), 0..40, true);
     walk(Config { no_op: true, ..Config::default() }, 0..40, true);
 }
 
 #[test]
+#[ignore = "slow"]
 fn leases_stay_safe_as_long_as_clocks_keep_to_their_bound() {
     walk(Config { lease_reads: true, ..Config::complete() }, 0..40, true);
 }

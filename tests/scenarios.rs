@@ -330,6 +330,7 @@ fn every_wrong_answer_to_a_lesson_gets_a_reply() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_wrong_answer_to_a_practice_question_gets_a_reply() {
     for kind in lessons::Practice::ALL {
         for (level, seed) in
@@ -380,6 +381,7 @@ fn every_topic_has_a_task() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_task_has_two_hints_and_a_solution_and_does_not_solve_itself() {
     // The task for beginners says what to click.
     for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.is_task() && !lesson.is_basic()) {

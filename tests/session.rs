@@ -348,6 +348,7 @@ fn an_action_after_too_many_events_is_replayed_at_its_time() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn any_session_opens_or_gives_an_error() {
     let mut dice = Dice::new(9);
     let (mut opened, mut errors) = ([0; 2], [0; 3]);

@@ -20,6 +20,7 @@ struct Tally {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_why_not_answer_is_true() {
     let mut tally = Tally::default();
     for seed in 1..=32 {

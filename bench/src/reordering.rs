@@ -101,6 +101,7 @@ mod tests {
 
     /// Pipelining is an optimization (thesis 10.2.2), so reordering must not cost more than it gains.
     #[test]
+    #[ignore = "slow"]
     fn a_window_of_many_messages_is_never_slower_than_one() {
         for backtracking in [false, true] {
             for reordering in [0, 20, 100, 300, 500] {

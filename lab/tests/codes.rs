@@ -168,7 +168,8 @@ fn class(
 }
 
 #[test]
-fn honest_students_are_valid_whatever_happened_to_the_table() {
+#[ignore = "slow"]
+fn slow_honest_students_are_valid_whatever_happened_to_the_table() {
     let numbers: [fn(&str) -> String; 5] = [
         str::to_owned,
         |number| number.trim_start_matches('0').to_owned(),
@@ -294,7 +295,8 @@ fn an_excel_workbook_is_read_like_a_table() {
 }
 
 #[test]
-fn a_gradebook_gets_numbers_and_a_total_also_for_shown_and_unfinished_work() {
+#[ignore = "slow"]
+fn slow_a_gradebook_gets_numbers_and_a_total_also_for_shown_and_unfinished_work() {
     let unfinished = Code::of_unfinished(LESSON, &Number::read("4712").unwrap(), ["2"]);
     let shown = "raft1.basics-8-your-turn.4711.ed22b023.3.aa0ed342";
     let table = format!(

@@ -118,7 +118,8 @@ fn others() -> [(&'static str, Reader, File); 8] {
 
 /// It is the only test of this program, because the allocator counts for all threads.
 #[test]
-fn a_file_of_ten_times_the_size_costs_about_ten_times_as_much() {
+#[ignore = "slow"]
+fn slow_a_file_of_ten_times_the_size_costs_about_ten_times_as_much() {
     let files: [(&str, File); 10] = [
         ("students without codes", |size| {
             [CODE.into(), b",0012301\n".into(), lines(size, |at| format!(",{at}"))].concat()

@@ -39,7 +39,8 @@ fn the_headline_comes_first_then_the_next_step_the_quotes_and_a_table_of_the_fin
 }
 
 #[test]
-fn each_answer_fits_on_a_screen_and_a_flag_prints_all() {
+#[ignore = "slow"]
+fn slow_each_answer_fits_on_a_screen_and_a_flag_prints_all() {
     let folders =
         std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../crates/incident/tests/logs")).unwrap();
     for folder in folders.map(|entry| entry.unwrap().path()).filter(|path| path.is_dir()) {

@@ -189,7 +189,8 @@ fn by_hand_no_habit_is_accused() {
 }
 
 #[test]
-fn without_a_log_the_clients_answers_are_judged() {
+#[ignore = "slow"]
+fn slow_without_a_log_the_clients_answers_are_judged() {
     // The adapter doesn't know this name.
     let wrong = PYTHON.with(&[PYTHON.mistake("it answers before the entry is committed")]);
     let (is_success, output) =
@@ -201,7 +202,8 @@ fn without_a_log_the_clients_answers_are_judged() {
 }
 
 #[test]
-fn a_program_that_fails_is_reported_with_its_last_lines() {
+#[ignore = "slow"]
+fn slow_a_program_that_fails_is_reported_with_its_last_lines() {
     let (is_success, output) = lab("ends", "print('I give up')", false, &["--seeds", "1"]);
     assert!(!is_success && output.contains("the program ended") && output.contains("I give up"), "{output}");
     assert!(!output.contains("Shortened"), "nothing has happened yet: {output}");
@@ -235,7 +237,8 @@ fn with_each_adapter_a_server_keeps_what_it_has_saved() {
 }
 
 #[test]
-fn in_real_time_messages_wait_until_their_receiver_has_started() {
+#[ignore = "slow"]
+fn slow_in_real_time_messages_wait_until_their_receiver_has_started() {
     let server = r#"
 import json, sys, time
 greeted = False

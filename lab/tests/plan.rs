@@ -10,7 +10,8 @@ pub(crate) fn lab(words: &[&str]) -> (Option<i32>, String, String) {
 }
 
 #[test]
-fn a_plan_from_ping_has_its_figures_its_flags_and_a_crash_that_can_be_run() {
+#[ignore = "slow"]
+fn slow_a_plan_from_ping_has_its_figures_its_flags_and_a_crash_that_can_be_run() {
     let folder = tempfile::tempdir().unwrap();
     let [ping, svg, crash] = ["ping.txt", "plan.svg", "crash.raft"]
         .map(|name| folder.path().join(name).to_str().unwrap().to_owned());

@@ -49,7 +49,8 @@ fn names_in(folder: &std::path::Path) -> Vec<String> {
 }
 
 #[test]
-fn each_run_has_a_folder_of_its_own_that_survives_restarts() {
+#[ignore = "slow"]
+fn slow_each_run_has_a_folder_of_its_own_that_survives_restarts() {
     let own = r#"
 def started():
     is_restart = first["now"] > 0
@@ -110,7 +111,8 @@ fn interrupted(lab: &mut Command, cue: &str) -> Output {
 
 #[test]
 #[cfg(unix)]
-fn after_ctrl_c_the_finding_is_still_printed() {
+#[ignore = "slow"]
+fn slow_after_ctrl_c_the_finding_is_still_printed() {
     // Its third request ends it, and once that has happened, it hangs.
     let own = r#"
 failed, requests = os.path.join(os.path.dirname(sys.argv[0]), "failed"), []

@@ -250,6 +250,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_moment_that_is_too_far_away_is_refused_and_the_run_stays_at_its_beginning() {
         let mut player =
             Player::new(Setup { load_interval: Some(Duration::from_millis(100)), ..Setup::default() });

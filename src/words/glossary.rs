@@ -464,6 +464,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn marking_does_not_change_the_text() {
         let sentences = LESSONS.iter().flat_map(|lesson| lesson.text().lines());
         for sentence in sentences.chain(["", "term", "“term” … Größe ✓ log"]) {

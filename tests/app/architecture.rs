@@ -6,12 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::LazyLock;
 
-use crate::source::{Module, Modules, Names, circle, read};
+use crate::source::{APP, Module, Modules, Names, circle, read};
 
 /// What is in `src/features` besides the features.
 const NO_FEATURES: [&str; 6] = ["locks", "page", "parts", "prelude", "routes", "shared"];
 
-static APP: LazyLock<Modules> = LazyLock::new(|| read(Path::new("src/lib.rs")));
 static PLAYER: LazyLock<Modules> = LazyLock::new(|| read(Path::new("player/src/lib.rs")));
 
 /// The feature that a module belongs to. A part of the program is one feature, or a folder of them.
@@ -93,7 +92,7 @@ fn what_a_feature_takes_from_another_one_is_found() {
 #[test]
 fn an_item_that_is_re_exported_twice_under_other_names_still_belongs_to_its_feature() {
     let path = |text: &str| -> Names { text.split("::").map(str::to_owned).collect() };
-    let mut modules = read(Path::new("src/lib.rs"));
+    let mut modules = APP.clone();
     for (module, name, source) in [
         ("features", "Drawing", "features::world::State"),
         ("features::prelude", "Harmless", "features::Drawing"),

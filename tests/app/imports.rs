@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use syn::Item;
 
-use crate::source::{Module, Modules, Names, circle, items, read};
+use crate::source::{APP, Module, Modules, Names, circle, items, read};
 
 /// The parts of `src`, each of which uses only the later ones.
 const LAYERS: [&str; 14] = [
@@ -84,7 +84,7 @@ fn a_package_has_one_test_program_and_every_test_file_is_part_of_it() {
 fn no_files_import_each_other_in_a_circle() {
     let mut circles = Vec::new();
     for root in crates() {
-        let modules = read(&root);
+        let modules = if root == Path::new("src/lib.rs") { APP.clone() } else { read(&root) };
         assert!(!modules.is_empty(), "{} has modules", root.display());
         let graph = dependencies(&modules);
         let ways = graph.keys().filter_map(|start| circle(&graph, start));
@@ -96,10 +96,9 @@ fn no_files_import_each_other_in_a_circle() {
 
 #[test]
 fn each_part_of_the_page_uses_only_those_below_it() {
-    let modules = read(Path::new("src/lib.rs"));
     let layer = |path: &Names| LAYERS.iter().position(|layer| path.first().is_some_and(|name| name == layer));
     let mut wrong = Vec::new();
-    for (path, uses) in dependencies(&modules) {
+    for (path, uses) in dependencies(&APP) {
         for used in uses.iter().filter(|used| layer(used) < layer(path)) {
             wrong.push(format!("{} uses {}", path.join("::"), used.join("::")));
         }

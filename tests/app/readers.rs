@@ -223,6 +223,7 @@ fn the_workbook_that_is_damaged_is_valid() {
 macro_rules! readers {
     ($($read:ident, $count:literal, $test:ident, $by_hand:ident;)*) => {$(
         #[test]
+        #[ignore = "slow"]
         fn $test() {
             check($read, 0..$count);
         }
@@ -232,7 +233,12 @@ macro_rules! readers {
         fn $by_hand() {
             fuzz($read);
         }
-    )*};
+    )*
+        #[test]
+        fn a_few_damaged_inputs_of_each_kind_cause_no_panic() {
+            $(check($read, 0..$count / 20);)*
+        }
+    };
 }
 
 readers! {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
 use quote::ToTokens;
@@ -11,8 +12,11 @@ use syn::{Attribute, ImplItem, Item, ItemImpl, ItemMod, ItemUse, Macro, Meta, Us
 
 pub(crate) type Names = Vec<String>;
 
+/// The modules of the page. Parsing them takes a second, so all tests share them.
+pub(crate) static APP: LazyLock<Modules> = LazyLock::new(|| read(Path::new("src/lib.rs")));
+
 /// What a file has, and what it uses.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Module {
     children: BTreeSet<String>,
     /// Imports and re-exports: the name here, and where it comes from. Inner modules can use both.

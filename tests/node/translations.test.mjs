@@ -60,13 +60,15 @@ test("updating the file lists a changed text, and keeps its old translation to s
   const cwd = mkdtempSync(join(tmpdir(), "translate-"));
   t.after(() => rmSync(cwd, { recursive: true }));
   // On Windows, only a junction needs no privilege.
-  for (const name of ["crates", "player", "scenarios", "src", "www", "xtask"]) symlinkSync(resolve(name), join(cwd, name), "junction");
+  for (const name of ["scenarios", "www", "xtask"]) symlinkSync(resolve(name), join(cwd, name), "junction");
+  // Reading all texts in Rust would take seconds.
+  for (const name of ["crates", "player/src", "src"]) mkdirSync(join(cwd, name), { recursive: true });
   copyFileSync("index.html", join(cwd, "index.html"));
   mkdirSync(join(cwd, "po"));
   const file = join(cwd, "po/zh-Hans.po");
   writeFileSync(file, readFileSync("po/zh-Hans.po", "utf8").replace('msgid "Menu"', 'msgid "Old menu"'));
   assert.match(String(execFileSync(process.execPath, [resolve("xtask/translate.mjs")], { cwd })), /^index.html: Menu$/m);
-  assert.match(readFileSync(file, "utf8"), /^msgid "Menu"\nmsgstr ""$[^]*^msgstr "下一步"$[^]*^#~ msgid "Old menu"\n#~ msgstr "菜单"/m);
+  assert.match(readFileSync(file, "utf8"), /^msgstr "跳到主按钮"$[^]*^msgid "Menu"\nmsgstr ""$[^]*^#~ msgid "Old menu"\n#~ msgstr "菜单"/m);
 });
 
 test("texts that differ only in their holes can't have two translations", () => {

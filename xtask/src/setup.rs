@@ -108,7 +108,7 @@ impl PinnedTool {
             && let Some(nice) = System::current().nice().filter(|nice| tools.find(nice).is_some())
         {
             install = tools.command(nice);
-            install.args(["-n", "5"]).arg(tools.cargo().get_program());
+            install.args(["-n", "10"]).arg(tools.cargo().get_program());
         }
         if self.is_published() {
             install.args(["install", self.package, "--version", self.version]);
@@ -192,12 +192,9 @@ pub fn quick_wasm_options() -> Vec<String> {
     unoptimized.map(|line| format!("--config=profile.dev.package.{}", line.replace(' ', ""))).collect()
 }
 
-/// The variable of [`with_clippy`], and its value.
-pub const CLIPPY: (&str, &str) = ("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
-
 /// Lets clippy compile the project's crates. Unlike `cargo clippy`, the result can run, so lints and tests share a build.
 pub fn with_clippy(cargo: &mut Command) -> &mut Command {
-    cargo.envs([CLIPPY])
+    cargo.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver")
 }
 
 /// The log file of an installation.

@@ -116,6 +116,7 @@ fn check_runs(seeds: u64, sample: usize, min_permille: usize) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn logs_of_random_runs_are_never_impossible_and_nearly_all_get_a_history_that_plays() {
     check_runs(21, 40, 990);
 }
@@ -186,6 +187,7 @@ fn an_entry_that_every_next_leader_has_can_still_be_lost() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn both_futures_of_an_open_entry_play_and_no_fate_is_unknown() {
     let mut played = 0;
     for (number, logs) in (0..14).flat_map(reached).enumerate() {

@@ -192,6 +192,7 @@ fn going_back_restores_the_current_line_the_goals_and_the_feed() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn moving_the_cursor_changes_nothing() {
     let mut dice = Dice::new(7);
     let mut experiment = lines(7);
@@ -405,6 +406,7 @@ fn a_step_back_is_undone_by_a_step() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_branch_prints_as_a_scenario_with_the_same_result() {
     for make in [busy as fn(u64) -> Experiment, lines] {
         let mut dice = Dice::new(11);

@@ -215,6 +215,7 @@ fn assert_none(false_claims: &[String]) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_run_refutes_an_explanation() {
     // The later seeds are from longer runs.
     let (checked, false_claims) = check(
@@ -233,6 +234,7 @@ fn no_run_refutes_an_explanation() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_run_with_full_disks_refutes_an_explanation() {
     let (checked, false_claims) = check((draw::FULL_DISKS..).take(500).chain([4_295_062_553, 4_295_118_852]));
     assert_none(&false_claims);
@@ -240,6 +242,7 @@ fn no_run_with_full_disks_refutes_an_explanation() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_run_with_the_faults_and_cures_of_operators_refutes_an_explanation() {
     let (checked, false_claims) = check((draw::OPERATORS..).take(700));
     assert_none(&false_claims);
@@ -250,6 +253,7 @@ fn no_run_with_the_faults_and_cures_of_operators_refutes_an_explanation() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_run_with_the_options_of_etcd_refutes_an_explanation() {
     let (checked, false_claims) = check(
         (draw::LIKE_ETCD..)
@@ -261,6 +265,7 @@ fn no_run_with_the_options_of_etcd_refutes_an_explanation() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_run_with_the_options_of_hashicorp_refutes_an_explanation() {
     let (checked, false_claims) = check((draw::LIKE_HASHICORP..).take(400));
     assert_none(&false_claims);

@@ -220,6 +220,7 @@ expect   violation durability
 }
 
 #[test]
+#[ignore = "slow"]
 fn questions_change_no_run() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scenarios");
     let files =

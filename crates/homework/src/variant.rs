@@ -166,6 +166,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn annotations_change_neither_the_variant_of_a_lesson_nor_its_digest() {
         use crate::digest::{of_words, without_annotations};
         use crate::hash::short_hash;

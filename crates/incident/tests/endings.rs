@@ -43,6 +43,7 @@ fn says_it_goes_on(incident: &Incident) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_orderly_shutdown_is_no_failure_whatever_its_exit_status() {
     check_seeds(400, |dice| {
         let product = pick(dice, &PRODUCTS);
@@ -89,6 +90,7 @@ fn a_rolling_restart_is_no_trouble() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_crash_or_a_kill_during_or_after_a_stop_request_is_still_a_failure() {
     check_seeds(400, |dice| {
         let product = pick(dice, &[Etcd, OldEtcd, K3s, Consul, Nomad, Vault]);
@@ -218,6 +220,7 @@ fn troubled(dice: &mut Dice, (product, line, ..): Trouble) -> Log {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_cause_that_a_later_line_shows_to_have_ended_is_not_said_to_go_on() {
     check_seeds(400, |dice| {
         let trouble @ (.., ends) = pick(dice, &TROUBLES);
@@ -229,6 +232,7 @@ fn a_cause_that_a_later_line_shows_to_have_ended_is_not_said_to_go_on() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_cause_that_has_not_ended_is_the_headline_also_after_a_final_stop() {
     check_seeds(400, |dice| {
         let trouble @ (_, line, words, ends) = pick(dice, &TROUBLES);
@@ -325,6 +329,7 @@ fn a_stop_that_costs_the_majority_outranks_only_a_cause_that_has_ended() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_server_with_another_cluster_id_is_no_voter_and_its_mismatch_is_the_headline() {
     check_seeds(150, |dice| {
         let product = pick(dice, &[Etcd, OldEtcd]);

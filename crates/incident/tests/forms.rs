@@ -45,6 +45,7 @@ fn each_file(files: &LogFiles, change: impl Fn(&str) -> String) -> LogFiles {
 }
 
 #[test]
+#[ignore = "slow"]
 fn prefixes_name_the_server_and_change_nothing_else() {
     same(|files| in_one_file(files, |server, _, line| format!("[pod/{server}/main] {line}")));
     same(|files| in_one_file(files, |server, _, line| format!("\x1b[36m{server}  |\x1b[0m {line}")));
@@ -64,6 +65,7 @@ fn the_newest_line_may_come_first() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn lines_may_end_in_any_way_and_have_a_number_or_dockers_json_around_them() {
     same(|files| each_file(files, |text| format!("\u{feff}{}", text.replace('\n', "\r\n"))));
     same(|files| each_file(files, |text| text.replace('\n', "\r")));
@@ -136,6 +138,7 @@ fn json_may_be_indented_or_in_an_array() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn lines_may_be_wrapped_by_a_log_shipper_or_exported_as_csv() {
     let shipped = |server: &str, _, line: &str| {
         format!(
@@ -187,6 +190,7 @@ fn a_rotated_log_may_come_in_any_order_and_a_file_twice() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_file_may_come_in_parts_as_utf_16_or_in_a_tar_archive() {
     let recording = named("etcd-json-quorum-lost");
     let (mut parts, mut wide, mut archive) =

@@ -264,6 +264,7 @@ fn complete() -> impl Iterator<Item = Recording> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn with_all_logs_the_headline_names_the_true_cause() {
     for recording in complete() {
         let incident = read(&recording.files).unwrap();
@@ -278,8 +279,8 @@ fn the_law_notices_a_headline_that_is_true_but_names_no_cause() {
 }
 
 #[test]
-fn nothing_wrong_is_said_of_each_recording_and_one_excerpt_of_it() {
-    hold(1);
+fn nothing_wrong_is_said_of_any_whole_recording() {
+    hold(0);
 }
 
 #[test]

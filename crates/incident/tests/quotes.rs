@@ -91,6 +91,7 @@ fn pastes() -> impl Iterator<Item = (&'static str, LogFiles, Option<&'static str
 }
 
 #[test]
+#[ignore = "slow"]
 fn without_the_table_of_causes_the_decisive_line_is_among_the_first_three() {
     let recordings = all().into_iter().filter_map(|recording| {
         let cause = recording.truth.iter().find(|words| words[0] == "cause")?;
@@ -197,6 +198,7 @@ fn adding_a_log_of_a_healthy_server_keeps_the_cause_of_another() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_paste_that_is_cut_anywhere_gets_an_answer_and_a_picture() {
     for (_, files, _) in pastes() {
         let text = &files[0].1;

@@ -85,6 +85,7 @@ fn each_recording_has_its_headline() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn everything_that_is_drawn_or_said_has_its_lines() {
     for recording in all() {
         let logs = logs(&recording.files);
@@ -106,6 +107,7 @@ fn everything_that_is_drawn_or_said_has_its_lines() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn with_invented_names_the_picture_and_the_summary_have_no_name_id_or_address_of_the_logs() {
     for recording in all() {
         // Some are called like our invented ones.

@@ -20,6 +20,7 @@ fn five_servers_would_have_survived_two_stops() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_remedy_is_played_with_the_options_of_the_product_that_has_logged() {
     let mut systems = Vec::new();
     for incident in all().iter().map(|recording| read(&recording.files).unwrap()) {

@@ -24,6 +24,7 @@ fn section(fields: &[(FormField, &str)], topic: ReportTopic) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn settings_are_read_in_every_usual_form_and_no_comment_changes_them() {
     for flags in [
         "etcd --name a --heartbeat-interval 250 \\\n --election-timeout=2500",

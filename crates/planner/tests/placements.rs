@@ -22,6 +22,7 @@ fn round_trips(form: &PlanForm) -> [u64; 3] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn pings_that_do_not_fit_the_names_leave_what_may_fail_and_a_form_that_is_read() {
     for members in ["west,west,east,east,east", "west,east,east"] {
         for ping in ["0.3 60", "1 2 3 4 5", "west-esat 60"] {
@@ -50,6 +51,7 @@ fn the_answer_says_which_zone_may_fail() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_zones_of_each_region_of_azure_fail_together() {
     for region in planner::regions() {
         let id = region.to_lowercase().replace(' ', "");

@@ -46,6 +46,7 @@ fn at_150_ms_the_tuning_guide_lengthens_the_outage_and_prevents_nothing() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn needless_changes_are_blamed_on_distance_or_on_the_disks_and_longer_timeouts_stop_them() {
     for (field, cause) in
         [((Ping, "1200"), "Distance is the cause"), ((DiskTail, "3s"), "The disks are the cause")]
@@ -197,6 +198,7 @@ fn the_crash_that_is_played_is_the_one_with_the_median() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn extreme_plans_get_a_report() {
     let nine = ["Australia East", "Brazil South", "Japan East"].repeat(3).join(",");
     for fields in [
@@ -217,6 +219,7 @@ fn extreme_plans_get_a_report() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_table_has_a_round_trip_for_each_pair_of_regions() {
     for (one, two) in
         regions().flat_map(|one| regions().map(move |two| (one, two))).filter(|(one, two)| one != two)

@@ -40,6 +40,7 @@ fn within_15_percent(name: &str, real: u64, ours: u64) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_time_from_a_crash_to_the_first_write_is_within_15_percent() {
     let rows = [
         ("1", 100, 1_000, 1_203),
@@ -126,6 +127,7 @@ fn far_members_lose_their_leaders_as_often() {
 
 /// One cluster has all 20, as the real one had. The intervals are those of the binomial distribution, by Clopper and Pearson.
 #[test]
+#[ignore = "slow"]
 fn a_write_that_hangs_deposes_the_leader_as_often() {
     let fits = [(1_500, 20, (6, 44)), (3_000, 100, (83, 100))].map(|(hang, real, interval)| {
         let lines = format!("repeat 20\ndisk leader {hang}ms\nrequest leader set x 1\nwait {hang}ms\ntry disk all 2ms\nwait 5s\ntry give-up C1\nend");

@@ -14,6 +14,7 @@ fn cluster(product: &str, flags: &str, round_trip: &str) -> Blueprint {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_median_outage_after_a_crash_is_within_20_percent() {
     let rows = [
         ("Nomad", "Nomad 1.11.3", 2_060),

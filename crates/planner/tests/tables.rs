@@ -110,6 +110,7 @@ fn a_table_is_read_and_a_bad_cell_in_any_row_is_named_with_its_line() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_summary_of_a_matrix_never_becomes_a_member() {
     for seed in 0..100 {
         let dice = &mut Dice::new(seed);
@@ -167,6 +168,7 @@ fn the_heading_decides_which_columns_count_and_in_which_unit() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_error_of_a_table_or_a_list_has_its_own_cause() {
     let long = format!("from,to,avg\n{}", "north,south,10\n".repeat(2_000));
     for (text, cause) in [

@@ -108,6 +108,7 @@ fn the_cluster_of_a_correct_trace_goes_on_with_raft() {
 
 /// Its logs may contradict each other, so the properties can be broken.
 #[test]
+#[ignore = "slow"]
 fn raft_can_take_over_after_a_mistake() {
     take_over_each(
         |name| !name.starts_with("correct"),

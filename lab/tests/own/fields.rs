@@ -232,7 +232,8 @@ node = Node()"#;
 }
 
 #[test]
-fn a_field_that_may_mean_something_else_is_left_out() {
+#[ignore = "slow"]
+fn slow_a_field_that_may_mean_something_else_is_left_out() {
     let own = "role, current_term, commit_index = 'follower', 3, 0\n";
     for (variables, field, note) in [
         ("voted_for, voted_term = 'n1', 2", "votedFor", "from an earlier term"),

@@ -34,7 +34,8 @@ fn check(program: &str, options: &[&str], expected: &[&str]) {
 }
 
 #[test]
-fn the_solution_passes_even_if_it_prints_lines_of_the_protocol() {
+#[ignore = "slow"]
+fn slow_the_solution_passes_even_if_it_prints_lines_of_the_protocol() {
     let prints = ("self.votes.add(peer)", r#"self.votes.add(peer); print('{"wait":0}\n{"disk":""}')"#);
     check(&solution_with(&[prints]), &SHORT, &["nothing went wrong"]);
 }
@@ -46,13 +47,15 @@ fn a_file_with_its_own_dataclasses_and_enums_passes() {
 }
 
 #[test]
-fn only_what_on_disk_names_survives_a_crash() {
+#[ignore = "slow"]
+fn slow_only_what_on_disk_names_survives_a_crash() {
     let forgetful = solution_with(&[(ON_DISK, r#"["current_term", "log"]"#)]);
     check(&forgetful, &EARLY_CRASH, &["restarts without its vote"]);
 }
 
 #[test]
-fn an_error_is_reported_with_its_line() {
+#[ignore = "slow"]
+fn slow_an_error_is_reported_with_its_line() {
     let options = ["--servers", "1", "--seeds", "1", "--seconds", "1", "--faults", "none"];
     for (change, place, message) in [
         ((ON_DISK, r#"["votedFor"]"#), "after __init__", "'votedFor', which names no attribute"),

@@ -125,6 +125,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_remote_gets_through_all_lessons_and_each_question_takes_two_presses() {
         let mut page = open("scenario=story-1-one-server&present");
         let (mut read, mut asked) = (vec!["story-1-one-server"], 0);

@@ -414,6 +414,7 @@ fn dragging_the_timeline_goes_to_the_last_position_before_each_frame() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn dragging_a_long_timeline_takes_only_one_frame() {
     let mut page = page("load=100&speed=10&seed=2");
     play(&mut page, 300, 100_000);

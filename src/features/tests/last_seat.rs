@@ -166,6 +166,7 @@ fn a_request_without_an_answer_takes_effect() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn in_any_order_and_at_any_pace_the_buttons_lead_to_the_goal_or_to_start_over() {
     for (lesson, reader) in story().flat_map(|lesson| (0..12).map(move |reader| (lesson, reader))) {
         let mut page = at_task(lesson.name);

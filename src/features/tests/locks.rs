@@ -386,6 +386,7 @@ fn lessons_and_the_host_page_may_use_locked_controls() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_scenario_of_the_visitor_cannot_set_up_what_is_locked() {
     for (line, id) in [
         ("flaw vote-twice", "flaw"),

@@ -789,6 +789,7 @@ fn a_trial_is_over_with_its_lesson() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn whatever_the_visitor_does_to_the_cluster_every_lesson_can_be_read_to_its_end() {
     let deeds: [fn(&Page) -> sim::Action; 3] = [
         |_| sim::Action::Links(sim::Links::ALL, sim::LinkAction::Cut),

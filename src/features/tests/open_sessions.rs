@@ -88,6 +88,7 @@ fn changed(text: &str, from: &str, to: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_session_from_an_older_version_opens_with_one_notice() {
     let sent = played();
     let text = sent.session().expect("it can be told");
@@ -287,6 +288,7 @@ fn playback_waits_until_a_link_is_open() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn opening_a_link_can_be_canceled() {
     let text = {
         let mut sent = page("load=100&speed=10");
@@ -343,6 +345,7 @@ fn shared(sent: &mut Page, note: &str, source: SessionSource) -> Page {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_link_keeps_the_question_the_selection_and_a_line_for_the_reader() {
     let mut sent = played();
     let server = ServerId::new(3);

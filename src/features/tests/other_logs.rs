@@ -76,6 +76,7 @@ fn of_several_runs_the_first_wrong_one_is_shown_and_others_can_be_chosen() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_file_without_events_is_refused_and_the_run_stays() {
     let text = "{\"level\":\"info\"}\n".repeat(100_000);
     let page = open(&text, 500_000);

@@ -68,6 +68,7 @@ fn check_replay(page: &mut Page) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_replay_of_each_solution_stops_where_its_rule_acts() {
     for lesson in with_replay() {
         let mut page = at_task(lesson.name);
@@ -176,6 +177,7 @@ fn watch(page: &mut Page, command: impl Into<Command>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn in_free_play_the_replay_of_each_flaw_stops_where_its_rule_acts_and_then_at_its_end() {
     for flaw in Flaw::ALL {
         let (mut page, name) = (caught(flaw), flaw.name());

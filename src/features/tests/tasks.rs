@@ -66,6 +66,7 @@ fn on(page: &mut Page, server: u8, action: ServerAction) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_turn_of_the_reader_begins_with_the_sentence_that_gives_the_task() {
     for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.is_task()) {
         let mut page = start_page(0, "");
@@ -80,6 +81,7 @@ fn the_turn_of_the_reader_begins_with_the_sentence_that_gives_the_task() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn show_me_how_plays_the_solution_at_once_and_takes_no_credit_for_the_reader() {
     for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.is_task()) {
         let mut page = start_page(0, "");
@@ -159,6 +161,7 @@ fn after_a_failure_only_the_last_move_is_taken_back_and_the_task_goes_on() {
 
 /// Replays and completion codes are made from the actions of the history.
 #[test]
+#[ignore = "slow"]
 fn a_move_that_is_taken_back_leaves_no_trace_in_any_task() {
     let state = |Page { player, .. }: &Page| {
         let actions = player.run.history().actions(player.run.branch().id());

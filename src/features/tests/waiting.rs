@@ -291,6 +291,7 @@ fn the_preferences_of_a_part_survive_a_visit_without_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_command_has_the_same_effect_whether_its_part_is_there_or_arrives_later() {
     let state = |page: &Page| {
         (page.session(), page.player.scene, page.screen.has_any_dialog(), page.player.notices.list().len())

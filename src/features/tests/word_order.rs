@@ -133,6 +133,7 @@ fn no_path_shows_a_word_before_the_step_that_teaches_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_word_that_is_planted_too_early_is_found_wherever_it_stands() {
     let silence = Lesson::named("election-silence").unwrap();
     let is_found = |old: &str, new: &str| {

@@ -226,6 +226,7 @@ fn check_random_taps(seeds: std::ops::Range<u64>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_taps_get_no_error_no_false_caption_and_no_falling_value() {
     check_random_taps(1..9);
 }

@@ -2,8 +2,9 @@
 //!
 //! * Clippy compiles the native tests, so that the lints need no build of their own. A plain `cargo test` compiles them
 //!   again.
-//! * Slow native tests are marked `#[ignore]`, and `test release` runs them. It leaves to `test full` those of `raft-lab`, which
-//!   need Go, Java or real time, and those whose names start with `sweep_`. Tests whose names start with `by_hand` run only on request.
+//! * Slow native tests are marked `#[ignore]`, and `test release` runs them. It leaves those whose names start with `sweep_` to
+//!   `test full`. Tests whose names start with `by_hand` run only on request.
+//! * Most ignored tests of `raft-lab` need Go, Java or real time, so they run in `test full` unless their names start with `slow_`.
 
 use std::env;
 use std::fs;
@@ -28,7 +29,7 @@ use crate::unpacked::{self, SERVE_PROFILE};
 /// What [`setup::build_tests_command`] does.
 pub const COMPILING: &str = "compiling the native tests";
 
-/// Unlike [`setup::CLIPPY`], this doesn't make cargo compile anything again. So Clippy lints all that `serve` has not compiled for wasm,
+/// Unlike [`setup::with_clippy`], this doesn't make cargo compile anything again. So Clippy lints all that `serve` has not compiled for wasm,
 /// which includes the tests. The page's own code is the same natively, and is linted there.
 const CLIPPY_FOR_THE_REST: (&str, &str) = ("RUSTC_WRAPPER", "clippy-driver");
 
@@ -203,16 +204,22 @@ pub fn native(runner: &mut Runner) -> Result<Tally> {
     runner.run_native(|_| true, &[])
 }
 
-/// Runs the ignored tests, except the whole sweeps and those of `raft-lab`.
-pub fn slow(runner: &mut Runner) -> Result<Tally> {
-    runner
-        .run_native(|file| !file.starts_with("lab/"), &["--ignored", "--skip", "by_hand", "--skip", "sweep_"])
+/// Selects the ignored tests, except the whole sweeps.
+const IGNORED: [&str; 5] = ["--ignored", "--skip", "by_hand", "--skip", "sweep_"];
+
+fn is_in_lab(file: &str) -> bool {
+    file.starts_with("lab/")
 }
 
-/// Runs the ignored tests of `raft-lab`, except the whole sweeps.
+/// Runs the ignored tests that need no other tools, except the whole sweeps.
+pub fn slow(runner: &mut Runner) -> Result<Tally> {
+    Ok(runner.run_native(|file| !is_in_lab(file), &IGNORED)?
+        + runner.run_native(|file| file == "lab/tests/native.rs", &["--ignored", "::slow_"])?)
+}
+
+/// Runs the other ignored tests of `raft-lab`, except the whole sweeps.
 pub fn adapters(runner: &mut Runner) -> Result<Tally> {
-    runner
-        .run_native(|file| file.starts_with("lab/"), &["--ignored", "--skip", "by_hand", "--skip", "sweep_"])
+    runner.run_native(is_in_lab, &[&IGNORED[..], &["--skip", "::slow_"]].concat())
 }
 
 /// Runs the whole native sweeps.

@@ -42,6 +42,7 @@ fn found(aim: Attack, bug: Bug, is_silent: bool) -> Option<(Attempt, Students)> 
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_attack_finds_its_bug_even_if_the_servers_log_nothing() {
     for (aim, bug, expected) in [
         (Attack::LateReply, Bug::CountsLateReply, "without a majority"),

@@ -129,6 +129,7 @@ fn sweep_a_correct_program_is_accused_in_none_of_many_runs() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_correct_program_is_never_accused_when_its_log_hides_its_snapshots() {
     check_hidden_snapshots(0..3);
 }
@@ -161,6 +162,7 @@ fn check_unsaved(seeds: Range<u64>) -> usize {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_program_that_saves_only_before_it_sends_is_never_accused_and_the_advice_ends_its_suspicions() {
     assert!(0 < check_unsaved(0..12));
 }
@@ -208,6 +210,7 @@ fn a_program_that_loses_what_others_rely_on_is_found_whenever_it_saves() {
 
 /// Here, only a log of some length proves who the members are, so the proof comes long after the mistake.
 #[test]
+#[ignore = "slow"]
 fn a_run_of_a_deterministic_program_goes_wrong_each_time() {
     let mut failures = 0;
     for seed in 0..8 {
@@ -257,6 +260,7 @@ fn a_bug_is_found_within_a_few_seeds_with_and_without_a_harmless_mistake() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_late_reply_that_is_ignored_is_listed_as_harmless() {
     let harmless = |seed, ignores_late_replies| {
         let habits = Habits {

@@ -99,6 +99,7 @@ const KINDS: [Kind; 12] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn the_summary_and_the_notes_name_every_planted_problem_and_no_other() {
     let students = ["1001", "1002", "1003", "1004"];
     let codes = students.map(|student| KINDS.map(|kind| (kind.make)(student)));

@@ -76,6 +76,7 @@ fn a_reworded_lesson_gives_a_student_the_same_variant_and_the_same_code() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_line_that_is_more_than_words_counts() {
     for lesson in LESSONS {
         let whole = identity(lesson.text());

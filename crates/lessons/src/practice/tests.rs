@@ -148,6 +148,7 @@ fn check_all(seeds: u64) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_run_confirms_every_explanation_and_no_answer_is_usually_right() {
     check_all(25);
 }

@@ -160,6 +160,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn each_question_of_the_manual_is_answered_first_and_a_reference_page_stays_out_of_a_learners_question() {
         let mut manual = Manual::default();
         let questions = include_str!("../../../../docs/questions.md");

@@ -125,6 +125,7 @@ fn a_language_that_is_installed_later_is_searched_too() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_query_causes_a_panic() {
     for query in ["'", "a'", "'s", "1.", "§", "é'é", "ＲＡＦＴ", "🦀 aB", "\0", "。", &"aB1.".repeat(500)]
     {

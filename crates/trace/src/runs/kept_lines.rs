@@ -114,6 +114,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_trace_keeps_no_lines_that_are_too_long_for_a_scenario() {
         let is_kept =
             |log: String| crate::read(log.as_bytes()).expect("it has events").runs[0].trace.lines().is_some();

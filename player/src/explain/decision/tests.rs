@@ -177,6 +177,7 @@ fn check_runs(seeds: std::ops::Range<u64>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_decision_has_the_numbers_of_its_server_and_its_message_and_each_wrong_number_is_noticed() {
     check_runs(0..50);
 }

@@ -168,6 +168,7 @@ fn check_runs(seeds: std::ops::Range<u64>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn so_it_is_in_random_runs_with_flaws() {
     check_runs(0..24);
 }

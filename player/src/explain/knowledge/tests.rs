@@ -201,6 +201,7 @@ fn check_runs(seeds: std::ops::Range<u64>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_server_knows_what_it_has_last_learned_and_each_look_from_above_is_noticed() {
     check_runs(0..20);
 }

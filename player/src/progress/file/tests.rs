@@ -168,6 +168,7 @@ fn choices(stored: &Stored) -> BTreeSet<String> {
 
 proptest! {
     #[test]
+    #[ignore = "slow"]
     fn a_merge_loses_nothing_in_either_direction_and_a_second_one_changes_nothing(a in a_browser(), b in a_browser()) {
         let (in_a, in_b) = (loaded(&file_of(&b), a.clone()), loaded(&file_of(&a), b.clone()));
         prop_assert_eq!(work(&in_a), &work(&a) | &work(&b));

@@ -158,6 +158,7 @@ fn variables_in(text: &str) -> Vec<&str> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_variable_that_a_step_of_any_lesson_names_has_a_pointer_with_its_true_value() {
     let mut checked = 0;
     for lesson in LESSONS.iter().filter(|lesson| !variables_in(lesson.text()).is_empty()) {

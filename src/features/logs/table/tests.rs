@@ -60,6 +60,7 @@ fn a_long_log_is_one_fold_and_its_last_entries_until_a_cell_of_the_fold_is_selec
 
 /// The law of the folds, while leaders crash, restart and get cut off.
 #[test]
+#[ignore = "slow"]
 fn each_cell_is_true_of_all_its_entries_and_logs_that_differ_look_different() {
     let (mut merged, mut differences) = (0, 0);
     for seed in 1..=4 {

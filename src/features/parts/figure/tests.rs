@@ -88,6 +88,7 @@ fn follow_link(page: &mut Page) -> Page {
 }
 
 #[test]
+#[ignore = "slow"]
 fn link_and_text_open_at_the_first_step_without_tools_or_notice_and_stop_at_the_end() {
     for calm_ms in [100, 70_000] {
         let (mut page, mut host) = (lost_write(calm_ms), visit(""));
@@ -176,6 +177,7 @@ fn the_draft_of_a_lesson_outlasts_its_rewording_and_one_with_a_hash_still_opens(
 }
 
 #[test]
+#[ignore = "slow"]
 fn removing_is_undone_even_after_a_reload_and_no_key_reaches_the_hidden_cluster() {
     let mut page = lost_write(100);
     update(&mut page, reword(1, "Mine"));

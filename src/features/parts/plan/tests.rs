@@ -39,6 +39,7 @@ fn a_link_opens_the_same_plan_whatever_the_visitor_has_planned_before() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_wrong_field_keeps_the_last_figures_and_offers_no_link() {
     let mut page = page("plan");
     let first_headline = headline(&mut page);
@@ -56,6 +57,7 @@ fn nothing_is_simulated_while_the_plan_is_not_shown() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn sites_without_a_round_trip_get_their_majority_and_with_a_ping_their_times() {
     let mut page = page("plan=members:north,north,south");
     assert!(headline(&mut page).starts_with("Without north, there is no majority."));

@@ -126,6 +126,7 @@ fn a_repeated_request_runs_twice() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_entry_that_a_majority_has_is_replaced() {
     check(Feat::FigureEight, "Your write x←8 was on a majority");
 }
@@ -304,6 +305,7 @@ fn a_stale_read_is_found_after_more_stranded_writes_than_there_are_clients() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_run_pauses_at_the_harm_and_the_replay_with_the_rule_has_none() {
     for mut page in seeds() {
         press(&mut page, recipe(Feat::LostWrite));

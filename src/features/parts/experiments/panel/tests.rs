@@ -153,6 +153,7 @@ fn after(servers: u8, events: u32) -> Page {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_first_click_finds_out_who_can_be_elected_from_here() {
     let (three, five) = ("S1, S2 and S3", "S1, S2, S3, S4 and S5");
     for (servers, events, who) in [(3, 0, three), (3, 200, three), (5, 0, five)] {
@@ -169,6 +170,7 @@ fn the_first_click_finds_out_who_can_be_elected_from_here() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_first_click_breaks_a_property_if_a_flaw_is_on() {
     let mut page = after(3, 200);
     let flaw = sim::Setting::Flaw(Flaw::VoteTwice, true);
@@ -179,6 +181,7 @@ fn the_first_click_breaks_a_property_if_a_flaw_is_on() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_an_english_worker_finds_is_told_in_the_language_of_the_page() {
     use experiments::Command::{Answered, ChooseFlaw, Explore, Search};
     let mut page = after(3, 200);

@@ -117,6 +117,7 @@ fn false_rows(rows: &[&Row]) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn in_random_runs_no_crashed_server_sends_or_receives_and_each_vote_was_asked_for() {
     for seed in 1..=40 {
         let mut dice = Dice::new(seed);

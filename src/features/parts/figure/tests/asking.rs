@@ -39,6 +39,7 @@ fn a_ready_question_keeps_the_answer_of_the_run_when_it_is_reworded() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_own_question_with_any_text_survives_a_reload_and_its_link_at_any_step() {
     const ANSWERS: [&str; 8] =
         ["</script> & <!--", "a: b：c", "# one #2", "领导者", "crash S1; decide", "0", "yes", "\"'"];

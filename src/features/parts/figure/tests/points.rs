@@ -168,6 +168,7 @@ fn figure_8_ends_with_a_caption_that_its_picture_bears_out() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_proposed_caption_has_at_most_three_sentences_and_repeats_none_of_the_one_before() {
     use super::super::captions::{MAX_SENTENCES, sentences_in};
     let long_run =

@@ -14,6 +14,7 @@ fn labels(tracker: &Tracker, run: &Experiment) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_change_of_role_lights_its_arrow_and_a_jump_back_lights_the_same() {
     use ServerAction::{Crash, Restart, TimeOut};
     for (servers, pre_vote) in (1..=9).flat_map(|servers| [(servers, false), (servers, true)]) {

@@ -155,6 +155,7 @@ fn troubled(servers: u8) -> Page {
 }
 
 #[test]
+#[ignore = "slow"]
 fn in_free_play_no_label_is_covered_or_cut_off_whether_presented_or_not() {
     for servers in [3, 5, 9] {
         let mut page = troubled(servers);

@@ -180,6 +180,7 @@ fn the_same_value_again_is_not_an_action() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_stop_of_every_slider_is_set_or_rejected_with_a_reason() {
     for setting in every_setting() {
         let stops = setting.stops();

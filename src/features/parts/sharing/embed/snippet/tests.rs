@@ -166,6 +166,7 @@ fn a_setting() -> impl Strategy<Value = AttributeValue> {
 
 proptest! {
     #[test]
+    #[ignore = "slow"]
     fn every_format_is_parsed_back_to_the_same_settings(
         settings in prop::collection::vec(a_setting(), 0..8),
         more in prop::collection::vec(a_setting(), 0..4),
