@@ -1,4 +1,10 @@
 //! Tells a mistake from a snapshot, if a list in `log` is shorter than what is committed and nothing says where it begins.
+//!
+//! | the log shows | verdict |
+//! | --- | --- |
+//! | a list cut off after a request's entries, with `logStart` 0 and no sign of a snapshot | a mistake |
+//! | a restart with a shorter list, and proof that no snapshot has the rest | a mistake, if other servers rely on it |
+//! | a restart with a shorter list, and no line shows where it begins or that there is a snapshot | suspicious |
 
 use raft::{LogIndex, Term};
 use sim::{Report, Says, SeenLog, Told};
