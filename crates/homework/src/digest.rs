@@ -7,6 +7,9 @@ use crate::{Number, Past, Variant, identity};
 
 /// The lessons of release `c4e93200`, without their annotations. Its checkers know a lesson only by its words, so each lesson makes
 /// the digest of these words for as long as it has their [`identity()`]. After that, the text moves to `past-lessons.txt`.
+///
+/// Checkers older than that release reject the codes of a reworded lesson. Checkers up to and including it also reject
+/// a student who acts as soon as the task of `last-challenge` begins. `docs/homework.md` tells lecturers to update.
 const FIRST_WORDINGS: &str = include_str!("../first-wordings.txt");
 
 /// The digest of a student's variant of the lesson or the own scenario with this name.
