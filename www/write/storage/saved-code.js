@@ -1,4 +1,4 @@
-// Keeps a learner's code in `localStorage`. The format is released, and docs/write.md describes it.
+// Keeps a learner's code in `localStorage`. The format is released, and docs/write-internals.md describes it.
 
 /**
  * @typedef {object} Stored
