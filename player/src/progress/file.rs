@@ -1,4 +1,4 @@
-//! The file with all of a learner's work. `docs/guide.md` describes its lines, and how it is merged.
+//! The file with all of a learner's work. `docs/sessions.md` describes its lines, and how it is merged.
 
 use std::collections::BTreeMap;
 
