@@ -161,11 +161,16 @@ pub enum Statement {
     Expect(Condition),
     /// `expect refused crash S1`: the world or a server must refuse an instruction.
     ExpectRefused(Instruction),
-    /// `never S2 leads`: from now on, a condition must not hold.
+    /// `never S2 leads`: from now on, a condition must not hold. For a reader, the rule ends when the scenario has
+    /// ended and all goals are reached.
     Never(Condition),
     /// `goal S2 leads`: something that the visitor should make happen.
     Goal(Condition),
     /// `label …`: the `goal`, `never` or action in the line before, in plain words.
+    ///
+    /// After an action, it makes a button, which a host page locks with the controls of that action. A request also
+    /// appears on each server's card, and then goes to that server. Its button is disabled after the same `cas` has
+    /// succeeded.
     Label(Text),
     /// `hint …`: help with the goals. A page shows one after another, if the visitor asks.
     Hint(Text),
@@ -190,6 +195,10 @@ pub enum Statement {
     /// `never S2 leads: S2 has won.`: a `never` that the reader only hears of when it happens, with what has happened.
     DeadEnd(Condition, Text),
     /// `again flaw vote-twice off`, with all lines after it: see [`Scenario::replay`].
+    ///
+    /// Until the block's second `say`, the page names each move by its button. It stops at the first kind of decision
+    /// that a server makes in a term only with the new settings, and gives the reason. A host page that sets `panels`
+    /// gets only the block's own steps.
     Again(Vec<Setting>, Block),
 }
 
@@ -562,6 +571,9 @@ pub enum QuizLine {
     /// `reply right: It takes three`: why the right answer is right. Every reader gets it.
     Reason(Text),
     /// `if yes`, with the lines up to its `end`: see [`Scenario::detour`].
+    ///
+    /// A first answer that has such a block doesn't come back for review as a missed question, but homework still
+    /// counts it.
     If(QuizAnswer, Block),
 }
 
