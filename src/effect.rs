@@ -37,7 +37,7 @@ pub enum SideEffect {
     FullScreen(bool),
     /// Remember what the visitor has learned.
     SaveProgress,
-    /// Call a function that uses the browser's storage, with this text. A part brings it, so the first file doesn't have its code.
+    /// Call a function that uses the browser's storage, with this text. A part brings it, so the main bundle doesn't have its code.
     UseStorage(fn(&mut Player, &str) -> Option<SideEffect>, String),
     /// Let the background worker do a piece of work ([`job`](crate::features::experiments::job)), and pass on its answer
     /// with this number.

@@ -31,9 +31,9 @@ pub struct Place {
     pub title: String,
     /// For search engines and previews. It says no more than the list of the chapter's lessons.
     pub description: String,
-    /// The first picture, as HTML.
+    /// The prerendered picture, as HTML.
     pub picture: String,
-    /// The cluster of the first picture for stages of less and less height.
+    /// The cluster of the prerendered picture for stages of less and less height.
     pub shapes: Vec<picture::Shape>,
     /// What can be read without the program, as HTML.
     pub text: String,
@@ -42,7 +42,7 @@ pub struct Place {
 /// All that is drawn in one language.
 #[derive(Serialize)]
 pub struct Content {
-    /// The first picture of the start page.
+    /// The prerendered picture of the start page.
     start: String,
     /// The glossary as Markdown.
     glossary: String,

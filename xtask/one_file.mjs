@@ -36,7 +36,7 @@ export async function oneFile({ layout, glue, program, panels, others }) {
       "write/python/dialect.js": "",
     },
   });
-  // At the end, so that the first picture does not wait for it.
+  // At the end, so that the prerendered picture does not wait for it.
   const rest = [
     scriptTag('type="text/css" id="panels.css"', panels),
     ...Object.entries(program).map(([name, bytes]) => scriptTag(`type="application/gzip;base64" id="${name}"`, packed(bytes))),

@@ -3,7 +3,7 @@
 //
 //     node xtask/pack.mjs DIRECTORY PARTS [URL]
 //
-// PARTS has the output of xtask/split, and what wasm-bindgen has made of the first file. URL is where the site is published.
+// PARTS has the output of xtask/split, and what wasm-bindgen has made of the main bundle. URL is where the site is published.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isFileOfViews } from "../www/element/views.js";

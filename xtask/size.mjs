@@ -23,7 +23,7 @@ const compress = promisify(brotliCompress);
 const parts = JSON.parse(readFileSync(join(split, "parts.json"), "utf8"));
 /** @type {[string, string[]][]} */
 const rows = [
-  ["first file", [join(app, "playground_bg.wasm")]],
+  ["main bundle", [join(app, "playground_bg.wasm")]],
   [
     "page, scripts, styles",
     [join(dist, "index.html"), join(dist, "raft-playground.js"), join(app, "playground.js"), join(app, "panels.css")],

@@ -1,4 +1,4 @@
-//! What explains a run. Each statement about it is a value before it becomes words, so that a law can check it on random runs.
+//! What explains a run. Each statement about it is a value before it becomes words, so that a property test can check it on random runs.
 //!
 //! | module | says |
 //! | --- | --- |

@@ -1,4 +1,4 @@
-//! Code that the first file of the page calls, but that arrives with a part (`src/features/parts.rs`).
+//! Code that the main bundle of the page calls, but that arrives with a part (`src/features/parts.rs`).
 
 /// Defines a function that returns a value, usually a function pointer, and another function that links it.
 ///

@@ -38,7 +38,7 @@ pub(crate) struct LoadState {
     start: Option<StartPosition>,
 }
 
-/// Something that takes several frames to open. Behind this trait, its code stays out of the page's first file.
+/// Something that takes several frames to open. Behind this trait, its code stays out of the page's main bundle.
 trait InProgress {
     /// The progress in percent.
     fn percent(&self) -> u64;

@@ -4,7 +4,7 @@
 //! downloaded on demand, too. `features!` in `src/features.rs` declares the parts, and `docs/size.md` lists their sizes.
 //! The [views](super::shared::views) of lessons, of free play and of *Details* are parts, too, but have no features of their own.
 //!
-//! The first file declares a part's commands and panels, but has no path to its code. It gets function pointers from the
+//! The main bundle declares a part's commands and panels, but has no path to its code. It gets function pointers from the
 //! part's `entry!`, which waits for the download, so no call can reach a part that is missing. `cargo xtask dist` builds
 //! with the feature `split`, and `xtask/split` divides the wasm by its call graph. Without that feature, as in
 //! `cargo xtask serve` and the native tests, everything is in one file.
@@ -12,7 +12,7 @@
 //! A command whose part or lesson is missing waits in `features::loading`, and a view shows a placeholder. The playground's
 //! own page prefetches likely parts when it is idle, and a question fetches the part for its answer.
 //!
-//! The player and the crates keep tools out of the first file in two ways:
+//! The player and the crates keep tools out of the main bundle in two ways:
 //!
 //! - A value brings its own code, as `sim::Trace` and the player's `BranchComparison`, `InProgress` and `Spotlight` do.
 //! - A part links the code when it arrives: the log reader in `Scenario::parse`, the texts of all lessons, homework, the reason
@@ -20,9 +20,9 @@
 //!
 //! # Invariants
 //!
-//! - The first file names nothing of a part but its commands and entries (`tests/app/architecture.rs`), and has none of its code
+//! - The main bundle names nothing of a part but its commands and entries (`tests/app/architecture.rs`), and has none of its code
 //!   (`tests/page/sizes.test.mjs`). So a new tool adds only its buttons to the download for a lesson.
-//! - The name of each file has the version in it, because a part fits only the first file that it was built with. A 404 then
+//! - The name of each file has the version in it, because a part fits only the main bundle that it was built with. A 404 then
 //!   shows that the site was updated.
 
 pub mod cards;

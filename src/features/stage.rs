@@ -58,7 +58,7 @@ pub struct State {
     traffic: Traffic,
     /// The size in pixels that the picture is laid out for.
     size: Option<(u32, u32)>,
-    /// The scene of the first picture and whether it is presented, while `size` is its size and the browser is yet to measure.
+    /// The scene of the prerendered picture and whether it is presented, while `size` is its size and the browser is yet to measure.
     prerendered: Option<(Scene, bool)>,
     /// The real size. It is larger than `size` while the picture keeps the shape of the first one.
     measured: Option<(u32, u32)>,

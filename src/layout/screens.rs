@@ -1,6 +1,6 @@
 //! The kinds of screens, and what each draws into the frame.
 //!
-//! Each kind of [`Views`] is a part. The frame calls them only through the tables in this file, so the first file has none of
+//! Each kind of [`Views`] is a part. The frame calls them only through the tables in this file, so the main bundle has none of
 //! their code. Until a table has arrived, its places are empty, and `loading::banner` says why.
 
 use std::cell::Cell;

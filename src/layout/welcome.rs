@@ -26,7 +26,7 @@ pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 <p id="sentence" class="sentence" data-sentence="">{ translated(RAFT) }</p>
             </div>
             <div class="turn" role="group" aria-label={translated("Your turn")} tabindex="-1">
-                // It is always there, so that no link of the first picture gets another place in the tree.
+                // It is always there, so that no link of the prerendered picture gets another place in the tree.
                 <div class="told" aria-live={live(cx.player)}>{ due(cx.player, on) }</div>
                 { choices(cx, on) }
             </div>

@@ -1,6 +1,6 @@
-//! The first picture, which is part of a page and visible before the program has loaded, and the pictures in a lesson's text.
+//! The prerendered picture, which is part of a page and visible before the program has loaded, and the pictures in a lesson's text.
 //!
-//! The page also has the styles and the script that shows the first picture, so it needs no other download. A test keeps that
+//! The page also has the styles and the script that shows the prerendered picture, so it needs no other download. A test keeps that
 //! of the start page in `www/site/first-picture.html`, so that `cargo xtask serve` needn't draw it. If the URL has settings or a
 //! link, or the page is reloaded, there is no picture, because it would be the wrong one.
 //!

@@ -3,7 +3,7 @@
 use wasm_bindgen::JsValue;
 
 /// The value of `~style={..}`, which sets the property. The attribute, which `style={..}` would set, is
-/// blocked by a strict Content Security Policy. Without a browser, as for the static first picture, there
+/// blocked by a strict Content Security Policy. Without a browser, as for the prerendered picture, there
 /// is no property to set.
 pub(crate) fn style(declarations: String) -> JsValue {
     if cfg!(target_arch = "wasm32") { declarations.into() } else { JsValue::NULL }

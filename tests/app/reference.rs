@@ -1,4 +1,4 @@
-//! The tables in docs/ and the first picture of the page match the code. After a change, regenerate them with
+//! The tables in docs/ and the prerendered picture of the page match the code. After a change, regenerate them with
 //! `RENEW=1 cargo test --test app reference`.
 
 use std::path::{Path, PathBuf};

@@ -1,8 +1,8 @@
 // The mutants of our Raft of Figure 2.
 import { test } from "node:test";
-import { assertLawFor, assertListOf, FIGURE_2 } from "./mutant_law.mjs";
+import { assertMutantsAreJudged, assertListOf, FIGURE_2 } from "./mutation_check.mjs";
 
 test("each mutant of our Raft is refused in its exercise and in all of Raft, unless it is listed as correct", (t) => {
   t.diagnostic(assertListOf(FIGURE_2));
-  assertLawFor(FIGURE_2, 20);
+  assertMutantsAreJudged(FIGURE_2, 20);
 });

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { IS_WHOLE } from "../sweep.mjs";
 import { judge } from "./judging.mjs";
-import { assertLawFor, assertListOf, OTHER_DESIGNS } from "./mutant_law.mjs";
+import { assertMutantsAreJudged, assertListOf, OTHER_DESIGNS } from "./mutation_check.mjs";
 import { changed, DESIGNS } from "./stores.mjs";
 
 const CORRECT = {
@@ -26,5 +26,5 @@ for (const [design, text] of IS_WHOLE ? Object.entries(CORRECT) : []) {
 
 test("each mutant of a store of another design is refused, unless it is listed as correct", (t) => {
   t.diagnostic(assertListOf(OTHER_DESIGNS));
-  assertLawFor(OTHER_DESIGNS, 100);
+  assertMutantsAreJudged(OTHER_DESIGNS, 100);
 });

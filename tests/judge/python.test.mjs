@@ -190,7 +190,7 @@ test("nothing but on_disk survives a crash, and servers share nothing", () => {
 });
 
 test("each copy of a message or an entry has the values and types of a pickle's, and shares no more than that", () => {
-  const law = `import dataclasses, enum, sys
+  const probe = `import dataclasses, enum, sys
 copies, pickle = sys.modules["copies"], sys.modules["pickle"]
 class Kind(enum.StrEnum): WRITE = "write"
 class Row(Entry): pass
@@ -204,7 +204,7 @@ def check(value, index):
         for copy in (lambda: copies.decoded(index), lambda: pickle.loads(data))
     ]
     assert ours == theirs, value
-def law():
+def probe():
     given = copies.decoded({"client": 9, "msg_id": 300, "type": "write", "key": "a key", "value": 1})
     others = [{}, {"value": True}, {"value": [1]}, {"type": Kind.WRITE}, {"client": []}]
     for command in [None, "no-op", *(dataclasses.replace(given, **other) for other in others), given]:
@@ -216,7 +216,7 @@ def law():
                     message = AppendEntries(term, 1, 0, 0, entries, 0)
                     check(message, copies.message_for_judge(message)[0])
     print("it holds")`;
-  assert.deepEqual(printedBy(changed(...atTop(law), ...inInit("if self.me == 1: law()"))), ["S1 it holds"]);
+  assert.deepEqual(printedBy(changed(...atTop(probe), ...inInit("if self.me == 1: probe()"))), ["S1 it holds"]);
 });
 
 test("unusual texts and numbers get from Python to the judge, also after its memory has grown", () => {

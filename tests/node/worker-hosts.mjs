@@ -1,4 +1,4 @@
-// What ordinary static hosts do to a site, for the worker's law and for the tests in a browser (tests/page/host.mjs).
+// What ordinary static hosts do to a site, for the worker's property test and for the tests in a browser (tests/page/host.mjs).
 
 const SCRIPT = '<script defer src="/analytics.js"></script>';
 

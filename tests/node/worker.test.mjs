@@ -1,4 +1,4 @@
-// The law of the service worker: whatever happens between a visitor, a host and a network, only our files are stored, a whole copy
+// The property test of the service worker: whatever happens between a visitor, a host and a network, only our files are stored, a whole copy
 // opens offline until its owner removes it, and a good network brings the newest version. tests/page/offline.test.mjs has a browser.
 import assert from "node:assert/strict";
 import { setMaxListeners } from "node:events";
@@ -197,7 +197,7 @@ const PLANTED = {
 };
 
 for (const [bug, [right, wrong]] of sampleOf(Object.entries(PLANTED), 4)) {
-  test(`the law finds a worker that ${bug}`, async () => {
+  test(`the property test finds a worker that ${bug}`, async () => {
     assert.ok(CODE.includes(right), right);
     await assert.rejects(async () => {
       for (let seed = 1; seed <= 200; seed += 1) await play(CODE.replace(right, wrong), seed);

@@ -1,4 +1,4 @@
-// The offline copy on a bad network, and a site that moves. This is the sample in a browser of the law in tests/node/worker.test.mjs.
+// The offline copy on a bad network, and a site that moves. This is the sample in a browser of the property test in tests/node/worker.test.mjs.
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { IS_WHOLE, sampleOf } from "../sweep.mjs";

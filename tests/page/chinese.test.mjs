@@ -5,7 +5,7 @@ import { after } from "node:test";
 import { pathToFileURL } from "node:url";
 import { ALL_OF_RAFT } from "../../www/write/tasks/all-of-raft.js";
 import { translatorFor } from "../../xtask/language/po.mjs";
-import { installRuler } from "./layout.mjs";
+import { installLayoutCheck } from "./layout.mjs";
 import { assertWords, wordsOf } from "./lesson_words.mjs";
 import { DIST } from "./serve.mjs";
 import { test } from "./test.mjs";
@@ -32,8 +32,8 @@ async function switchTo(page, language) {
 
 test("choosing a language keeps the place and the step, and is remembered", async () => {
   const { page, errors } = await open("learn/basics-4-vote/", FIRST);
-  await page.evaluate(installRuler, {});
-  await page.evaluate(() => window.ruler.open("log-figure-8").then(window.ruler.step));
+  await page.evaluate(installLayoutCheck, {});
+  await page.evaluate(() => window.layoutCheck.open("log-figure-8").then(window.layoutCheck.step));
   const step = wordsOf("log-figure-8", "say", 1);
   await says(page, step);
   const { now_us, servers } = await state(page);
@@ -133,11 +133,11 @@ test("a student's variant is translated, and its code, the link, the state and t
   const seen = [];
   for (const folder of ["", "zh/"]) {
     const { page, close } = await open(`${folder}?scenario=basics-4-vote&for=4711`, FIRST);
-    await page.evaluate(installRuler, {});
+    await page.evaluate(installLayoutCheck, {});
     const first = await sentence(page);
     assert.equal(/\p{sc=Han}/u.test(first), folder !== "");
     const stored = await page.evaluate(async () => {
-      while (!window.ruler.isOver()) await window.ruler.step();
+      while (!window.layoutCheck.isOver()) await window.layoutCheck.step();
       const playground = document.querySelector("raft-playground");
       const code = playground.shadowRoot.querySelector(".app").innerHTML.match(/raft1\.[\w.-]+/)[0];
       return {

@@ -88,7 +88,7 @@ test("six playgrounds have separate clusters and share one program", async () =>
     servers,
     [1, 2, 3, 4, 5, 6].map((i) => [i, i]),
   );
-  assert.equal(asked.filter((path) => path.endsWith(".wasm")).length, 2, "the first file, and the views of free play");
+  assert.equal(asked.filter((path) => path.endsWith(".wasm")).length, 2, "the main bundle, and the views of free play");
   assert.equal(asked.filter((path) => path.endsWith(".css")).length, 2);
   assert.deepEqual(errors, []);
 });

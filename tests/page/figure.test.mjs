@@ -1,4 +1,4 @@
-// Make a figure, as its author and its reader use it. Its laws run natively.
+// Make a figure, as its author and its reader use it. Its property tests run natively.
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { savedBy } from "./figures.mjs";
@@ -60,7 +60,7 @@ test("a figure survives a reload, and its link asks the question and opens for e
   await readUntil(reader, named(reader, "Overwritten"));
   assert.equal(await reader.locator(".taught").count(), 0, "it has no hint of free play");
   assert.doesNotMatch(await reader.locator(".top").textContent(), /overwritten/i, "the title has no answer");
-  assert.equal(await reader.locator("td.veiled").count(), 0, "committed entries still look committed");
+  assert.equal(await reader.locator("td.masked").count(), 0, "committed entries still look committed");
   await named(reader, "Overwritten").click();
   await appears(reader, reader.locator("#sentence", { hasText: "Right:" }));
   await named(reader, "Edit figure").click();

@@ -4,7 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { after } from "node:test";
 import { gzipSync } from "node:zlib";
 import { sampleOf } from "../sweep.mjs";
-import { installRuler } from "./layout.mjs";
+import { installLayoutCheck } from "./layout.mjs";
 import { test } from "./test.mjs";
 import { axeFindings, chooseFile, control, holds, named, notice, ONLY_COLOURS, saved, start } from "./visit.mjs";
 
@@ -167,7 +167,7 @@ for (const viewport of sampleOf(
 )) {
   test(`the picture of each recording fits ${viewport.width} pixels, and axe finds nothing in light and dark`, async () => {
     const { page } = await open("?seed=1", { viewport });
-    await page.evaluate(installRuler, { letters: 12, target: 24 });
+    await page.evaluate(installLayoutCheck, { letters: 12, target: 24 });
     for (const folder of sampleOf(
       readdirSync(LOGS).filter((name) => !name.endsWith(".txt")),
       6,
@@ -182,7 +182,7 @@ for (const viewport of sampleOf(
         null,
         { polling: 10 },
       );
-      assert.deepEqual(await page.evaluate(() => window.ruler.faults()), [], folder);
+      assert.deepEqual(await page.evaluate(() => window.layoutCheck.faults()), [], folder);
       await control(page, "incident-close").click();
     }
     assert.deepEqual(await axeFindings(page), []);

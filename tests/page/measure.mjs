@@ -78,7 +78,7 @@ function say(what, value, unit, budget, more = "") {
   console.log(`${what.padEnd(64)}${shown.padStart(12)}  ${limit}${more && `  (${more})`}`);
 }
 
-/** From navigation to the first picture of the cluster, and to the running cluster, on a slow phone. */
+/** From navigation to the prerendered picture of the cluster, and to the running cluster, on a slow phone. */
 async function load() {
   const times = await loadSlowly(LOADS, ["pictured", "moving", "complete", "led"]);
   const how = `median of ${LOADS} loads; worst `;

@@ -67,7 +67,7 @@ test("an embedded lesson downloads only its views and its own text, until a serv
   assert.deepEqual(errors, []);
 });
 
-test("the first picture stays until the views have arrived, so no placeholder shows", async () => {
+test("the prerendered picture stays until the views have arrived, so no placeholder shows", async () => {
   const { page, errors } = await newPage(browser, { firstVisit: true });
   const release = await hold(page, fileOf("lesson"));
   await page.goto(`${site.url}learn/log-figure-8/`, { waitUntil: "commit" });

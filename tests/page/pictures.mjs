@@ -11,7 +11,7 @@ import { FACES } from "../../www/site/font-faces.js";
 import { MARK } from "../../www/site/mark.js";
 import { EXERCISES } from "../../www/write/tasks/exercises.js";
 import { LOST_WRITE, makeFigure, savedBy } from "./figures.mjs";
-import { unveiled } from "./veil.mjs";
+import { whilePainted } from "./painting.mjs";
 import { appears, chooseFile, control, drawn, holds, named, newPage, openPanel, pass, ready, shows, start, state } from "./visit.mjs";
 import { learner, result, write } from "./writing.mjs";
 
@@ -209,7 +209,7 @@ async function sideBySide(pngs) {
   await page.setContent(
     `<body style="display: flex; gap: 18px; width: max-content; margin: 0; padding: 12px; background: #d9d7d0">${images}`,
   );
-  const png = await unveiled(page, () => page.locator("body").screenshot());
+  const png = await whilePainted(page, () => page.locator("body").screenshot());
   await close();
   return png;
 }
@@ -253,7 +253,7 @@ async function writeSlide() {
   const svg = await savedFigure();
   const { page, close } = await newPage(browser, { realFrames: true, deviceScaleFactor: 2 });
   await page.setContent(`<style>[id^="step-"]:not(#step-2) { display: none } #step-2 { opacity: 1 !important }</style>${svg}`);
-  const png = await unveiled(page, () => page.locator("body > svg").screenshot());
+  const png = await whilePainted(page, () => page.locator("body > svg").screenshot());
   writeFileSync("www/site/pictures/teach-light.png", withFewColors(png));
   await close();
 }

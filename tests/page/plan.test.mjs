@@ -1,7 +1,7 @@
 // Plan a cluster: the form, the answer, and what leads on from it.
 import assert from "node:assert/strict";
 import { after } from "node:test";
-import { installRuler } from "./layout.mjs";
+import { installLayoutCheck } from "./layout.mjs";
 import { sampleOf } from "../sweep.mjs";
 import { test } from "./test.mjs";
 import { appears, axeFindings, control, holds, ONLY_COLOURS, saved, shows, start } from "./visit.mjs";
@@ -82,8 +82,8 @@ for (const viewport of sampleOf(
     await says(page, "What if?");
     await page.getByRole("button", { name: "a disk four times as fast" }).click();
     await isSharp(page);
-    await page.evaluate(installRuler, { letters: 12, target: 24 });
-    assert.deepEqual(await page.evaluate(() => window.ruler.faults()), []);
+    await page.evaluate(installLayoutCheck, { letters: 12, target: 24 });
+    assert.deepEqual(await page.evaluate(() => window.layoutCheck.faults()), []);
     assert.deepEqual(await axeFindings(page), []);
     await page.emulateMedia({ colorScheme: "dark" });
     assert.deepEqual(await axeFindings(page, ONLY_COLOURS), []);

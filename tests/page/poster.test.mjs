@@ -238,7 +238,7 @@ test("a page that was slow to arrive asks for the program before its scripts are
   await asked;
 });
 
-test("a page with embedded playgrounds needs no first picture", async () => {
+test("a page with embedded playgrounds needs no prerendered picture", async () => {
   const { page, release } = await openHeld("course.html");
   // Only then does it have its size.
   await page.evaluate(() =>

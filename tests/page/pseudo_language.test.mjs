@@ -6,7 +6,7 @@ import { after } from "node:test";
 import { catalogOf, ofProgram } from "../../xtask/language/catalog.mjs";
 import { entriesOf } from "../../xtask/language/po.mjs";
 import { LESSONS, sampleOf } from "../sweep.mjs";
-import { installRuler } from "./layout.mjs";
+import { installLayoutCheck } from "./layout.mjs";
 import { test } from "./test.mjs";
 import { inHeader, newPage, ready, shows, start } from "./visit.mjs";
 
@@ -48,7 +48,7 @@ async function open(path, isLeftOut = () => false) {
   await visit.context.route(/zh-Hans\.txt$/, (route) => route.fulfill({ body: catalogOf("zh-Hans", entries) }));
   await visit.page.goto(`${site.url}zh/${path}`);
   await ready(visit.page);
-  await visit.page.evaluate(installRuler, {});
+  await visit.page.evaluate(installLayoutCheck, {});
   await visit.page.evaluate(installReader);
   return visit;
 }
@@ -74,8 +74,8 @@ function installReader() {
   };
   /** Reads each step, and at the end a server's menu, the cards of an entry and a message, and the events. */
   const walk = async (lesson) => {
-    await window.ruler.open(lesson);
-    for (read(); !window.ruler.isOver(); read()) await window.ruler.step();
+    await window.layoutCheck.open(lesson);
+    for (read(); !window.layoutCheck.isOver(); read()) await window.layoutCheck.step();
     for (const selector of ["[data-control=hint]", ".server", "[data-control=all-tools]", "td.cell", ".msg", "[data-control=all-tools]"])
       await press(selector);
   };
@@ -83,7 +83,7 @@ function installReader() {
   const practice = async () => {
     for (let steps = 0; steps < 4; steps += 1) {
       read();
-      await window.ruler.step();
+      await window.layoutCheck.step();
     }
   };
   /** Reads a tool with each choice in its first menu, and after a click on each of these. */
@@ -162,7 +162,7 @@ const behavior = (page, lesson) =>
   page.evaluate(async (lesson) => {
     const playground = document.querySelector("raft-playground");
     const steps = [];
-    for (await window.ruler.open(lesson); ; await window.ruler.step()) {
+    for (await window.layoutCheck.open(lesson); ; await window.layoutCheck.step()) {
       const elements = [
         ...playground.shadowRoot.querySelectorAll(
           ".app :is([class], [data-control]):not(.word, .word *, .phrase, .context, .plate:not(.msg), .plate *, .server .status, .pointer, .trail, .trail *)",
@@ -173,7 +173,7 @@ const behavior = (page, lesson) =>
       elements.sort((one, other) => message(one) - message(other));
       const classes = (one) => [...one.classList].filter((name) => !["long", "tag"].includes(name));
       steps.push([playground.state.digest, ...elements.map((one) => `${classes(one)} ${one.dataset.control}`)]);
-      if (window.ruler.isOver()) return steps;
+      if (window.layoutCheck.isOver()) return steps;
     }
   }, lesson);
 
@@ -181,7 +181,7 @@ test("with every text changed, a lesson does and draws the same", async () => {
   const [changed, english] = [await open("learn/basics-1-crash/"), await newPage(browser, { firstVisit: true })];
   await english.page.goto(`${site.url}learn/basics-1-crash/`);
   await ready(english.page);
-  await english.page.evaluate(installRuler, {});
+  await english.page.evaluate(installLayoutCheck, {});
   for (const lesson of sampleOf(LESSONS, 32)) {
     assert.deepEqual(await behavior(changed.page, lesson), await behavior(english.page, lesson), lesson);
   }

@@ -65,7 +65,7 @@ test("its links lead to itself and to the moment", async () => {
   assert.deepEqual(errors, []);
 });
 
-test("the first picture appears before the program, which continues with it", async () => {
+test("the prerendered picture appears before the program, which continues with it", async () => {
   const { page, close } = await open(address);
   await isThere(page);
   const { seed } = await state(page);

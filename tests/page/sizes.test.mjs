@@ -67,7 +67,7 @@ for (const [what, path, limit, done] of [
   });
 }
 
-test("the text of a lesson is requested while the first file is on its way, and only once", async () => {
+test("the text of a lesson is requested while the main bundle is on its way, and only once", async () => {
   for (const path of ["a-course.html", "?scenario=log-figure-8", "learn/log-figure-8/", "zh/learn/log-figure-8/"]) {
     const { page, close } = await newPage(browser, { firstVisit: true });
     const lessons = [];
@@ -92,7 +92,7 @@ for (const [path, views] of [
   ["playground/", ["playing"]],
   ["?panels=caption,logs", ["details", "playing"]],
 ]) {
-  test(`/${path} requests only the views of ${views.join(" and ")}, once, while the first file is on its way`, async () => {
+  test(`/${path} requests only the views of ${views.join(" and ")}, once, while the main bundle is on its way`, async () => {
     const { page, close } = await newPage(browser, { firstVisit: true });
     const parts = [];
     page.on("request", (request) => parts.push(...(request.url().match(/(?<=\/playground-)[\w-]+(?=\.(\w+\.wasm|css))/g) ?? [])));
@@ -154,7 +154,7 @@ const OF_PARTS = [
   "homework::workbook",
   "homework::check",
 ];
-/** What the first file needs of a part: to declare, copy, compare and drop its commands and values, and to ask for it. */
+/** What the main bundle needs of a part: to declare, copy, compare and drop its commands and values, and to ask for it. */
 const DECLARATIONS =
   /drop_in_place|Command::(control|group)\b| as core::(clone::Clone|cmp::PartialEq)|Trace::has_decisions|::narrate_mistake::|__wasm_split|::(functions|work|runs|show_guests)::\{\{closure/;
 /** The linker merges equal functions under any of their names, and only very short ones are equal. */
@@ -168,7 +168,7 @@ const foreign = (functions) =>
     )
     .map(([, name]) => name);
 
-test("the first file has no code of a part", () => {
+test("the main bundle has no code of a part", () => {
   const listing = readFileSync(resolve(process.env.CARGO_TARGET_DIR ?? "target", "parts/first-file.tsv"), "utf8");
   const functions = listing
     .trim()
@@ -182,7 +182,7 @@ test("the first file has no code of a part", () => {
   assert.equal(foreign([[900, "incident::infer::incident"]]).length, 1, "a part's function would be found");
 });
 
-test("the first file has the text of no lesson", () => {
+test("the main bundle has the text of no lesson", () => {
   const app = `${DIST}${versionOf(DIST)}/`;
   const [first, lessons] = [readFileSync(`${app}playground_bg.wasm`), readdirSync(`${app}lessons`)];
   assert.ok(100 < lessons.length);

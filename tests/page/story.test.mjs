@@ -1,7 +1,7 @@
 // The story that opens the course, played with a finger on a small phone.
 import assert from "node:assert/strict";
 import { after } from "node:test";
-import { installRuler } from "./layout.mjs";
+import { installLayoutCheck } from "./layout.mjs";
 import { test } from "./test.mjs";
 import { appears, axeFindings, control, pass, start } from "./visit.mjs";
 
@@ -38,7 +38,7 @@ test("by keyboard, a reader undoes a wrong move, and is back at the moves", asyn
 test("a reader plays the whole story with the buttons at the bottom of a phone", async () => {
   const how = { viewport: { width: 390, height: 664 }, firstVisit: true };
   const { page, errors } = await open("learn/story-1-one-server/?speed=1/5", how);
-  await page.evaluate(installRuler, { letters: 12, target: 44 });
+  await page.evaluate(installLayoutCheck, { letters: 12, target: 44 });
   const press = async (button) => {
     await appears(page, button);
     await button.click();
@@ -56,7 +56,7 @@ test("a reader plays the whole story with the buttons at the bottom of a phone",
     await appears(page, page.getByText("You did it."));
     assert.deepEqual(await page.locator("raft-playground .people li").allTextContents(), people);
     await page.evaluate(() => window.testClock.draw());
-    assert.deepEqual(await page.evaluate(() => window.ruler.faults()), [], `lesson ${number + 1}`);
+    assert.deepEqual(await page.evaluate(() => window.layoutCheck.faults()), [], `lesson ${number + 1}`);
   }
   assert.deepEqual(await axeFindings(page), []);
   assert.deepEqual(errors, []);

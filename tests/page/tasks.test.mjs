@@ -1,7 +1,7 @@
 // Tasks, questions that come back, and the search of the lessons.
 import assert from "node:assert/strict";
 import { after } from "node:test";
-import { installRuler } from "./layout.mjs";
+import { installLayoutCheck } from "./layout.mjs";
 import { test } from "./test.mjs";
 import { appears, axeFindings, control, holds, inHeader, named, ready, start } from "./visit.mjs";
 
@@ -19,13 +19,13 @@ async function find(page, words) {
 
 async function readOn(page, end) {
   while (!(await end.count())) {
-    await page.evaluate(() => window.ruler.step());
+    await page.evaluate(() => window.layoutCheck.step());
   }
 }
 
 test("a reader breaks the rule of a task, undoes that, takes the hints and solves it", async () => {
   const { page, errors } = await open("", PHONE);
-  await page.evaluate(installRuler, { letters: 12, target: 44 });
+  await page.evaluate(installLayoutCheck, { letters: 12, target: 44 });
   await find(page, "make S3 the leader");
   await readOn(page, control(page, "task-hint"));
   const onCard = async (server, action) => {
@@ -42,7 +42,7 @@ test("a reader breaks the rule of a task, undoes that, takes the hints and solve
     await appears(page, control(page, "task-hint"));
     await control(page, "task-hint").click();
     await page.getByText(hint).waitFor();
-    assert.deepEqual(await page.evaluate(() => window.ruler.faults()), []);
+    assert.deepEqual(await page.evaluate(() => window.layoutCheck.faults()), []);
   }
   await onCard("3", "time-out");
   await holds(page, ({ servers }) => servers[2].role === "leader");
@@ -58,7 +58,7 @@ test("a question in the reader's words finds its answer", async () => {
 
 test("after a search, the map is back, and leads to the step at which the reader left the lesson", async () => {
   const { page } = await open("", PHONE);
-  await page.evaluate(installRuler, { letters: 12, target: 44 });
+  await page.evaluate(installLayoutCheck, { letters: 12, target: 44 });
   await find(page, "Figure 8");
   await readOn(page, page.locator(".quiz"));
   await inHeader(page, "lessons");
@@ -77,12 +77,12 @@ test("wrong answers of another day are first on the start page, until the visito
     next.on("pageerror", (error) => errors.push(String(error)));
     await next.goto(site.url);
     await ready(next);
-    await next.evaluate(installRuler, { letters: 12, target: 44 });
+    await next.evaluate(installLayoutCheck, { letters: 12, target: 44 });
     return next;
   };
   const first = await visit();
   assert.equal(await first.locator(".turn button").first().innerText(), "3 questions from last time");
-  assert.deepEqual(await first.evaluate(() => window.ruler.faults()), []);
+  assert.deepEqual(await first.evaluate(() => window.layoutCheck.faults()), []);
   await control(first, "review").click();
   await readOn(first, first.locator(".known"));
   await first.getByRole("button", { name: "Next question" }).click();
@@ -101,13 +101,13 @@ test("a chapter ends with a recap, the questions that the reader missed, and wha
   await page.evaluate((done) => localStorage.setItem("raft-playground progress", `raft-progress 1\n${done}`), done);
   await page.reload();
   await ready(page);
-  await page.evaluate(installRuler, { letters: 12, target: 44 });
+  await page.evaluate(installLayoutCheck, { letters: 12, target: 44 });
   await inHeader(page, "lessons");
   await page.locator(".river").waitFor();
-  assert.deepEqual([await page.evaluate(() => window.ruler.faults()), await axeFindings(page)], [[], []]);
+  assert.deepEqual([await page.evaluate(() => window.layoutCheck.faults()), await axeFindings(page)], [[], []]);
   await named(page, "Clients").click();
   await page.locator(".course .problem").first().waitFor();
-  assert.deepEqual([await page.evaluate(() => window.ruler.faults()), await axeFindings(page)], [[], []]);
+  assert.deepEqual([await page.evaluate(() => window.layoutCheck.faults()), await axeFindings(page)], [[], []]);
   await page.locator(".onward a").click();
   await readOn(page, control(page, "task-hint"));
   for (const move of ["Reboot and elect S3", "Ben looks"]) {
@@ -120,7 +120,7 @@ test("a chapter ends with a recap, the questions that the reader missed, and wha
   await page.locator(".missed").getByText("An answer gets lost").waitFor();
   assert.equal(await page.locator(".onward").innerText(), "Next: You are S1: the disk fills up");
   assert.equal(await page.locator(".course h2:focus").innerText(), "Recap: Clients");
-  assert.deepEqual([await page.evaluate(() => window.ruler.faults()), await axeFindings(page)], [[], []]);
+  assert.deepEqual([await page.evaluate(() => window.layoutCheck.faults()), await axeFindings(page)], [[], []]);
   assert.deepEqual(errors, []);
 });
 

@@ -5,7 +5,7 @@ import { test as nodeTest } from "node:test";
 import { setTimeout as timer } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { IS_WHOLE } from "../sweep.mjs";
-import { unveiled } from "./veil.mjs";
+import { whilePainted } from "./painting.mjs";
 import { LIMIT_MS, successfulWaits, visits } from "./visit.mjs";
 
 /** How long a test may go on without progress. It is longer than one wait, whose message says more. */
@@ -69,7 +69,7 @@ async function keepEvidence(folder) {
   const files = pages.flatMap(({ page, printed }, index) =>
     Object.entries({
       "console.txt": [page.url(), ...printed].join("\n"),
-      "screenshot.png": unveiled(page, () => page.screenshot()),
+      "screenshot.png": whilePainted(page, () => page.screenshot()),
       "state.json": page.locator("raft-playground").evaluateAll((all) =>
         JSON.stringify(
           all.map(({ state }) => state),

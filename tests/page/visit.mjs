@@ -5,7 +5,7 @@ import { installClock } from "./clock.mjs";
 import { borrowPage } from "./reuse.mjs";
 import { launch, serveDist } from "./serve.mjs";
 import { installTimers } from "./timers.mjs";
-import { installVeil, unveiled } from "./veil.mjs";
+import { stopPainting, whilePainted } from "./painting.mjs";
 
 /** By how much the processor is slowed down, to find tests that need a fast machine. */
 const SLOWDOWN = Number(process.env.SLOWDOWN ?? 1);
@@ -50,7 +50,7 @@ export async function newPage(browser, { realFrames, firstVisit, prefetches, sto
   const standard = [
     installTimers,
     liftShield,
-    installVeil,
+    stopPainting,
     !realFrames && installClock,
     !firstVisit && showAllTools,
     !prefetches && saveData,
@@ -77,7 +77,7 @@ export async function newPage(browser, { realFrames, firstVisit, prefetches, sto
     await settled(page).catch(() => {});
   };
   const { screenshot } = page;
-  page.screenshot = (options) => unveiled(page, () => screenshot(options));
+  page.screenshot = (options) => whilePainted(page, () => screenshot(options));
   const [errors, printed] = [[], []];
   page.on("pageerror", (error) => {
     errors.push(String(error));
@@ -343,7 +343,9 @@ export async function axeFindings(page, options = {}, part) {
   // Only the page has to be slow, not axe.
   await slowDown(page, 1);
   const where = part && { include: [{ fromShadowDom: ["raft-playground", part] }] };
-  const { violations } = await unveiled(page, () => page.evaluate(([where, how]) => window.axe.run(where ?? document, how), [where, how]));
+  const { violations } = await whilePainted(page, () =>
+    page.evaluate(([where, how]) => window.axe.run(where ?? document, how), [where, how]),
+  );
   await slowDown(page, SLOWDOWN);
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(" ")).join(", ")}`);
 }

@@ -71,7 +71,7 @@ test("cargo xtask dist --sizes can tell the size of each part, and how it has ch
   const parts = `${process.env.CARGO_TARGET_DIR ?? "target"}/parts`;
   assert.match(
     String(execFileSync("node", ["xtask/size.mjs", "dist", parts])),
-    /^first file +\d+ KB +[+-]?\d+ [^]*^incidents +\d+ KB +[+-]?\d+ /m,
+    /^main bundle +\d+ KB +[+-]?\d+ [^]*^incidents +\d+ KB +[+-]?\d+ /m,
   );
 });
 

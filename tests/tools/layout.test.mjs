@@ -1,4 +1,4 @@
-// The ruler in Firefox and WebKit, on one screen of each kind. `SCREENS=webkit.*phone` measures only those whose names match.
+// The layout check in Firefox and WebKit, on one screen of each kind. `SCREENS=webkit.*phone` measures only those whose names match.
 import { after } from "node:test";
 import { framedSite } from "../page/layout/framed.mjs";
 import { assertFits, freePlay, lessons, SCREENS } from "../page/layout/screens.mjs";

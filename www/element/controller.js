@@ -64,7 +64,7 @@ class Controller {
    * @param {Loader} loader
    */
   constructor(host, replace, loader) {
-    // The page may have put the first picture and its style into a shadow root.
+    // The page may have put the prerendered picture and its style into a shadow root.
     const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
     const settings = new Settings(host);
     this.#context = {
@@ -238,7 +238,7 @@ class Controller {
   // ── Runs ──
 
   #ensureRun() {
-    // The program continues with the seed of the first picture.
+    // The program continues with the seed of the prerendered picture.
     return this.#run ?? this.#start({ seed: shownSeed(this.#context.root), restore: this.#context.sessions.restorer() });
   }
 

@@ -62,7 +62,7 @@ export function holdEvents(root, container, signal) {
   for (const type of HELD) root.addEventListener(type, hold, { capture: true, signal: holding.signal });
 
   /**
-   * Adds what happened to the first picture, for the elements that have replaced those of the picture. Both trees have the same
+   * Adds what happened to the prerendered picture, for the elements that have replaced those of the picture. Both trees have the same
    * shape at first, so this must happen before anything else changes.
    *
    * @param {Early} early

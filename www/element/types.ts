@@ -86,9 +86,9 @@ export interface ProgramFiles {
   load(attempt: number, language: string): Promise<Program>;
   /** Begins to download the views and the text of a lesson that the program is going to ask for. */
   preload?(views: string[], lesson: string | undefined, language: string): void;
-  /** The style of the first picture. */
+  /** The style of the prerendered picture. */
   style: string | URL;
-  /** The style of the rest of the first file. */
+  /** The style of the rest of the main bundle. */
   panels: string | URL;
   /** The style of the parts, unless it comes with them. */
   tools?: string | URL;
@@ -106,7 +106,7 @@ export interface StartOptions {
 export interface RunContext {
   host: HTMLElement;
   root: ShadowRoot & { early?: import("../site/types.js").Early };
-  /** The style that the page has brought with the first picture. */
+  /** The style that the page has brought with the prerendered picture. */
   pictureStyle: CSSStyleSheet | undefined;
   /** The page of a lesson brings panels.css, too. */
   picturePanels: CSSStyleSheet | undefined;

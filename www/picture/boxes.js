@@ -13,7 +13,7 @@ const px = Number.parseFloat;
 
 /** Replaces `::before` and `::after` with elements, which can be measured. @param {HTMLElement} root */
 export function replacePseudoElements(root) {
-  const places = [...root.querySelectorAll("td, td i, .veiled b, th.match, .enough")].flatMap((element) =>
+  const places = [...root.querySelectorAll("td, td i, .masked b, th.match, .enough")].flatMap((element) =>
     ["::before", "::after"].map((side) => ({ element, side })),
   );
   // All styles are read before the first change, or the browser would lay the page out for each.

@@ -122,7 +122,7 @@ async function page(path, event) {
   return (isThere && (await fromHost())) || (await offlinePage(path, request.url)) || fetch(request);
 }
 
-/** With the program at hand, a first picture and a text would only delay it. @param {string} path @param {FetchEvent} event */
+/** With the program at hand, a prerendered picture and a text would only delay it. @param {string} path @param {FetchEvent} event */
 async function shell(path, event) {
   const name = shellFor(path);
   const response = name && (await has(FIRST_FILE)) ? await stored(name) : undefined;

@@ -1,4 +1,4 @@
-// Shows the first picture, which is part of the page (src/prerender/picture.rs), as soon as its element exists. In old
+// Shows the prerendered picture, which is part of the page (src/prerender/picture.rs), as soon as its element exists. In old
 // browsers it shows a message instead. This is an inline script, so it can't import code. The build defines the constants
 // that types.ts declares.
 /** @import { Early } from "./types.js" */
@@ -68,7 +68,7 @@
   };
 
   /**
-   * Covers the element with the first picture of a lesson until the program has opened it, so that its first step can be read
+   * Covers the element with the prerendered picture of a lesson until the program has opened it, so that its first step can be read
    * meanwhile. Going to the lesson's page would restart the download of the program.
    *
    * @param {HTMLElement & { state?: { scenario: unknown } | null }} element

@@ -1,4 +1,4 @@
-/** An event in the first picture, with the value that its target had at that moment. */
+/** An event in the prerendered picture, with the value that its target had at that moment. */
 export interface EarlyEvent {
   event: Event;
   target: Element;
@@ -7,7 +7,7 @@ export interface EarlyEvent {
 
 /** What poster.js leaves for the element, as the property `early` of its shadow root. A later version may read it, so its names stay. */
 export interface Early {
-  /** The root of the first picture. */
+  /** The root of the prerendered picture. */
   picture: Element;
   /** What the visitor has done in it. */
   events: EarlyEvent[];

@@ -4,7 +4,7 @@ import { entriesOf } from "./po.mjs";
 /** @import { Entry } from "./catalog.mjs" */
 
 /**
- * The catalog for the first file, and the pieces for parts and lessons, by the names of their files.
+ * The catalog for the main bundle, and the pieces for parts and lessons, by the names of their files.
  *
  * @param {string} language
  * @param {Buffer[]} first the wasm whose texts are needed from the start

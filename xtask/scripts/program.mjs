@@ -1,4 +1,4 @@
-// The program as it ships: the first file and the parts, and the scripts that start them.
+// The program as it ships: the main bundle and the parts, and the scripts that start them.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { VIEWS } from "../../www/element/views.js";
@@ -7,7 +7,7 @@ import { read } from "../site/html.mjs";
 import { digestOfFiles } from "../version.mjs";
 
 /**
- * @param {string} split the folder with the output of xtask/split, and with what wasm-bindgen has made of the first file
+ * @param {string} split the folder with the output of xtask/split, and with what wasm-bindgen has made of the main bundle
  * @returns the wasm files by their names, the names of those that the sandbox runs, and the glue code for each place
  */
 export async function programIn(split) {
@@ -15,11 +15,11 @@ export async function programIn(split) {
   const parts = JSON.parse(read(join(split, "parts.json")));
   const stems = [...new Set(Object.values(parts).flat())].sort();
   const [first, ...others] = ["playground_bg", ...stems].map((stem) => readFileSync(join(split, `${stem}.wasm`)));
-  // The npm package has no folder for its version, and a part must never meet the first file of another one.
+  // The npm package has no folder for its version, and a part must never meet the main bundle of another one.
   const digest = digestOfFiles([first, ...others]).slice(0, 6);
   /** @param {string} stem */
   const nameOf = (stem) => `playground-${stem.replace(/^split_/, "").replace("_", "-")}.${digest}.wasm`;
-  // Write Raft has a style of its own, and that of the views comes with the first file.
+  // Write Raft has a style of its own, and that of the views comes with the main bundle.
   const unstyled = ["sandbox", ...VIEWS];
   const loaders = Object.entries(parts).map(
     ([part, stems]) =>

@@ -8,7 +8,7 @@ import { LANGUAGES, render, styleOf } from "./template.mjs";
  * What src/prerender.rs has drawn in a language.
  *
  * @typedef {object} Drawn
- * @property {string} start the first picture of the start page
+ * @property {string} start the prerendered picture of the start page
  * @property {string} glossary
  * @property {{ path: string, title: string, description: string, picture: string, shapes: Shape[], text: string }[]} places
  */

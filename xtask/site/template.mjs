@@ -58,7 +58,7 @@ export const LANGUAGES = LANGUAGE_TAGS.map((tag) => {
 /** A style sheet of www/styles, minified. @param {string} name */
 export const styleOf = (name) => bundleStyle(`styles/${name}`);
 
-/** Inline, so that the first picture appears without waiting. */
+/** Inline, so that the prerendered picture appears without waiting. */
 const [POSTER_SCRIPT, PICTURE_STYLE, PAGE_STYLES] = [
   minifyScript(read("www/site/poster.js"), { SETTINGS: JSON.stringify(SETTINGS_WITH_LANG) }),
   styleOf("playground"),

@@ -2,15 +2,15 @@
 //!
 //! 1. Cargo builds the program with the feature `split`, which marks where each part begins. Without that feature, as in
 //!    `cargo xtask serve` and the native tests, everything is in one file.
-//! 2. `xtask/split` divides the wasm by its call graph into the first file and the parts, and wasm-bindgen generates the
-//!    JavaScript for the first file.
+//! 2. `xtask/split` divides the wasm by its call graph into the main bundle and the parts, and wasm-bindgen generates the
+//!    JavaScript for the main bundle.
 //! 3. `xtask/pack.mjs` bundles each script with esbuild, so that a host page requests the program one round trip earlier.
 //!    It also writes the single file and the kit.
 //! 4. `xtask/site.mjs` writes the pages of the site from their template, `index.html`, with what `src/prerender.rs` has drawn,
 //!    and the service worker.
 //! 5. With `--url`, `xtask/publish.mjs` adds a sitemap and the pictures for previews.
 //!
-//! The address of each file of the program has the version in it: a part fits only its own first file. `www/element/program/version.js`
+//! The address of each file of the program has the version in it: a part fits only its own main bundle. `www/element/program/version.js`
 //! notices that the site was updated.
 
 use std::env;
@@ -206,7 +206,7 @@ fn prerender(tools: &Toolbox, compiled: Option<&str>, catalogs: &Path) -> Result
     )
 }
 
-/// Splits the page's program into the first file and the parts.
+/// Splits the page's program into the main bundle and the parts.
 fn split(tools: &Toolbox) -> Result<()> {
     // The names of the chunks change.
     let _ = fs::remove_dir_all(parts());

@@ -31,7 +31,7 @@ impl Toolbox {
         Toolbox { path, variables: self.variables.clone() }
     }
 
-    /// The first file of a program.
+    /// The main bundle of a program.
     pub fn find(&self, program: &str) -> Option<PathBuf> {
         System::current().files_of(program, &self.path).next()
     }

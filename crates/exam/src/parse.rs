@@ -100,7 +100,7 @@ impl FromStr for NamedLogs {
         }
         let body = table::body(&lines::one_log_each(lines))?;
         let mut sheet = Sheet::read(&body)?;
-        let mut first = sheet.rulers.first().map_or(1, |ruler| ruler[0].value());
+        let mut first = sheet.index_rows.first().map_or(1, |index_row| index_row[0].value());
         let mut named = cluster(&sheet, terms::terms(&sheet.rows, &mut first, is_link)?)?;
         remarks.append(&mut sheet.remarks);
         if sheet.rows.iter().any(|row| token::has(row.tokens, token::Kind::Leader)) {

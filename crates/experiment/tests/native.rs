@@ -4,8 +4,8 @@
 mod causes;
 mod evidence;
 mod experiment;
-mod law;
 mod operations;
+mod properties;
 mod questions;
 mod recovery;
 mod reference;

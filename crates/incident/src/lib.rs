@@ -25,7 +25,7 @@
 //!
 //! # Invariants
 //!
-//! - A claim needs lines that prove it; a missing line proves nothing (`tests/law.rs`). Logs are sampled, cut and
+//! - A claim needs lines that prove it; a missing line proves nothing (`tests/properties.rs`). Logs are sampled, cut and
 //!   incomplete, and a wrong cause sends an engineer the wrong way.
 //! - Logs with only warnings show neither the end of an outage nor who has written them (`read/level.rs`).
 //! - A cause is about the cluster's own servers or data, and new at the trouble (`tests/noise.rs`). No advice destroys data on

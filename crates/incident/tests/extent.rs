@@ -2,7 +2,7 @@
 
 use incident::{InsightKind, Naming};
 
-use crate::law::without_info;
+use crate::properties::without_info;
 use crate::recordings::{LogFiles, logs, pasted, read};
 
 #[test]

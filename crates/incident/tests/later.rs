@@ -148,7 +148,7 @@ fn sweep_nothing_later_erases_an_outage_of_any_recording_or_of_any_of_its_logs()
 }
 
 #[test]
-fn the_law_notices_an_erased_outage_and_a_false_all_clear() {
+fn the_oracle_notices_an_erased_outage_and_a_false_all_clear() {
     let right = read(&files_in("excerpts/outage-still-going")).unwrap();
     let lies: [fn(&mut Insight); 2] =
         [|it| it.kind = InsightKind::Planned, |it| it.headline = "no trouble".to_owned()];

@@ -149,7 +149,7 @@ fn a_vault_that_fails_to_join_is_in_trouble_until_it_is_unsealed() {
 }
 
 #[test]
-fn the_law_finds_each_error_that_is_taken_for_one_of_raft() {
+fn the_oracle_finds_each_error_that_is_taken_for_one_of_raft() {
     let files = files_in("logs/nomad-healthy");
     for error in [
         "no space left on device",

@@ -184,7 +184,7 @@ fn agrees_with_counting(text: &str, members: &[String]) -> bool {
         && places.all(|place| is_needed(place) == is_said(place))
 }
 
-fn hold_the_law(seeds: u64) {
+fn check_placements(seeds: u64) {
     for seed in 0..seeds {
         let mut dice = Dice::new(seed);
         let mut below = |count: usize| dice.below(count as u64) as usize;
@@ -210,23 +210,23 @@ fn hold_the_law(seeds: u64) {
 
 #[test]
 fn what_may_fail_agrees_with_counting_for_a_few_plans() {
-    hold_the_law(2);
+    check_placements(2);
 }
 
 #[test]
 #[ignore = "slow"]
 fn what_may_fail_agrees_with_counting_whatever_the_pings_and_the_order() {
-    hold_the_law(20);
+    check_placements(20);
 }
 
 #[test]
 #[ignore = "slow"]
 fn sweep_what_may_fail_agrees_with_counting_for_a_hundred_placements() {
-    hold_the_law(100);
+    check_placements(100);
 }
 
 #[test]
-fn the_law_notices_the_answer_for_another_placement() {
+fn the_oracle_notices_the_answer_for_another_placement() {
     for (meant, taken) in [
         ("dc1,dc1,dc2,dc2,dc2", "dc1,dc1,dc1,dc1,dc2"),
         ("us-east-1a,us-east-1a,us-east-1b", "us-east-1,us-east-1,us-east-1"),

@@ -22,7 +22,7 @@
 //!
 //! * The page, the terminal and screen readers use the same sentences, so that each fact is worded once.
 //! * A sentence of [`why_not()`] has a [`Prediction`] for what it says about the future, because a false reason is worse
-//!   than none. `crates/experiment/tests/law.rs` continues the run and tries to refute it.
+//!   than none. `crates/experiment/tests/properties.rs` continues the run and tries to refute it.
 //! * A line fails if the server refuses its request, except after `try` or `expect refused`, because a scenario must not
 //!   continue on a wrong assumption.
 //! * No input can cause a panic, a hang, or memory use beyond the limits of [`Scenario`] and [`Director`], because scenarios

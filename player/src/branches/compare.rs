@@ -14,7 +14,7 @@ pub struct BranchComparison {
     pub found: Comparison,
     /// A second cursor: the other branch at the current time, or at its end.
     pub second: Experiment,
-    /// A function pointer, so that the code for comparing stays out of the page's first file.
+    /// A function pointer, so that the code for comparing stays out of the page's main bundle.
     sync: fn(&mut Player),
 }
 

@@ -4,7 +4,7 @@
 
 mod checks;
 mod comparison;
-mod letter;
+mod received;
 mod sentence;
 mod verdict;
 
@@ -14,7 +14,7 @@ use sim::{Action, Endpoint, Event, EventKind, MessageAction, MessageId, Moment, 
 
 use super::variables::Change;
 pub use comparison::{Check, Comparison, Held, Pair, Side};
-pub use letter::Letter;
+pub use received::ReceivedMessage;
 pub use verdict::Verdict;
 
 /// What a server has done in one step, and why.
@@ -25,7 +25,7 @@ pub struct Decision {
     /// The server that has decided.
     pub server: ServerId,
     /// The message that has caused it. A timer, the disk and an action bring none.
-    pub letter: Option<Letter>,
+    pub received: Option<ReceivedMessage>,
     /// The rules that it has followed, in order. There is at least one.
     pub rulings: Vec<Ruling>,
     /// Its variables that have changed.
@@ -62,13 +62,13 @@ impl Decision {
         let is_resumed = happened
             .iter()
             .any(|event| event.kind == EventKind::Acted(Action::Server(server, ServerAction::Resume)));
-        let letter = happened.iter().filter(|_| !is_resumed).find_map(|event| match &event.kind {
+        let received = happened.iter().filter(|_| !is_resumed).find_map(|event| match &event.kind {
             EventKind::Arrived { packet, .. } if packet.to() == Endpoint::Server(server) => {
-                Some(Letter::new(packet, old))
+                Some(ReceivedMessage::new(packet, old))
             }
             _ => None,
         });
-        let step = checks::Step { before: old, after: new, letter: letter.as_ref(), is_resumed };
+        let step = checks::Step { before: old, after: new, received: received.as_ref(), is_resumed };
         let rulings =
             (0..reasons.len()).map(|place| step.ruling(reasons[place], &reasons[..place])).collect();
         let staleness = (0..happened.len()).find_map(|place| scenario::Staleness::of(happened, place, after));
@@ -76,7 +76,7 @@ impl Decision {
             staleness,
             moment: Moment::of(after),
             server,
-            letter,
+            received,
             rulings,
             changes: Change::all(old, new),
         })
@@ -130,7 +130,7 @@ impl Decision {
 
     /// The server whose message it has read.
     pub fn sender(&self) -> Option<ServerId> {
-        Some(self.letter.as_ref()?.message()?.from)
+        Some(self.received.as_ref()?.message()?.from)
     }
 
     /// All that its rules compare.

@@ -1,4 +1,4 @@
-//! Runs for the laws: the taps of free play, and among them every rarer action, option and flaw.
+//! Runs for the property tests: the taps of free play, and among them every rarer action, option and flaw.
 
 use experiment::{Experiment, Fate, Receipt};
 use raft::{Change, Dice, Duration, Flaw, ServerId, ServerSet, Time};

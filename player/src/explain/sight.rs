@@ -9,7 +9,7 @@ use raft::{LogIndex, Message, Reason, ServerId, Term, Time};
 use sim::{Host, Moment};
 
 use super::belief::{Belief, Grounds};
-use super::decision::{Comparison, Decision, Letter, Side};
+use super::decision::{Comparison, Decision, ReceivedMessage, Side};
 use super::knowledge::{Knowledge, Peer};
 use super::variables::{Change, EntryId};
 use crate::Player;
@@ -87,7 +87,7 @@ impl Sight {
                 changes: Vec::new(),
             };
         };
-        let message = decision.letter.as_ref().and_then(|letter| letter.message());
+        let message = decision.received.as_ref().and_then(|received| received.message());
         // It has just heard the sender, if only in another term.
         if let Some(message) = message.filter(|message| knowledge.peer(message.from).is_none()) {
             let Heard { term, role, .. } = Heard::of(message, Time::ZERO);
@@ -102,7 +102,7 @@ impl Sight {
             spoken: spoken(decision),
             count: decision.main().checks.iter().find_map(|check| count(&check.comparison, host)),
             message: message.cloned(),
-            quoted: decision.letter.as_ref().map_or_else(Vec::new, Letter::quoted),
+            quoted: decision.received.as_ref().map_or_else(Vec::new, ReceivedMessage::quoted),
             cells: cells(decision),
             changes: decision.changes.clone(),
         }

@@ -370,7 +370,7 @@ mod tests {
         }
     }
 
-    /// The law of the headline, with a planted mistake: a leader is always said to have its majority.
+    /// The property test of the headline, with a planted mistake: a leader is always said to have its majority.
     #[test]
     fn each_situation_under_random_faults_is_true_and_a_false_comfort_is_noticed() {
         let (mut kinds, mut noticed) = (Vec::new(), 0);
@@ -404,7 +404,7 @@ mod tests {
                 kinds.extend((!kinds.contains(&kind)).then_some(kind));
             }
         }
-        // No server is paused, and no link is cut one way: the narrator's law has those.
+        // No server is paused, and no link is cut one way: the narrator's property test has those.
         assert!(0 < noticed && kinds.len() == 7, "{noticed} {kinds:?}");
     }
 }

@@ -28,7 +28,7 @@ pub(crate) enum Motion {
     Seeking,
     /// A statement runs.
     Running(Box<Running>),
-    /// The visitor's actions are repeated without the flaws. It brings the code that continues it, so that the first file has none.
+    /// The visitor's actions are repeated without the flaws. It brings the code that continues it, so that the main bundle has none.
     Repeating(Repetition, fn(&mut Player, Repetition)),
 }
 

@@ -1,6 +1,6 @@
 //! Whatever the visitor does, no receipt has a false fate, and no thing to try gets a false tick.
 
-mod witness;
+mod oracle;
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use raft::{Dice, Flaw};
 use sim::{Action, Setting, Setup};
 
 use crate::explain::random_runs::{free_play, pause, rare_actions, tap};
-use witness::Witness;
+use oracle::Oracle;
 
 const FATES: [Fate; 8] = [
     Fate::Waiting,
@@ -22,7 +22,7 @@ const FATES: [Fate; 8] = [
     Fate::Stale,
 ];
 
-/// The planted mistakes are the fates that a receipt doesn't have: the witness has to reject each of them somewhere.
+/// The planted mistakes are the fates that a receipt doesn't have: the oracle has to reject each of them somewhere.
 fn check_runs(seeds: std::ops::Range<u64>) {
     let mut never_rejected = FATES.to_vec();
     // The first case of each kind.
@@ -30,8 +30,8 @@ fn check_runs(seeds: std::ops::Range<u64>) {
     for seed in seeds {
         let mut player = free_play(&Setup { seed, ..Setup::default() });
         let mut dice = Dice::new(seed);
-        let mut witness = Witness::default();
-        assert!(Feat::ALL.iter().all(|feat| !witness.has_seen(*feat, &player.run)));
+        let mut oracle = Oracle::default();
+        assert!(Feat::ALL.iter().all(|feat| !oracle.has_seen(*feat, &player.run)));
         match seed % 12 {
             0 => player.act(Action::Set(Setting::Flaw(Flaw::CommitWithoutQuorum, true))),
             2 => player.act(Action::Set(Setting::Flaw(Flaw::ReadWithoutQuorum, true))),
@@ -46,8 +46,8 @@ fn check_runs(seeds: std::ops::Range<u64>) {
                 tap(&mut player, &mut dice);
             }
             player.run.run_until(player.world().now() + pause(&mut dice), 100_000);
-            witness.follow(&player.run);
-            let truth = witness.truth(&player.run);
+            oracle.follow(&player.run);
+            let truth = oracle.truth(&player.run);
             for receipt in player.receipts() {
                 if !truth.has_fate(receipt, receipt.fate) {
                     wrong
@@ -57,7 +57,7 @@ fn check_runs(seeds: std::ops::Range<u64>) {
                 never_rejected.retain(|fate| truth.has_fate(receipt, *fate));
             }
             for feat in
-                player.run.chronicle().feats().iter().filter(|feat| !witness.has_seen(*feat, &player.run))
+                player.run.chronicle().feats().iter().filter(|feat| !oracle.has_seen(*feat, &player.run))
             {
                 wrong.entry(feat.name().to_owned()).or_insert(format!("seed {seed}, turn {turn}"));
             }

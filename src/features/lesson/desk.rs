@@ -14,7 +14,7 @@ const MAX_COLUMNS: u64 = 4;
 
 /// What a message says.
 #[derive(Default, PartialEq, Eq, Debug)]
-struct Letter {
+struct ShownMessage {
     words: String,
     /// What stands under the reader's entries.
     cells: Vec<Quote>,
@@ -51,14 +51,15 @@ fn foresee(world: &World, you: &Host) -> (Vec<Decision>, World) {
     (decisions, later)
 }
 
-fn letter(player: &Player, you: &Host) -> Letter {
+fn shown_message(player: &Player, you: &Host) -> ShownMessage {
     let names = player.names();
     let (decisions, later) = foresee(player.world(), you);
-    let Some((decision, message)) = decisions.first().and_then(|first| Some((first, first.letter.as_ref()?)))
+    let Some((decision, message)) =
+        decisions.first().and_then(|first| Some((first, first.received.as_ref()?)))
     else {
-        return Letter::default();
+        return ShownMessage::default();
     };
-    let only = |words| Letter { words, ..Letter::default() };
+    let only = |words| ShownMessage { words, ..ShownMessage::default() };
     let words = message.words(names);
     match &message.packet {
         Packet::Raft(Message { from, term, body: Body::AppendEntries(request), .. })
@@ -82,13 +83,13 @@ fn letter(player: &Player, you: &Host) -> Letter {
                 };
                 cells.extend(request.entries.iter().map(new));
             }
-            Letter { words: tr!("{from}: “{words}”"), cells, compared }
+            ShownMessage { words: tr!("{from}: “{words}”"), cells, compared }
         }
         &Packet::Request { client, .. } => {
             let who = names.client(client).unwrap_or_else(|| tr!("Client {}", client.0));
             only(tr!("{who} asks: “{}”", words))
         }
-        Packet::Answer { .. } => Letter::default(),
+        Packet::Answer { .. } => ShownMessage::default(),
     }
 }
 
@@ -127,17 +128,17 @@ fn confirmed(decision: &Decision) -> Option<LogIndex> {
 }
 
 /// The copies of each entry that a leader knows of, once it has read the replies that wait.
-fn confirmations(decisions: &[Decision], leader: &Host, names: Names<'_>) -> Letter {
+fn confirmations(decisions: &[Decision], leader: &Host, names: Names<'_>) -> ShownMessage {
     let last = decisions.iter().filter_map(confirmed).max();
     let mut furthest = decisions.iter().filter(|decision| confirmed(decision) == last);
     let from = text::servers(furthest.clone().filter_map(Decision::sender).collect());
     let words =
-        furthest.find_map(|decision| Some(decision.letter.as_ref()?.words(names))).unwrap_or_default();
+        furthest.find_map(|decision| Some(decision.received.as_ref()?.words(names))).unwrap_or_default();
     let copies = |index| {
         let count = Comparison::copies(leader, LogIndex(index)).counted().len();
         Quote { index, term: None, words: tr!("{} of {}", count, leader.membership().all().len()) }
     };
-    Letter {
+    ShownMessage {
         words: tr!("{from}: “{words}”"),
         cells: (1..=leader.log().last_index().0).map(copies).collect(),
         compared: None,
@@ -157,7 +158,7 @@ fn own_state(you: &Host) -> String {
 /// The reader's state and the message, for screen readers and for a lesson as text.
 pub(crate) fn in_words(player: &Player) -> Option<String> {
     let you = deciding(player)?;
-    let Letter { words, cells, .. } = letter(player, you);
+    let ShownMessage { words, cells, .. } = shown_message(player, you);
     let quoted = |Quote { index, term, words }: &Quote| match term {
         Some(term) => tr!("entry {index}, term {term}, {}", words),
         None => tr!("{}: {}", tr!("entry {index}"), words),
@@ -174,7 +175,7 @@ pub(crate) fn desk(player: &Player) -> Option<Html> {
         return without_log(player);
     }
     let (you, names) = (deciding(player)?, player.names());
-    let Letter { words, cells, compared } = letter(player, you);
+    let ShownMessage { words, cells, compared } = shown_message(player, you);
     let last = cells.iter().map(|quote| quote.index).fold(you.log().last_index().0.max(2), u64::max);
     let indexes = || last.saturating_sub(MAX_COLUMNS) + 1..=last;
     let commit = you.server().map_or(LogIndex::ZERO, |server| server.state().commit_index());
@@ -224,7 +225,7 @@ pub(crate) fn desk(player: &Player) -> Option<Html> {
 /// Only the term, the vote and the message. It stays between the decisions, because no logs take its place.
 fn without_log(player: &Player) -> Option<Html> {
     let you = player.world().host(player.you()?)?;
-    let words = deciding(player).map(|you| letter(player, you).words);
+    let words = deciding(player).map(|you| shown_message(player, you).words);
     Some(html! {
         <div class={classes!("board", words.is_none().then_some("idle"))}><div class="desk brief">
             <p>{ own_state(you) }</p>

@@ -85,7 +85,7 @@ pub(crate) fn mentions(player: &Player, words: &[&str]) -> bool {
 }
 
 /// Covers the main button for a moment whenever there is something new to read, so that a quick second tap skips nothing.
-/// The first step of a visit has none, because the program takes over from the first picture at any moment.
+/// The first step of a visit has none, because the program takes over from the prerendered picture at any moment.
 pub(crate) fn shield(cx: &FeatureContext<super::State>) -> Option<Html> {
     let player = cx.player;
     let is_decided = player.quiz().is_some_and(|quiz| quiz.stage == player::QuizStage::Decided);

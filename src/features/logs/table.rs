@@ -423,7 +423,7 @@ fn wanted(logs: &[MarkedLog<'_>], framed: &[u64], reach: Option<u64>, cx: &Featu
         let has_label = |index: &u64| last < start + 5 || letters(*index) > 0 && !cx.player.has_guests();
         let all = chosen.into_iter().chain(framed.iter().copied()).chain(newest(MAX_UNFOLDED)).chain(empty);
         let (single, narrow) = all.partition(has_label);
-        // A first picture can't know the room, and must not change when the program does. Values need some of it.
+        // A prerendered picture can't know the room, and must not change when the program does. Values need some of it.
         let has_values = logs.iter().any(|log| !machine(log.host, cx.player.names()).is_empty());
         let usual = MAX_UNFOLDED - if has_values { 2 } else { 0 };
         let room = if cx.state.room < HALF_A_PHONE { HALF_A_PHONE } else { usual };

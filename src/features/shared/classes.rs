@@ -16,6 +16,6 @@ pub(crate) fn committed_class(committed: Option<bool>) -> &'static str {
     match committed {
         Some(true) => "done",
         Some(false) => "open",
-        None => "veiled",
+        None => "masked",
     }
 }

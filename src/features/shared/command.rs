@@ -27,7 +27,7 @@ pub(crate) trait CommandHandler<S> {
         Vec::new()
     }
 
-    /// Another feature's command to run instead of this one, if any. Only called for features in the first file.
+    /// Another feature's command to run instead of this one, if any. Only called for features in the main bundle.
     fn redirect(&self, cx: &FeatureContext<S>) -> Option<Command> {
         None
     }

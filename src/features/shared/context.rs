@@ -35,7 +35,7 @@ pub(crate) trait FeatureState {
     fn of(page: &Page) -> &Self;
 }
 
-/// A view of one feature that another one embeds without importing it. Only parts do, so the first file has none of these.
+/// A view of one feature that another one embeds without importing it. Only parts do, so the main bundle has none of these.
 #[derive(Clone, Copy)]
 pub(crate) enum Slot {
     Catch,

@@ -87,7 +87,7 @@ impl Pane {
         }
     }
 
-    /// The part that draws this pane, unless that is the first file.
+    /// The part that draws this pane, unless that is the main bundle.
     pub(crate) fn need(self) -> Option<Need> {
         if let PaneSource::Lazy(feature) = self.source { Some(feature.need()) } else { None }
     }

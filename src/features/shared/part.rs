@@ -1,4 +1,4 @@
-//! The boundary between the first file and a [part](crate::features::parts).
+//! The boundary between the main bundle and a [part](crate::features::parts).
 
 use std::any::Any;
 use std::rc::Rc;
@@ -12,7 +12,7 @@ use super::need::Need;
 use super::screen::Screen;
 use crate::features::{Command, LazyFeature};
 
-/// A large value in a command, cloned and compared by pointer. So the first file needs no code of the value's part.
+/// A large value in a command, cloned and compared by pointer. So the main bundle needs no code of the value's part.
 #[derive(Debug)]
 pub struct SharedValue<T>(pub Rc<T>);
 

@@ -1,7 +1,7 @@
 //! The kinds of screens whose views are in parts of their own, so that a visit downloads only those that it shows.
 //!
-//! Their commands and their state are in the first file, so a run never depends on what has arrived. `src/layout/screens.rs`
-//! says what each part draws, and `www/element/views.js` requests those of the first screen beside the first file.
+//! Their commands and their state are in the main bundle, so a run never depends on what has arrived. `src/layout/screens.rs`
+//! says what each part draws, and `www/element/views.js` requests those of the first screen beside the main bundle.
 
 use std::cell::Cell;
 

@@ -49,7 +49,7 @@ commands! {
         Pick(ServerId);
         /// The picture has this width and height, in pixels.
         Resize(u32, u32) = IDLE;
-        /// The first picture was drawn for this size. The cluster keeps that shape until its size changes, so that it doesn't jump.
+        /// The prerendered picture was drawn for this size. The cluster keeps that shape until its size changes, so that it doesn't jump.
         KeepShape(u32, u32) = IDLE;
         /// The inspector covers so many pixels at the left of the picture.
         Cover(u32) = IDLE;
@@ -141,13 +141,13 @@ impl CommandHandler<State> for Command {
             Command::Choose => state.tool = Some(Tool::Partition(ServerSet::EMPTY)),
             Command::Cut => state.tool = Some(Tool::Cut(None)),
             Command::Resize(width, height) => {
-                // A tap on the first picture may have opened the drawer before the first measurement.
+                // A tap on the prerendered picture may have opened the drawer before the first measurement.
                 let fits = state.size.is_some_and(|kept| kept.0 <= width && kept.1 <= height);
                 // Enlarged to twice its size, a shape would have huge words and no room for them.
                 let is_close = state.size.is_some_and(|kept| width < 2 * kept.0 || height < 2 * kept.1);
                 state.measured = Some((width, height));
                 state.glides = false;
-                // Such a tap may also have led to another screen, which has nothing of the first picture.
+                // Such a tap may also have led to another screen, which has nothing of the prerendered picture.
                 let is_same_screen = state.prerendered.take() == Some((player.scene, player.is_presenting));
                 if !(is_same_screen && fits && is_close) {
                     state.size = state.measured;

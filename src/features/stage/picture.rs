@@ -331,21 +331,21 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
                 { memo(above, (background.clone(), on.clone())) }
             </svg>
             if is_main {
-                <Ruler on={on.clone()} is_cover=false /> }
-            if is_main && background.has_inspector { <Ruler on={on.clone()} is_cover=true /> }
+                <SizeProbe on={on.clone()} is_cover=false /> }
+            if is_main && background.has_inspector { <SizeProbe on={on.clone()} is_cover=true /> }
         </div>
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct RulerProps {
+struct SizeProbeProps {
     on: Callback<Command>,
     is_cover: bool,
 }
 
 /// Reports the size of the picture, or how much of it the style sheet lets the inspector cover.
 #[component]
-fn Ruler(props: &RulerProps) -> Html {
+fn SizeProbe(props: &SizeProbeProps) -> Html {
     let node = use_node_ref();
     let on = props.on.clone();
     let is_cover = props.is_cover;
@@ -355,7 +355,7 @@ fn Ruler(props: &RulerProps) -> Html {
             if is_cover { super::Command::Cover(width - 1) } else { super::Command::Resize(width, height) };
         on.emit(command.into());
     });
-    html! { <div class={if is_cover { "cover-ruler" } else { "ruler" }} ref={node} /> }
+    html! { <div class={if is_cover { "cover-probe" } else { "size-probe" }} ref={node} /> }
 }
 
 /// The element with the links. They are drawn below the servers, but read after them.

@@ -1,4 +1,4 @@
-//! The reader breaks a rule or decides as a server: detours, replays, and the laws of the path's lessons.
+//! The reader breaks a rule or decides as a server: detours, replays, and the property tests of the path's lessons.
 
 mod fair_tasks;
 

@@ -9,7 +9,7 @@ use crate::features::prelude::*;
 use crate::features::shared::options::Options;
 use crate::features::{ARRIVED, Page, all, console, help, lesson, look, plan, server, time};
 
-/// A page that has only its first file and the views.
+/// A page that has only its main bundle and the views.
 fn first_file(query: &str) -> Page {
     ARRIVED.with(|arrived| arrived.iter().for_each(|part| part.set(None)));
     Page::new(&Options::parse(query).0, 1, Vec::new())
@@ -57,7 +57,7 @@ fn no_lesson_needs_a_part_for_its_first_step() {
     }
 }
 
-/// A page that has only its first file and these views.
+/// A page that has only its main bundle and these views.
 fn with_views(own: Views, query: &str) -> Page {
     for views in [Views::Lesson, Views::Playing, Views::Details] {
         views.set_arrived(views == own);

@@ -23,7 +23,7 @@ function behaveAsWindow() {
 /** A page of the site that allows a test's scripts. */
 export const withoutPolicy = (html) => html.replace(/<meta[^>]*Content-Security-Policy[^>]*>/, "");
 
-/** As much of what `start` in visit.mjs returns as the ruler needs. */
+/** As much of what `start` in visit.mjs returns as the layout check needs. */
 export async function framedSite(browser) {
   const server = await serveDist();
 

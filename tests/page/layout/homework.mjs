@@ -59,7 +59,7 @@ export async function* homework({ browser, site }, screen, names) {
     yield* withPage(page, tour(visit, "steps", name, false));
     await hasPoints("state");
     yield* withPage(page, tour(visit, "again", `${name} with its points`));
-    await page.evaluate(() => window.ruler.press(".forward button"));
+    await page.evaluate(() => window.layoutCheck.press(".forward button"));
   }
   await page.getByText("all lessons are done").waitFor();
   await hasPoints("score");
@@ -72,7 +72,7 @@ function installPlatform() {
   window.API = { LMSInitialize() {}, LMSGetValue: () => "", LMSSetValue() {}, LMSCommit: () => "true", LMSFinish() {} };
 }
 
-/** In each frame: the ruler runs inside the package's frame, so that frame needs the clock that only a window gets. */
+/** In each frame: the layout check runs inside the package's frame, so that frame needs the clock that only a window gets. */
 const installClockInFrame = `() => {
   const { parent } = window;
   window.parent = window;

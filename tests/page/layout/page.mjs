@@ -26,7 +26,7 @@ export function pageOf(playground) {
     // The picture may still be drawn for a size that it had between two steps.
     const views = () => all(".picture > svg").map((svg) => svg.getAttribute("viewBox"));
     const sizes = () =>
-      String([all(".app, .picture, .cover-ruler, .logs, .panel").map((box) => [box.clientWidth, box.clientHeight]), views()]);
+      String([all(".app, .picture, .cover-probe, .logs, .panel").map((box) => [box.clientWidth, box.clientHeight]), views()]);
     for (let frames = 0; fittedTo !== sizes(); frames += 1) {
       if (frames === 20) throw new Error("the layout does not come to rest");
       fittedTo = sizes();

@@ -1,6 +1,6 @@
 // The screens that are measured, and the visits on each. A visit yields the `page` at each stop, with its `label` and `faults`.
 import assert from "node:assert/strict";
-import { installRuler } from "../layout.mjs";
+import { installLayoutCheck } from "../layout.mjs";
 import { drawn, ready, shows } from "../visit.mjs";
 import { missingMarks } from "./subjects.mjs";
 
@@ -36,13 +36,13 @@ export const SCREENS = [
   screen("presented", 1920, 1080, { letters: 18, presents: true }),
 ];
 
-/** Waits until the playground of a page or a frame is drawn, and installs the ruler there. */
+/** Waits until the playground of a page or a frame is drawn, and installs the layout check there. */
 export async function prepare(page, screen) {
   await ready(page);
   await shows(page, () => true);
   await page.evaluate(() => document.fonts.ready.then(() => {}));
   await drawn(page);
-  await page.evaluate(installRuler, screen);
+  await page.evaluate(installLayoutCheck, screen);
 }
 
 /** Opens a playground with these options, which a build without prerendered pages understands too. `site` is from `start`. */
@@ -55,7 +55,7 @@ export async function enter(site, screen, options, scripts = []) {
   const visit = await (isEmbedded ? site.openPage(body, how) : site.open(`${folder}?${new URLSearchParams(options)}`, how));
   const { page } = visit;
   await prepare(page, screen);
-  if (screen.hasDrawer) await page.evaluate(() => window.ruler.press("[data-control=all-tools]"));
+  if (screen.hasDrawer) await page.evaluate(() => window.layoutCheck.press("[data-control=all-tools]"));
   return visit;
 }
 
@@ -63,7 +63,7 @@ export async function enter(site, screen, options, scripts = []) {
 export async function* tour({ page, errors }, name, ...how) {
   await page.evaluate(
     ([name, how]) => {
-      window.tour = window.ruler.tours[name](...how);
+      window.tour = window.layoutCheck.tours[name](...how);
     },
     [name, how],
   );
@@ -79,8 +79,8 @@ export async function* lessons(site, screen, names, isThorough) {
   if (!names.length) return;
   const visit = await enter(site, screen, { scenario: "basics-1-crash" });
   if (screen.presents) {
-    for (const name of names.filter(isThorough)) await visit.page.evaluate((name) => window.ruler.tours.rehearse(name), name);
-    await visit.page.evaluate(() => window.ruler.key("P"));
+    for (const name of names.filter(isThorough)) await visit.page.evaluate((name) => window.layoutCheck.tours.rehearse(name), name);
+    await visit.page.evaluate(() => window.layoutCheck.key("P"));
   }
   for (const name of names) {
     for await (const stop of tour(visit, "lesson", name, isThorough(name) && !screen.presents)) {
@@ -94,11 +94,12 @@ export async function* lessons(site, screen, names, isThorough) {
 /** Free play; and Details, there and in a lesson. */
 export async function* freePlay(site, screen) {
   const visit = await enter(site, screen, { seed: 1 });
-  if (screen.presents) await visit.page.evaluate(() => window.ruler.tours.remember("free play").then(() => window.ruler.key("P")));
+  if (screen.presents)
+    await visit.page.evaluate(() => window.layoutCheck.tours.remember("free play").then(() => window.layoutCheck.key("P")));
   yield* tour(visit, "freePlay", !screen.presents);
   if (screen.hasDetails) {
     yield* tour(visit, "details", "free play");
-    await visit.page.evaluate(() => window.ruler.open("log-figure-8"));
+    await visit.page.evaluate(() => window.layoutCheck.open("log-figure-8"));
     yield* tour(visit, "details", "log-figure-8");
   }
   await visit.close();

@@ -4,7 +4,7 @@
 /** @type {Record<string, URL>} The wasm files, the glue code, the style sheets and the translations, by their names. */
 export const ADDRESSES = {};
 
-/** @type {string[]} The wasm files for the sandbox of Write Raft: the first file, and then those of its part. */
+/** @type {string[]} The wasm files for the sandbox of Write Raft: the main bundle, and then those of its part. */
 export const SANDBOX = [];
 
 /** @type {string} The folder of this version, if there is one. */

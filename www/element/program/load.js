@@ -82,7 +82,7 @@ const fetchLesson = (address) => takePreloaded(address) ?? (isPrinting() ? fetch
 const fetchPart = (name) => takePreloaded(ADDRESSES[name]) ?? fetchFile(name);
 
 /**
- * Loads the first file of the program, which downloads its other parts when it needs them.
+ * Loads the main bundle of the program, which downloads its other parts when it needs them.
  *
  * @param {number} attempt the number of panics and failed downloads so far
  * @param {string} [language] its tag; each has an instance of its own

@@ -1,4 +1,4 @@
-// Downloads the parts of the program (src/features/parts.rs) and links them to the first file. `cargo xtask dist` puts this
+// Downloads the parts of the program (src/features/parts.rs) and links them to the main bundle. `cargo xtask dist` puts this
 // into playground.js, so each instance of the program has its own.
 
 /**
@@ -36,7 +36,7 @@ const downloads = {
 };
 
 /**
- * Starts the first file, once for all scripts on the page.
+ * Starts the main bundle, once for all scripts on the page.
  *
  * @param {{ default: Function, set_downloads: Function }} program what wasm-bindgen exports
  * @param {Promise<Response>} first

@@ -1,5 +1,5 @@
 // The entry of Write Raft: the view that the element shows instead of a playground if it has the setting `write` (docs/write.md).
-// It is JavaScript, and not Rust, because it handles JavaScript, and because none of it may add to the first file.
+// It is JavaScript, and not Rust, because it handles JavaScript, and because none of it may add to the main bundle.
 //
 // These words are used throughout www/write:
 //
@@ -13,7 +13,7 @@
 // When the learner's code runs:
 //
 // 1. sandbox/sandbox.js starts a worker in a sandboxed frame. Its script (sandbox/script.js) has the judge and the learner's file.
-//    The worker runs the page's own first file with the part `sandbox`, so the simulation is downloaded only once.
+//    The worker runs the page's own main bundle with the part `sandbox`, so the simulation is downloaded only once.
 // 2. judge/judge.js chooses the runs. judge/server.js makes five servers of the file, and crates/guests simulates and checks them.
 //    In a whole-file task, sandbox/suite.js runs the tests of tasks/stages.js, and sandbox/pool.js uses all cores for the random runs.
 // 3. view/explain.js words the failure. It recognizes a typical mistake (tasks/exercises.js) by the call that went wrong.

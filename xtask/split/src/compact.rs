@@ -1,4 +1,4 @@
-//! Makes the first file smaller without changing what it does.
+//! Makes the main bundle smaller without changing what it does.
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;

@@ -1,4 +1,4 @@
-//! Shortens the names of the first file's imports. wasm-bindgen puts a hash into each, which doesn't compress, and a visitor
+//! Shortens the names of the main bundle's imports. wasm-bindgen puts a hash into each, which doesn't compress, and a visitor
 //! downloads it twice: in the wasm and in the glue code.
 
 use std::collections::BTreeMap;

@@ -1,7 +1,7 @@
 //! Makes the files of the page's program, for `cargo xtask dist`.
 //!
-//! * `split parts FILE DIRECTORY` splits it into the first file and the parts.
-//! * `split finish FILE GLUE LISTING` compacts the first file and its glue code after wasm-bindgen, and lists its functions
+//! * `split parts FILE DIRECTORY` splits it into the main bundle and the parts.
+//! * `split finish FILE GLUE LISTING` compacts the main bundle and its glue code after wasm-bindgen, and lists its functions
 //!   for a test.
 //!
 //! Both rewrite each function so that it compresses better (`function`, `layout`). docs/size.md says why, and how that is tested.

@@ -196,7 +196,7 @@ pub static PARTS: [Part; 28] = [
     Part {
         group: Group::Full,
         name: "lessons",
-        about: "every lesson on every screen, from its first picture, and in the pseudo-language",
+        about: "every lesson on every screen, from its prerendered picture, and in the pseudo-language",
         needs: FOR_SHIPPED,
         run: |runner| runner.run_shipped(suites::LESSONS),
     },

@@ -19,7 +19,7 @@ pub(super) struct Sheet<'a> {
     pub(super) rows: Vec<Row<'a>>,
     /// The size of the cluster, and its line.
     pub(super) size: Option<(usize, usize)>,
-    pub(super) rulers: Vec<Line<'a>>,
+    pub(super) index_rows: Vec<Line<'a>>,
     pub(super) remarks: Vec<String>,
 }
 
@@ -34,7 +34,7 @@ fn numbers<'a>(row: &Row<'a>) -> Line<'a> {
 impl<'a> Sheet<'a> {
     pub(super) fn read(body: &'a Body<'a>) -> Result<Sheet<'a>, LogsError> {
         let mut sheet =
-            Sheet { rulers: body.rulers.clone(), remarks: body.remarks.clone(), ..Sheet::default() };
+            Sheet { index_rows: body.index_rows.clone(), remarks: body.remarks.clone(), ..Sheet::default() };
         let rows: Vec<_> = body.lines.iter().map(|line| Row::read(line)).collect();
         let all: Vec<&Row<'_>> = rows.iter().flatten().collect();
         // If all lines begin like `2 - 1 1`, the dashes are no holes.
@@ -164,7 +164,7 @@ impl<'a> Sheet<'a> {
         let stands_out =
             !second.names.is_empty() || first.tokens[0].kind == Log && second.tokens[0].kind == Number;
         if first.names.is_empty() && stands_out {
-            self.rulers.push(numbers);
+            self.index_rows.push(numbers);
             self.rows.remove(0);
             return Ok(());
         }
@@ -174,7 +174,10 @@ impl<'a> Sheet<'a> {
             matches!(name.style, Style::Item | Style::Word) && name.is_plain() && !has_sibling
         };
         let line = numbers[0].line;
-        if !first.names.iter().all(may_be_label) || line == second.tokens[0].line || !self.rulers.is_empty() {
+        if !first.names.iter().all(may_be_label)
+            || line == second.tokens[0].line
+            || !self.index_rows.is_empty()
+        {
             return Ok(());
         }
         // `0 1 2` above `1 1 2`
@@ -251,30 +254,35 @@ impl<'a> Sheet<'a> {
     }
 
     fn check_indexes(&self) -> Result<(), LogsError> {
-        if let Some(ruler) = self
-            .rulers
-            .iter()
-            .find(|ruler| !is_counting(ruler) || ruler[0].value() != self.rulers[0][0].value())
-        {
-            let wrong = ruler.windows(2).find(|pair| !is_counting(pair)).map_or(ruler[0], |pair| pair[1]);
+        if let Some(index_row) = self.index_rows.iter().find(|index_row| {
+            !is_counting(index_row) || index_row[0].value() != self.index_rows[0][0].value()
+        }) {
+            let wrong =
+                index_row.windows(2).find(|pair| !is_counting(pair)).map_or(index_row[0], |pair| pair[1]);
             return Err(wrong.error(tr!(
                 "The indexes must begin alike for all logs, and go up by one: a log has no holes."
             )));
         }
         for row in self.rows.iter().filter(|row| !row.entries.is_empty()) {
-            let ruler = self.rulers.iter().rfind(|ruler| ruler[0].line <= row.entries[0].token.line);
-            if ruler.is_some_and(|ruler| ruler.len() < row.entries.len()) {
+            let index_row =
+                self.index_rows.iter().rfind(|index_row| index_row[0].line <= row.entries[0].token.line);
+            if index_row.is_some_and(|index_row| index_row.len() < row.entries.len()) {
                 return Err(misaligned(row.tokens));
             }
             // Without indexes, the other logs show where the columns are.
             let others = self.rows.iter().map(numbers).filter(|other| {
                 other.first().is_some_and(|first| first.column == row.entries[0].token.column)
             });
-            if let Some(place) = others.chain(ruler.cloned()).find_map(|ruler| skipped_column(row, &ruler)) {
+            if let Some(place) =
+                others.chain(index_row.cloned()).find_map(|index_row| skipped_column(row, &index_row))
+            {
                 let token = &row.entries[place].token;
                 return Err(match place {
                     0 => leading_blank(token),
-                    _ => hole(token, ruler.map_or(place + 1, |ruler| ruler[place].value() as usize)),
+                    _ => hole(
+                        token,
+                        index_row.map_or(place + 1, |index_row| index_row[place].value() as usize),
+                    ),
                 });
             }
         }
@@ -315,10 +323,10 @@ fn may_be_several(row: &Row<'_>, is_alone: bool) -> bool {
 }
 
 /// The first column that has only spaces, in a row whose entries are all in columns.
-fn skipped_column(row: &Row<'_>, ruler: &[Token<'_>]) -> Option<usize> {
+fn skipped_column(row: &Row<'_>, index_row: &[Token<'_>]) -> Option<usize> {
     let is_aligned = row.entries.iter().all(|entry| {
         matches!(entry.form, Form::Bare | Form::Boxed)
-            && ruler.iter().any(|index| index.column == entry.token.column)
+            && index_row.iter().any(|index| index.column == entry.token.column)
     });
     if !is_aligned || has(row.tokens, Sign('|')) || has(row.tokens, Sign(',')) {
         return None;
@@ -330,7 +338,7 @@ fn skipped_column(row: &Row<'_>, ruler: &[Token<'_>]) -> Option<usize> {
     };
     row.entries
         .iter()
-        .zip(ruler)
+        .zip(index_row)
         .position(|(entry, index)| index.column < entry.token.column && is_free(index.column))
 }
 

@@ -33,7 +33,7 @@ enum Column {
 pub(super) struct Body<'a> {
     pub(super) lines: Vec<Line<'a>>,
     /// The rows or columns with indexes.
-    pub(super) rulers: Vec<Line<'a>>,
+    pub(super) index_rows: Vec<Line<'a>>,
     pub(super) remarks: Vec<String>,
 }
 
@@ -57,7 +57,7 @@ pub(super) fn body<'a>(lines: &[Line<'a>]) -> Result<Body<'a>, LogsError> {
         if let [indexes @ .., Token { kind: Index, .. }] = &line[..]
             && is_counting(indexes)
         {
-            body.rulers.push(indexes.to_vec());
+            body.index_rows.push(indexes.to_vec());
             continue;
         }
         // In `server,e1,e2`, the servers are those below.
@@ -258,16 +258,16 @@ impl<'a> Body<'a> {
         if is_unclear {
             return Err(no_log_column(line));
         }
-        let mut ruler = Vec::new();
+        let mut index_row = Vec::new();
         for (cell, column) in cells.iter().zip(&columns) {
             match column {
-                Column::Entry => ruler.extend(cell.iter().filter(|token| token.kind == Number)),
+                Column::Entry => index_row.extend(cell.iter().filter(|token| token.kind == Number)),
                 Column::Other | Column::Server | Column::Indexes if !cell[0].is_word() => {}
                 Column::Other | Column::Server | Column::Indexes => self.remarks.push(ignored(cell)),
                 _ => {}
             }
         }
-        self.rulers.extend((!ruler.is_empty()).then_some(ruler));
+        self.index_rows.extend((!index_row.is_empty()).then_some(index_row));
         if columns[0] == Column::Term && !columns.contains(&Column::Names) {
             columns.insert(0, Column::Names);
         }
@@ -293,7 +293,7 @@ impl<'a> Body<'a> {
         below: &[Line<'a>],
     ) -> Result<(), LogsError> {
         let mut logs: Vec<Line<'a>> = names.iter().map(|name| name.to_vec()).collect();
-        let (mut ruler, mut others) = (Vec::new(), Vec::new());
+        let (mut index_row, mut others) = (Vec::new(), Vec::new());
         for (place, line) in below.iter().filter(|line| !is_rule(line)).enumerate() {
             if line[0].is_word() && !is_delimited(line) && !line[0].is("t") {
                 others.push(line.clone());
@@ -306,7 +306,7 @@ impl<'a> Body<'a> {
             let (labels, cells) = cells.split_at_checked(skipped).ok_or_else(|| misaligned(line))?;
             let (label, mut cells) = (labels.concat(), cells.to_vec());
             match column(&label) {
-                Column::Entry => ruler.extend(label.iter().filter(|token| token.kind == Number)),
+                Column::Entry => index_row.extend(label.iter().filter(|token| token.kind == Number)),
                 Column::Blank | Column::Log => {}
                 _ => return Err(misaligned(line)),
             }
@@ -340,7 +340,7 @@ impl<'a> Body<'a> {
         if logs[0].len() == names[0].len() {
             return Err(misaligned(names[0]));
         }
-        self.rulers.extend((!ruler.is_empty()).then_some(ruler));
+        self.index_rows.extend((!index_row.is_empty()).then_some(index_row));
         self.lines.extend(logs.into_iter().chain(others));
         Ok(())
     }

@@ -5,14 +5,14 @@ use sim::Host;
 
 use super::Ruling;
 use super::comparison::{Check, Comparison, Held};
-use super::letter::Letter;
+use super::received::ReceivedMessage;
 use crate::explain::variables::EntryId;
 
 /// One server around one step.
 pub(super) struct Step<'a> {
     pub(super) before: &'a Host,
     pub(super) after: &'a Host,
-    pub(super) letter: Option<&'a Letter>,
+    pub(super) received: Option<&'a ReceivedMessage>,
     /// Whether it handles at once all that has waited during a pause. The record lacks the states in between, and so their numbers.
     pub(super) is_resumed: bool,
 }
@@ -38,8 +38,8 @@ impl Step<'_> {
     }
 
     fn comparisons(&self, reason: Reason, earlier: &[Reason]) -> Option<Vec<Comparison>> {
-        let sender = || Some(self.letter?.message()?.from);
-        // Messages that came too early are taken from a buffer in the same step (thesis 10.2.2), and have no letter.
+        let sender = || Some(self.received?.message()?.from);
+        // Messages that came too early are taken from a buffer in the same step (thesis 10.2.2), and are not shown as received.
         let is_from_buffer =
             earlier.iter().chain([&reason]).filter(|reason| answers_entries(reason)).count() > 1;
         Some(match reason {
@@ -79,7 +79,7 @@ impl Step<'_> {
                 }]
             }
             Reason::SteppedBack { follower, .. } | Reason::DoubtedMismatch { follower, .. } => {
-                let (index, theirs) = self.letter?.mismatch()?;
+                let (index, theirs) = self.received?.mismatch()?;
                 vec![Comparison::Entries {
                     sender: follower,
                     index,
@@ -100,13 +100,13 @@ impl Step<'_> {
     }
 
     fn terms(&self) -> Option<Comparison> {
-        let message = self.letter?.message()?;
+        let message = self.received?.message()?;
         Some(Comparison::Terms { sender: message.from, theirs: message.term, own: self.before.term() })
     }
 
     /// RequestVote 1 and 2.
     fn for_vote(&self, is_pre_vote: bool) -> Option<Vec<Comparison>> {
-        let message = self.letter?.message()?;
+        let message = self.received?.message()?;
         let Body::RequestVote(request) = message.body else { return None };
         let sender = message.from;
         let mut all = vec![self.terms()?];
@@ -147,7 +147,7 @@ impl Step<'_> {
 
     /// AppendEntries 2. There is nothing to compare before the first entry, or inside a snapshot.
     fn previous_entries(&self) -> Option<Comparison> {
-        let message = self.letter?.message()?;
+        let message = self.received?.message()?;
         let Body::AppendEntries(request) = &message.body else { return None };
         let index = request.prev_log_index;
         let log = self.before.log();

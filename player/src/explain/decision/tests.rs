@@ -1,4 +1,4 @@
-//! The law of decisions: their numbers are those of the server and the message, and the verdict follows from them.
+//! The property test of decisions: their numbers are those of the server and the message, and the verdict follows from them.
 
 use std::collections::BTreeSet;
 
@@ -195,7 +195,7 @@ const DIVERGED: &str = "servers 3; option client-patience 1000s; elect S3; wait 
 fn told(statements: &str) -> Vec<String> {
     let run = after(&format!("{DIVERGED}; {statements}"));
     let decision = Decision::latest(&run).unwrap();
-    let mut lines = vec![decision.letter.as_ref().unwrap().words(Names(run.scenario()))];
+    let mut lines = vec![decision.received.as_ref().unwrap().words(Names(run.scenario()))];
     let numbers =
         |check: &Check| check.comparison.numbers() + if check.is_skipped { " (skipped)" } else { "" };
     lines.extend(decision.main().deciding_checks().into_iter().map(numbers));

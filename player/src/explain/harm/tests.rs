@@ -1,4 +1,4 @@
-//! Harm is marked only where the run proves it, and always there. The witness reads the events, and none of the chronicle's fates.
+//! Harm is marked only where the run proves it, and always there. The oracle reads the events, and none of the chronicle's fates.
 
 use std::collections::BTreeSet;
 
@@ -40,14 +40,14 @@ impl Call {
 }
 
 #[derive(Default)]
-struct Witness {
+struct Oracle {
     calls: Vec<Call>,
     /// The places of the calls that the cluster has ever gone on without.
     dropped: BTreeSet<usize>,
     found: BTreeSet<String>,
 }
 
-impl Witness {
+impl Oracle {
     fn note(&mut self, run: &Experiment) {
         for event in run.happened() {
             let mut calls = self.calls.iter_mut();
@@ -147,12 +147,12 @@ fn in_every_lesson_harm_is_marked_from_its_proof_on_and_never_without() {
     let mut found = BTreeSet::new();
     for lesson in lessons::LESSONS {
         let mut run = Experiment::new(Scenario::parse(lesson.text()).unwrap()).unwrap();
-        let mut witness = Witness::default();
+        let mut oracle = Oracle::default();
         run.run(raft::Time::from_micros(600_000_000), 100_000, |run| {
-            witness.check(run, lesson.name);
+            oracle.check(run, lesson.name);
             run.director().has_ended()
         });
-        found.extend(witness.found);
+        found.extend(oracle.found);
     }
     assert_eq!(Vec::from_iter(found), ["Lost", "Repeated", "Stale"]);
 }
@@ -160,9 +160,9 @@ fn in_every_lesson_harm_is_marked_from_its_proof_on_and_never_without() {
 fn check_runs(seeds: std::ops::Range<u64>) {
     let mut found = BTreeSet::new();
     for seed in seeds {
-        let mut witness = Witness::default();
-        each_step(seed, &mut |_, run| witness.check(run, &format!("seed {seed}")));
-        found.extend(witness.found);
+        let mut oracle = Oracle::default();
+        each_step(seed, &mut |_, run| oracle.check(run, &format!("seed {seed}")));
+        found.extend(oracle.found);
     }
     assert!(!found.is_empty());
 }

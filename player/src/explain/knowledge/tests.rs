@@ -1,4 +1,4 @@
-//! The law of knowledge: a server is shown to know what it has last learned, and only its own events and its clock change that.
+//! The property test of knowledge: a server is shown to know what it has last learned, and only its own events and its clock change that.
 
 use std::collections::{BTreeMap, BTreeSet};
 

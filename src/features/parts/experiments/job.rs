@@ -147,9 +147,9 @@ impl Explored {
             "large" => Some(ExploreEnd::TooMany),
             "broken" => {
                 let mut lines = rest.lines();
-                let law = lines.next()?.to_owned();
+                let property = lines.next()?.to_owned();
                 moves.extend(values(lines.next()?));
-                Some(ExploreEnd::Broken(law, lines.map(str::to_owned).collect()))
+                Some(ExploreEnd::Broken(property, lines.map(str::to_owned).collect()))
             }
             _ => Some(ExploreEnd::Impossible(numbers.to_owned())),
         };
@@ -165,9 +165,9 @@ impl Explored {
         }
         let start = || start_exploring(scenario, limits);
         let end = match &self.end {
-            Some(ExploreEnd::Broken(law, _)) => {
+            Some(ExploreEnd::Broken(property, _)) => {
                 let story = start().ok().and_then(|search| search.retell(&self.moves));
-                story.map(|story| ExploreEnd::Broken(law.clone(), story))
+                story.map(|story| ExploreEnd::Broken(property.clone(), story))
             }
             Some(ExploreEnd::Impossible(_)) => start().err().map(ExploreEnd::Impossible),
             _ => None,

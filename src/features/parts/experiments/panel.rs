@@ -106,8 +106,8 @@ fn exploration_summary(cx: &FeatureContext<State>) -> String {
         Some(ExploreEnd::TooMany) => tr!(
             "{states}, with all that are up to {depth} steps away. None of them breaks a property. Choose smaller numbers to visit the others, too."
         ),
-        Some(ExploreEnd::Broken(law, story)) => {
-            tr!("{} can be broken in {} steps. The shortest example:", translated(law), story.len())
+        Some(ExploreEnd::Broken(property, story)) => {
+            tr!("{} can be broken in {} steps. The shortest example:", translated(property), story.len())
         }
         Some(ExploreEnd::Impossible(why)) => tr!("{}.", text::capitalize(why)),
     }

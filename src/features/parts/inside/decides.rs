@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use player::decision::{Check, Comparison, Decision, Letter, Pair, Side, Verdict};
+use player::decision::{Check, Comparison, Decision, Pair, ReceivedMessage, Side, Verdict};
 use player::variables::{Change, Variable};
 use raft::Membership;
 use scenario::{Source, rule_broken_by};
@@ -46,7 +46,7 @@ pub(super) fn body(decision: &Decision, player: &Player) -> Html {
         |change: &&Change| change.variable != Variable::Leader || !has_new_role && decision.changes.len() < 3;
     html! {
         <div class={classes!("deliberation", checks.is_empty().then_some("unchecked"))}>
-            { decision.letter.as_ref().map(|message| letter(message, player)) }
+            { decision.received.as_ref().map(|message| letter(message, player)) }
             if !checks.is_empty() { <div class="weighs">{ for checks.iter().map(|one| check(one, decision.server)) }</div> }
             <p class={classes!("ruling", tone)}>{ words }</p>
             <dl class="changes">
@@ -59,12 +59,12 @@ pub(super) fn body(decision: &Decision, player: &Player) -> Html {
     }
 }
 
-fn letter(letter: &Letter, player: &Player) -> Html {
-    let sender = letter.message().map_or_else(|| tr!("A client"), |message| message.from.to_string());
-    let words: Vec<String> = [letter.words(player.names())].into_iter().chain(letter.entries()).collect();
+fn letter(received: &ReceivedMessage, player: &Player) -> Html {
+    let sender = received.message().map_or_else(|| tr!("A client"), |message| message.from.to_string());
+    let words: Vec<String> = [received.words(player.names())].into_iter().chain(received.entries()).collect();
     html! {
         <div class="reads">
-            <p><b>{ sender }{ translated(": ") }</b><small>{ translated(text::kind(&letter.packet)) }</small></p>
+            <p><b>{ sender }{ translated(": ") }</b><small>{ translated(text::kind(&received.packet)) }</small></p>
             <p>{ "“" }{ words.join(language::gap()) }{ "”" }</p>
         </div>
     }

@@ -51,7 +51,7 @@ pub(crate) fn rectangle(class: &'static str, area: Rect, corner: f64) -> Html {
     html! { <rect {class} x={px(min.x)} y={px(min.y)} width={px(size.x)} height={px(size.y)} rx={px(corner)} /> }
 }
 
-/// The width of a text in a wide font, in em. The browser can't be asked, because the first picture is drawn without one.
+/// The width of a text in a wide font, in em. The browser can't be asked, because the prerendered picture is drawn without one.
 fn max_width(text: &str) -> f64 {
     const NARROW: f64 = 0.4;
     const LATIN: f64 = 0.67;

@@ -8,7 +8,7 @@ use crate::features::{Command, Page, lesson, look, server, stage, time};
 #[cfg(not(target_arch = "wasm32"))]
 mod course;
 #[cfg(not(target_arch = "wasm32"))]
-mod laws;
+mod properties;
 #[cfg(not(target_arch = "wasm32"))]
 mod subjects;
 

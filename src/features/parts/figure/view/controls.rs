@@ -1,4 +1,4 @@
-//! The buttons and fields of the editor. Their labels aren't in `commands!`, which would put them into the first file.
+//! The buttons and fields of the editor. Their labels aren't in `commands!`, which would put them into the main bundle.
 
 use web_sys::HtmlTextAreaElement;
 

@@ -1,4 +1,4 @@
-//! The law of the trace reader: a mistake is reported only if no correct Raft could have written these lines, and a wrong
+//! The property test of the trace reader: a mistake is reported only if no correct Raft could have written these lines, and a wrong
 //! decision is at least suspicious if the lines show it.
 //!
 //! The tests here damage the logs of correct runs, and no mistake may be reported. `flawed` has the other half.

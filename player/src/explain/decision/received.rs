@@ -12,7 +12,7 @@ use crate::text;
 
 /// A message that has arrived at a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Letter {
+pub struct ReceivedMessage {
     /// The message.
     pub packet: Packet,
     /// Whether the receiver reads where a follower's log differs (§5.3).
@@ -23,9 +23,9 @@ pub struct Letter {
     known_last: LogIndex,
 }
 
-impl Letter {
-    pub(super) fn new(packet: &Packet, receiver: &Host) -> Letter {
-        Letter {
+impl ReceivedMessage {
+    pub(super) fn new(packet: &Packet, receiver: &Host) -> ReceivedMessage {
+        ReceivedMessage {
             packet: packet.clone(),
             has_backtracking: receiver.server().is_some_and(|server| server.state().config().backtracking),
             known_term: receiver.term(),
@@ -68,7 +68,7 @@ impl Letter {
         }
     }
 
-    /// What the sender says, apart from its [`entries`](Letter::entries).
+    /// What the sender says, apart from its [`entries`](ReceivedMessage::entries).
     pub fn words(&self, names: Names<'_>) -> String {
         match &self.packet {
             Packet::Raft(message) => self.of_server(message),

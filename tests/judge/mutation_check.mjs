@@ -1,4 +1,4 @@
-// The law that measures the judge: each mutant of our solution is refused, or is listed as correct and passes.
+// The property test that measures the judge: each mutant of our solution is refused, or is listed as correct and passes.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { joined } from "../../www/write/tasks/raft-file.js";
@@ -91,7 +91,7 @@ function problemsWith({ name, texts }, correct) {
 }
 
 /** The sample has the first of every `stride` mutants. */
-export function assertLawFor({ mutants, correct }, stride) {
+export function assertMutantsAreJudged({ mutants, correct }, stride) {
   const problems = sampleOf(mutants, stride).flatMap((mutant) => problemsWith(mutant, correct));
   assert.equal(problems.length, 0, problems.join("\n"));
 }

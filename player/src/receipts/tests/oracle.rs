@@ -10,7 +10,7 @@ use sim::{
 use crate::names::operation_in;
 
 #[derive(Default)]
-pub(super) struct Witness {
+pub(super) struct Oracle {
     winners: Vec<(ServerId, Term)>,
     candidates: Vec<(ServerId, Term)>,
     /// Those whose log was older than that of a majority.
@@ -49,7 +49,7 @@ fn is_done(asked: &Asked) -> bool {
     matches!(asked.end, Some((_, End::Answered(Answer::Done { .. }))))
 }
 
-impl Witness {
+impl Oracle {
     /// Looks at each step up to the cursor that it hasn't seen. One tap can be several.
     pub(super) fn follow(&mut self, run: &Experiment) {
         let mut copy = run.clone();
@@ -209,7 +209,7 @@ impl Witness {
 }
 
 pub(super) struct Truth<'a> {
-    past: &'a Witness,
+    past: &'a Oracle,
     run: &'a Experiment,
     later: World,
     answered_later: Vec<raft::ClientId>,

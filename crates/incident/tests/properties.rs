@@ -273,7 +273,7 @@ fn with_all_logs_the_headline_names_the_true_cause() {
 }
 
 #[test]
-fn the_law_notices_a_headline_that_is_true_but_names_no_cause() {
+fn the_oracle_notices_a_headline_that_is_true_but_names_no_cause() {
     let useless = "No leader for at least 1.0 s: the logs don't say why node-1, node-2 and node-3 had none.";
     assert!(complete().all(|recording| !names_cause(&recording, useless)));
 }
@@ -302,7 +302,7 @@ fn by_hand_the_same_holds_for_thousands_of_ways_to_leave_lines_out() {
 }
 
 #[test]
-fn the_law_notices_a_wrong_claim() {
+fn the_oracle_notices_a_wrong_claim() {
     let recording = recordings::named("etcd-json-quorum-lost");
     let (reality, right) = (Reality::of(&recording), read(&recording.files).unwrap());
     let lies: [fn(&mut Episode); 3] = [
@@ -392,7 +392,7 @@ fn with_only_warnings_the_answer_says_why_it_knows_less_and_nothing_false() {
 }
 
 #[test]
-fn the_law_notices_an_outage_that_is_said_to_go_on_and_a_log_that_is_said_to_be_missing() {
+fn the_oracle_notices_an_outage_that_is_said_to_go_on_and_a_log_that_is_said_to_be_missing() {
     let recording = recordings::named("consul-killed");
     let right = read(&without_info(&recording.files)).unwrap();
     assert!(right.insights[right.worst()].detail.ends_with("the end of the outage is unknown."));

@@ -1,13 +1,13 @@
 // Painting takes a fifth of a test's time, and few tests look at pixels. So a page is transparent, which keeps its layout and its
-// clicks, except while something looks at it. veil.test.mjs shows that each way of looking sees the page.
+// clicks, except while something looks at it. painting.test.mjs shows that each way of looking sees the page.
 
 /** Runs in the page before its own scripts, so it refers to nothing outside itself. */
-export function installVeil() {
-  // An iframe is below the veil of its page.
+export function stopPainting() {
+  // An iframe is hidden together with its page.
   if (window !== window.top) return;
   const sheet = new CSSStyleSheet({ media: "screen" });
   document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
-  window.testVeil = sheet;
+  window.testHidingSheet = sheet;
   // The element waits for the first paint.
   new PerformanceObserver(() => sheet.replaceSync(":root { opacity: 0 }")).observe({ type: "paint" });
 
@@ -20,8 +20,8 @@ export function installVeil() {
 }
 
 /** The result of `look`, during which the page is painted. */
-export async function unveiled(page, look) {
-  const lift = (isLifted) => page.evaluate((disabled) => void Object.assign(window.testVeil ?? {}, { disabled }), isLifted);
+export async function whilePainted(page, look) {
+  const lift = (isLifted) => page.evaluate((disabled) => void Object.assign(window.testHidingSheet ?? {}, { disabled }), isLifted);
   await lift(true);
   const result = await look();
   await lift(false);

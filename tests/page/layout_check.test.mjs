@@ -1,4 +1,4 @@
-// The ruler finds each fault that is planted in a page, and takes nothing for a fault that can't be seen.
+// The layout check finds each fault that is planted in a page, and takes nothing for a fault that can't be seen.
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { enter, SCREENS } from "./layout/screens.mjs";
@@ -12,7 +12,7 @@ const screenNamed = (name) => SCREENS.find((screen) => screen.name === name);
 
 /** In the page: the faults that these styles add. They can use two more paragraphs and a button. */
 function faultsWith([styles, how]) {
-  const { root, measure } = window.ruler;
+  const { root, measure } = window.layoutCheck;
   const sound = measure(how);
   const planted = document.createElement("div");
   planted.innerHTML = `<p class="one">First words</p><p class="other">Other words</p><button class="tiny"></button>`;
@@ -36,7 +36,7 @@ const BOTH = ".one, .other { display: block }";
 const TINY = ".tiny { display: block; width: 14px; height: 14px }";
 const CURTAIN = ".other { display: block; inset: 0; background: white }";
 
-test("in a lesson, the ruler finds each fault that can be seen, and no other", async () => {
+test("in a lesson, the layout check finds each fault that can be seen, and no other", async () => {
   const { page } = await enter(site, screenNamed("laptop 1366x650"), { scenario: "log-figure-8" });
   await assertFinds(page, [
     [BOTH, /text on text: “First words” in one, “Other words” in other, by 12 px/],
@@ -70,16 +70,16 @@ test("in a lesson, the ruler finds each fault that can be seen, and no other", a
   for (const styles of [`${BOTH} .other { background: white }`, `${TINY} .tiny::after { content: ""; position: absolute; inset: -5px }`]) {
     assert.doesNotMatch(await page.evaluate(faultsWith, [styles]), /in one, “Other|small target: tiny/);
   }
-  await page.evaluate(() => window.ruler.press("[data-control=all-tools]").then(window.ruler.fitted));
+  await page.evaluate(() => window.layoutCheck.press("[data-control=all-tools]").then(window.layoutCheck.fitted));
   await assertFinds(page, [[".drawer .panel { translate: 0 100vh }", /out of sight: the tab's content/]]);
 });
 
-test("on a phone, the ruler finds an empty band and a question without its premise", async () => {
+test("on a phone, the layout check finds an empty band and a question without its premise", async () => {
   const { page } = await enter(site, screenNamed("phone 390x664"), { scenario: "log-figure-8" });
   await assertFinds(page, [[".logs { display: none }", /empty band/]]);
   await page.evaluate(async () => {
-    while (window.ruler.mode() !== "asked") await window.ruler.step();
-    await window.ruler.fitted();
+    while (window.layoutCheck.mode() !== "asked") await window.layoutCheck.step();
+    await window.layoutCheck.fitted();
   });
   await assertFinds(page, [
     [".context { display: none }", /hidden: context/],
@@ -87,17 +87,17 @@ test("on a phone, the ruler finds an empty band and a question without its premi
   ]);
 });
 
-test("the ruler finds a legend that sticks out of the logs", async () => {
+test("the layout check finds a legend that sticks out of the logs", async () => {
   const { page } = await enter(site, screenNamed("laptop 1366x650"), { seed: 1 });
   for (const target of ["[data-control=send]", ".server"])
-    await page.evaluate((target) => window.ruler.press(target).then(window.ruler.fitted), target);
+    await page.evaluate((target) => window.layoutCheck.press(target).then(window.layoutCheck.fitted), target);
   await assertFinds(page, [[".logs .legend { translate: 20px }", /sticks out: the legend/]]);
 });
 
-test("at a presented question, the ruler finds larger words and missing answers", async () => {
+test("at a presented question, the layout check finds larger words and missing answers", async () => {
   const { page } = await enter(site, screenNamed("presented 1024x768"), { scenario: "log-figure-8", present: "" });
   await page.evaluate(async () => {
-    while (window.ruler.mode() !== "asked") await window.ruler.step();
+    while (window.layoutCheck.mode() !== "asked") await window.layoutCheck.step();
   });
   await assertFinds(page, [
     [".one { display: block; font-size: 90px }", /larger than the question: one/],

@@ -1,11 +1,11 @@
-//! The laws of `raft-lab try`. A correct program is never accused, whatever happens around it, and whatever its log lacks. A
+//! The property tests of `raft-lab try`. A correct program is never accused, whatever happens around it, and whatever its log lacks. A
 //! bug is found within a few seeds. And no nonsense that a program writes causes a panic or a hang.
 //!
 //! The programs are small Rafts with the habits and bugs of students (`students`), and Rafts with corrupted output
-//! (`nonsense`). `adversary` has the same laws for aimed faults.
+//! (`nonsense`). `adversary` has the same property tests for aimed faults.
 
 mod adversary;
-#[path = "../../../trace/tests/law/damage.rs"]
+#[path = "../../../trace/tests/properties/damage.rs"]
 mod damage;
 mod nonsense;
 mod students;
@@ -347,9 +347,9 @@ fn a_program_that_never_rests_is_told_so() {
     assert!(failure_of(&[r#"{"wait":0}"#]).starts_with("S1: the program never rests"));
 }
 
-/// Runs this law and the next one for 10 minutes. Each says how far it has got:
+/// Runs this property test and the next one for 10 minutes. Each says how far it has got:
 ///
-/// `timeout 10m cargo test --release -p raft-guests --test law by_hand -- --ignored --nocapture`
+/// `timeout 10m cargo test --release -p raft-guests --test properties by_hand -- --ignored --nocapture`
 #[test]
 #[ignore = "takes hours"]
 fn by_hand_millions_of_runs_accuse_nobody() {
@@ -371,9 +371,9 @@ fn by_hand_millions_of_runs_with_nonsense_end() {
 const BATCH: u64 = 100;
 
 #[expect(clippy::print_stdout, reason = "it is stopped by hand, so it must say how far it has got")]
-fn in_batches(law: &str, check: impl Fn(u64)) {
+fn in_batches(name: &str, check: impl Fn(u64)) {
     for start in (1_000..10_000_000).step_by(BATCH as usize) {
         check(start);
-        println!("{law} in seeds 1000 to {}", start + BATCH - 1);
+        println!("{name} in seeds 1000 to {}", start + BATCH - 1);
     }
 }
