@@ -70,7 +70,7 @@ pub const ANSWERED: [[&str; 2]; 7] = translatable([
     ],
     [
         "What if applying an entry fails with an I/O error?",
-        "The server must retry or stop. It can't skip the entry, because the others apply it. They carry on as long as they have a majority.",
+        "The server must retry or stop. It can't skip the entry, because the other servers apply it. They keep working as long as they have a majority.",
     ],
     [
         "How do many Raft groups make one database?",
@@ -90,7 +90,7 @@ pub const ANSWERED: [[&str; 2]; 7] = translatable([
     ],
     [
         "Why does a server vote for a candidate outside its configuration?",
-        "The voter may not have the entry yet that has added the candidate. If it refused, a cluster with a running majority could stay without a leader (thesis 4.1).",
+        "The voter may not yet have the entry that added the candidate. If it refused, the cluster could be left without a leader even though a majority is running (thesis 4.1).",
     ],
 ]);
 
@@ -99,7 +99,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
     Notes {
         about: "Break a ticket shop, and end up with Raft.",
         problem: "Ana and Ben want the same concert seat. Can your shop sell it exactly once, while servers crash and links break?",
-        idea: "You break the shop with your own hands. Each repair is one of Raft's ideas.",
+        idea: "You break the shop yourself. Each repair is one of Raft's ideas.",
         claim: "**Raft makes servers agree on one order of requests.** From now on, a note such as “§5.2” points to the Raft paper, which you don't have to read. Here are the usual names for what you have used.",
         rules: &[
             ["All servers together", "A **cluster**."],
@@ -123,7 +123,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
         about: "Eight questions, without jargon.",
         problem: "You've seen Raft work. Can you predict what it does next?",
         idea: "The servers now keep a number, x, instead of a seat. You make a prediction, and the cluster shows whether you were right.",
-        claim: "**A cluster only works if more than half of its servers are in touch with the leader, which counts as one.**",
+        claim: "**A cluster only works if more than half of its servers, counting the leader, are in touch with the leader.**",
         rules: &[
             [
                 "The leader crashes",
@@ -152,7 +152,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
             ["A message has a later term", "The server moves on to that term, and becomes a follower."],
             [
                 "A leader sends a message",
-                "A server follows that leader, unless it is in a later term itself.",
+                "The receiver follows that leader, unless the receiver is already in a later term.",
             ],
         ],
         trap: "Two servers can lead at the same time, in different terms.",
@@ -184,7 +184,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
     Notes {
         about: "Why committed entries survive.",
         problem: "A leader overwrites entries that conflict with its own. What stops a new one from erasing Ana's ticket?",
-        idea: "Any two majorities share a server. So every winner needs a vote from a server that has Ana's entry. A voter compares the last entries of the two logs, and refuses a candidate whose log is behind its own. A second rule covers entries that earlier leaders didn't get committed.",
+        idea: "Any two majorities share a server. So every winner needs a vote from a server that has Ana's entry. A voter compares the last entries of the two logs, and refuses a candidate whose log is behind its own. A second rule covers entries that earlier leaders left uncommitted.",
         claim: "**If an entry is committed in one term, every leader of a later term has it.**",
         rules: &[
             [
@@ -206,7 +206,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
     Notes {
         about: "Disks, clocks and Pre-Vote.",
         problem: "Those guarantees assume that servers remember. What must survive a restart, and what if messages are slow?",
-        idea: "A crash erases a server's memory, but not its disk. So Raft keeps three things on the disk, and works out the rest again. Slow messages can delay a cluster, but they never make it wrong. Safety never depends on timing, unless a leader trusts its clock for reads (a lease).",
+        idea: "A crash erases a server's memory, but not its disk. So Raft keeps three things on disk and rebuilds the rest. Slow messages can delay a cluster, but they never cause a wrong result. Safety never depends on timing, unless a leader trusts its clock for reads (a lease).",
         claim: "**A server saves its term, its vote and its log on its disk before it answers.**",
         rules: &[
             ["If it forgot its vote", "It could vote twice, and give one term two leaders."],
@@ -233,12 +233,12 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
             ],
         ],
         trap: "A repeated request can be in the log twice, but it is only carried out once.",
-        skill: "Explain how Raft avoids charging twice, and giving answers that are out of date.",
+        skill: "Explain how Raft avoids double charges and out-of-date answers.",
     },
     Notes {
         about: "Log compaction: keeping the log short.",
         problem: "The log grows with every write. How can servers shorten it, and still help one that is far behind?",
-        idea: "After a thousand writes to x, only its last value matters. So a server saves its state machine as a **snapshot**, and deletes the entries that led there. A leader sends it to a follower with `InstallSnapshot`. A late snapshot must never take a state machine back in time.",
+        idea: "After a thousand writes to x, only its last value matters. So a server saves its state machine as a **snapshot** and deletes the entries that it covers. A leader sends its snapshot to a follower with `InstallSnapshot`. A late snapshot must never take a state machine back in time.",
         claim: "**A snapshot replaces entries that the server has applied.** Each server takes its own.",
         rules: &[
             ["A log gets too long", "The server saves the result of its entries, and deletes them."],
@@ -271,8 +271,8 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
     Notes {
         about: "Backups, witnesses and lost majorities.",
         problem: "Everything so far needs a majority and working disks. What do you do when you lose them?",
-        idea: "Without a majority, Raft stops, on purpose. Operators can force it to go on, but they give up a guarantee. These lessons show which one.",
-        claim: "**Once more than half of the servers are lost for good, every way back can lose confirmed writes.**",
+        idea: "Without a majority, Raft stops on purpose. Operators can force it to continue, but they give up a guarantee. These lessons show which one.",
+        claim: "**Once more than half of the servers are lost for good, every way to recover can lose confirmed writes.**",
         rules: &[
             [
                 "You force a survivor to lead alone",
@@ -281,7 +281,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
             ["You restore a backup", "Everything after the backup is lost."],
             [
                 "You have two data centers",
-                "Surviving the loss of either one takes a vote in a third place, such as a witness.",
+                "To survive the loss of either one, you need a vote at a third site, such as a witness.",
             ],
         ],
         trap: "Cutting a corrupt entry out of a log can lose a committed write.",
@@ -290,7 +290,7 @@ pub(crate) static NOTES: [Notes; 12] = translatable([
     Notes {
         about: "Break one rule, and watch.",
         problem: "You know the rules. Which could you leave out, and what would break?",
-        idea: "Each lesson changes one rule, often in a way that a real implementation once did. Most of the time, nothing happens. You'll see the run in which it does.",
+        idea: "Each lesson changes one rule, often in a way that a real implementation once did. Most of the time, nothing goes wrong. You'll see a run in which something does.",
         claim: "**A broken Raft passes ordinary tests.** It takes a crash or a network fault at the right moment to expose it.",
         rules: &[
             ["The longer log wins an election", "A leader can lack a committed entry."],

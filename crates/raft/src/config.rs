@@ -244,7 +244,7 @@ impl fmt::Display for ConfigError {
             ConfigError::NoSessionFits => "max_sessions is 0: make it at least 1",
             ConfigError::LeaseWithoutStickiness => "lease-reads needs leader-stickiness (thesis 6.4.1)",
             ConfigError::LeaseWithTicks => {
-                "lease-reads needs ticks off: a timer could fire while a lease holds"
+                "lease-reads can't be used with ticks: a timer could fire during a lease"
             }
         }))
     }

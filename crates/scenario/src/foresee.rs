@@ -125,7 +125,7 @@ fn unexplained(s: ServerId, packet: &Packet) -> Sentence {
             body: Body::AppendEntriesReply(_) | Body::InstallSnapshotReply(_),
             ..
         }) => plain(tr!("{s} hears from {from}"), tr!("{s} learns nothing new about {from}'s log.")),
-        _ => plain(tr!("{s} ignores it"), translated("It tells the server nothing new.")),
+        _ => plain(tr!("{s} ignores it"), translated("The message contains nothing new.")),
     }
 }
 

@@ -69,7 +69,7 @@ verbs! {
     TimeOut = ["timeout", ""], [translatable("{server}'s election timer expires"), ""];
     Campaign = ["campaign", ""], [translatable("{server} is told to start an election"), ""];
     Crash = ["crash", ""], [translatable("{server} crashes"),
-        translatable("It keeps what its disk holds of its term, vote and log. Its commit index and timers are lost.")];
+        translatable("It keeps the term, vote and log that are on its disk. Its commit index and timers are lost.")];
     CrashSynced = ["crash", "synced"], [translatable("{server} crashes"), translatable("Its disk finishes the pending writes first.")];
     CrashTorn = ["crash", "torn"], [translatable("{server} crashes"), translatable("Its disk finished half of the pending writes, and tore the next one.")];
     CrashLossy = ["crash", "lossy"], [translatable("{server} crashes"),
@@ -83,10 +83,10 @@ verbs! {
     FillDisk = ["disk", "full"], [translatable("{server}'s disk is full"), translatable("It can still read, but its next write will fail.")];
     FreeDisk = ["disk", "free"], [translatable("{server}'s disk has room again"), ""];
     ForceNewCluster = ["force-new-cluster", ""], [translatable("{server} is forced to start a new cluster"), NO_MAJORITY];
-    BackUp = ["backup", ""], [translatable("{server}'s data is backed up"), translatable("The backup has what it has applied so far. Restoring it loses every later write.")];
+    BackUp = ["backup", ""], [translatable("{server}'s data is backed up"), translatable("The backup contains everything applied so far. Restoring it loses every later write.")];
     Restore = ["restore", ""], [translatable("{server} starts a new cluster from the backup"), NO_MAJORITY];
     Prefer = ["prefer", ""], [translatable("{server} is now a preferred leader"),
-        translatable("Other leaders hand over once it has caught up. Clients wait during each handover, so a server that keeps failing costs time.")];
+        translatable("Other leaders hand over once it has caught up. Clients wait during each handover, so an unreliable server delays them.")];
     StopPreferring = ["prefer", "off"], [translatable("{server} is no longer a preferred leader"), ""];
     MakeWitness = ["witness", ""], [translatable("{server} becomes a witness"),
         translatable("It votes and confirms entries, but keeps no data and never leads. A committed write can now be on fewer than half of the disks.")];
@@ -98,7 +98,7 @@ verbs! {
         translatable("The server only notices when it needs the entry: it stops if it has to send it, and it can't start again.")];
     CorruptSnapshot = ["corrupt", "snapshot"], [translatable("{server}'s disk can no longer read its snapshot"),
         translatable("The server only notices when it needs the snapshot: it stops if it has to send it, and it can't start again.")];
-    Repair = ["repair", ""], [translatable("{server}'s disk can be read again"), translatable("It holds the same as before, so nothing is lost.")];
+    Repair = ["repair", ""], [translatable("{server}'s disk can be read again"), translatable("The data is unchanged, so nothing is lost.")];
     Truncate = ["truncate", ""], [translatable("{server}'s log is cut off at its corrupt entry"),
         translatable("It forgets entries that it acknowledged, and can vote for a server that lacks them. Raft assumes that this never happens.")];
     Resign = ["resign", ""], [translatable("{server} is told to resign"), ""];
@@ -119,7 +119,7 @@ pub(crate) fn describe_fault(event: &EventKind) -> Option<(ServerId, String, Str
             server,
             tr!("{server} stops, because its disk is full"),
             tr!(
-                "It couldn't write {}. A server may only confirm what is on its disk, so it can't go on. It keeps what it wrote before, and needs room and a restart.",
+                "It couldn't write {}, and it may only confirm what is on disk. Its earlier data is safe. Free up space and restart it.",
                 written(write)
             ),
         )),
@@ -156,7 +156,7 @@ pub(crate) fn describe_fault(event: &EventKind) -> Option<(ServerId, String, Str
                 translated("The cluster has a new ID, so other servers can only join it with a wiped disk.")
             } else {
                 translated(
-                    "With safeguards off, each server that is named starts its own cluster: two servers make two clusters.",
+                    "With safeguards off, each chosen server starts its own cluster: two servers make two clusters.",
                 )
             };
             Some((server, headline, detail))

@@ -137,7 +137,7 @@ describe! {
     CompactAfter(Option<u32>) = "compact-after", Count, (1, 1_000), "",
         "a server takes a snapshot after applying this many entries";
     Ticks(bool) = "ticks", Switch, (1, 1), "§5.2",
-        translatable("timeouts are whole heartbeat intervals, drawn once in a term");
+        translatable("timeouts are multiples of the heartbeat interval, chosen once per term");
     QuorumWindows(bool) = "quorum-windows", Switch, (1, 1), "thesis 6.2",
         translatable("check-quorum counts in fixed windows of the shortest election timeout");
     LeaderWaits(bool) = "leader-waits", Switch, (1, 1), "thesis 10.2.1",
@@ -154,9 +154,9 @@ describe! {
     Safeguards(bool) = "safeguards", Switch, (1, 1), "",
         translatable("a new cluster has its own ID, and witnesses aren't left without data");
     ForceTruncates(bool) = "force-truncates", Switch, (1, 1), "",
-        translatable("a forced cluster drops the entries after its commit index");
+        translatable("a cluster started by force drops the entries after its commit index");
     PeriodicTimer(bool) = "periodic-timer", Switch, (1, 1), "§5.2",
-        translatable("a follower looks at random intervals whether its leader is silent");
+        translatable("a follower checks at random intervals whether its leader is silent");
     StickyUntilTimeout(bool) = "sticky-until-timeout", Switch, (1, 1), "thesis 4.2.3",
         translatable("servers with a leader ignore candidates until they time out");
     LeaderLease(Option<Duration>) = "leader-lease", Duration, (10 * MS, 100 * S), "thesis 6.2",

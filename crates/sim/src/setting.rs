@@ -239,7 +239,7 @@ impl fmt::Display for SetupError {
             SetupError::MustBeSame => f.write_str("this is the same for all servers: leave the server out"),
             SetupError::LeaseAcrossTimeouts(server) => write!(
                 f,
-                "lease-reads needs the same shortest election timeout everywhere, and {server} has another (thesis 6.4.1)"
+                "lease-reads needs the same shortest election timeout on all servers, but {server}'s differs (thesis 6.4.1)"
             ),
             SetupError::Config(error) => error.fmt(f),
         }

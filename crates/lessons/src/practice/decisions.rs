@@ -63,20 +63,20 @@ pub(super) fn vote(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
             format!("S{you} vote S{candidate}"),
             translated("Vote"),
             translated(
-                "A server votes if it still has its vote for that term, and the candidate's log isn't behind.",
+                "A server grants its vote if it hasn't used it in that term and the candidate's log isn't behind.",
             ),
         ),
         (
             format!("S{you} vote none"),
             translated("Refuse: it's behind"),
             translated(
-                "A log is behind if its last entry has an earlier term. With equal terms, the shorter log is.",
+                "A log is behind if its last entry has an earlier term. If the terms are equal, the shorter log is behind.",
             ),
         ),
         (
             format!("S{you} vote S{rival}"),
             translated("Refuse: I've voted"),
-            translated("A server has one vote in each term. A later term brings a new one."),
+            translated("A server has one vote in each term. It can vote again in a later term."),
         ),
     ];
     ask(text, &tr!("What do you answer S{candidate}?"), right, answers);
@@ -118,13 +118,13 @@ pub(super) fn append(text: &mut Script, servers: usize, level: u64, dice: &mut D
         (
             format!("{refused} < {last}"),
             translated("Refuse: it's missing"),
-            translated("The previous entry is missing if the follower's log ends before its index."),
+            translated("The previous entry is missing if the follower's log ends before that entry's index."),
         ),
         (
             format!("{refused} >= {last}"),
             translated("Refuse: it differs"),
             translated(
-                "The previous entry differs if the follower has one at its index, but from another term.",
+                "The previous entry differs if the follower has an entry at that index, but from another term.",
             ),
         ),
     ];

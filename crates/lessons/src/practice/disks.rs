@@ -92,7 +92,7 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
             text.reply(&entry, &tr!("{}, and that's enough.", on(agreed)));
         }
         for entry in agreed..=last {
-            text.reply(&entry, &tr!("{}, and it takes {majority}. Copies in memory don't count.", on(entry)));
+            text.reply(&entry, &tr!("{}, but {majority} are needed. Copies in memory don't count.", on(entry)));
         }
         text.reply(&0, &tr!("S{s} doesn't wait for every disk. A majority is enough."));
         add!(text, "decide S{s} commit");
@@ -121,7 +121,7 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
             } else if wrong <= copies(&memory, &all, entry) {
                 forgets
             } else {
-                translated("Not that many servers have received this entry.")
+                translated("Fewer servers than that have received this entry.")
             };
             text.reply(&wrong, why);
         }
@@ -131,7 +131,7 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
             &answer,
             translated("They restart, and all links work again. Which servers could win the next election?"),
         );
-        text.reply_to_others(translated("Only the disks count. A candidate needs a majority of the servers to have no more entries on disk than it has."));
+        text.reply_to_others(translated("Only the disks count. A candidate's log on disk must be at least as long as the logs of a majority of the servers."));
         let in_memory = if asked == Wiped {
             translated("Compare what is on the disks, not in memory. An erased disk has no entries at all.")
         } else {
@@ -140,7 +140,7 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
         text.reply(&solve(&memory), in_memory);
         let longest = servers_where(servers, &|server| copies(&saved, &all, saved[server] + 1) == 0);
         for wrong in [&longest[..], &[]] {
-            text.reply(&names(wrong), &tr!("A candidate needs {majority} of {servers} votes, not the best log. Entry {agreed} is enough for that."));
+            text.reply(&names(wrong), &tr!("A candidate doesn't need the best log, only {majority} of {servers} votes. A log that reaches entry {agreed} is enough."));
         }
         text.reply(
             &names(&all),

@@ -106,7 +106,7 @@ pub(super) fn change(text: &mut Script, servers: usize, level: u64, dice: &mut D
             text.reply(&entry, &tr!("Entry {answer} is on {enough}, and that's enough."));
         } else {
             let too_few = if entry <= on_majority(&lengths, &new) { on_old(entry) } else { on_new(entry) };
-            text.reply(&entry, &tr!("{rule} Entry {entry} is on {too_few}, and that's no majority."));
+            text.reply(&entry, &tr!("{rule} Entry {entry} is on {too_few}, and that's not a majority."));
         }
     }
     // Otherwise, the leader could go on to commit the entry that ends a joint configuration.

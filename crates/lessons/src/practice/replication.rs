@@ -81,7 +81,7 @@ pub(super) fn commit(text: &mut Script, servers: usize, level: u64, dice: &mut D
         } else {
             text.reply(
                 &entry,
-                &tr!("Entry {entry} is on only {count} of {servers} servers, and it takes {majority}."),
+                &tr!("Entry {entry} is on only {count} of {servers} servers, but {majority} are needed."),
             );
         }
     }

@@ -49,7 +49,7 @@ pub(super) fn retry(text: &mut Script, servers: usize, level: u64, dice: &mut Di
     let expired = lost[0] + 1;
     let sessions = if expires {
         add!(text, "request C4 S{s} set y 1\nuntil C4 answered");
-        tr!("They have sessions, but client {expired}'s has expired.")
+        tr!("They have sessions, but client {expired}'s session has expired.")
     } else if has_sessions {
         tr!("They have sessions.")
     } else {

@@ -201,7 +201,7 @@ impl Additions<'_> {
         }
         text.reply(
             &(before + saved),
-            translated("A snapshot is a whole state, not a command. It's never added to another state."),
+            translated("A snapshot is a complete state, not a command. It replaces a server's state and is never added to it."),
         );
         add!(text, "release all\nwait 30ms\ndecide S{f} value x");
         text.say(&tr!("{why} Now x is {answer} there."));

@@ -23,20 +23,20 @@ pub(super) fn why(cause: ElectionCause) -> String {
     match cause {
         ElectionCause::NoLeader { timeout } => {
             tr!(
-                "For {}, its election timeout, it did not hear from a leader or vote for another server.",
+                "It neither heard from a leader nor voted for another server within its election timeout of {}.",
                 millis(timeout)
             )
         }
         ElectionCause::NoWinner { timeout } => {
             tr!(
-                "For {}, its election timeout, it neither won nor heard from a winner, so it tries again.",
+                "It neither won nor heard from a winner within its election timeout of {}, so it tries again.",
                 millis(timeout)
             )
         }
         ElectionCause::WouldBeElected { by } => tr!("Enough servers would vote for it: {}.", list(by)),
         ElectionCause::Transfer { from } => tr!("{from}, the leader, told it to take over."),
-        ElectionCause::MadeToTimeOut => tr!("Its election timer was made to expire."),
-        ElectionCause::Asked => tr!("It was told to, without waiting for its election timer."),
+        ElectionCause::MadeToTimeOut => tr!("Its election timer was forced to expire."),
+        ElectionCause::Asked => tr!("It was told not to wait for its election timer."),
     }
 }
 

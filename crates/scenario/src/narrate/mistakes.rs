@@ -49,7 +49,7 @@ fn text(s: ServerId, mistake: Mistake) -> (String, String) {
             ),
         ),
         Mistake::RefusedVoteAgain { candidate, term } => (
-            tr!("{s} has voted for {candidate} in term {term}, but refuses when it is asked again"),
+            tr!("{s} voted for {candidate} in term {term}, but refuses when asked again"),
             tr!(
                 "A server grants its vote if votedFor is null or already this candidate. This does no harm, because the second request could have been lost."
             ),
@@ -89,7 +89,7 @@ fn text(s: ServerId, mistake: Mistake) -> (String, String) {
         Mistake::KeptVote { candidate, old, new } => (
             tr!("{s} enters term {new}, but keeps its vote for {candidate} from term {old}"),
             tr!(
-                "A vote counts for one term. A server that enters a new one has no vote yet, or it would refuse the candidates of that term."
+                "A vote is valid for one term. A server must clear its vote when it enters a new term, or it would refuse that term's candidates."
             ),
         ),
         Mistake::OtherCommand { index, term, other } => (
@@ -130,7 +130,7 @@ fn text(s: ServerId, mistake: Mistake) -> (String, String) {
                     None => tr!("{s} has no such entry"),
                 };
                 tr!(
-                    "They follow entry {prev_log_index} of term {prev_log_term}, but {instead}. It must refuse, so that {leader} sends earlier entries first."
+                    "The entries come after entry {prev_log_index} of term {prev_log_term}, but {instead}. It must refuse, so that {leader} sends earlier entries first."
                 )
             })
         }
@@ -163,7 +163,7 @@ fn text(s: ServerId, mistake: Mistake) -> (String, String) {
             } else {
                 tr!("{s} accepts entries {from}–{last}, but does not store them")
             },
-            tr!("The leader counts on every server that says that it has an entry."),
+            tr!("The leader trusts every server that acknowledges an entry to have it."),
         ),
         Mistake::RewroteOwnLog { from, last } => (
             tr!("{s} leads, but changes {} of its own log", range(from, last)),
@@ -189,7 +189,7 @@ fn text(s: ServerId, mistake: Mistake) -> (String, String) {
         Mistake::CommittedTooMuch { index, allowed } => (
             tr!("{s} commits up to entry {index}, but only {allowed} is safe"),
             tr!(
-                "The leader has confirmed only entries up to there: the rest of the log may differ from its own."
+                "The leader has confirmed the log only up to that entry. The rest may differ from the leader's log."
             ),
         ),
         Mistake::ForgotTerm { old, new } => (

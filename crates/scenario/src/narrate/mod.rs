@@ -279,7 +279,7 @@ mod tests {
         check(
             EventKind::Acted(Action::Server(S3, ServerAction::Crash)),
             "S3 crashes",
-            "It keeps what its disk holds of its term, vote and log. Its commit index and timers are lost.",
+            "It keeps the term, vote and log that are on its disk. Its commit index and timers are lost.",
             None,
         );
     }

@@ -26,7 +26,7 @@ pub(super) fn obtained_proof(proof: ReadProof) -> String {
                 "A majority has answered heartbeat round {round}, so it was still the leader when the read arrived."
             )
         }
-        ReadProof::Lease { .. } => tr!("By its lease, it was still the leader when the read arrived."),
+        ReadProof::Lease { .. } => tr!("Its lease shows that it was still the leader when the read arrived."),
         ReadProof::Nothing => tr!("It did not check whether it was still the leader when the read arrived."),
     }
 }

@@ -215,13 +215,13 @@ fn reason_text(s: ServerId, reason: &Reason) -> ReasonText {
             tr!("{follower} answered that the logs match up to there."),
         ),
         Reason::SteppedBack { follower, next_index } => without_term(
-            tr!("{s} retries {follower} from entry {next_index}"),
+            tr!("{s} resends to {follower} from entry {next_index}"),
             tr!("{follower}'s log did not match, so {s} tries again from an earlier entry."),
         ),
         Reason::DoubtedMismatch { follower, match_index } => without_term(
-            tr!("{s} does not retry {follower} from an earlier entry"),
+            tr!("{s} does not resend earlier entries to {follower}"),
             tr!(
-                "{follower} has already acknowledged the log up to entry {match_index}. Either this answer is old, or {follower} has lost entries. In that case, this leader never sends them again."
+                "{follower} has already acknowledged the log up to entry {match_index}. Either this answer is old, or {follower} has lost entries, which this leader will never resend."
             ),
         ),
 
@@ -287,10 +287,10 @@ fn reason_text(s: ServerId, reason: &Reason) -> ReasonText {
                 false => tr!("{s} installs {leader}'s snapshot up to entry {index}"),
             },
             if keeps_suffix {
-                translated("Its own entry there is the same, so it keeps the entries after it.")
+                translated("Its log has the snapshot's last entry, so it keeps the entries after it.")
             } else {
                 translated(
-                    "Its own log does not have the same entry there, so the snapshot replaces the whole log.",
+                    "Its log doesn't have the snapshot's last entry, so the snapshot replaces the whole log.",
                 )
             },
         ),
@@ -329,7 +329,7 @@ fn reason_text(s: ServerId, reason: &Reason) -> ReasonText {
         ),
         Reason::ExpiredSession { client } => without_term(
             tr!("{s} drops the session of {}", client_name(client)),
-            translated("There are too many sessions, and this one was unused the longest."),
+            translated("There are too many sessions, and this is the least recently used."),
         ),
         Reason::SkippedDuplicate { client, serial, index } => without_term(
             tr!("{s} skips entry {index}, a duplicate"),
@@ -382,7 +382,7 @@ fn reason_text(s: ServerId, reason: &Reason) -> ReasonText {
         Reason::RolledBackMembership { index, membership } => without_term(
             tr!("{s} now uses the configuration {}", configuration(membership)),
             tr!(
-                "Entry {index}, which held its configuration, is gone. So the latest one in its log or snapshot counts."
+                "Its configuration was in entry {index}, which is gone. It falls back to the latest one in its log or snapshot."
             ),
         ),
 

@@ -18,7 +18,7 @@ pub fn narrate_refusal(refused: Refused) -> String {
         Refused::IsNotPaused(server) => tr!("{server} is not paused"),
         Refused::Leads(server) => {
             tr!(
-                "{server} leads already, and leaders have no election timer: crash it or choose another server"
+                "{server} is already the leader, and leaders have no election timer: crash it or choose another server"
             )
         }
         Refused::DoesNotVote(server) => {
@@ -49,7 +49,7 @@ pub fn narrate_refusal(refused: Refused) -> String {
             tr!("there is no client C{client}: choose C1 to C9, or C11 to C40")
         }
         Refused::ClientIsBusy(client) if sim::Client::is_one_shot(client) => {
-            tr!("C{} waits for another request, and has no queue: choose another client", client.0)
+            tr!("C{} is busy with another request and has no queue: choose another client", client.0)
         }
         Refused::ClientIsBusy(ClientId(client)) => {
             tr!("client C{client} has too many waiting requests: let it get some answers first")
@@ -81,7 +81,7 @@ pub fn narrate_refusal(refused: Refused) -> String {
         }
         Refused::BadSetting(SetupError::LeaseAcrossTimeouts(server)) => {
             tr!(
-                "lease-reads needs the same shortest election timeout everywhere, and {server} has another (thesis 6.4.1)"
+                "lease-reads needs the same shortest election timeout on all servers, but {server}'s differs (thesis 6.4.1)"
             )
         }
         Refused::BadSetting(error) => translated(&error.to_string()).to_owned(),
@@ -101,7 +101,7 @@ pub fn narrate_refusal(refused: Refused) -> String {
 pub fn narrate_change_refusal(because: ChangeRefusal) -> String {
     let remedy = translatable(match because {
         ChangeRefusal::ChangeUnderWay => {
-            "Wait until it is. A new leader without no-op needs a request for that."
+            "Wait until it is committed. Without no-op, a new leader needs a client request first."
         }
         ChangeRefusal::NoCommitInTerm => "Send it a request, so that it commits one.",
         ChangeRefusal::NothingToChange => "The configuration would stay the same.",

@@ -72,11 +72,11 @@ impl Staleness {
     pub fn explain(self, sentence: Sentence) -> Sentence {
         let detail = match self {
             Staleness::OldTerm => translated("The message is from an earlier term."),
-            Staleness::LateVote => translated("The answer is late: it no longer counts these votes."),
+            Staleness::LateVote => translated("The answer is late: the server is no longer counting these votes."),
             Staleness::LateRefusal => {
-                translated("It has already stepped back for this refusal, or has had a later answer.")
+                translated("It has already retried after this refusal, or has received a newer answer.")
             }
-            Staleness::Unawaited => translated("It no longer waits for this message."),
+            Staleness::Unawaited => translated("It is no longer waiting for this message."),
         };
         let source = self.rule().map(|rule| Source { section: rule.section(), rule: rule.name() });
         Sentence { detail: detail.to_owned(), source, ..sentence }

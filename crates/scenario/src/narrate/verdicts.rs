@@ -104,7 +104,7 @@ fn own_contradiction(server: &str, verdict: &Verdict, index: LogIndex) -> Option
         Property::StateMachineSafety if 1 < indexes.len() => {
             tr!("{server} applied entry {index} twice, but executed its command only once.")
         }
-        Property::StateMachineSafety => tr!("{server} applied two different entries {index}."),
+        Property::StateMachineSafety => tr!("{server} applied two different entries at index {index}."),
         Property::ExactlyOnce => {
             let again = indexes.last().copied().unwrap_or_default();
             tr!("{server} executed a command in entry {index}, and again in entry {again}.")

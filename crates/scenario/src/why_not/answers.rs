@@ -123,7 +123,7 @@ fn explain_entry(
 fn is_slow(state: &State) -> String {
     let (applied, commit) = (state.last_applied(), state.commit_index());
     tr!(
-        "Its state machine is slow: it has applied {applied} of {commit} committed entries, and answers come from there."
+        "Answers come from its state machine, which is slow: it has applied {applied} of {commit} committed entries."
     )
 }
 

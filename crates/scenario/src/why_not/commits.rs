@@ -78,15 +78,14 @@ fn other_is_committed(
     let has_it = |other: &&Host| other.log().term_at(index) == Some(term) && could_lead(world, other);
     if world.hosts().iter().any(|other| has_it(&other)) {
         let detail = tr!(
-            "{s}'s entry is from term {term}, and a server with it could still win an election. A correct cluster rules that \
-             out, unless a disk loses data."
+            "{s}'s entry is from term {term}, and a server with it could still win an election. In correct Raft, that can't happen unless a disk loses data."
         );
-        let sentence = because(Rule::AppendEntries3, tr!("Another entry {index} is committed"), detail);
+        let sentence = because(Rule::AppendEntries3, tr!("A different entry {index} is committed"), detail);
         return Some(sentence.predicting([Prediction::CanReturn { index, term }]));
     }
-    let headline = tr!("Another entry {index} is committed, so {s} will lose its own");
+    let headline = tr!("A different entry {index} is committed, so {s} will lose its own");
     let detail = tr!(
-        "{s}'s entry is from term {term}, and no leader can have it. The next one that {s} hears from replaces it."
+        "{s}'s entry is from term {term}, and no leader can have it. The next leader to reach {s} will replace it."
     );
     let lost = Prediction::NoLeaderHas { index, term };
     Some(because(Rule::AppendEntries3, headline, detail).predicting([lost]))
@@ -101,7 +100,7 @@ pub(super) fn committed(world: &World, index: LogIndex, term: Option<Term>, sent
         return sentence.predicting([Prediction::Stays { index, term }]);
     }
     let loss = tr!(
-        "But {} could still win an election without it. A correct cluster rules that out, unless a disk loses data.",
+        "But {} could still win an election without it. In correct Raft, that can't happen unless a disk loses data.",
         list(rivals)
     );
     let detail =
@@ -162,7 +161,7 @@ fn known(world: &World, host: &Host, index: LogIndex, term: Term) -> Option<Sent
         // It rejects what the leader sends, and its reply would make the leader step down (§5.1).
         Some((leader, None)) if world.host(leader).is_some_and(|leader| leader.term() < host.term()) => {
             tr!(
-                "{s} is already in a later term than {leader}, the leader, so it will learn it from the next one."
+                "{s} is already in a later term than {leader}, the leader, so it will find out from the next leader."
             )
         }
         Some((leader, Some(silence))) => {
@@ -170,7 +169,7 @@ fn known(world: &World, host: &Host, index: LogIndex, term: Term) -> Option<Sent
             tr!("{s} would learn it from {leader}, the leader, but {}.", silence.text)
         }
         Some((leader, None)) if counts_on_lost(world, leader, s) => {
-            tr!("But {leader}, the leader, counts on entries that {s}'s disk has lost.")
+            tr!("But {leader}, the leader, thinks {s} still has entries that its disk has lost.")
         }
         Some((leader, None)) if leader == from && !is_matched(world, from, s, index) => {
             tr!("{from}, the leader, will say so once it has {s}'s acknowledgement.")
@@ -232,7 +231,7 @@ fn is_matched(world: &World, leader: ServerId, follower: ServerId, index: LogInd
 /// Adds that an entry is committed, although all servers that knew it have crashed since.
 fn remembered(world: &World, index: LogIndex, term: Term, sentences: Vec<Sentence>) -> Vec<Sentence> {
     let headline = tr!("Entry {index} is committed, but every server that knew it has crashed");
-    let detail = translated("A leader that has it commits it again with its first own entry.");
+    let detail = translated("A leader that has the entry will commit it again, along with the first entry of its own term.");
     let forgotten = committed(world, index, Some(term), because(Rule::Leaders4, headline, detail));
     // Without a leader, there is nothing more to say.
     let rest = sentences.into_iter().filter(|_| newest_leader(world).is_some());
@@ -292,7 +291,7 @@ fn undecided(world: &World, host: &Host, index: LogIndex, term: Term) -> Vec<Sen
         let next = if needed <= state.log().last_index() {
             tr!("Once its own entry {needed} is committed, so is this one")
         } else {
-            tr!("It has none yet, and will get one with the next request")
+            tr!("It has no such entry yet, but the next request will add one")
         };
         let detail = tr!(
             "As far as {l} knows, {} have it. But {l} leads term {leads}, and a leader only counts copies of entries from its own term (Figure 8). {next}.",
@@ -391,7 +390,7 @@ fn not_the_leaders(host: &Host, leading: &Host, index: LogIndex, term: Term, los
     let (s, l, log): (_, _, HostLog<'_>) = (host.id(), leading.id(), leading.log());
     let leads = leading.term();
     let detail = if lost {
-        tr!("But {l} counts on entries that {s}'s disk has lost.")
+        tr!("But {l} thinks {s} still has entries that its disk has lost.")
     } else {
         tr!("If {l} stays the leader, {s} will delete its own entry when {l}'s log reaches it.")
     };
@@ -441,7 +440,7 @@ fn why_not_counted(world: &World, state: &State, leader: &Leader, index: LogInde
     let gets_snapshot = progress.is_some_and(|progress| matches!(progress.pace, Pace::Snapshot { .. }));
     // A match index never decreases within a term (Figure 2).
     if counts_on_lost(world, l, of) && !gets_snapshot {
-        return tr!("its disk has lost entries that it had acknowledged. {l} never sends those again in this term, but a new leader does").into();
+        return tr!("its disk has lost entries that it had acknowledged. {l} won't resend them in this term, but a new leader will").into();
     }
     let lost = host.log().last_index().next();
     let outdated = translated("its acknowledgement of an entry that it no longer has");
@@ -475,7 +474,7 @@ fn why_not_counted(world: &World, state: &State, leader: &Leader, index: LogInde
         return tr!("{l} sends it once its own disk has finished writing").into();
     }
     let answers = |body: &Body| matches!(body, Body::AppendEntriesReply(_));
-    let answer = tr!("the answer that {l} waits for");
+    let answer = tr!("the answer that {l} is waiting for");
     if let Some(clause) = first_in_flight(world, [of, l], &answer, &answers) {
         return clause;
     }

@@ -223,7 +223,7 @@ pub(super) fn unfit_disk(world: &World, host: &Host) -> Option<(String, &'static
         return Some((tr!("{s} can't win an election, because its disk is full"), detail));
     }
     let detail = translated(
-        "A candidate must write its new term and its own vote to disk before it asks for votes. Its election timer runs out earlier, so it has to start again.",
+        "A candidate must write its new term and its own vote to disk before it asks for votes. Its election timer runs out first, so it has to start again.",
     );
     is_slow(world, s, host).then(|| (tr!("{s} can't win an election, because its disk is too slow"), detail))
 }

@@ -60,7 +60,7 @@ impl World {
         match *action {
             _ if self.has_guests() && action.needs_our_raft() => Err(Refused::Unfit(
                 server,
-                translatable("{server} runs your own Raft, and this only works with the playground's"),
+                translatable("{server} runs your own Raft, but this only works with the built-in one"),
             )),
             ServerAction::Restore if self.backup.is_none() => Err(Refused::Unfit(
                 server,
