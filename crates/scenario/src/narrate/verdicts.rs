@@ -260,7 +260,7 @@ mod tests {
         let check = |property, indexes: &[u64], expected: &str| {
             assert_eq!(narrate_verdict(&verdict(property, &[1, 1], indexes)).detail, expected);
         };
-        check(Property::StateMachineSafety, &[1], "S1 applied two different entries 1.");
+        check(Property::StateMachineSafety, &[1], "S1 applied two different entries at index 1.");
         let once = "S1 applied entry 7 twice, but executed its command only once.";
         check(Property::StateMachineSafety, &[7, 7], once);
         let changed = "S1 had entry 7 of term 3 in two versions of its log, which differ there or earlier.";
