@@ -87,8 +87,8 @@ impl Display for Verdict {
             Verdict::Invalid(errors) => errors.fmt(f),
             Verdict::FailsOnCorrect(failed) => failed.fmt(f),
             Verdict::Stopped(failure) => f.write_str(&tr!(
-                "the run on the broken servers ends before your expectation: {failure}. If that shows the flaw, end with \
-                 an `expect` or `until` that says so"
+                "the run on the broken servers stops before it reaches your expectation: {failure}. If that reveals \
+                 the flaw, end your test with an `expect` or `until` that checks for it"
             )),
             Verdict::Unnoticed => f.write_str("passes on the broken servers, too"),
             Verdict::Caught(Catch { failure, .. }) => write!(f, "caught: {failure}"),

@@ -33,9 +33,10 @@ static LEVELS: &[Level] = &[
         flaw: Flaw::TruncateOnStaleAppend,
         title: translatable("A value for everyone"),
         hints: translatable([
-            "What should every server know in the end if a client sets x to 1 and nothing goes wrong?",
-            "A follower gets messages all the time, most of them without entries. What happens to its log then?",
-            "Let a client ask (`request set x 1`), and end with `until all value …`. It fails if that takes longer than ten seconds.",
+            "If a client sets x to 1 and nothing goes wrong, what should every server end up knowing?",
+            "A follower gets messages all the time, and most of them carry no entries. What do those messages do to its log?",
+            "Send a request (`request set x 1`) and end with `until all value …`. The test fails if that takes longer \
+             than ten seconds.",
         ]),
         solution: "\
 servers 3
@@ -47,8 +48,8 @@ until all value x 1",
         title: translatable("Too early"),
         hints: translatable([
             "How many servers must have an entry before it is committed?",
-            "Let a client ask for something, and stop at the moment when the leader commits the entry. Who has it?",
-            "After `until leader commit 1`, expect something of the logs of a `majority`.",
+            "Send a request, and stop at the moment the leader commits the entry. Which servers have it?",
+            "After `until leader commit 1`, check what the logs of a `majority` contain.",
         ]),
         solution: "\
 servers 3
@@ -76,7 +77,7 @@ expect S2 vote S1",
         hints: translatable([
             "What must a server still know after a crash?",
             "Let S1 win an election, and crash a server that voted for it.",
-            "Conditions about a crashed server use what is on its disk. So after `crash S2`, expect something of its `vote`.",
+            "Conditions on a crashed server read its disk. So after `crash S2`, check its `vote`.",
         ]),
         solution: "\
 servers 3
@@ -90,7 +91,7 @@ expect S2 vote S1",
         hints: translatable([
             "Which number must never decrease, not even in a crash?",
             "Let S1 win an election, and crash a server that followed it into the new term.",
-            "Conditions about a crashed server use what is on its disk. So after `crash S2`, expect something of its `term`.",
+            "Conditions on a crashed server read its disk. So after `crash S2`, check its `term`.",
         ]),
         solution: "\
 servers 3
@@ -130,7 +131,8 @@ until leader log 1",
         title: translatable("Longer isn't newer"),
         hints: translatable([
             "Which of two logs is more up-to-date: one with two entries of term 1, or one with one entry of term 2?",
-            "Give two servers the shorter log with the later term, and the third one the longer log. Then let the third one run.",
+            "Give two servers the shorter log with the later term, and give the third server the longer log. Then let \
+             the third server run for election.",
             "`state S1 S2 term 2 log 2`, `state S3 term 2 log 1 1`, `campaign S3`. What must be the `last term` of every later leader?",
         ]),
         solution: "\
@@ -145,8 +147,9 @@ until leader last term 2",
         title: translatable("The odd one out"),
         hints: translatable([
             "What does a leader do if a follower has a different entry?",
-            "Two of three servers have an entry of term 2. The third one has an older entry in the same place.",
-            "`state S1 S2 term 2 log 2`, `state S3 term 1 log 1`. What will a leader have done to the three logs in the end?",
+            "Two of three servers have an entry from term 2. The third has an older entry at the same index.",
+            "`state S1 S2 term 2 log 2`, `state S3 term 1 log 1`. How should the three logs compare once a leader has \
+             done its work?",
         ]),
         solution: "\
 servers 3
@@ -203,8 +206,8 @@ expect S1 is candidate",
         title: translatable("The leader's own disk"),
         hints: translatable([
             "In a cluster of two, how many disks must have an entry before the client is told that it's done?",
-            "Elect S1. Then make its disk very slow, and let a client ask for something.",
-            "`elect S1`, `disk S1 1s`, `request set x 1`, `wait 200ms`. Does the client still wait?",
+            "Elect S1. Then make its disk very slow and have a client send a request.",
+            "`elect S1`, `disk S1 1s`, `request set x 1`, `wait 200ms`. Is the client still waiting?",
         ]),
         solution: "\
 servers 2
@@ -220,7 +223,8 @@ expect C1 waits",
         hints: translatable([
             "A leader was just elected. Does it know which entries are committed?",
             "Let a client read something from a leader that hasn't committed anything in its term.",
-            "`request get x`, `wait 1s`. Without an entry of its own term, the leader can't answer. Does the client still wait?",
+            "`request get x`, `wait 1s`. Without an entry from its own term, the leader can't answer. Is the client \
+             still waiting?",
         ]),
         solution: "\
 servers 3
@@ -233,7 +237,7 @@ expect C1 waits",
         title: translatable("Once is enough"),
         hints: translatable([
             "A client gets no answer and asks again. How many times may its command take effect?",
-            "The client must ask again although nothing is lost, so make it impatient: `option client-patience 20ms`.",
+            "The client has to retry even though nothing is lost, so make it impatient: `option client-patience 20ms`.",
             "Let it add 1 to x (`request add x 1`), and `wait 1s`. What is x now?",
         ]),
         solution: "\
@@ -249,7 +253,7 @@ expect S1 value x 1",
         title: translatable("Not so fast"),
         hints: translatable([
             "What must a new leader do before it changes the membership?",
-            "Let the servers elect a leader, and ask it at once for a change that it must refuse.",
+            "Let the servers elect a leader, then immediately ask it for a change that it must refuse.",
             "`until a leader`, and then `expect refused add …`.",
         ]),
         solution: "\
@@ -261,7 +265,7 @@ expect refused add S4",
         flaw: Flaw::ChangeTwoServersAtOnce,
         title: translatable("Two majorities"),
         hints: translatable([
-            "What do servers use while they replace several voters at once?",
+            "Which configuration do servers use while they replace several voters at once?",
             "Let the leader commit an entry first. Then replace two of the three servers.",
             "`until leader commit 1`, `replace S1 S4 S5`. What must the configuration be right after that?",
         ]),
@@ -308,8 +312,9 @@ expect not S2 leads",
         title: translatable("Still the leader?"),
         hints: translatable([
             "A leader can't reach any other server. May it answer a client that reads x?",
-            "Let the leader commit something first, so that it may answer reads. Then take its followers away, and read.",
-            "After `until C1 answered`, `crash followers` and `request get x`. Does the client still wait after 100 ms?",
+            "Let the leader commit something first, so that it can answer reads. Then take its followers away and send \
+             a read.",
+            "After `until C1 answered`, run `crash followers` and `request get x`. Is the client still waiting after 100 ms?",
         ]),
         solution: "\
 servers 3
@@ -324,8 +329,9 @@ expect C1 waits",
         flaw: Flaw::CommitPastLastNewEntry,
         title: translatable("An entry of its own"),
         hints: translatable([
-            "The leader says that entry 1 is committed. Can a follower commit the entry 1 that it has?",
-            "Give S3 an older entry 1 than the others have. It must hear the commit index, but not get the leader's entries.",
+            "The leader says that entry 1 is committed. Is it safe for a follower to commit its own entry 1?",
+            "Give S3 an entry 1 that is older than the other servers' entry 1. S3 must learn the commit index without \
+             receiving the leader's entries.",
             "`intercept drop to S3 Entries` lets only heartbeats through. After a request and `wait 1s`, what may S3 have committed?",
         ]),
         solution: "\
@@ -342,7 +348,8 @@ expect S3 commit 0",
         title: translatable("The new server"),
         hints: translatable([
             "What must a snapshot contain besides the values?",
-            "Let a client add 1 to x. Then a server joins that gets a snapshot instead of the log, and the client adds 1 again.",
+            "Let a client add 1 to x. Then add a server that receives a snapshot instead of the log, and let the \
+             client add 1 again.",
             "`option compact-after 1` makes a snapshot after each entry, and `add S4` adds a server. What must x be on all servers?",
         ]),
         solution: "\
@@ -377,8 +384,9 @@ expect S1 match S2 0",
         flaw: Flaw::SnapshotGoesBack,
         title: translatable("The late snapshot"),
         hints: translatable([
-            "A snapshot arrives after the entries that came later. What should the follower do with it?",
-            "Let a snapshot for S3 arrive twice: once at once, and once after S3 has a newer entry. The leader sends one if S3 has missed a lot.",
+            "A snapshot arrives late, after newer entries. What should the follower do with it?",
+            "Deliver a snapshot to S3 twice: once right away, and again after S3 has a newer entry. The leader sends a \
+             snapshot if S3 has missed a lot.",
             "`cut S1 -> S3` until the first request is answered. After `heal` and `until message S1->S3 InstallSnapshot`, `duplicate` this message, `delay` it by 500ms, and set x to 2. What is x on S3 a second later?",
         ]),
         solution: "\
@@ -402,8 +410,10 @@ expect S3 value x 2",
         title: translatable("A voice from the past"),
         hints: translatable([
             "A client has a new session. What happens to a late copy of a command from its old one?",
-            "The server has room for one session, so C2's request ends that of C1. Before that, `duplicate` a request of C1, and `hold` the copy.",
-            "C1 opens a new session at its next request after the answer `no-session`. Then `until message S1->C1 Answer`, `deliver C1->S1 Request`. Which value may x have once C1 is answered?",
+            "The server has room for only one session, so C2's request ends C1's session. Before that, `duplicate` one \
+             of C1's requests and `hold` the copy.",
+            "After the answer `no-session`, C1 opens a new session with its next request. Then run `until message \
+             S1->C1 Answer` and `deliver C1->S1 Request`. What should x be once C1 has its answer?",
         ]),
         solution: "\
 servers 1

@@ -7,13 +7,13 @@ use sim::{ServerAction, Setting};
 const NO_VIOLATION: &str =
     translatable("say what you expect from the servers or clients instead, such as `expect S1 leads`");
 const NO_REASON: &str =
-    translatable("say what the servers do, not why: a test of another Raft couldn't see their reasons");
-const NO_FLAW: &str = translatable("a test can't switch flaws: it runs once without and once with the flaw");
+    translatable("check what the servers do, not why: a test can't see the reasons inside another Raft implementation");
+const NO_FLAW: &str = translatable("a test can't switch flaws on or off: it runs once without the flaw and once with it");
 const NO_TRACE: &str =
     translatable("a test can't replay a log, because the servers in it don't decide anything");
-const NO_QUESTION: &str = translatable("a test has no questions");
+const NO_QUESTION: &str = translatable("a test can't contain questions");
 const NO_EXPECTATION: &str = translatable(
-    "end with what you expect from correct Raft, such as `expect S1 leads`; only that can catch the flaw",
+    "end with what you expect from correct Raft, such as `expect S1 leads`; only that last check can catch the flaw",
 );
 
 /// Parses and validates a solution.

@@ -98,13 +98,14 @@ fn ballot((candidate, theirs): (ServerId, &[u64]), (voter, own): (ServerId, &[u6
     let [(their_term, their_length), (term, length)] = [theirs, own].map(rank);
     let reason = match () {
         () if own.is_empty() => tr!("Its log is empty."),
-        () if theirs.is_empty() => tr!("The log of {candidate} is empty, and its own isn't."),
+        () if theirs.is_empty() => tr!("{candidate}'s log is empty, but this server's log isn't."),
         () if term != their_term => {
-            tr!("Its log ends in term {term}, and that of {candidate} in term {their_term}.")
+            tr!("Its log ends in term {term}, and {candidate}'s log ends in term {their_term}.")
         }
         () if length != their_length => {
             tr!(
-                "Both logs end in term {term}: its own with entry {length}, and that of {candidate} with entry {their_length}."
+                "Both logs end in term {term}. Its log ends at entry {length}, and {candidate}'s log ends at entry \
+                 {their_length}."
             )
         }
         () => tr!("The logs are equal."),

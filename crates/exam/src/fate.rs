@@ -53,7 +53,8 @@ impl Fate {
             ),
             Fate::Open { .. } => {
                 tr!(
-                    "It isn't committed, so no server may apply it. It can go either way: one future leader commits it, another replaces it."
+                    "It isn't committed, so no server may apply it. Depending on who becomes the leader, it could \
+                     still be committed or replaced."
                 )
             }
             Fate::Doomed => {
@@ -67,8 +68,9 @@ impl Fate {
     #[must_use]
     pub fn assumptions() -> String {
         tr!(
-            "Only a safe entry can be committed already, but logs don't show whether a leader has done so. This assumes that no message is \
-             on its way, that the members stay the same, that no disk loses anything, and that no crash interrupts a write."
+            "Only a safe entry can already be committed, but the logs don't show whether a leader has committed it. \
+             These answers assume that no messages are in flight, the members stay the same, no disk loses data, and \
+             no crash interrupts a write."
         )
     }
 }

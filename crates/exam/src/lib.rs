@@ -69,7 +69,8 @@ impl Verdict {
             Verdict::Possible(_) => language::tr!("Yes, these logs can occur."),
             Verdict::Impossible(_) => language::tr!("No, these logs can't occur."),
             Verdict::Unknown => language::tr!(
-                "We don't know. They break no rule that we check, but we found no history within {} million steps.",
+                "We don't know. These logs break none of the rules we check, but a search of {} million steps found no \
+                 history that produces them.",
                 Verdict::LIMIT / 1_000_000
             ),
         }

@@ -95,7 +95,7 @@ impl FromStr for NamedLogs {
         {
             return Err(LogsError {
                 line: Some(first + 1),
-                message: tr!("All lines are comments. Remove the signs at their beginning, such as // or #."),
+                message: tr!("Every line is a comment. Remove the comment markers, such as // or #."),
             });
         }
         let body = table::body(&lines::one_log_each(lines))?;
@@ -154,7 +154,7 @@ fn cluster(sheet: &Sheet<'_>, logs: Vec<Vec<u64>>) -> Result<NamedLogs, LogsErro
     let Some((last, ..)) = given.last() else {
         return Err(LogsError {
             line: None,
-            message: tr!("Write a log on each line, as the terms of its entries: S1: 1 1 2"),
+            message: tr!("Write one log per line, listing the term of each entry: S1: 1 1 2"),
         });
     };
     let numbers = numbers(&given.iter().map(|(_, name, _)| *name).collect::<Vec<_>>()).unwrap_or_default();
@@ -176,7 +176,7 @@ fn cluster(sheet: &Sheet<'_>, logs: Vec<Vec<u64>>) -> Result<NamedLogs, LogsErro
         let given = least;
         return Err(LogsError {
             line: Some(line),
-            message: tr!("A cluster of {size} servers has no {given} logs. Correct its size."),
+            message: tr!("A cluster of {size} servers can't have {given} logs. Correct the cluster size."),
         });
     }
     let mut logs = Logs::new(vec![GivenServer::default(); size.min(most + 1)])
@@ -197,7 +197,7 @@ fn cluster(sheet: &Sheet<'_>, logs: Vec<Vec<u64>>) -> Result<NamedLogs, LogsErro
             text = format!("{text} {}", namesakes(order + 1));
         } else if 0 < namesakes(order) || !names[place].is_empty() {
             return Err(token.error(tr!(
-                "{} has a log already. Give each server one, and put # before a remark about a server.",
+                "{} already has a log. Give each server only one log, and put # before any comment.",
                 text
             )));
         }
@@ -233,13 +233,13 @@ impl Logs {
         let terms: BTreeSet<u64> = logs.known().flat_map(|(_, log)| log.iter().copied()).collect();
         let message = if let Some((server, _)) = logs.known().find(|(_, log)| Logs::MAX_ENTRIES < log.len()) {
             tr!(
-                "{server} has more than {} entries. Leave out some that all logs begin with.",
+                "{server} has more than {} entries. Leave out some of the first entries that all logs share.",
                 Logs::MAX_ENTRIES
             )
         } else if terms.contains(&0) {
             terms::zero_term()
         } else if Logs::HIGHEST_TERM < logs.highest_term() {
-            tr!("A term can be at most {} here. Subtract the same number from each.", Logs::HIGHEST_TERM)
+            tr!("A term can be at most {} here. Subtract the same number from every term.", Logs::HIGHEST_TERM)
         } else if Logs::MAX_TERMS < terms.len() {
             tr!("The entries can have at most {} different terms here.", Logs::MAX_TERMS)
         } else {
@@ -308,15 +308,15 @@ mod tests {
     #[test]
     fn a_refusal_says_what_is_wrong_and_where() {
         for (text, expected) in [
-            ("", "Write a log on each line"),
+            ("", "Write one log per line"),
             ("S1: 1 1\nS2: 1 x<-3", "Line 2: “x” isn't a term"),
-            ("S1: 1\nS1: 2", "Line 2: S1 has a log already"),
+            ("S1: 1\nS1: 2", "Line 2: S1 already has a log"),
             ("S1 term", "Line 1: Write the current term"),
             ("1;1;1;1;1;1;1;1", "3 to 7 servers"),
             ("S4000000000: 1", "3 to 7 servers"),
             ("node101: 1\nnode102: 1\nnode103: 1", "Line 1: The number in “node101” is too high"),
             ("S0: 1\nS7: 1\nS1: 1", "Line 2: The number in “S7” is too high"),
-            ("servers 3\nS5: 1", "A cluster of 3 servers has no 5 logs"),
+            ("servers 3\nS5: 1", "A cluster of 3 servers can't have 5 logs"),
             ("1111111111111", "S1 has more than 12 entries"),
             ("0 1 1", "Terms begin at 1"),
             ("1 100", "at most 99"),

@@ -91,16 +91,16 @@ impl Proof {
     fn words(&self, stuck: ServerSet) -> String {
         match *self {
             Proof::Order(Cell { server, index }) => tr!(
-                "Terms never go down within a log, because a leader's term is later than that of any entry that it takes over \
-                 (§5.3). But entry {index} of {server} has an earlier term than the entry before it."
+                "Terms never go down within a log, because a leader's term is later than the term of any entry it \
+                 inherits (§5.3). But entry {index} of {server} has an earlier term than the entry before it."
             ),
             Proof::Ahead(Cell { server, index }) => tr!(
-                "A server adopts the leader's term before it takes an entry (§5.1). But entry {index} of {server} has a later \
-                 term than {server} itself."
+                "A server adopts the leader's term before it accepts an entry (§5.1). But entry {index} of {server} \
+                 has a later term than {server} itself."
             ),
             Proof::Matching { servers: [one, other], shared, differs } => tr!(
-                "If two logs have an entry with the same index and term, they are equal up to there (Log Matching, §5.3). But \
-                 {one} and {other} have the same entry {shared}, and different entries {differs}."
+                "If two logs have an entry with the same index and term, they are identical up to that entry (Log \
+                 Matching, §5.3). But {one} and {other} agree at entry {shared} and differ at entry {differs}."
             ),
             Proof::Beginnings(term, [one, other]) => tr!(
                 "A term has one leader, which only adds entries to the end of its log (§5.2, §5.3). But term {term} begins with \
@@ -123,10 +123,10 @@ impl Proof {
                 let parts = [
                     Some(leader),
                     (!cells.is_empty()).then(|| {
-                        tr!("These entries are from earlier terms, so they existed by then, each on another server: {}. A server with one of them is more up-to-date than that log, and refuses its vote (§5.4.1).", language::list(&cells))
+                        tr!("These entries, each on a different server, are from earlier terms, so they already existed at that election: {}. A server with one of them has a more up-to-date log than the candidate, so it refuses to vote for it (§5.4.1).", language::list(&cells))
                     }),
                     (!stuck.is_empty()).then(|| {
-                        tr!("No server got them from {} afterwards: only a leader passes entries on, and the logs and current terms leave no later term for that.", names(stuck))
+                        tr!("No server can have received them from {} later: only a leader passes entries on, and the logs and current terms rule out any later term in which that could have happened.", names(stuck))
                     }),
                     (!earlier.is_empty()).then(|| tr!("{} never reached that term, and so can't have voted in it.", names(earlier))),
                     Some(tr!("That leaves no majority.")),

@@ -66,10 +66,11 @@ impl Question {
     pub fn method(self) -> &'static str {
         translated(match self {
             Question::Takeover => {
-                "The leader crashes. Each line shows how many runs have a new leader after this time, for one range of election timeouts."
+                "The leader crashes. For one range of election timeouts, each line shows how many runs have a new \
+                 leader by a given time."
             }
             Question::SplitVote => {
-                "The leader crashes. The lines show how often nobody wins the first election, so that there must be another one."
+                "The leader crashes. The lines show how often nobody wins the first election, so another one is needed."
             }
             Question::Loss => {
                 "The network loses some of the messages for 20 seconds. The line shows how much of that time there is a leader."

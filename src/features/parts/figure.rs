@@ -66,7 +66,7 @@ impl Feature for State {
         if player.scene != Scene::Figure {
             self.begin_run();
         } else if !screen.offers_figure(player) {
-            self.editor = Some(Err(translatable("This run can't become a figure.")));
+            self.editor = Some(Err(translatable("This run can't be turned into a figure.")));
         } else if self.editor.is_none() {
             self.editor =
                 Some(Editor::open(player, &player.figure_draft, std::mem::take(&mut self.has_frozen)));

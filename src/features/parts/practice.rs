@@ -20,7 +20,7 @@ commands! {
     "scenario", "Lessons" {
         /// Ask the questions of a finished lesson again.
         AskAgain = button("ask-again", "Ask me again", "Ask me again")
-            .help("Repeat a question with other servers").always();
+            .help("Repeat a question with different servers").always();
         /// Ask the next question that is due.
         Review = button("review", "Next question", "Answer earlier questions again").always();
         /// Ask a question about a new cluster.

@@ -64,7 +64,9 @@ pub(super) struct Row<'a> {
 
 pub(super) fn hole(token: &Token<'_>, index: usize) -> LogsError {
     token.error(tr!(
-        "Entry {index} seems to be missing, although a later one is there. If so, that can't occur: a log has no holes, because a follower takes an entry only if it has the one before it (§5.3). If not, write only the terms, with one space between them: S1: 1 1 2"
+        "Entry {index} seems to be missing, but a later entry is present. That can't occur: a log has no holes, \
+         because a follower only accepts an entry if it has the previous one (§5.3). If nothing is missing, write only \
+         the terms, separated by single spaces: S1: 1 1 2"
     ))
 }
 
@@ -89,7 +91,7 @@ fn error_in_words(tokens: &[Token<'_>]) -> Option<LogsError> {
     };
     if let Some(at) = (1..tokens.len()).rfind(begins_remark) {
         return Some(tokens[at].error(tr!(
-            "We can't read “{}” beside the log. If it is a remark, put # before it.",
+            "We can't read “{}” next to the log. If it is a comment, put # before it.",
             quote(&tokens[at..])
         )));
     }
@@ -105,7 +107,7 @@ fn error_in_words(tokens: &[Token<'_>]) -> Option<LogsError> {
         && Row::scan(name).is_err()
     {
         return Some(tokens[0].error(tr!(
-            "We can't read “{}” as the name of a server. Write a short name, and put # before a remark: S1: 1 1 2 # remark",
+            "We can't read “{}” as a server name. Use a short name, and put # before any comment: S1: 1 1 2 # comment",
             quote(name)
         )));
     }
@@ -383,7 +385,8 @@ impl<'a> Row<'a> {
 
     pub(super) fn unclear(&self) -> LogsError {
         self.tokens[0].error(tr!(
-            "We can't tell which numbers in “{}” are entries. Write them all alike, and a current term before the colon: S1 term 4: 1 1 2",
+            "We can't tell which numbers in “{}” are entries. Write all entries in the same format, and put the \
+             current term before the colon: S1 term 4: 1 1 2",
             quote(self.tokens)
         ))
     }

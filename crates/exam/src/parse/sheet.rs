@@ -183,12 +183,12 @@ impl<'a> Sheet<'a> {
         // `0 1 2` above `1 1 2`
         if numbers[0].value() == 0 && second.entries.iter().all(|entry| entry.token.value() > 0) {
             return Err(numbers[0].error(tr!(
-                "This line may have the indexes: then begin it with “index”. In a log, terms begin at 1."
+                "If this line lists the indexes, start it with “index”. In a log, terms begin at 1."
             )));
         }
         if numbers.len() > 2 {
             self.remarks.push(tr!(
-                "Line {} is read as a log. If it has the indexes, begin it with “index”.",
+                "Line {} is read as a log. If it lists the indexes, start it with “index”.",
                 numbers[0].line
             ));
         }
@@ -215,7 +215,7 @@ impl<'a> Sheet<'a> {
         }
         for row in &self.rows {
             if row.names.is_empty() && (has_names || row.is_open()) {
-                return Err(row.tokens[0].error(tr!("We can't tell which server “{}” belongs to. Write it in one line with that server's name, or delete it.", quote(row.tokens))));
+                return Err(row.tokens[0].error(tr!("We can't tell which server “{}” belongs to. Put it on the same line as that server's name, or delete it.", quote(row.tokens))));
             }
             if row.names.is_empty() && may_be_several(row, self.rows.len() == 1) {
                 return Err(no_log(row.tokens));
@@ -235,7 +235,7 @@ impl<'a> Sheet<'a> {
             // Among free names, `Score: 3` looks like `Carol: 3`.
             if style(row) == Some(Style::Word) && row.entries.len() == 1 && row.names[0].number().is_none() {
                 self.remarks.push(tr!(
-                    "“{}” is read as a server with one entry. If it isn't one, delete it.",
+                    "“{}” is read as a server with one entry. If it isn't a server, delete it.",
                     quote(row.tokens)
                 ));
             }
@@ -260,7 +260,7 @@ impl<'a> Sheet<'a> {
             let wrong =
                 index_row.windows(2).find(|pair| !is_counting(pair)).map_or(index_row[0], |pair| pair[1]);
             return Err(wrong.error(tr!(
-                "The indexes must begin alike for all logs, and go up by one: a log has no holes."
+                "The indexes must start at the same number in all logs and go up by one, because a log has no holes."
             )));
         }
         for row in self.rows.iter().filter(|row| !row.entries.is_empty()) {

@@ -79,7 +79,7 @@ pub(super) fn terms(rows: &[Row<'_>], start: &mut u64, is_link: bool) -> Result<
 }
 
 pub(super) fn zero_term() -> String {
-    tr!("Terms begin at 1. Leave out an entry 0 that only marks the beginning, or add 1 to each term.")
+    tr!("Terms begin at 1. If entry 0 is only a placeholder, leave it out. Otherwise, add 1 to each term.")
 }
 
 fn reading(rows: &[&Row<'_>], start: &mut u64) -> Result<Reading, LogsError> {
@@ -106,7 +106,7 @@ fn reading(rows: &[&Row<'_>], start: &mut u64) -> Result<Reading, LogsError> {
         {
             None => Ok(reading),
             Some(row) => Err(row.tokens[0].error(tr!(
-                "Either number of these pairs could be the term. Write only the term of each entry: S1: 1 1 2"
+                "We can't tell which number in these pairs is the term. Write only the term of each entry: S1: 1 1 2"
             ))),
         };
     }
@@ -129,7 +129,7 @@ fn reading(rows: &[&Row<'_>], start: &mut u64) -> Result<Reading, LogsError> {
         }
     }
     Err(furthest.error(tr!(
-        "Neither number of these pairs counts the entries. Write only the term of each entry: S1: 1 1 2"
+        "Neither number in these pairs looks like an index. Write only the term of each entry: S1: 1 1 2"
     )))
 }
 

@@ -192,17 +192,18 @@ pub(super) fn quote(tokens: &[Token<'_>]) -> String {
 
 pub(super) fn no_term(tokens: &[Token<'_>]) -> LogsError {
     let word = quote(tokens);
-    tokens[0].error(tr!("“{word}” isn't a term. Write only the term of each entry, and put # before a remark: S1: 1 1 2 # remark"))
+    tokens[0].error(tr!("“{word}” isn't a term. Write only the term of each entry, and put # before any comment: S1: 1 1 2 # comment"))
 }
 
 pub(super) fn no_log(tokens: &[Token<'_>]) -> LogsError {
     tokens[0].error(tr!(
-        "We can't tell whether “{}” gives a log. If it is a remark, put # before it. Otherwise, write it like this: S1: 1 1 2",
+        "We can't tell whether “{}” is a log. If it is a comment, put # before it. Otherwise, write it like this: S1: \
+         1 1 2",
         quote(tokens)
     ))
 }
 
 /// The remark about words that change no answer.
 pub(super) fn ignored(tokens: &[Token<'_>]) -> String {
-    tr!("“{}” in line {} is ignored.", quote(tokens), tokens[0].line)
+    tr!("“{}” on line {} is ignored.", quote(tokens), tokens[0].line)
 }

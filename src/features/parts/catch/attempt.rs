@@ -11,8 +11,8 @@ use super::suite::initial_tests;
 use super::{Open, State};
 use crate::features::prelude::*;
 
-const TRY: &str = translatable("These servers are broken. Try what could show it, and then write a test.");
-const BOTH: &str = translatable("This is your test, on broken and on correct servers.");
+const TRY: &str = translatable("These servers are broken. Experiment to expose the flaw, then write a test.");
+const BOTH: &str = translatable("This is your test, running on both broken and correct servers.");
 const BROKEN: &str = translatable("broken servers");
 const CORRECT: &str = translatable("correct servers");
 

@@ -13,13 +13,13 @@ commands! {
         /// Go back to the list of levels.
         Leave = button("catch-levels", "All levels", "Show all levels");
         /// Write one text with tests for all flaws.
-        OpenAll = button("catch-all", "One text for all", "Write tests for all flaws in one text");
+        OpenAll = button("catch-all", "One text for all", "Write the tests for all flaws in a single text");
         /// Play the test on correct and on broken servers.
-        Play = button("catch-play", "Play on both", "Play it on correct and on broken servers");
+        Play = button("catch-play", "Play on both", "Play your test on both correct and broken servers");
         /// Check which flaws the text catches.
         Check = button("catch-check", "Check all", "Check which flaws your tests catch");
         /// Turn the visitor's actions in this run into a test.
-        TakeActions = button("catch-actions", "Use my actions", "Write down what you have done in this run");
+        TakeActions = button("catch-actions", "Use my actions", "Turn your actions in this run into a test");
         /// Show the test from another browser or tab.
         TakeOther = button("catch-other", "Other version", "Show another version of this test");
         /// Show the next hint.

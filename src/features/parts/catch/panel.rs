@@ -42,7 +42,7 @@ fn levels(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
                     </li>
                 }
             </ol>
-            <p>{ translated("How many can you catch with one text? You can also hand it in as homework.") }</p>
+            <p>{ translated("How many can you catch with one test suite? You can also hand it in as homework.") }</p>
             { cx.view.button(CatchCommand::OpenAll, on) }
         </div>
     }
@@ -93,7 +93,7 @@ fn level(cx: &FeatureContext<State>, level: Level, on: &Callback<Command>) -> Ht
                 }
             </p>
             <p>
-                { translated("Write what happens, and end with what you expect. Correct Raft must pass, and the broken servers must fail. ") }
+                { translated("Describe what happens, and end with what you expect. The test must pass on correct Raft and fail on the broken servers. ") }
                 { translated("New leaders add an empty entry (§8) only if your test needs it.") }
             </p>
             <Editor label={translated("Your test")} text={cx.state.test_text(cx.player)} {errors}
@@ -140,7 +140,7 @@ fn verdict(player: &Player, verdict: &Verdict, level: Level, on: &Callback<Comma
         }
         Verdict::Unnoticed => html! {
             <p class="missed">
-                <b>{ translated("Not caught. ") }</b>{ translated("The broken servers pass your test, too. Both runs are on the stage.") }
+                <b>{ translated("Not caught. ") }</b>{ translated("The broken servers pass your test, too. Both runs are shown.") }
             </p>
         },
         Verdict::Caught(Catch { failure, effort, stars, parted }) => html! {
@@ -148,10 +148,10 @@ fn verdict(player: &Player, verdict: &Verdict, level: Level, on: &Callback<Comma
                 <p class="caught"><b>{ translated("Caught! ") }</b>{ draw_stars(*stars) }</p>
                 <p>{ tr!("On the broken servers, {failure}.") }</p>
                 <p>
-                    { tr!("The two runs differ from {} s on. ", text::seconds(*parted)) }
+                    { tr!("The two runs diverge at {} s. ", text::seconds(*parted)) }
                     { labeled_button(branches::Command::GoTo(player.run.branch().id(), Some(*parted)), translatable("Go there"), on) }
                 </p>
-                <p>{ tr!("Your test has {} points, and the shortest known one has {}. Each step is one point, and each fault one more.",
+                <p>{ tr!("Your test costs {} points, and the shortest known test costs {}. Each step costs one point, and each fault costs one more.",
                     effort.points(), level.shortest().points()) }</p>
                 if let Some(next) = level.next() {
                     { labeled_button(CatchCommand::Open(next.flaw), translatable("Next bug"), on) }

@@ -14,14 +14,14 @@ pub(super) fn answers(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
         <div class="exam-answers">
             { state.quiz.as_ref().map(|quiz| question(quiz, on)) }
             if state.error.is_some() {
-                <section><p>{ translated("There is no answer until you correct the logs. The cells still show your previous ones.") }</p></section>
+                <section><p>{ translated("Correct the logs to get an answer. The cells still show your previous logs.") }</p></section>
             } else if !state.is_asking() {
                 { occurrence(cx, on) }
                 if !is_impossible {
                     <section>
                         <h3>{ translated("Who can win the next election?") }</h3>
                         { for state.named.logs.candidacies().iter().map(|candidacy| votes(candidacy, state)) }
-                        <small>{ translated("A server votes unless its own log is more up-to-date: the later last term wins, and then the longer log (§5.4.1).") }</small>
+                        <small>{ translated("A server grants its vote unless its own log is more up-to-date. The log with the later last term wins; on a tie, the longer log wins (§5.4.1).") }</small>
                     </section>
                     <section>
                         <h3>{ translated("What can become of each entry?") }</h3>

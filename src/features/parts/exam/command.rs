@@ -42,7 +42,7 @@ commands! {
         /// Open the logs in free play: those of the editor, or those that the history or future on the stage has led to.
         PlayOn = one_of(&["run-text"]);
         /// Copy a link to the logs.
-        CopyLink = button("exam-link", "Copy link", "Copy a link that keeps these logs").always();
+        CopyLink = button("exam-link", "Copy link", "Copy a link to these logs").always();
         /// Save the logs as SVG.
         SaveSvg = button("exam-svg", "SVG", "Save these logs as SVG").always();
         /// Save the logs as PNG.

@@ -27,14 +27,14 @@ pub(super) fn editor(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
         <div class="exam-editor">
             <h2>{ heading }</h2>
             if state.quiz.is_none() {
-                <p>{ translated("Each cell is an entry, with its term. Choose a term, and tap a cell. Erase ends a log there.") }</p>
+                <p>{ translated("Each cell is an entry and shows its term. Choose a term, then tap a cell. Erase cuts the log off at that cell.") }</p>
                 { pens(state, on) }
             }
             { grid(state, on) }
             if state.quiz.is_none() {
                 <p class="exam-verdict" aria-hidden="true">{ state.error.is_none().then(|| state.verdict.sentence()) }</p>
                 <label>
-                    <span>{ translated("Or paste them, with a line for each server") }</span>
+                    <span>{ translated("Or paste the logs, one line per server") }</span>
                     <textarea rows={state.text.lines().count().clamp(3, 9).to_string()} value={state.text.clone()} spellcheck="false"
                         aria-invalid={state.error.is_some().to_string()} {oninput} />
                 </label>

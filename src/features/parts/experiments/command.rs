@@ -10,7 +10,7 @@ use crate::features::prelude::*;
 commands! {
     "experiments", "Experiments" {
         /// Start measuring.
-        Measure = button("measure", "Measure", "Measure").leads_to("experiments").help("Run this experiment with the cluster as it is now");
+        Measure = button("measure", "Measure", "Measure").leads_to("experiments").help("Run this experiment on the current cluster");
         /// Stop measuring.
         StopMeasuring = button("stop-measuring", "Stop", "Stop measuring").leads_to("experiments").always();
         /// Save the diagram.
@@ -23,10 +23,10 @@ commands! {
         /// Stop searching.
         StopSearch = button("stop-search", "Stop", "Stop searching").leads_to("experiments").always();
         /// Open the run with the violation, at the violation.
-        WatchFound = button("watch-found", "Watch it", "Watch it").leads_to("experiments").help("Open this run where the guarantee breaks");
+        WatchFound = button("watch-found", "Watch it", "Watch it").leads_to("experiments").help("Open this run at the moment the guarantee breaks");
         /// Let random faults keep coming while time passes.
         StartFaults = button("trouble", "Random faults", "Random faults").leads_to("experiments")
-            .help("Servers crash and links break by themselves while time passes");
+            .help("Crash servers and break links at random as the run plays");
         /// Stop the random faults.
         StopFaults = button("end-trouble", "End the faults", "End the faults").leads_to("experiments").always();
         /// Search all states that are reachable from here.
@@ -36,7 +36,7 @@ commands! {
         StopExploring = button("stop-exploring", "Stop", "Stop visiting").leads_to("experiments").always();
         /// Find out when something was decided.
         Decide = button("decide", "Find the moment", "Find out when it was decided").leads_to("experiments")
-            .help("Go back to earlier moments, and let each go on two hundred times");
+            .help("Rerun two hundred times from each of several earlier moments");
         /// Stop tracing back.
         StopDeciding = button("stop-deciding", "Stop", "Stop tracing back").leads_to("experiments").always();
         /// Go to the event that decided the outcome.

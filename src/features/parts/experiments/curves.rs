@@ -228,7 +228,7 @@ pub(super) fn Curves(CurvesProps { diagram, on }: &CurvesProps) -> Html {
     let choose = chosen.setter();
     let onpointerleave = move |_: PointerEvent| choose.set(None);
     html! {
-        <div class="curves" ref={node} tabindex="0" role="application" aria-label={translated("Diagram: use the arrow keys to read its points, and Enter for the same as a click")}
+        <div class="curves" ref={node} tabindex="0" role="application" aria-label={translated("Diagram: use the arrow keys to read the points, and press Enter to activate one")}
             {onkeydown} {onpointerleave}>
             { draw(diagram, width.saturating_sub(LEFT + RIGHT).max(100), &chosen, on) }
             <p class="reading" aria-live="polite">

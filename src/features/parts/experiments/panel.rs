@@ -97,14 +97,15 @@ fn exploration_summary(cx: &FeatureContext<State>) -> String {
         _ => tr!("{} can be elected", text::servers(*elected)),
     };
     here + &match end {
-        None => tr!("{states} so far, and no property breaks."),
+        None => tr!("{states} so far, and all guarantees hold."),
         Some(ExploreEnd::Safe) => {
             tr!(
-                "{states}, up to {depth} steps away. Within these limits, no property can be broken. {leaders}."
+                "{states}, up to {depth} steps away. Within these limits, no guarantee can be broken. {leaders}."
             )
         }
         Some(ExploreEnd::TooMany) => tr!(
-            "{states}, with all that are up to {depth} steps away. None of them breaks a property. Choose smaller numbers to visit the others, too."
+            "{states}, including every state up to {depth} steps away. None of them breaks a guarantee. Choose smaller \
+             numbers to check the remaining states, too."
         ),
         Some(ExploreEnd::Broken(property, story)) => {
             tr!("{} can be broken in {} steps. The shortest example:", translated(property), story.len())
@@ -133,7 +134,7 @@ fn decision_summary(cx: &FeatureContext<State>) -> String {
             percent(after)
         ),
         None if decision.chances.known().len() < 2 => String::new(),
-        None => tr!("It was decided all the time."),
+        None => tr!("The outcome was already decided at the start."),
     }
 }
 
@@ -147,7 +148,7 @@ fn search_summary(cx: &FeatureContext<State>) -> String {
             let failure = found.failure.as_ref().map_or_else(|| title.to_owned(), TrialFailure::told);
             let (before, now) = (found.actions, found.actions().count() as u64);
             let effort = match now < before {
-                true => tr!("Found after {runs}, then shortened from {before} to {now}."),
+                true => tr!("Found after {runs}, then shortened from {before} actions to {now}."),
                 false => tr!("Found after {runs}."),
             };
             [failure, effort].join(language::gap())
@@ -227,7 +228,7 @@ fn explore(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <section>
             <h2>{ translated("What can happen from here?") }</h2>
-            <p>{ translated("Tries every order of events from this moment on, with messages lost, late or doubled. More servers and larger numbers take much longer.") }</p>
+            <p>{ translated("Tries every order of events from this moment, including lost, delayed and duplicated messages. More servers and larger numbers take much longer.") }</p>
             <div class="acts">
                 { for LIMITS.into_iter().enumerate().map(limit) }
                 { cx.view.visible_buttons([Explore, StopExploring], on) }
@@ -248,7 +249,7 @@ fn search(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <section>
             <h2>{ translated("Break it") }</h2>
-            <p>{ translated("Tests other clusters, with random faults, until a guarantee breaks. Choose a flaw to add a bug. Without one, nothing should ever break.") }</p>
+            <p>{ translated("Tests other clusters with random faults until a guarantee breaks. Choose a flaw to add a deliberate bug. Without a flaw, nothing should ever break.") }</p>
             <div class="acts">
                 <span>{ translated("Flaw") }</span>
                 { menu("suspect", translatable("Flaw"), flaws.collect(), ChooseFlaw(cx.state.flaw), on) }

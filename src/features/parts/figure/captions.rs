@@ -79,11 +79,11 @@ impl Told {
                 if !is_repeated {
                     return Some(Told::Requests { operations: vec![operation], via });
                 }
-                tr!("The client has got no answer, and sends {} again.", name(operation))
+                tr!("The client got no answer, so it sends {} again.", name(operation))
             }
             Action::Cluster(ClusterAction::Partition(_)) if let [one, other] = sides[..] => {
                 let smaller = if other.len() < one.len() { other } else { one };
-                tr!("The network splits, and cuts off {}.", text::servers(smaller))
+                tr!("The network splits and cuts off {}.", text::servers(smaller))
             }
             Action::Cluster(ClusterAction::Partition(_)) if sides.len() > 2 => {
                 tr!("The network splits into {} sides.", sides.len())

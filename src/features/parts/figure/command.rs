@@ -248,7 +248,7 @@ impl Command {
         });
         if let Some(index) = lost {
             player.inform(&tr!(
-                "Step ({}) no longer asks its question, because no next step answers it",
+                "The question in step ({}) is no longer asked, because there is no next step that answers it",
                 editor.names.of(index)
             ));
         }
@@ -288,7 +288,7 @@ fn keep(editor: &mut Editor, player: &mut Player, screen: &mut Screen) {
 /// A text without control characters other than line breaks.
 fn typed(text: &str, player: &mut Player) -> String {
     if MAX_CAPTION < text.chars().count() {
-        player.notify(tr!("This text was cut after {MAX_CAPTION} characters"));
+        player.notify(tr!("This text was shortened to {MAX_CAPTION} characters"));
     }
     text.chars()
         .take(MAX_CAPTION)

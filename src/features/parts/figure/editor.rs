@@ -132,7 +132,7 @@ impl Editor {
     /// Why the moment at the cursor can't become a step, if so.
     pub(super) fn obstacle(&self) -> Option<&'static str> {
         if self.figure.steps.iter().any(|step| step.moment == self.recording.changes[self.cursor].moment) {
-            Some(translatable("This moment is a step already. Drag the timeline to another one"))
+            Some(translatable("This moment is already a step. Drag the timeline to another moment"))
         } else {
             (MAX_STEPS <= self.figure.steps.len())
                 .then_some(translatable("A figure can have 26 steps. Remove one first"))

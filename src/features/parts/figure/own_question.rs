@@ -83,7 +83,7 @@ impl OwnQuestion {
             .find(|(index, _)| self.right == Some(*index))
             .ok_or(translatable("Mark the right answer"))?;
         if answers.iter().any(|(index, other)| *index != right && *other == answer) {
-            return Err(translatable("Change the wrong answer that is the same as the right one"));
+            return Err(translatable("Change the wrong answer that matches the right one"));
         }
         let choice = |(index, words): &(usize, &str)| {
             let condition =

@@ -67,11 +67,11 @@ fn left_out(editor: &Editor, on: &Callback<Command>) -> Html {
     let asked = editor.figure.steps.iter().filter(|step| step.question.is_some()).count();
     let questions = editor.recording.questions.len().saturating_sub(asked);
     let name = html! { <>{ tr!("Left out: {}", outcomes.len()) }{ icon(icon::DOWN) }</> };
-    let items = html! { <><p>{ translated("These outcomes have no step. Choose one to add it.") }</p>{ for outcomes.iter().take(MAX_LISTED).map(item) }</> };
+    let items = html! { <><p>{ translated("These outcomes aren't in the figure. Choose one to add it as a step.") }</p>{ for outcomes.iter().take(MAX_LISTED).map(item) }</> };
     html! {
         <>
             if questions > 0 {
-                <small>{ tr!("Not in the figure: {} of the scenario.", text::questions(questions as u64)) }</small>
+                <small>{ tr!("The figure leaves out {} from the scenario.", text::questions(questions as u64)) }</small>
             }
             if !outcomes.is_empty() {
                 { menu(classes!("figure-left-out"), name, items) }

@@ -27,11 +27,11 @@ commands! {
         /// Show the cluster at this time.
         ShowMoment(Millis);
         /// Show the whole time range of the logs, or only the time around the headline.
-        Whole = button("incident-whole", "Whole logs", "Show all the time of the logs").always();
+        Whole = button("incident-whole", "Whole logs", "Show the full time range of the logs").always();
         /// Run our cluster in the same situation, with and without remedies.
         Prevent = button("incident-prevent", "What would have prevented this?", "Simulate this situation with other settings").always();
         /// Call the servers by invented names, or by their own.
-        InventNames = button("incident-names", "Invent names", "Hide the names of your servers, to post the picture or the summary").always();
+        InventNames = button("incident-names", "Invent names", "Hide the names of your servers so you can share the picture or the summary").always();
         /// Save the picture.
         Save = button("incident-save", "Save picture", "Save the headline and the picture as an SVG file").always();
         /// Copy the findings as Markdown.

@@ -23,7 +23,7 @@ pub(super) fn Lanes(Props { incident, window, moment, chosen, on }: &Props) -> H
     let width = use_width(&node, 800).max(200) as i64;
     html! {
         <div class="incident-lanes" ref={node} role="img"
-            aria-label="A lane for each server. The buttons below lead through its events.">
+            aria-label="One lane per server. Use the buttons below to step through the events.">
             { element(incident.lanes(*window, width, *moment), *chosen, on) }
         </div>
     }

@@ -48,21 +48,21 @@ fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <div key="invitation" class="incident-head invitation" role="group" aria-labelledby="headline" tabindex="-1">
             <h2 id="headline">{ "Why did your cluster lose its leader?" }</h2>
-            <p>{ "Drop the logs of all servers, or of one, as they are: etcd, k3s, Consul, Nomad, Vault, rqlite or TiKV. Of any other log, you get the errors that matter most. " }<b>{ PRIVACY_NOTE }</b></p>
+            <p>{ "Drop unedited logs from one or all of your servers: etcd, k3s, Consul, Nomad, Vault, rqlite or TiKV. For any other log, you get a list of the most important errors. " }<b>{ PRIVACY_NOTE }</b></p>
             <div class="incident-acts">
                 if !cx.is_locked(opening::Command::PickFile) {
                     <span class="first">{ labeled_button(opening::Command::PickFile, "Open logs", on) }</span>
                 }
                 { button(incidents::Command::Example, None, on) }
             </div>
-            <textarea rows="3" aria-label="Lines of a log" placeholder="Or paste some lines here" spellcheck="false" oninput={pasted} />
+            <textarea rows="3" aria-label="Paste log lines" placeholder="Or paste some lines here" spellcheck="false" oninput={pasted} />
             <h3>{ "How to get the logs" }</h3>
             <ul class="flags">
                 for (name, line) in COMMANDS {
                     { line_to_copy(name, line, incidents::Command::CopyCommand(line), on) }
                 }
             </ul>
-            <small>{ "Run it on each server; kubectl needs only one run. For Consul, Nomad or Vault, put in your own unit, namespace, label or container." }</small>
+            <small>{ "Run the command on each server (with kubectl, once is enough). For Consul, Nomad or Vault, substitute your own unit, namespace, label or container." }</small>
         </div>
     }
 }
@@ -74,7 +74,7 @@ fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command
     let [key_lines, errors] =
         incident.citations(open.insight, (!cx.state.invents_names).then_some(&open.logs));
     let read = format!(
-        "{} with {}, {useful} of them about Raft or with an error.",
+        "{} with {}. Lines that mention Raft or an error: {useful}.",
         text::count(files as u64, "file", "files"),
         text::count(lines, "line", "lines")
     );
@@ -169,9 +169,9 @@ fn proof(open: &OpenIncident) -> Html {
     let episode = open.episode.map(|index| &open.incident.episodes[index]);
     let title = episode.map_or(
         if open.incident.clock.has_times() {
-            "The lines behind the headline. Click anything in the picture for its lines."
+            "The headline is based on these lines. Click anything in the picture to see its log lines."
         } else {
-            "The lines behind the headline."
+            "The headline is based on these lines."
         },
         |episode| &episode.text,
     );
@@ -179,7 +179,7 @@ fn proof(open: &OpenIncident) -> Html {
     html! {
         <div key="proof" class="incident-proof">
             <p aria-live="polite">{ title }</p>
-            <ol tabindex="0" aria-label="Lines of the logs">
+            <ol tabindex="0" aria-label="Log lines">
                 for quote in lines.iter().filter_map(|line| open.logs.quote(*line)) {
                     <li><span>{ format!("{}:{}", quote.file, quote.number) }</span><code>{ quote.text }</code></li>
                 }

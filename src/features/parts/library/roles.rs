@@ -47,7 +47,7 @@ impl Feature for State {
         });
         html! {
             <div class="roles-sample" role="group" aria-label={translated("The three roles")}>
-                <p>{ translated("A server has one of three roles. Use the buttons to see how it gets from one to another.") }</p>
+                <p>{ translated("A server is always in one of three roles. Use the buttons to see how it changes roles.") }</p>
                 <Fitted {picture} />
                 <p class="roles-buttons">{ for buttons }</p>
                 <p class="unseen" aria-live="polite">{ news }</p>

@@ -47,7 +47,7 @@ fn difference(found: &Comparison, names: &[String; 2], ends: [Time; 2]) -> Strin
     // An action that differs is no difference between the branches until something follows from it.
     match (&found.difference, found.actions_differ) {
         (Some(_), _) => tr!("{}.", found),
-        _ if found.gave_up => tr!("The first difference is too far away to be found."),
+        _ if found.gave_up => tr!("The first difference is too far away to find."),
         (_, true) if ends[0] == ends[1] => tr!("Only the actions differ so far."),
         (_, false) if ends[0] == ends[1] => tr!("There is no difference so far."),
         // Later differences only exist because one of the branches continues.

@@ -267,7 +267,7 @@ impl<'a> FigureView<'a> {
                 <b>{ &view.label }</b>
                 <div>
                     if let (Some(rule), Some(server), Some(fired), true) = (view.line.rule, self.server, view.fired, self.is_open) {
-                        <button type="button" data-rule={rule.name()} title={tr!("{}: go to where it last fired", translated(rule.section()))}
+                        <button type="button" data-rule={rule.name()} title={tr!("{}: go to the last time it fired", translated(rule.section()))}
                             onclick={click(Command::ChooseRule(server, rule), on)}>
                             { words }
                             <span class="unseen">{ language::gap() }{ screen_reader_text(fired) }</span>
@@ -324,7 +324,7 @@ fn screen_reader_text(fired: Fired) -> String {
     match fired {
         Fired::InStep(number) => tr!("Number {number} in this step."),
         Fired::Lately => tr!("Now."),
-        Fired::Before(at) => tr!("Last at {} seconds.", text::seconds(at)),
+        Fired::Before(at) => tr!("Last fired at {} seconds.", text::seconds(at)),
     }
 }
 

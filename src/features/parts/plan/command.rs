@@ -24,9 +24,9 @@ commands! {
         /// Copy these settings of the report.
         CopySettings(usize);
         /// Copy a link to the plan.
-        CopyLink = button("plan-link", "Copy link", "Copy a link that keeps this plan").always();
+        CopyLink = button("plan-link", "Copy link", "Copy a link to this plan").always();
         /// Save the report.
-        Save = button("plan-save", "Save picture", "Save the figures as an SVG file").always();
+        Save = button("plan-save", "Save picture", "Save the results as an SVG file").always();
     }
 }
 

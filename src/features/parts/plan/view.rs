@@ -21,11 +21,11 @@ pub(crate) fn plan(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
             <div class="plan-head" role="group" aria-labelledby="headline" tabindex="-1">
                 <h2 id="headline">{ unbroken(headline) }</h2>
                 if state.error.is_some() && state.report.is_some() {
-                    <p class="error">{ "These figures are from before your last change. Fix the field that is marked." }</p>
+                    <p class="error">{ "These results are from before your last change. Fix the marked field." }</p>
                 } else {
                     <p>{ state.report.as_ref().map(|report| unbroken(&report.cluster)) }</p>
                 }
-                <progress max="100" value={percent.to_string()} aria-label="The figures are getting sharper" />
+                <progress max="100" value={percent.to_string()} aria-label="Refining the results" />
                 <p class="unseen" role="status">{ (percent == 100 && !is_stale).then_some(headline) }</p>
             </div>
             { drawn("plan-form", (state.form.clone(), state.error.is_some()), form(state, on)) }

@@ -77,7 +77,7 @@ fn assumptions(log: &OpenLog, shown: usize) -> Html {
     let all: Vec<&str> = of_file.chain(of_run).collect();
     html! {
         if !all.is_empty() {
-            <p class="file">{ "Read like this: " }{ all.join("; ") }{ "." }</p>
+            <p class="file">{ "Interpreted as follows: " }{ all.join("; ") }{ "." }</p>
         }
     }
 }
@@ -154,8 +154,8 @@ fn first_mistake(player: &Player, on: &Callback<Command>) -> Option<Html> {
     let Sentence { headline, .. } = narrate_mistake(server, mistake);
     let more = match mistakes.count() {
         0 => String::new(),
-        1 => " Another one may follow from it.".to_owned(),
-        more => format!(" {more} more may follow from it."),
+        1 => " One more mistake may be a result of it.".to_owned(),
+        more => format!(" {more} more mistakes may be a result of it."),
     };
     let lesson = mistake.flaw().and_then(lessons::with_flaw);
     Some(html! {
@@ -192,7 +192,7 @@ fn suspicious(
 fn harmless(made: &HarmlessMistake, name_line: impl Fn(u32) -> String) -> Html {
     let Sentence { headline, .. } = narrate_mistake(made.server, made.mistake);
     let sentence = format!(
-        "{}: {headline}. This does no harm, and no other mistake was found.",
+        "{}: {headline}. This is harmless, and no other mistake was found.",
         text::capitalize(&name_line(made.line))
     );
     html! { <p class="follows">{ sentence }</p> }
@@ -212,7 +212,7 @@ fn broken(player: &Player, on: &Callback<Command>) -> Option<Html> {
     let (property, moment) = player::broken_guarantee(&player.run).filter(|(_, moment)| is_in_log(moment))?;
     Some(html! {
         <p class="mistake">
-            <span><b>{ format!("{} is broken.", property.name()) }</b>{ " The log doesn't tell why." }</span>
+            <span><b>{ format!("{} is broken.", property.name()) }</b>{ " The log doesn't show why." }</span>
             { go_there(player, moment, on) }
         </p>
     })

@@ -128,7 +128,7 @@ fn everything_that_can_happen_from_here_is_visited() {
     }
     act(&mut page, experiments::Command::Explore);
     let safe = exploration_summary(&page.view_context().for_feature());
-    let found = "Within these limits, no property can be broken. S2 and S3 can be elected.";
+    let found = "Within these limits, no guarantee can be broken. S2 and S3 can be elected.";
     assert!(safe.ends_with(found), "{safe}");
     act(&mut page, experiments::Command::SetLimit(2, 1));
     act(&mut page, experiments::Command::Explore);
@@ -159,7 +159,7 @@ fn the_first_click_finds_out_who_can_be_elected_from_here() {
     for (servers, events, who) in [(3, 0, three), (3, 200, three), (5, 0, five)] {
         let mut page = after(servers, events);
         act_within(&mut page, experiments::Command::Explore, 50);
-        let found = format!("Within these limits, no property can be broken. {who} can be elected.");
+        let found = format!("Within these limits, no guarantee can be broken. {who} can be elected.");
         let (words, limits) = (
             exploration_summary(&page.view_context().for_feature()),
             page.state::<experiments::State>().limits(),
@@ -209,7 +209,7 @@ fn a_search_of_a_large_cluster_ends_with_what_is_certain() {
     let mut page = after(9, 300);
     act_within(&mut page, experiments::Command::Explore, 1_000);
     let words = exploration_summary(&page.view_context().for_feature());
-    assert!(words.contains(" steps away. None of them breaks a property."), "{words}");
+    assert!(words.contains(" steps away. None of them breaks a guarantee."), "{words}");
     assert_eq!(page.state::<experiments::State>().task, None);
 }
 

@@ -176,7 +176,7 @@ impl Diagram {
                     <li>{ translated("Each term has a color.") }</li>
                 }
                 if self.omits_heartbeats {
-                    <li>{ translated("Heartbeats without an effect are left out.") }</li>
+                    <li>{ translated("Heartbeats that change nothing are left out.") }</li>
                 }
             </ul>
         }

@@ -49,7 +49,7 @@ pub(super) fn question(
             for question in &facts.questions {
                 { choice("figure-ask", &question.key, question.text.clone(), tr!("Answer: {}", question.answer)) }
             }
-            { choice("figure-ask-own", OWN, tr!("Your own question"), tr!("With two to eight answers that you type")) }
+            { choice("figure-ask-own", OWN, tr!("Your own question"), tr!("Type your own two to eight answers")) }
             if fields.is_some() {
                 <button type="button" data-control="figure-ask-none" onclick={on.reform(|_| Edit::AskNothing)}>{ translated("No question") }</button>
             }

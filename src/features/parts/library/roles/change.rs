@@ -105,7 +105,7 @@ impl Change {
             (Cause::WonPreVote, _) => tr!("{who} won the pre-vote"),
             (Cause::LaterTerm(term), _) => tr!("{who} saw the later term {term}"),
             (Cause::HeardLeader, _) => tr!("{who} heard from the leader"),
-            (Cause::NoMajority, _) => tr!("{who} heard no majority"),
+            (Cause::NoMajority, _) => tr!("{who} didn't hear from a majority"),
             (Cause::Plain, Arrow::Start) => tr!("{who} started"),
             (Cause::Plain, Arrow::Campaign) => tr!("{who} started an election"),
             (Cause::Plain, Arrow::Retry) => tr!("{who} tried again"),

@@ -39,7 +39,7 @@ pub(super) fn opening(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>
                     <details><summary>{ heading }</summary>{ list(&lessons) }</details>
                 }
                 if cx.screen.root().is_some() {
-                    <p class="also">{ translated("Print this page to get the chapter as a handout, with its pictures, and the answers at the end.") }</p>
+                    <p class="also">{ translated("Print this page to get the chapter as a handout with pictures. The answers are at the end.") }</p>
                 }
             </div>
         </div>
@@ -102,7 +102,7 @@ pub(super) fn recaps(cx: &ViewContext) -> Html {
     html! {
         <div class="notes">
             if cx.screen.root().is_some() {
-                <p class="also">{ translated("Print this page to get them on one sheet.") }</p>
+                <p class="also">{ translated("Print this page to get all the recaps on one sheet.") }</p>
             }
             { notes::recaps("h3") }
         </div>

@@ -45,7 +45,7 @@ commands! {
         /// Add such a file.
         LoadProgress = button("load-progress", "Load progress", "Add the progress and code in a file to yours").always();
         /// Forget what the visitor has learned.
-        ForgetProgress = button("forget-progress", "Reset", "Forget your progress, but keep your code").always();
+        ForgetProgress = button("forget-progress", "Reset", "Reset your progress but keep your code").always();
     }
 }
 

@@ -58,18 +58,18 @@ pub(super) fn end(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 <p class="onward">{ share.clone() }{ way::write_link(1, tr!("Write Raft"), cx) }</p>
             } else {
                 <p class="onward">
-                    { for longer.map(|path| action(scenarios::Command::Extend(path), tr!("Go on with the {}-minute path", path.minutes()), on)) }
+                    { for longer.map(|path| action(scenarios::Command::Extend(path), tr!("Continue with the {}-minute path", path.minutes()), on)) }
                 </p>
             }
             <div class="beside-notes">
                 <h3>{ translated("Show someone") }</h3>
                 if has_replay {
-                    <p>{ translated("A link has your solution of the last task, for others to replay.") }</p>
+                    <p>{ translated("Share a link so that others can replay your solution to the last challenge.") }</p>
                     if !is_complete {
                         <p>{ share }</p>
                     }
                 } else if let Some(challenge) = LESSONS.last() {
-                    <p>{ translated("Solve the last challenge, and you get a replay to share.") }</p>
+                    <p>{ translated("Solve the last challenge to get a replay that you can share.") }</p>
                     <p class="also">{ way::lesson_link(challenge, cx, on) }</p>
                 }
                 <h3>{ translated("Read on") }</h3>

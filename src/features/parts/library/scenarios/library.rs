@@ -105,8 +105,8 @@ fn user_study(cx: &ViewContext, on: &Callback<Command>) -> Html {
             <ul class="lessons">{ for study::lessons().map(|lesson| entry(lesson, true, cx, on)) }</ul>
             if is_done {
                 <p role="status">
-                    { tr!("Your answers were right in {right} of {all}. ") }
-                    { tr!("{} of the 45 students got a smaller share of the points. ", study::surpassed(right, all)) }
+                    { tr!("You answered {right} of {all} correctly. ") }
+                    { tr!("{} of the 45 students scored a lower percentage. ", study::surpassed(right, all)) }
                     { translated("They had an hour and wrote their answers in their own words, so this is only a rough comparison.") }
                 </p>
             }

@@ -61,7 +61,7 @@ pub(super) fn map(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 for page in others {
                     <li>{ page_link(page, cx, on) }<p>{ page.about() }</p></li>
                 }
-                <li>{ way::exam(cx, on) }<p>{ translated("Can they occur? Who can win? Which entries are safe?") }</p></li>
+                <li>{ way::exam(cx, on) }<p>{ translated("Can these logs occur? Who can win an election? Which entries are safe?") }</p></li>
                 if let Some(root) = cx.screen.root() {
                     for (path, title, about) in PAGES {
                         <li><a href={page_href(path, root, &cx.screen.location.address)}>{ translated(title) }</a><p>{ translated(about) }</p></li>

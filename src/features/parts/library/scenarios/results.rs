@@ -16,7 +16,7 @@ pub(super) fn results(
 ) -> Html {
     let list = html! {
         if found.is_empty() {
-            <p class="no-lesson">{ translated("No lesson has these words. Try other words, or fewer.") }</p>
+            <p class="no-lesson">{ translated("No lessons match. Try different or fewer words.") }</p>
         } else {
             <ul class="lessons">{ for found.iter().map(|lesson| entry(lesson, true, cx, on)) }</ul>
         }

@@ -75,7 +75,7 @@ fn table(all: &[Client], on: &Callback<Command>) -> Html {
                 <tr>
                     <th scope="col"><span class="unseen">{ translated("Client") }</span></th>
                     <th scope="col">{ translated("waiting for") }</th>
-                    <th scope="col" title={translated("The server that it asks, and the number of attempts")}>{ translated("asks") }</th>
+                    <th scope="col" title={translated("The server the client is asking, and the number of attempts")}>{ translated("asks") }</th>
                     <th scope="col" title={translated("The session that the client uses (thesis 6.3)")}>{ translated("session") }</th>
                     <th scope="col" title={translated("The number of queued operations")}>{ translated("queued") }</th>
                     <th scope="col"><span class="unseen">{ translated("Give up") }</span></th>

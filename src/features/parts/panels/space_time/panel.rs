@@ -75,7 +75,7 @@ fn beneath(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <>
             { cx.view.slot(Slot::Causes, on) }
-            <ol class="unseen" aria-label={translated("Events in the visible part")} data-show="strip-list">
+            <ol class="unseen" aria-label={translated("Events in the visible range")} data-show="strip-list">
                 for line in &list {
                     <li>{ line }</li>
                 }

@@ -48,8 +48,7 @@ pub(super) fn why_not(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
             </ol>
             if !is_asked {
                 <p class="note">
-                    { translated("The question follows your selection: a server, an entry in the logs, or a client's \
-                       message.") }
+                    { translated("The question depends on what you select: a server, a log entry, or a client's message.") }
                 </p>
             }
         </div>

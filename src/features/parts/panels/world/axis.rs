@@ -92,37 +92,37 @@ fn describe_verdict(verdict: TimingVerdict) -> ([&'static str; 2], &'static str,
             steady,
             translated("steady"),
             translated(
-                "An election timeout is at least ten broadcasts long, so a leader stays until it crashes.",
+                "The election timeout is at least ten times the broadcast time, so a leader stays in charge until it crashes.",
             ),
         ),
         TimingVerdict::Tight => (
             tight,
             translated("tight"),
             translated(
-                "An election timeout should be at least ten broadcasts long. Votes may split, or heartbeats \
-             may arrive too late.",
+                "The election timeout should be at least ten times the broadcast time. Otherwise, votes may split or \
+                 heartbeats may arrive too late.",
             ),
         ),
         TimingVerdict::OnlyThisOne => (
             tight,
             translated("no second leader"),
             translated(
-                "The leader stays while its heartbeats arrive in time. If it crashes, messages or disks are too slow \
-             to elect another one that stays.",
+                "The leader stays in charge as long as its heartbeats arrive in time. If it crashes, messages or disks \
+                 are too slow to elect a stable replacement.",
             ),
         ),
         TimingVerdict::Disturbed => (
             broken,
             translated("no stable leader"),
             translated(
-                "A message from the leader to one server takes longer than its election timeout, so this server \
-             starts elections again and again. Pre-Vote prevents that.",
+                "The leader's messages take longer to reach one server than that server's election timeout, so it \
+                 keeps starting elections. Pre-Vote prevents that.",
             ),
         ),
         TimingVerdict::NoMajority => (
             broken,
             translated("no majority"),
-            translated("Too few voters run and reach each other, so no leader can be elected."),
+            translated("Too few voters are running and can reach each other, so no leader can be elected."),
         ),
         TimingVerdict::CannotHold => (
             broken,

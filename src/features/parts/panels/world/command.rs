@@ -41,7 +41,7 @@ commands! {
         LikeHashicorp = button("like-hashicorp", "Like HashiCorp", "Use the options and the timeouts of hashicorp/raft")
             .help("Consul, Nomad and Vault use this library. The timeouts are Nomad's");
         /// Set a value. A slider or a handle was released here.
-        Set(WorldSetting, Option<Value>) = button("dial", "", "Change a setting of the network, the disks, the clocks or the load");
+        Set(WorldSetting, Option<Value>) = button("dial", "", "Change a network, disk, clock or load setting");
         /// Apply the typed value.
         Enter(WorldSetting) = one_of(&["dial"]);
         /// Type a value.
@@ -99,13 +99,13 @@ impl CommandHandler<State> for Command {
             let are_all_on = missing_options(cx.player).next().is_none();
             return Availability::disabled_if(
                 are_all_on,
-                translatable("All production options are on already"),
+                translatable("All production options are already on"),
             );
         }
         if let Some(product) = self.product() {
             return Availability::disabled_if(
                 changes_to_match(product, cx.player.world()).is_empty(),
-                translatable("The cluster has these options already"),
+                translatable("The cluster already has these options"),
             );
         }
         // Applying a preset twice is harmless.

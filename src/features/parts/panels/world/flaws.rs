@@ -65,7 +65,7 @@ pub(super) fn flaws(cx: &ViewContext, on: &Callback<Command>) -> Html {
             }
             if cx.screen.location.site.is_some() {
                 <p>
-                    { translated("To try any other mistake, write it into your own code, and watch the cluster run with it: ") }
+                    { translated("To try any other mistake, put it in your own code and watch the cluster run it: ") }
                     <a href={format!("{}?write", cx.screen.location.address)}>{ translated("Write Raft") }</a>
                 </p>
             }
