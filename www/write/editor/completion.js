@@ -12,7 +12,7 @@ const PROVIDED_NAMES = options({
   peers: tr("the numbers of the others"),
   send: "(peer, name, args)",
   restartElectionTimer: "()",
-  console: tr("prints to the tab Console"),
+  console: tr("prints to the Console tab"),
 });
 export const [REQUEST_VOTE, VOTE, APPEND_ENTRIES, APPENDED, ENTRY] = [
   options({

@@ -220,7 +220,7 @@ const laterLines = ({ text, exercise }) =>
     .map((_, index) =>
       index
         ? make("div", { hidden: true })
-        : make("div", { className: "given later" }, tr(`You write this in exercise ${exercise}. Until then, ours runs here.`)),
+        : make("div", { className: "given later" }, tr(`You write this in exercise ${exercise}. Until then, our code runs here.`)),
     );
 
 /**

@@ -27,7 +27,7 @@ const NO_TIMERS = tr(
 const NO_WAITING = tr(
   "Each function must return at once, so it can't be `async` or wait for a promise. `send` returns nothing: the reply comes later, to `onVote` or `onAppended`.",
 );
-const NO_MODULES = tr("The file stands alone. Declare your functions at its top level, and the server finds them by their names.");
+const NO_MODULES = tr("The file isn't a module. Declare your functions at the top level, where the server finds them by name.");
 /** The names that can't work in the sandbox, each with advice on what to use instead. */
 const UNSUPPORTED = new Map([
   ...["setTimeout", "setInterval", "setImmediate", "clearTimeout", "clearInterval", "requestAnimationFrame"].map(
@@ -132,13 +132,13 @@ export class Outline extends Source {
       return {
         line: found.line,
         text: tr(
-          `⟦Line ${found.line}⟧ declares a second \`${found.name}\`, which hides the server's. To change that one, leave out \`${found.keyword}\`.`,
+          `⟦Line ${found.line}⟧ declares a second \`${found.name}\`, which shadows the server's variable. To change the original, remove \`${found.keyword}\`.`,
         ),
       };
     const lines = this.text.split("\n");
     const sorting = variable === "commitIndex" ? ownLines.filter((line) => /^[^/]*\.(sort|toSorted)\(\)/.test(lines[line - 1])) : [];
     return sorting.length
-      ? { line: sorting[0], text: tr(`⟦Line ${sorting[0]}⟧ sorts numbers as texts, so 10 comes before 9. Use \`sort((a, b) => a - b)\`.`) }
+      ? { line: sorting[0], text: tr(`⟦Line ${sorting[0]}⟧ sorts numbers as strings, so 10 comes before 9. Use \`sort((a, b) => a - b)\`.`) }
       : undefined;
   }
 
@@ -211,7 +211,7 @@ export function diagnosticsIn(text, tree) {
       if (!type.isError) return;
       // An empty error node means that something is missing, so the character before it is underlined.
       const end = from < to ? to : text.slice(0, from).trimEnd().length;
-      const title = from < to ? tr("This can't stand here") : tr("Something is missing after this");
+      const title = from < to ? tr("This isn't allowed here") : tr("Something is missing after this");
       if (0 < end) all.push({ from: Math.min(from, end - 1), to: end, title });
     },
   });

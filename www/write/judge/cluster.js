@@ -133,7 +133,7 @@ export class Cluster {
     return new Violation(tr("The servers send too many messages"), {
       kind: "Storm",
       detail: tr(
-        `One run was stopped after ${MAX_CALLS.toLocaleString("en")} calls, where a few thousand are enough. In the end, most requests came from \`${sender}\`.`,
+        `One run was stopped after ${MAX_CALLS.toLocaleString("en")} calls (a few thousand should be enough). Near the end, most requests came from \`${sender}\`.`,
       ),
       call: recent.findLast((call) => call.name === name && call.sent.length),
     });

@@ -189,7 +189,7 @@ export class Judge {
       const attempt = () => this.simulation.attempt(cluster, seed, isAttack ? "adversary" : faults, seconds);
       const failure = withRun(attempt(), (verdict, run) => {
         const failure = this.failureIn(verdict, run, isStrict);
-        return failure && { description: isAttack ? tr("In this run, an adversary has chosen the faults.") : undefined, ...failure };
+        return failure && { description: isAttack ? tr("In this run, an adversary chose the faults.") : undefined, ...failure };
       });
       if (failure) return yield* this.#fail({ failure, replay: () => this.#shortReplay(seed, attempt(), failure) }, check);
       firstReplay ??= () => withRun(attempt(), ({ end }, run) => ({ seed, actions: actionsOf(run), end }));

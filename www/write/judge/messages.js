@@ -33,12 +33,12 @@ const PRE_VOTE = /pre[_-]?(vote|elect)|^(is_?)?(pre|trial|probe|dry_?run)$/i;
 export function requestOf(server, to, name, givenArgs) {
   const { me, peers, code } = server;
   if (!peers.includes(to)) {
-    const why = peers.includes(Number(to)) ? ` ${tr("`for … in` and `Object.keys` give texts: use `for (const peer of peers)`.")}` : "";
-    throw new Violation(tr(`\`send\` needs one of \`peers\` first, but got ${quoted(to)}.${why}`));
+    const why = peers.includes(Number(to)) ? ` ${tr("`for … in` and `Object.keys` return strings: use `for (const peer of peers)`.")}` : "";
+    throw new Violation(tr(`\`send\` needs one of \`peers\` as its first argument, but got ${quoted(to)}.${why}`));
   }
   if (!RPCS.has(name) && typeof code[name] !== "function") {
     throw new Violation(
-      tr(`\`send\` needs "RequestVote", "AppendEntries" or the name of another of your functions second, but got ${quoted(name)}.`),
+      tr(`\`send\` needs "RequestVote", "AppendEntries" or the name of one of your functions as its second argument, but got ${quoted(name)}.`),
     );
   }
   const args = server.copy(givenArgs);
@@ -130,7 +130,7 @@ export function checkRequestFields({ name, args, isPreVote }, { state, currentTe
     const detail = isAhead
       ? tr(`A candidate raises its term before it asks. If this is a pre-vote, add \`${wording.field("preVote", wording.true)}\`.`)
       : undefined;
-    throw new Violation(tr(`${name} is sent with \`${wording.field(field, args[field])}\`, but this server's is ${value}.`), {
+    throw new Violation(tr(`${name} is sent with \`${wording.field(field, args[field])}\`, but this server's value is ${value}.`), {
       detail,
       field,
     });

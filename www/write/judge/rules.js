@@ -30,7 +30,7 @@ export function checkRules(server, call) {
   }
   const isStray = after.state !== "leader" && before?.state !== "leader" && sent.some(({ name }) => name === "AppendEntries");
   if (isStray) {
-    const detail = tr("The others take whoever sends it for the leader of that term.");
+    const detail = tr("Other servers treat the sender as the leader of that term.");
     const headline =
       after.state === "candidate"
         ? tr(`S${after.me} sends AppendEntries, but is a candidate`)
@@ -119,10 +119,10 @@ function checkCommit({ server, args, result, before, after }) {
  */
 function checkStepDown({ server, peer, message, args, reply, before, after, sent }) {
   if (!before) return;
-  const detail = tr("A higher term makes every server enter that term as a follower.");
+  const detail = tr("A server that sees a higher term must adopt it and become a follower.");
   if (before.currentTerm < after.currentTerm && after.state === "candidate" && after.votedFor !== server) {
     if (sent.some(({ name }) => name === "RequestVote")) {
-      const detail = tr("It counts its own vote, so it must not be able to give that to another candidate.");
+      const detail = tr("It counts its own vote, so it must not also vote for another candidate.");
       throw new Violation(tr(`S${server} starts an election, but doesn't vote for itself`), {
         kind: "NoOwnVote",
         variable: "votedFor",

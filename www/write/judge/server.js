@@ -59,7 +59,7 @@ export class Server {
     this.call = this.#beginCall("start", {});
     this.changeTracker = new ChangeTracker(cluster);
     const send = (/** @type {Anything[]} */ ...[to, name, args]) => {
-      if (!this.code) throw new Violation(tr("`send` works only in your functions, not while the file starts."));
+      if (!this.code) throw new Violation(tr("`send` works only in your functions, not while the file loads."));
       if (MAX_SENT < this.call.sent.length) throw new Violation(tr(`One call sends more than ${MAX_SENT} messages.`));
       this.call.sent.push(this.request(to, name, args));
     };
@@ -100,7 +100,7 @@ export class Server {
     if (!Array.isArray(names)) throw new Violation(tr(`\`onDisk\` must be a list, but it is ${quoted(names)}.`), { detail });
     const index = names.findIndex((name) => typeof name !== "string" || !Object.hasOwn(this.code, name));
     if (0 <= index)
-      throw new Violation(tr(`\`onDisk\` has ${quoted(names[index])}, which names no variable at the top level of the file.`), { detail });
+      throw new Violation(tr(`\`onDisk\` has ${quoted(names[index])}, which isn't a top-level variable.`), { detail });
     return [...names];
   }
 
@@ -217,7 +217,7 @@ export class Server {
     const added = this.entries.slice(length);
     if (name === "onCommand" && added.length && !added.some((entry) => this.cluster.commandIn(entry.command))) {
       const detail = tr(
-        `Its field \`command\` must be what \`${wording.name(name)}\` gets, or a copy: \`${wording.newEntry}\`. Other fields may stand beside it.`,
+        `Its field \`command\` must be what \`${wording.name(name)}\` gets, or a copy: \`${wording.newEntry}\`. Other fields are allowed too.`,
       );
       throw new Violation(tr(`The new entry has no command to apply: it is ${quoted(added[0])}.`), { detail, value: quoted(added[0]) });
     }
@@ -393,7 +393,7 @@ function checkLog({ server, args, result, before, after: { log, commitIndex } })
       kind: "DeletedEntries",
       entries: [commitIndex],
       variable: "log",
-      detail: tr("A server deletes only entries that conflict with the leader's. A message may have fewer entries than it has."),
+      detail: tr("A server deletes only entries that conflict with the leader's. A message can end before the server's log does."),
       section: "§5.3",
     });
   throw new Violation(tr(`\`${wording.name("commitIndex")}\` is ${commitIndex}, but the log ends at ${log.length}.`));

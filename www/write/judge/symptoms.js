@@ -90,7 +90,7 @@ function leaderless(calls) {
     return { ...found, detail: tr("No candidate gets the votes of a majority, and no client gets an answer.") };
   return {
     ...found,
-    detail: tr(`S${last.server} has ${voters.size + 1} votes in term ${last.args?.term}, with its own, but stays a candidate.`),
+    detail: tr(`S${last.server} has ${voters.size + 1} votes in term ${last.args?.term}, including its own, but stays a candidate.`),
     cause: "onVote",
   };
 }

@@ -40,7 +40,7 @@ export function interpreterOf(scripts, wasm) {
   return {
     progress() {
       if (isDownloaded) return undefined;
-      message = make("p", {}, tr("Downloading Python, about 5 MB, only once. You can begin to write."));
+      message = make("p", {}, tr("Downloading Python, about 5 MB, only once. You can start writing."));
       bar = make("progress", { max: BYTES, value: received, "aria-label": tr("Download of Python") });
       return { message, bar };
     },

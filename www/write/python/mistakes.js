@@ -8,7 +8,7 @@ export const MISTAKES = [
     kinds: ["Thrown"],
     when: ({ name, args, before }, { headline }) =>
       /IndexError/.test(headline) && name === "AppendEntries" && before.log.length < args.prevLogIndex,
-    reply: tr("This server has missed entries, so its log ends before `prev_log_index`. That is a reason to reply no."),
+    reply: tr("This server has missed entries, so its log ends before `prev_log_index`. Reply no in that case."),
   },
   {
     kinds: ["Thrown"],
@@ -23,7 +23,7 @@ export const MISTAKES = [
     when: ({ before }, { field, value }) =>
       (field === "prevLogIndex" && Number(value) < 0) || Object.values(before.nextIndex ?? {}).some((next) => next < 1),
     reply: tr(
-      "`next_index` has fallen below 1. Several requests can be rejected at the same place, and after each, the next one should begin with entry `args.prev_log_index`.",
+      "`next_index` has fallen below 1. Several requests can be rejected at the same index. After each rejection, the next request should begin with entry `args.prev_log_index`.",
     ),
   },
   {

@@ -19,9 +19,9 @@ const NO_WAITING = tr(
   "Each method must return at once, so it can't be `async` or wait. `send` returns nothing: the reply comes later, to `on_request_vote_reply` or `on_append_entries_reply`.",
 );
 const NO_THREADS = tr(
-  "A server does one call after another, so it needs no threads and no locks. Its timers call `on_heartbeat` and `on_election_timeout`.",
+  "A server handles one call at a time, so it needs no threads and no locks. Its timers call `on_heartbeat` and `on_election_timeout`.",
 );
-const NO_FILES = tr("A server has no files. The attributes that `on_disk` names survive a crash.");
+const NO_FILES = tr("A server has no files. The attributes listed in `on_disk` survive a crash.");
 /** The names that can't work in the sandbox, each with the reason. */
 const UNSUPPORTED = new Map([
   ["time.sleep", NO_TIMERS],
@@ -146,7 +146,7 @@ export class PythonOutline extends Source {
     const position = isPlain ? this.text.search(/^[^#\n]*self\.state *(==|!=|(not )?in *[([{]) *["']/m) : -1;
     if (position < 0) return undefined;
     const line = this.lineAt(position);
-    return { line, text: tr(`⟦Line ${line}⟧ compares \`self.state\` with a text, but no member of \`${kind}\` equals one.`) };
+    return { line, text: tr(`⟦Line ${line}⟧ compares \`self.state\` with a string, but no member of \`${kind}\` equals one.`) };
   }
 
   /** Finds a `/` where an integer is needed. A comparison may use a float, as in `votes > 5 / 2`. @param {Failure} failure */

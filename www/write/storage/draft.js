@@ -22,7 +22,7 @@ export class Draft {
   /** The stored text as this tab has last read or written it. */
   #lastStoredText;
   #startAgainButton = button(tr("Start again"), () => this.#replace(this.#options.start), {
-    title: tr("Put back the code from the beginning. You can undo this"),
+    title: tr("Restore the starting code. You can undo this"),
   });
   #restoreButton = button("", () => this.#restoreNextVersion());
   #useOurRaftButton = button(tr("Start with our Raft"), () => this.#replace(this.#options.defaultStart ?? this.text));
@@ -40,7 +40,7 @@ export class Draft {
     const link =
       pageUrl &&
       copyButton(tr("Copy link"), () => linkTo(pageUrl, name, this.text), {
-        title: tr("A link with this code, for another computer or another person"),
+        title: tr("Copy a link to this code, to share or open elsewhere"),
       });
     this.element = make(
       "span",
@@ -61,7 +61,7 @@ export class Draft {
     if (this.#isStale) {
       store.keepVersion(this.#name, text);
       this.syncWithStorage();
-      return warn(tr("Another tab has a newer version, which is now here. What you had in this tab is kept: choose Earlier version."));
+      return warn(tr("Loaded a newer version from another tab. To get this tab's code back, choose Earlier version."));
     }
     this.#save();
   }
@@ -80,7 +80,7 @@ export class Draft {
     const [wanted, most] = [length, MAX_CODE].map((count) => count.toLocaleString("en"));
     this.#options.warn(
       tr(
-        `That wasn't inserted: your code would have ${wanted} characters, and it can have ${most}. Leave out comments or functions that you don't need.`,
+        `That wasn't inserted: your code would have ${wanted} characters, and the limit is ${most}. Leave out comments or functions that you don't need.`,
       ),
     );
   }
@@ -120,7 +120,7 @@ export class Draft {
     const { store, warn } = this.#options;
     if (!this.isLinked) {
       this.#lastStoredText = this.text;
-      if (!store.save(this.#name, { text: this.text })) warn(tr("This browser doesn't keep your code. Copy it before you leave."));
+      if (!store.save(this.#name, { text: this.text })) warn(tr("This browser can't save your code. Copy it before you leave."));
     }
     this.#draw();
   }

@@ -23,7 +23,7 @@ export const EXERCISES = {
       "After each refusal, your leader goes back one entry. A follower that has missed a thousand entries costs a thousand round trips.",
     ),
     task: tr(
-      "Let `hint` say where this follower's log ends, or where its conflicting term begins. Let `goBack` jump there, and no further. A refusal can arrive late, so never go below `matchIndex[peer] + 1`.",
+      "Make `hint` report where this follower's log ends, or where its conflicting term begins. Make `goBack` jump there, and no further. A refusal can arrive late, so never go below `matchIndex[peer] + 1`.",
     ),
     figure: quotation(
       "The follower can include the term of the conflicting entry and the first index it stores for that term. With this information, the leader can decrement nextIndex to bypass all of the conflicting entries in that term.",
@@ -162,9 +162,9 @@ function onLogFull() {
     ...STORE,
     lesson: "snapshot-lagging-server",
     topic: "send",
-    why: tr("A follower that was down may need entries that the leader has deleted. Then the leader sends what has replaced them."),
+    why: tr("A follower that was down may need entries that the leader has deleted. The leader then sends its snapshot instead."),
     task: tr(
-      'In `replicate`, call `send(peer, "InstallSnapshot", { term, leaderId, lastIncludedIndex, lastIncludedTerm, data })` if the follower needs it. `data` is `snapshot`. Then write `onInstalled`, after the pattern of `onAppended`.',
+      'In `replicate`, call `send(peer, "InstallSnapshot", { term, leaderId, lastIncludedIndex, lastIncludedTerm, data })` if the follower needs it. `data` is `snapshot`. Then write `onInstalled`, modeled on `onAppended`.',
     ),
     figure: quotation(
       "The leader must occasionally send snapshots to followers that lag behind. This happens when the leader has already discarded the next log entry that it needs to send to a follower.",
@@ -206,7 +206,7 @@ function onInstalled(peer, args, reply) {
         change: ["  if (args.term !== currentTerm) return;\n", ""],
         kinds: ["MatchFromRefusal"],
         reply: tr(
-          "This reply belongs to a request of an earlier term, which the follower has refused. Compare `args.term` with `currentTerm`.",
+          "The follower refused a request from an earlier term, and this is its reply. Compare `args.term` with `currentTerm`.",
         ),
       },
       {
@@ -230,7 +230,7 @@ function onInstalled(peer, args, reply) {
         kinds: ["WrongData"],
         reason: "Ahead",
         reply: tr(
-          "`data` and `lastIncludedIndex` must belong together. The state machine has gone on since the snapshot, so send `snapshot`.",
+          "`data` and `lastIncludedIndex` must match. The state machine has changed since the snapshot, so send `snapshot`.",
         ),
       },
     ],
@@ -243,7 +243,7 @@ function onInstalled(peer, args, reply) {
       "A snapshot usually brings a follower up to date. But like any message, it can arrive late or twice, and then the follower may know more than the snapshot does.",
     ),
     task: tr(
-      "Write `install`. A snapshot has news if it ends after the last entry that this server knows to be committed. If so, it becomes this server's `snapshot`, and `loadState(data)` resets the state machine. Bring `log`, `lastIncludedIndex`, `commitIndex` and `lastApplied` in line with it.",
+      "Write `install`. Use a snapshot only if it ends after the last entry that this server knows is committed. It then becomes this server's `snapshot`, and `loadState(data)` resets the state machine. Bring `log`, `lastIncludedIndex`, `commitIndex` and `lastApplied` in line with it.",
     ),
     figure: quotation(
       "6. If existing log entry has same index and term as snapshot's last included entry, retain log entries following it and reply. 7. Discard the entire log. 8. Reset state machine using snapshot contents.",
@@ -272,7 +272,7 @@ function onInstalled(peer, args, reply) {
       {
         change: ["[{ term }, ...rest]", "[{ term }]"],
         kinds: ["SuffixLost"],
-        reply: tr("This snapshot covers only the beginning of the log. If the log has its last entry, keep what follows."),
+        reply: tr("This snapshot covers only the beginning of the log. If the log has the snapshot's last entry, keep what follows."),
       },
       {
         change: ["entryAt(index)?.term === term ? entriesFrom(index + 1) : []", "entriesFrom(index + 1)"],
@@ -313,7 +313,7 @@ function onInstalled(peer, args, reply) {
       "A client without an answer can't know whether its command was executed, so it asks again. Then the log has the command twice, and Raft commits both.",
     ),
     task: tr(
-      "Let `execute` carry out each command only once, and return the same result for a repeat. Keep what you need in `sessions`, an empty object so far. Change `saveState` and `loadState`, too, so that a snapshot has it.",
+      "Make `execute` run each command only once, and return the same result for a repeat. Keep what you need in `sessions`, which starts as an empty object. Change `saveState` and `loadState` so that snapshots include it.",
     ),
     figure: quotation(
       "The state machine tracks the latest serial number processed for each client, along with the associated response. If it receives a command whose serial number has already been executed, it responds immediately without re-executing the request.",
@@ -362,14 +362,14 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
         kinds: ["AppliedTwice"],
         reason: "AfterSnapshot",
         reply: tr(
-          "This server has got its state from a snapshot, which didn't bring the table. Both `saveState` and `loadState` need `sessions`.",
+          "This server got its state from a snapshot that didn't include the table. Both `saveState` and `loadState` need `sessions`.",
         ),
       },
       {
         change: ["structuredClone({ values, sessions })", "({ values: { ...values }, sessions })"],
         kinds: ["Skipped"],
         reason: "Loaded",
-        reply: tr("This server has got its state from a snapshot. Is that a copy? If it shares `sessions`, later commands change it."),
+        reply: tr("This server got its state from a snapshot. Is the snapshot a copy? If it shares `sessions`, later commands change it."),
       },
       {
         change: ["command.serial <= session.serial", "command.serial === session.serial"],
@@ -384,7 +384,7 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
         kinds: ["AppliedTwice"],
         reason: "Set",
         reply: tr(
-          'A repeated "set" does harm, too: it undoes what another client has written in between. Look for a repeat whenever a write is executed.',
+          'A repeated "set" is unsafe too: it undoes what another client wrote in between. Check every write for a repeat.',
         ),
       },
       {
@@ -392,14 +392,14 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
         kinds: ["AppliedTwice"],
         reason: "NoResult",
         reply: tr(
-          "The first attempt had the result `undefined`, because its key had no value. Tell a repeat by its serial number, and not by its result.",
+          "The first attempt had the result `undefined`, because its key had no value. Detect a repeat by its serial number, not by its result.",
         ),
       },
       {
         change: ["return session.result;", "return;"],
         kinds: ["WrongAnswer"],
         reason: "Repeat",
-        reply: tr("The client has never got the first answer. Keep the result in the table, and return that one again."),
+        reply: tr("The client never got the first answer. Keep the result in the table and return it again."),
       },
       {
         change: ["  sessions[command.client] = { serial: command.serial, result };\n", ""],
@@ -478,7 +478,7 @@ function onApplied(index, entry, result) {
         kinds: ["Thrown"],
         when: (_, { headline }) => /undefined/.test(headline),
         reply: tr(
-          "Every server applies every entry, but a client waits only at the one that it has asked. `waiting` may have nothing for this index.",
+          "Every server applies every entry, but only the server that the client asked has to answer. `waiting` may have nothing for this index.",
         ),
       },
     ],
@@ -490,17 +490,17 @@ function onApplied(index, entry, result) {
     given: WITH_READS,
     chart: chartOf,
     why: tr(
-      "A read changes nothing, so it needs no entry. But without one, nothing proves that this server's state machine is up to date.",
+      "A read changes nothing, so it needs no entry. But without an entry, nothing proves that this server's state machine is up to date.",
     ),
     task: tr(
-      "In `onRead`, add `{ key, answer }` and fields of your own to `reads`. Let `isReady` say when such a read may be answered. The leader already adds an empty entry when its term begins.",
+      "In `onRead`, add `{ key, answer }` and fields of your own to `reads`. Make `isReady` decide when a read can be answered. The leader already adds an empty entry when its term begins.",
     ),
     figure: quotation(
       "First, a leader must have the latest information on which entries are committed. … Second, a leader must check whether it has been deposed before processing a read-only request.",
     ),
     source: "§8",
     hint: tr(
-      "Thesis 6.4 has three conditions. The leader has committed an entry of its own term, and its `commitIndex` then is the read index. A majority has answered a round that began after the read arrived. `lastApplied` has reached the read index.",
+      "Thesis 6.4 has three conditions. The leader has committed an entry of its own term, and its `commitIndex` at that point is the read index. A majority has answered a round that began after the read arrived. `lastApplied` has reached the read index.",
     ),
     start: `\
 function onRead({ key }, answer) {
@@ -543,7 +543,7 @@ function isReady(read) {
           "  return ",
         ],
         kinds: ["Unconfirmed"],
-        reply: tr("A deposed leader doesn't know that it is one. Start a round of heartbeats, and wait until a majority has answered it."),
+        reply: tr("A leader may not know that it was deposed. Start a round of heartbeats, and wait until a majority has answered it."),
       },
       {
         change: ["  if (entryAt(commitIndex).term !== currentTerm) return false;\n", ""],
@@ -556,7 +556,7 @@ function isReady(read) {
         change: [" && lastApplied >= read.index", ""],
         kinds: ["ReadBeforeApply"],
         reply: tr(
-          "Committed isn't yet applied. Once the leader has committed an entry of its term, note `commitIndex`, and wait until `lastApplied` has reached it.",
+          "Applying can lag behind committing. Once the leader has committed an entry of its term, note `commitIndex`, and wait until `lastApplied` has reached it.",
         ),
       },
       {
@@ -572,7 +572,7 @@ function isReady(read) {
     topic: "preVote",
     why: tr("A server that is cut off raises its term with each timeout. When it returns, that term deposes a healthy leader."),
     task: tr(
-      'After a timeout, first call `ask("PreVote", term)` with the term that would begin. Count the replies in `votes`, and call `startElection()` with a majority. Say in `PreVote` whether this server would vote: `isUpToDate` and `hearsLeader` help.',
+      'After a timeout, first call `ask("PreVote", term)` with the next term. Count the replies in `votes`, and call `startElection()` once a majority agrees. In `PreVote`, use `isUpToDate` and `hearsLeader` to decide whether this server would vote.',
     ),
     figure: quotation(
       "A candidate only increments its term if it first learns from a majority of the cluster that they would be willing to grant the candidate their votes (if the candidate's log is sufficiently up-to-date, and the voters have not received heartbeats from a valid leader for at least a baseline election timeout).",
@@ -613,7 +613,7 @@ function onPreVote(peer, args, reply) {
         change: ['ask("PreVote", currentTerm + 1)', 'ask("PreVote", ++currentTerm + 1)'],
         kinds: ["NoPreVote"],
         when: ({ name }) => name === "onElectionTimeout",
-        reply: tr("The term must stay as it is until a majority has said yes. Only the request has the next one."),
+        reply: tr("The term must stay as it is until a majority has said yes. Only the request carries the next term."),
       },
       {
         change: ["  const voteGranted =", "  seeTerm(term);\n  const voteGranted ="],
@@ -639,7 +639,7 @@ function onPreVote(peer, args, reply) {
         kinds: ["NoPreVote"],
         when: ({ name, reply }) => name === "onPreVote" && Boolean(reply.voteGranted),
         reply: tr(
-          "It has counted replies from another round. Begin each round with new `votes`, and count only while it is a precandidate, and for this term.",
+          "The server counted replies from another round. Reset `votes` for each round. Count only replies for this term, and only as a precandidate.",
         ),
       },
       {

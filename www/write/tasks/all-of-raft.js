@@ -57,7 +57,7 @@ export const mistakesWith = (localName) => [
     kinds: ["CommittedWithoutMajority"],
     when: ({ replies, after }) => replies.some(({ args, reply }) => reply.success && args.term < after.currentTerm),
     reply: tr(
-      `In this term, the leader has got a yes to a request of an earlier one. Its log has changed since, so that yes confirms nothing. Compare \`args.term\` with \`${localName("currentTerm")}\`.`,
+      `The leader got a yes to a request from an earlier term. Its log has changed since, so that yes confirms nothing. Compare \`args.term\` with \`${localName("currentTerm")}\`.`,
     ),
   },
   {
@@ -78,7 +78,7 @@ export const mistakesWith = (localName) => [
     kinds: ["LedWithoutMajority"],
     when: ({ replies, after }) => replies.some(({ args, reply }) => reply.voteGranted && args.term < after.currentTerm),
     reply: tr(
-      `In this election, the candidate has got a yes that answers its request in an earlier term. Compare \`args.term\` with \`${localName("currentTerm")}\`.`,
+      `In this election, the candidate got a yes to a request from an earlier term. Compare \`args.term\` with \`${localName("currentTerm")}\`.`,
     ),
   },
   {
@@ -88,12 +88,12 @@ export const mistakesWith = (localName) => [
         ({ peer, reply }, index) =>
           reply.voteGranted && replies.slice(0, index).some((other) => other.peer === peer && other.reply.voteGranted),
       ),
-    reply: tr("The network has delivered one server's yes twice in this election. Count the voters, not the replies."),
+    reply: tr("The network delivered one server's yes twice in this election. Count the voters, not the replies."),
   },
   {
     kinds: ["LedWithoutMajority"],
     when: ({ replies }) => 2 <= peersIn(replies) && replies.some(({ reply }) => reply.voteGranted === false),
-    reply: tr(`In this election, the candidate has got a no. Does it count that, too? Look at \`reply.${localName("voteGranted")}\`.`),
+    reply: tr(`In this election, the candidate got a no. Is it counted as a vote? Look at \`reply.${localName("voteGranted")}\`.`),
   },
   {
     kinds: ["LedWithoutMajority"],
@@ -108,17 +108,17 @@ export const mistakesWith = (localName) => [
   },
   {
     when: ({ name, before, after }) => name !== "start" && after.currentTerm < before.currentTerm,
-    reply: tr("A late message can carry an older term. Take on only a term that is higher."),
+    reply: tr("A late message can carry an older term. Adopt a term only if it is higher."),
   },
   {
     kinds: ["NoCommit"],
     when: (_, { running }) => running === 3,
-    reply: tr("The leader has the entry, too. With it, two followers are a majority."),
+    reply: tr("The leader has the entry, too, so the leader and two followers are a majority."),
   },
   {
     kinds: ["CommittedOldTerm"],
     reply: tr(
-      `You have found the most famous trap in Raft, Figure 8 of the paper. Count only for entries of \`${localName("currentTerm")}\`.`,
+      `You found the most famous trap in Raft: Figure 8 of the paper. Count replicas only for entries from \`${localName("currentTerm")}\`.`,
     ),
   },
   {
@@ -138,7 +138,7 @@ export const mistakesWith = (localName) => [
 /** @type {Task} */
 export const ALL_OF_RAFT = {
   task: tr(
-    "Write Figure 2, and let it survive 1,000 runs with crashes, lost messages and an adversary. Begin with elections: the result says what is missing next. With the empty file:",
+    "Implement Figure 2 and make it survive 1,000 runs with crashes, lost messages and an adversary. Begin with elections: the result says what is missing next. With the empty file:",
   ),
   start: EMPTY,
   fileName: "my_raft.js",

@@ -141,10 +141,10 @@ export const EXERCISES = [
   {
     lesson: "election-two-of-four",
     why: tr(
-      "Replies can come late, twice, or not at all. A candidate must count only what is true now: who has voted for it in this election.",
+      "Replies can come late, twice, or not at all. A candidate must count only the servers that voted for it in this election.",
     ),
     task: tr(
-      "Finish `onVote`. Collect the voters in the set `votes`, which has this server already, and call `becomeLeader()` when `isMajority(votes.size)`.",
+      "Finish `onVote`. Collect the voters in the set `votes`, which already includes this server, and call `becomeLeader()` when `isMajority(votes.size)`.",
     ),
     figure: quotation("If votes received from majority of servers: become leader."),
     source: tr("Figure 2, Candidates"),
@@ -278,7 +278,7 @@ export const EXERCISES = [
   {
     lesson: "log-heartbeat-check",
     why: tr(
-      "A follower may have missed entries, or have others from an old leader. If it has the leader's entry just before the new ones, then its whole log up to there is the leader's.",
+      "A follower may be missing entries, or have stale ones from an old leader. If it has the leader's entry just before the new ones, the two logs match up to that point.",
     ),
     task: tr("Write `fits`. If it returns false, the leader tries again with earlier entries."),
     figure: quotation("Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm."),
@@ -292,18 +292,18 @@ export const EXERCISES = [
         change: ["?.term === prevLogTerm", " !== undefined"],
         kinds: ["SkippedCheck"],
         when: ({ args, before }) => args.prevLogIndex <= before.log.length,
-        reply: tr("The server has an entry at this index, but from another term, so it is another entry. Compare the terms."),
+        reply: tr("The server has an entry at this index, but from a different term, so it doesn't match. Compare the terms."),
       },
       {
         change: ["log[prevLogIndex]?.term === prevLogTerm", "lastIndex() === prevLogIndex && lastTerm() === prevLogTerm"],
         kinds: ["RefusedEntries"],
-        reply: tr("The log may go on after `prevLogIndex`, for example if a message arrives twice. Look only at that one entry."),
+        reply: tr("The log may continue past `prevLogIndex`, for example if a message arrives twice. Look only at that one entry."),
       },
       {
         change: ["]?.term", "].term"],
         kinds: ["Thrown"],
         when: ({ name, args, before }) => name === "AppendEntries" && before.log.length < args.prevLogIndex,
-        reply: tr("This server has missed entries, so `log[prevLogIndex]` is undefined. That is a reason to return false."),
+        reply: tr("This server has missed entries, so `log[prevLogIndex]` is undefined. That case should return false."),
       },
     ],
   },
@@ -348,7 +348,7 @@ export const EXERCISES = [
         change: ["    log.length = index;\n    log.push(entry);", "    log[index] = entry;"],
         kinds: ["KeptConflict"],
         when: ({ before, after }) => before.log.some((term, index) => after.log[index] !== term),
-        reply: tr("What follows a replaced entry is from the old leader, too. Delete all of it."),
+        reply: tr("The entries after a replaced one are also from the old leader. Delete them all."),
       },
       {
         change: ["    if (log[index]?.term === entry.term) continue;\n    log.length = index;\n", ""],
@@ -401,7 +401,7 @@ export const EXERCISES = [
         kinds: ["Thrown"],
         when: ({ before }) => Object.values(before.nextIndex ?? {}).some((next) => next < 1),
         reply: tr(
-          "`nextIndex` has fallen below 1. Several requests can be rejected at the same place, and after each, the next one should begin with entry `args.prevLogIndex`.",
+          "`nextIndex` has fallen below 1. Several requests can be rejected at the same index. After each rejection, the next request should begin with entry `args.prevLogIndex`.",
         ),
       },
       {
@@ -414,13 +414,13 @@ export const EXERCISES = [
         change: ["    nextIndex[peer] = Math.max(matchIndex[peer] + 1, args.prevLogIndex);\n", ""],
         kinds: ["Behind"],
         when: (_, { cause }) => cause === "onAppended",
-        reply: tr("The follower keeps saying no, and the leader keeps sending the same. After a no, `nextIndex[peer]` must go back."),
+        reply: tr("The follower keeps saying no, and the leader keeps sending the same request. After a no, `nextIndex[peer]` must go back."),
       },
     ],
   },
   {
     lesson: "log-figure-8",
-    why: tr("An entry is committed when no future leader can lack it. Only then is it applied, and its client answered."),
+    why: tr("An entry is committed once every future leader is sure to have it. Only then is it applied and the client answered."),
     task: tr("Write `commit`. It runs on the leader after each reply. `matchIndex[peer]` is the last entry that a follower has."),
     figure: quotation(
       "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term == currentTerm: set commitIndex = N.",
@@ -453,7 +453,7 @@ export const EXERCISES = [
         change: ["    if (log[n].term !== currentTerm) continue;\n", ""],
         kinds: ["CommittedOldTerm"],
         reply: tr(
-          "You have found the most famous trap in Raft, Figure 8 of the paper. Count only for entries of `currentTerm`: the earlier ones are committed with them.",
+          "You found the most famous trap in Raft: Figure 8 of the paper. Count replicas only for entries from `currentTerm`: the earlier ones are committed with them.",
         ),
       },
     ],
@@ -461,14 +461,14 @@ export const EXERCISES = [
   {
     lesson: "election-later-term",
     why: tr(
-      "A leader never takes entries from others, so it must have every committed entry when it is elected. A majority has each of them, and so one of its voters can say no.",
+      "A leader never takes entries from others, so it must have every committed entry when it is elected. Each one is stored on a majority, so a voter can refuse a candidate that lacks it.",
     ),
     task: tr("Write `isUpToDate`. `lastTerm()` and `lastIndex()` describe this server's own log."),
     figure: quotation(
       "If … candidate's log is at least as up-to-date as receiver's log, grant vote. §5.4.1: If the logs have last entries with different terms, then the log with the later term is more up-to-date. If the logs end with the same term, then whichever log is longer is more up-to-date.",
     ),
     source: tr("Figure 2, RequestVote RPC"),
-    hint: tr("If the last terms differ, they decide alone. Otherwise the lengths do, and the same length is enough."),
+    hint: tr("If the last terms differ, the later one wins. Otherwise, the candidate's log must be at least as long."),
     faults: `${NETWORK} crashes`,
     start: "  return true;",
     solution: `\
@@ -499,7 +499,7 @@ export const EXERCISES = [
   {
     lesson: "log-restart",
     why: tr(
-      "A server that crashes starts this file again, and has forgotten everything that wasn't on its disk. But others rely on what it has told them.",
+      "After a crash, a server reruns this file and remembers only what is on its disk. But other servers still rely on what it told them.",
     ),
     task: tr(
       "List the names of the variables that must survive, each in quotes. They are saved before any message is sent. Three are enough.",
@@ -516,7 +516,7 @@ export const EXERCISES = [
       {
         change: ['"currentTerm", ', ""],
         kinds: ["ForgotTerm"],
-        reply: tr("Without its term, a server would follow a deposed leader, or vote again in a term that it has been through."),
+        reply: tr("Without its term, a server would follow a deposed leader, or vote again in an earlier term."),
       },
       {
         change: ['"votedFor", ', ""],

@@ -43,7 +43,7 @@ export const RAFT_STAGES = [
   {
     name: tr("No faults"),
     instruction: tr(
-      "Write Figure 2. Begin with elections and heartbeats. Then let the leader append each command, send it to its followers, and commit it. The result says what is missing next.",
+      "Implement Figure 2. Begin with elections and heartbeats. Then have the leader append each command, send it to its followers, and commit it. The result says what is missing next.",
     ),
     tests: [test(tr("Elect a leader and commit"), "noFaults"), test(tr("Commit a single request"), "singleRequest")],
   },
@@ -81,7 +81,7 @@ const BEFORE_SNAPSHOTS = [
   {
     name: tr("Repeats"),
     instruction: tr(
-      "A client repeats a command, with the same `serial`, until it has an answer. So the log can have it twice, even after that client's next command. Execute it only once, on every server. A client's serials rise, and it waits only for its latest command, so keep that one's result for a repeat.",
+      "A client repeats a command, with the same `serial`, until it has an answer. So the log can have it twice, even after that client's next command. Execute it only once, on every server. A client's serials increase, and it waits only for its latest command, so keep that result to answer repeats.",
     ),
     tests: [
       test(tr("An answer is lost"), "lostAnswer"),
@@ -99,7 +99,7 @@ export const STORE_STAGES = [
   {
     name: tr("Snapshot"),
     instruction: tr(
-      "Now a log has room for 6 applied entries. In `onLogFull`, replace them with a snapshot: a copy of the values and of the table of clients. `log[0]` then has the term of entry `lastIncludedIndex`, so each use of `log` needs that offset; indexes in messages stay. Put that variable and the snapshot in `onDisk`, and restore the state, `lastApplied` and `commitIndex` in `onStart`. For now, send nothing to a follower that needs a deleted entry.",
+      "Now a log has room for 6 applied entries. In `onLogFull`, replace them with a snapshot: a copy of the values and of the table of clients. `log[0]` then has the term of entry `lastIncludedIndex`, so each use of `log` needs that offset; indexes in messages don't change. Put that variable and the snapshot in `onDisk`, and restore the state, `lastApplied` and `commitIndex` in `onStart`. For now, send nothing to a follower that needs a deleted entry.",
     ),
     tests: [
       test(tr("The log is full"), "logFillsUp"),

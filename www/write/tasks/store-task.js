@@ -67,13 +67,13 @@ const MISTAKES = [
   {
     kinds: ["AppliedTwice"],
     reason: "AfterSnapshot",
-    reply: tr("This server has got its state from a snapshot. That needs the table of clients, too."),
+    reply: tr("This server got its state from a snapshot. Snapshots must also include the table of clients."),
   },
   {
     kinds: ["WrongState", "Skipped"],
     when: (_, { reason }) => reason === "Ahead" || reason === "Loaded",
     reply: tr(
-      "The values, the table of clients and `lastApplied` must be from the same moment. Is the snapshot a copy of both? If it shares one with the state machine, later commands change it.",
+      "The values, the table of clients and `lastApplied` must be from the same moment. Is the snapshot a copy of both the values and the table? If not, later commands change it.",
     ),
   },
   {
@@ -100,7 +100,7 @@ const MISTAKES = [
     kinds: ["Unconfirmed"],
     when: ({ name }, _, code) => /onRead|onCommand/.test(name) && /\.now\(/.test(code),
     reply: tr(
-      "Does it rely on a lease? That must count from when a heartbeat was sent, and no follower may vote until it ends (thesis 6.4.1). Figure 2 lets them vote at any time, so ask a majority after the read has arrived.",
+      "Does your code rely on a lease? A lease must start when the heartbeat is sent, and no follower may vote until it ends (thesis 6.4.1). Figure 2 lets them vote at any time, so ask a majority after the read has arrived.",
     ),
   },
   {
@@ -116,13 +116,13 @@ const MISTAKES = [
   {
     kinds: ["Uncommitted", "WrongAnswer"],
     reason: "SameClient",
-    reply: tr("This call has applied another request of the same client. Before you answer, compare the `serial`, too."),
+    reply: tr("This call applied a different request from the same client. Before you answer, compare the `serial`, too."),
   },
   {
     kinds: ["Uncommitted", "WrongAnswer"],
     reason: "Replaced",
     reply: tr(
-      "Another leader has put its own entry where this request's was. Before you answer, check that the applied entry is the request's (exercise 18).",
+      "Another leader replaced this request's entry. Before you answer, check that the applied entry belongs to the request (exercise 18).",
     ),
   },
   {
@@ -137,7 +137,7 @@ const MISTAKES = [
     kinds: ["Behind"],
     reason: "InSnapshot",
     reply: tr(
-      "Has this follower's snapshot replaced that entry? It is committed then, so it is the same as the leader's: accept the message, and skip the entries that the snapshot has.",
+      "Has this follower's snapshot replaced that entry? If so, the entry is committed and matches the leader's. Accept the message and skip the entries in the snapshot.",
     ),
   },
   {
@@ -163,7 +163,7 @@ const MISTAKES = [
 
 /** @type {Task} */
 export const STORE = {
-  task: tr("Turn a Raft into a key–value store, one stage at a time. So far:"),
+  task: tr("Turn Raft into a key–value store, one stage at a time. So far:"),
   start: startWith(OUR_RAFT, () => false),
   startWith,
   fileName: "my_store.js",

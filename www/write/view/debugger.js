@@ -85,7 +85,7 @@ export class Debugger {
       this.#lines.length
         ? this.#list
         : paragraph(
-            tr(`What your code prints with \`${this.print}\` in the picture's run appears here, with its server and its time.`),
+            tr(`What your code prints with \`${this.print}\` during the displayed run appears here, with the server and time.`),
             "where",
           ),
     );

@@ -187,10 +187,10 @@ function endlessLoop({ call }, { outline, ownLines, isWholeFile }) {
   // In an exercise, the function that the judge has called is often given code, so it isn't named.
   const called = isWholeFile ? outline.find(text(call?.name)) : undefined;
   const loops = outline.loops.filter((line) => ownLines.includes(line));
-  const headline = called ? tr(`\`${called.name}\` never returns`) : tr("Your code never comes to its end");
+  const headline = called ? tr(`\`${called.name}\` never returns`) : tr("Your code never finishes");
   const lines = lineLinks(loops);
   const where = 1 < loops.length ? tr(`Your loops are in ${lines}.`) : loops.length ? tr(`Look at the loop in ${lines}.`) : "";
-  return { headline, detail: tr(`It was stopped after a million turns of its loops. ${where}`), lines: loops };
+  return { headline, detail: tr(`It was stopped after a million loop iterations. ${where}`), lines: loops };
 }
 
 /**
@@ -210,8 +210,8 @@ function swallowedIn(call, { ownLines }) {
   const [line, error] = [lines.find((line) => ownLines.includes(line)), text(message, 200)];
   if (!error) return "";
   return line
-    ? tr(`In this call, your code has caught an exception from ⟦line ${line}⟧: ${error}.`)
-    : tr(`In this call, your code has caught an exception: ${error}.`);
+    ? tr(`In this call, your code caught an exception from ⟦line ${line}⟧: ${error}.`)
+    : tr(`In this call, your code caught an exception: ${error}.`);
 }
 
 /**
@@ -262,7 +262,7 @@ function withCallAndLines(explanation, { lines: stack = [] }, call, file, variab
     return { ...explanation, where, callLabel, facts };
   }
   const returnedNothing = !isWholeFile && call.isUndecided;
-  const pitfall = explanation.pitfall ?? (returnedNothing ? tr("Your function has returned nothing here, which counts as no.") : undefined);
+  const pitfall = explanation.pitfall ?? (returnedNothing ? tr("Your function returned nothing here, which counts as no.") : undefined);
   const declared = outline.find(variable ?? "");
   const isIn = (/** @type {string} */ name, /** @type {number} */ line) => {
     const body = outline.find(name)?.body;

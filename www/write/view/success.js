@@ -26,7 +26,7 @@ function successPicture(survived, runs, counts, lines, language) {
   context.fillStyle = "#f6f4ef";
   context.fillRect(0, 0, WIDTH, HEIGHT);
   drawText(survived, 130, "600 68px", "#171b24");
-  drawText(tr(`${summary(counts)}. No wrong decision.`), 186, "27px", "#5b616d");
+  drawText(tr(`${summary(counts)}. No wrong decisions.`), 186, "27px", "#5b616d");
   const COLUMNS = 63;
   for (let run = 0; run < runs; run += 1) {
     context.fillStyle = TERM_COLORS[Math.floor((TERM_COLORS.length * run) / runs)];
@@ -54,7 +54,7 @@ export function nextSteps(fileName) {
   return make(
     "div",
     { className: "next-step" },
-    paragraph(tr("To go on in your own editor, run the same tests on the saved file:")),
+    paragraph(tr("To continue in your own editor, run the same tests on the saved file:")),
     command(`${LAB} judge ${fileName} --watch`),
     inProcesses,
     paragraph(tr("Or write Raft in Rust, with the same methods:")),
@@ -101,7 +101,7 @@ export function successResult({ survived, next, fileName, runs, counts, remarks,
     paragraph(tr(`${summary(counts)}, without one wrong decision.`)),
     ...remarks.map((remark) => paragraph(remark, "remark")),
     make("div", { className: "success" }, picture, button(tr("Save picture"), save, { className: next ? "" : "main" }), next),
-    make("details", { open: !next }, make("summary", {}, tr("Go on in a terminal, or in Rust")), nextSteps(fileName)),
+    make("details", { open: !next }, make("summary", {}, tr("Continue in a terminal or in Rust")), nextSteps(fileName)),
     codeFor && make("details", {}, make("summary", {}, tr("Hand it in as homework")), form, code),
   ];
 }

@@ -133,7 +133,7 @@ export class Workspace {
     });
     if (linkedTest) this.#linkedTest = this.#checklist?.suite.find(linkedTest);
     if (languages) this.#checklist?.element.prepend(languages);
-    const keys = make("small", { id: "keys" }, tr("Ctrl+Enter runs. Esc, then Tab, leaves."));
+    const keys = make("small", { id: "keys" }, tr("Ctrl+Enter to run. Esc, then Tab to leave."));
     const runner = make("div", { className: "runner" }, this.#runButton, keys, this.#progress, context.pane.shortcut);
     this.parts = [
       this.heading,
@@ -328,7 +328,7 @@ export class Workspace {
       return this.#pass(run.text, {
         remarks: [
           tr(
-            `Your part is right, but not together with your parts of earlier exercises: ${explanation.headline}. The picture shows that run. Run those exercises again.`,
+            `Your part is correct, but fails with your code from earlier exercises: ${explanation.headline}. The picture shows that run. Run those exercises again.`,
           ),
         ],
       });

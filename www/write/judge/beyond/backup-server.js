@@ -42,7 +42,7 @@ export class BackupServer extends Server {
     const call = calls.slice(1).find(isShort) ? calls[0] : calls[1];
     const conflict =
       terms === 1 ? tr("That log has entries of 1 term in conflict") : tr(`That log has entries of ${terms} terms in conflict`);
-    const reason = terms ? conflict : tr("That log is only shorter");
+    const reason = terms ? conflict : tr("That log is just shorter");
     /** @type {TopicCluster} */ (this.cluster).note(
       call,
       tr(`S${this.me} needs ${calls.length} round trips to find its place in S${call.peer}'s log`),
@@ -84,7 +84,7 @@ export class BackupServer extends Server {
       throw violation(
         "BelowMatch",
         tr(`${sets}, although S${peer} has confirmed entry ${match}`),
-        tr("It will send entries again that the follower has."),
+        tr("It will resend entries that the follower already has."),
         [match],
       );
     if (old === tried + 1 && match < tried && tried < next)
@@ -98,8 +98,8 @@ export class BackupServer extends Server {
     const floor = Math.min(common, Math.max(followerLog.indexOf(Number(followerLog.at(-1))), 0)) + 1;
     if (next === old || floor <= next) return;
     if (next === floor - 1)
-      return this.cluster.remark("jump", tr("The leader goes back one entry further than it needs to. That is only wasteful."));
-    const detail = tr("It sends entries again that the follower has. In a long log, that takes more time than the jump has saved.");
+      return this.cluster.remark("jump", tr("The leader goes back one entry further than it needs to. That is safe, but wasteful."));
+    const detail = tr("It resends entries that the follower already has. In a long log, that takes more time than the jump saved.");
     throw violation("PastMatch", tr(`${sets}, although S${peer}'s log matches up to entry ${common}`), detail, [common]);
   }
 }

@@ -27,7 +27,7 @@ export class PreVoteServer extends Server {
     if (isAwaited && reply?.voteGranted) this.#voters.add(peer);
     if (isAwaited && !reply?.voteGranted && after.currentTerm < Number(reply?.term)) {
       const headline = tr(`S${this.me} stays in term ${after.currentTerm}, but S${peer}'s reply has term ${reply?.term}`);
-      this.#note("IgnoredReply", headline, tr("It would ask for a term that is over, again and again, even if only its log can win."));
+      this.#note("IgnoredReply", headline, tr("It would keep asking about an old term, even if it is the only server whose log can win."));
     }
     const raises = before.currentTerm < after.currentTerm && (name === "onElectionTimeout" || after.state !== "follower");
     // This isn't reported before there has been a leader, because only a deposed leader shows the harm.
@@ -64,7 +64,7 @@ export class PreVoteServer extends Server {
       );
     }
     if (!isUpToDate(args, before)) {
-      const detail = tr("In the real election, it must say no. That election would raise the terms for nothing.");
+      const detail = tr("It would have to say no in the real election, which would raise the terms for nothing.");
       this.#note("GrantedBehind", tr(`${me} would vote for ${asker}, whose log is behind its own`), detail);
     }
   }

@@ -44,7 +44,7 @@ export function checkIndexes({ me, loadedIndex, cluster }, call, after) {
   for (const name of /** @type {const} */ (["lastApplied", "lastIncludedIndex", "commitIndex"])) {
     const isChecked = name !== "commitIndex" || call.name === "InstallSnapshot";
     if (!before || !isChecked || before[name] <= Math.max(after[name], name === "commitIndex" ? lastIncludedIndex : 0)) continue;
-    const detail = tr("What is committed and applied stays so. Clients have got their answers from it.");
+    const detail = tr("What is committed and applied can't be undone. Clients already got answers based on it.");
     throw snapshotViolation("RolledBack", tr(`S${me} takes \`${name}\` back from ${before[name]} to ${after[name]}`), detail, {
       variable: name,
     });
@@ -114,7 +114,7 @@ export function checkCompaction(server, { me, lastIncludedIndex, lastApplied }, 
     const [had, has] = [old.length - 1, entries.length - 1];
     const headline =
       had === has
-        ? tr(`S${me} has other entries after its snapshot than before`)
+        ? tr(`S${me} changes its entries when it takes a snapshot`)
         : tr(`S${me}'s log ended at entry ${had}, and after its snapshot it ends at ${has}`);
     const detail = tr(
       `\`log[0]\` stands for entry ${lastIncludedIndex}, the snapshot's last one, so \`log[1]\` must be entry ${lastIncludedIndex + 1}.`,
@@ -127,7 +127,7 @@ export function checkCompaction(server, { me, lastIncludedIndex, lastApplied }, 
   }
   if (MAX_APPLIED <= lastApplied - lastIncludedIndex) {
     const detail = tr(
-      `It has room for ${MAX_APPLIED} applied entries, and \`onLogFull\` has deleted none. A real log has room for more, but it fills its disk, too.`,
+      `It has room for ${MAX_APPLIED} applied entries, and \`onLogFull\` has deleted none. A real log holds more, but would eventually fill the disk.`,
     );
     throw snapshotViolation("LogFull", tr(`S${me}'s log is full`), detail, { variable: "lastIncludedIndex" });
   }
@@ -198,7 +198,7 @@ export function checkInstall(server, call, after, entries) {
     });
   }
   if (index + 1 < entries.length) {
-    const detail = tr(`Its log doesn't fit the snapshot, because ${has}. So no entry of it can stay.`);
+    const detail = tr(`Its log doesn't match the snapshot, because ${has}. So it must discard all its entries.`);
     throw violation("SuffixKept", tr(`S${me} keeps entries after a snapshot that replaces its whole log`), detail, {
       entries: old[index] ? [index] : [],
     });

@@ -140,8 +140,8 @@ export class StateCheck {
       );
     if (first.index <= loadedIndex) {
       const source = isInstalled
-        ? tr(`Entry ${index} repeats entry ${first.index}, which is in the snapshot that it has got from a leader.`)
-        : tr(`Entry ${index} repeats entry ${first.index}, which is in the snapshot that it has restarted with.`);
+        ? tr(`Entry ${index} repeats entry ${first.index}, which is in the snapshot it got from a leader.`)
+        : tr(`Entry ${index} repeats entry ${first.index}, which is in the snapshot it loaded on restart.`);
       return twice("AfterSnapshot", source);
     }
     const proposal = cluster.calls.findLast((call) => call.command === command && call.after?.log.length === index);

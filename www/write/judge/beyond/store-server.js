@@ -108,7 +108,7 @@ export class StoreServer extends SnapshotServer {
     const mixUp = isSameClient ? "SameClient" : isReplaced ? "Replaced" : undefined;
     if (!executed) {
       const detail = tr("So it hasn't taken effect, and perhaps it never will.");
-      return [tr(`${answers}, which no committed entry has`), { kind: "Uncommitted", reason: mixUp, detail }];
+      return [tr(`${answers}, which isn't in any committed entry`), { kind: "Uncommitted", reason: mixUp, detail }];
     }
     if (command.type === "get" || ledger.isAmbiguous || result === executed.result) return undefined;
     const isRepeat = [...ledger.repeats.values()].some((repeat) => repeat.command === command);

@@ -75,7 +75,7 @@ export class TopicJudge extends Judge {
     const index = command && this.cluster.ledger.executed.get(command)?.index;
     const detail = index
       ? tr(`It is committed and applied as entry ${index}, but \`answer\` is never called for it.`)
-      : tr("The leader has got it, but `answer` is never called for it.");
+      : tr("The leader received it, but `answer` is never called for it.");
     const isRepeated = Boolean(this.cluster.answers.size);
     const headline = command
       ? tr(`C${client} asks again and again, and gets no answer to its request ${serial} (${command.type} ${command.key})`)

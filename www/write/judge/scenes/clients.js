@@ -42,7 +42,7 @@ export const RETRIES = {
     },
   },
   retryAtNewLeader: {
-    description: tr("In this run, a client asks a new leader again, before that one has committed the first attempt."),
+    description: tr("In this run, a client asks a new leader again, before the first attempt is committed."),
     *play(director, [leader, next, ...others]) {
       yield* director.do(`cut all -> ${leader}`);
       const operation = yield* director.ask(1, leader, "add x 5");
@@ -166,7 +166,7 @@ export const ANSWERS = {
     },
   },
   deposedLeaderLeadsAgain: {
-    description: tr("In this run, a deposed leader gets another leader's entry where a client waits, and then leads again."),
+    description: tr("In this run, a deposed leader's entry is overwritten while its client waits. That server then leads again."),
     *play(director, [leader, next, ...others]) {
       yield* askIsolatedLeader(director, leader);
       yield* director.elect(next, others);
@@ -275,7 +275,7 @@ export const READS = {
   },
   readAtPausedLeader: {
     description: tr(
-      "In this run, a leader is frozen while the others elect another one. It wakes up to a read, and to replies from before.",
+      "In this run, a leader is frozen while the others elect another one. When it wakes up, it gets a read and some old replies.",
     ),
     *play(director, servers) {
       yield* freeze(director, servers);
@@ -300,7 +300,7 @@ export const READS = {
     },
   },
   readWaitsForLaterTerm: {
-    description: tr("In this run, a read waits at a deposed leader until that one leads again."),
+    description: tr("In this run, a read waits at a deposed leader until it leads again."),
     *play(director, [leader, next, third, voter, last]) {
       yield* director.call(1, leader, "set x 1");
       yield* director.pass(110);

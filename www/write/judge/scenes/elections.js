@@ -53,7 +53,7 @@ export const BACKUP = {
     play: (director, servers) => leaveConflict(director, servers, 1),
   },
   lateRefusal: {
-    description: tr("In this run, a refusal arrives after its follower has caught up."),
+    description: tr("In this run, a refusal arrives after the follower has caught up."),
     *play(director, servers) {
       const [leader, follower] = servers;
       yield* fallBehind(director, servers);
@@ -111,7 +111,7 @@ export const PRE_VOTE = {
     },
   },
   preVotesAfterLeaderReturns: {
-    description: tr("In this run, pre-votes arrive when their server hears its leader again."),
+    description: tr("In this run, pre-votes arrive after the server that asked for them hears from its leader again."),
     *play(director, servers) {
       yield* holdPreVotes(director, servers);
       yield* director.connect(servers[0], servers.slice(1));

@@ -100,7 +100,7 @@ export const TAKE = {
     },
   },
   lateEntriesAfterSnapshot: {
-    description: tr("In this run, an AppendEntries arrives after its follower has taken a snapshot of its entries."),
+    description: tr("In this run, an AppendEntries arrives after the follower has put those entries in a snapshot."),
     *play(director, [leader, follower, ...others]) {
       // The message spans an election, and arrives once before the snapshot and once after it.
       yield* director.fill(leader, 1);
@@ -273,7 +273,7 @@ export const INSTALL = {
     },
   },
   retryOnlyInSnapshot: {
-    description: tr("In this run, answers are lost, and their clients ask a new leader that has got their requests only in a snapshot."),
+    description: tr("In this run, answers are lost, and their clients ask a new leader that has their requests only in a snapshot."),
     isNotInLegacyCheck: true,
     *play(director, [leader, follower, ...others]) {
       // The follower will restart with a snapshot of its own, whose table of clients has an older request of C2.

@@ -49,10 +49,10 @@ const MISUSES = {
       value,
     }),
   early: () => new Violation(tr("`send` works only after the start, not in `__init__`.")),
-  peer: (value) => new Violation(tr(`\`send\` needs one of \`self.peers\` first, but got ${quotedRepr(value)}.`), { value }),
+  peer: (value) => new Violation(tr(`\`send\` needs one of \`self.peers\` as its first argument, but got ${quotedRepr(value)}.`), { value }),
   reply: () => new Violation(tr("`send` is only for requests. To reply to one, `return` the reply.")),
   request: (value, method) =>
-    new Violation(tr(`\`send\` needs a request such as \`RequestVote(…)\` second, but got ${quotedRepr(value)}.`), {
+    new Violation(tr(`\`send\` needs a request such as \`RequestVote(…)\` as its second argument, but got ${quotedRepr(value)}.`), {
       detail: tr(`If that is a request of your own, write the method \`${method}\`.`),
       value,
     }),
@@ -160,7 +160,7 @@ const mirrorsOn = (bridge) => (me, peers, send, restartElectionTimer, console, t
     identity(line) {
       const { cluster } = /** @type {Server} */ (Server.current);
       const remark = tr(
-        `⟦Line ${line}⟧ compares numbers or entries with \`is\`. Each message brings new objects, and so does a number above 256. Write \`==\` or \`!=\`.`,
+        `⟦Line ${line}⟧ compares numbers or entries with \`is\`. Equal values from messages, or numbers above 256, can be different objects. Write \`==\` or \`!=\`.`,
       );
       cluster.observe("is", remark);
       cluster.remark("is", remark);
