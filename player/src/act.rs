@@ -149,17 +149,17 @@ fn with_feasible_advice(refusal: Unavailable, action: &sim::Action, world: &Worl
     };
     match refusal {
         Unavailable::World(Refused::NoLeader) if !has_quorum && is_split => {
-            translatable("There is no leader, and no majority of the voters can reach each other. Heal the links first").into()
+            translatable("There is no leader, and no majority of voters is connected. Heal the links first").into()
         }
         Unavailable::World(Refused::NoLeader) if !has_quorum => {
-            translatable("There is no leader, and too few voters run to elect one. Restart or resume a server first").into()
+            translatable("There is no leader, and too few voters are running to elect one. Restart or resume a server first").into()
         }
         Unavailable::World(Refused::ClientIsBusy(_)) if !has_quorum => {
-            translatable("This client has too many waiting requests, and without a majority, none is answered. Choose another client")
+            translatable("This client has too many requests waiting for a majority. Choose another client")
                 .into()
         }
         Unavailable::World(Refused::Leads(_)) if !has_timers => {
-            translatable("It leads already, and leaders have no election timer").into()
+            translatable("It is already the leader, and leaders have no election timer").into()
         }
         Unavailable::Transfer { because: TransferRefusal::LeadsAlready, .. } if is_alone => {
             translatable("It is the only voter, so no other server can lead").into()
@@ -168,7 +168,7 @@ fn with_feasible_advice(refusal: Unavailable, action: &sim::Action, world: &Worl
             translatable("The leader can't commit anything, because it can't reach a majority. Heal the links first").into()
         }
         Unavailable::Change { because, .. } if needs_entry(because) && !has_quorum => {
-            translatable("The leader can't commit anything, because too few voters run. Restart or resume a server first").into()
+            translatable("The leader can't commit, because too few voters are running. Restart or resume a server first").into()
         }
         Unavailable::Change { because: ChangeRefusal::NotCaughtUp, .. } => match new_voter(action, world) {
             Some(host) if host.server().is_none() => Unavailable::World(Refused::IsCrashed(host.id())),

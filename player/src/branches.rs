@@ -80,7 +80,7 @@ impl Player {
                 tr!("Can't delete {}, because it is open. Switch to another branch first", name(branch))
             }
             BranchError::HasBranch { branch, child } => {
-                tr!("{} splits off from {}. Delete that branch first", name(child), name(branch))
+                tr!("{} branches off from {}. Delete that branch first", name(child), name(branch))
             }
             error => error.to_string(),
         }

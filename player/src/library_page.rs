@@ -55,9 +55,9 @@ impl LibraryPage {
             | LibraryPage::Recap(_)
             | LibraryPage::Paper
             | LibraryPage::End => "",
-            LibraryPage::Recaps => translatable("The recaps of all chapters, to print for an exam."),
+            LibraryPage::Recaps => translatable("Recaps of all chapters, ready to print for an exam."),
             LibraryPage::Practice => {
-                translatable("Each question is about a new cluster, and they get harder.")
+                translatable("Each question uses a new cluster, and they get harder.")
             }
             LibraryPage::Questions => translatable("From forums and bug trackers, each with its lesson."),
             LibraryPage::Study => translatable("Compare your answers with those of 45 students."),

@@ -210,7 +210,7 @@ fn advance_to(run: &mut Experiment, target: SeekTarget) -> Result<bool, String> 
     match (ran, target) {
         (Ran::OutOfSteps, _) if run.world().events() < MAX_EVENTS => Ok(false),
         (Ran::OutOfSteps, _) => {
-            Err(format!("this moment is more than {MAX_EVENTS} events after the beginning, which is too far"))
+            Err(format!("this moment is too far from the start (more than {MAX_EVENTS} events)"))
         }
         (_, SeekTarget::Line { shown, .. }) if !begins(run) => Err(never_reached(run, shown)),
         _ => Ok(true),
@@ -260,7 +260,7 @@ mod tests {
             player.settle();
         }
         let notice = &player.notices.list()[0].text;
-        assert_eq!(notice, "this moment is more than 150000 events after the beginning, which is too far");
+        assert_eq!(notice, "this moment is too far from the start (more than 150000 events)");
         assert!(!player.has_past());
     }
 }

@@ -59,7 +59,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         "split brain",
         &["split-brain"],
         Some("story-2-sold-twice"),
-        "Two parts of a cluster both confirm changes, so their data differs. Raft prevents this by requiring a majority.",
+        "Two parts of a cluster both confirm changes, so their data diverges. Raft prevents this by requiring a majority.",
     ),
     word(
         "election",
@@ -101,7 +101,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         "timer",
         &["timers", "election timer", "election timers"],
         Some("story-2-sold-twice"),
-        "It shows how much longer a server will wait for a leader.",
+        "A countdown of how much longer a server will wait for a leader.",
     ),
     word(
         "election timeout",
@@ -113,7 +113,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         "heartbeat",
         &["heartbeats"],
         Some("election-silence"),
-        "A short message that tells the followers that the leader is still there.",
+        "A short message that tells followers the leader is still there.",
     ),
     word("log", &["logs"], Some("story-5-log"), "A server's list of all changes to the data, in order."),
     word(
@@ -127,13 +127,13 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         "consistency check",
         &[],
         Some("log-turned-away"),
-        "A follower takes new entries only if its entry before them has the same index and term as the leader's.",
+        "A follower accepts new entries only if its preceding entry has the same index and term as the leader's.",
     ),
     word(
         "committed",
         &[translatable("commit"), "commits"],
         Some("log-you-sell"),
-        "An entry is committed, with all before it, once the leader of its term has stored it on a majority. It's then final.",
+        "An entry is committed once the leader of its term has stored it on a majority. It and all earlier entries are then final.",
     ),
     word(
         "apply",
@@ -242,7 +242,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
         "matchIndex",
         &[],
         Some("log-you-walk-back"),
-        "The last entry up to which the leader knows that a follower's log matches its own.",
+        "The last entry where a follower's log is known to match the leader's.",
     ),
     word(
         "persistent",

@@ -116,7 +116,7 @@ impl Speaker<'_> {
             }
             (Some(&Hindrance { server, obstacle }), _) => obstacle_of(server, obstacle, self.world),
             (None, Some(Remedy::Release)) => {
-                tr!("The message is held, and arrives only when it is released.")
+                tr!("The message is held until it is released.")
             }
             (None, _) => String::new(),
         }
@@ -141,7 +141,7 @@ fn obstacle_of(server: ServerId, obstacle: Obstacle, world: &World) -> String {
         }
         Obstacle::TooFew { reached, voters } => {
             tr!(
-                "{server} reaches only {}, itself included, and needs a majority.",
+                "{server} needs a majority, but can reach only {}, including itself.",
                 share(reached, voters, world)
             )
         }
@@ -150,22 +150,22 @@ fn obstacle_of(server: ServerId, obstacle: Obstacle, world: &World) -> String {
         }
         Obstacle::Ignored => tr!("The others still hear their leader, so they ignore {server}."),
         Obstacle::NoReplies => {
-            tr!("The messages of {server} arrive, but it can't hear the replies of a majority.")
+            tr!("{server}'s messages arrive, but it doesn't get replies from a majority.")
         }
         Obstacle::Paused => tr!("{server} is paused."),
         Obstacle::EarlierTerm => {
             tr!("The entry is from an earlier term, so {server} can't commit it until there is a new write.")
         }
         Obstacle::LacksEntry => {
-            tr!("The leader {server} doesn't have it, so a new write will take its place.")
+            tr!("The leader {server} doesn't have the entry, so a new write will replace it.")
         }
         Obstacle::NoCommitInTerm => {
             tr!("A new leader may have missed a commit, so {server} must first commit a write.")
         }
-        Obstacle::KeepsDoomedEntry => tr!("{server} still has it, but it can never be committed."),
+        Obstacle::KeepsDoomedEntry => tr!("{server} still has the entry, but it can never be committed."),
         Obstacle::LostEntries => {
             tr!(
-                "{server} has lost entries that it had confirmed. This leader sends those again only in a snapshot."
+                "{server} lost entries that it had confirmed. This leader only resends them in a snapshot."
             )
         }
     }
@@ -175,7 +175,7 @@ fn obstacle_of(server: ServerId, obstacle: Obstacle, world: &World) -> String {
 fn why_broken(likely: Flaw, world: &World) -> String {
     match world.setup().flaws().iter().min_by_key(|flaw| *flaw != likely) {
         Some(flaw) => with_rule_off(flaw),
-        None => tr!("Raft is safe only with all of its rules, and with disks that keep their data."),
+        None => tr!("Raft is only safe if servers follow every rule and disks keep their data."),
     }
 }
 

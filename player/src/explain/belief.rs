@@ -85,9 +85,9 @@ impl Belief {
             Belief::Stands(term) => tr!("{s} is a candidate in term {term}."),
             Belief::WouldStand => tr!("{s} asks whether it would win."),
             Belief::Follows(leader) => tr!("{s} follows {leader}."),
-            Belief::FollowsInSplit(leader) => tr!("{s} follows {leader}, and knows nothing of the split."),
-            Belief::StillFollows(leader) => tr!("{s} still takes {leader} for its leader."),
-            Belief::KnowsNoLeader(term) => tr!("{s} is a follower, and knows no leader of term {term}."),
+            Belief::FollowsInSplit(leader) => tr!("{s} follows {leader} and doesn't know about the split."),
+            Belief::StillFollows(leader) => tr!("{s} still thinks {leader} is the leader."),
+            Belief::KnowsNoLeader(term) => tr!("{s} is a follower with no known leader in term {term}."),
         }
     }
 }
@@ -124,7 +124,7 @@ impl Grounds {
         let s = host.id();
         let name = |index| host.log().entry(index).map_or_else(|| tr!("entry {index}"), entry_name);
         match self {
-            Grounds::OnlyDisk => tr!("After a restart, it must learn again who leads and what is committed."),
+            Grounds::OnlyDisk => tr!("After a restart, it must relearn who leads and what is committed."),
             Grounds::HoldsBack(index) => tr!(
                 "No follower has confirmed {}. Until they answer, {s} sends them only heartbeats.",
                 name(index)
@@ -143,22 +143,22 @@ impl Grounds {
                 tr!("Its entry {index} is from an earlier term, so {s} can commit it only with a new write.")
             }
             Grounds::Silent(servers) => tr!(
-                "It hasn't heard {} lately. A cut link, a crash and a slow server all look like that.",
+                "It hasn't heard from {} lately. The cause could be a cut link, a crash or a slow server.",
                 text::servers(servers)
             ),
             Grounds::AllAnswer => {
-                tr!("A leader knows each other log only as far as that follower has confirmed it.")
+                tr!("A leader knows only the part of each follower's log that the follower has confirmed.")
             }
-            Grounds::Votes(voters) if voters.is_empty() => tr!("No other server's Yes has reached it."),
-            Grounds::Votes(voters) => tr!("A Yes has reached it from {}.", text::servers(voters)),
+            Grounds::Votes(voters) if voters.is_empty() => tr!("No other server has said Yes yet."),
+            Grounds::Votes(voters) => tr!("It got a Yes from {}.", text::servers(voters)),
             Grounds::HearsLeader => tr!(
                 "A follower knows only its own log. Its blue ring is the timer that each heartbeat resets."
             ),
             Grounds::Waits(Some(vote)) => {
-                tr!("It has voted for {vote} in this term, and waits to hear from a leader.")
+                tr!("It voted for {vote} in this term and is waiting to hear from a leader.")
             }
             Grounds::Waits(None) => {
-                tr!("It has no vote on record for this term, and waits to hear from a leader.")
+                tr!("It has no vote on record for this term and is waiting to hear from a leader.")
             }
         }
     }

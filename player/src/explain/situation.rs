@@ -92,7 +92,7 @@ impl Situation {
             Situation::TooFew(1, all) => tr!("Only 1 of {all} servers is running"),
             Situation::TooFew(running, all) => tr!("Only {running} of {all} servers are running"),
             Situation::NoMajoritySide => tr!("No side of the split has a majority"),
-            Situation::TwoLeaders(old, new, _) => tr!("{old} and {new} both think that they lead"),
+            Situation::TwoLeaders(old, new, _) => tr!("{old} and {new} both think they lead"),
             Situation::Election(candidates) if candidates.len() == 1 => {
                 tr!("{} asks for votes", text::servers(candidates))
             }
@@ -110,40 +110,40 @@ impl Situation {
     pub fn detail(self) -> String {
         let timers = || tr!("The first server whose timer runs out asks for votes.");
         match self {
-            Situation::TooFew(0, _) => tr!("A crash by itself clears only the memory, not the disk."),
+            Situation::TooFew(0, _) => tr!("A crash alone erases memory, but not the disk."),
             Situation::TooFew(..) => tr!("Without a majority, no new write gets through."),
             Situation::NoMajoritySide => {
-                tr!("No new write gets through until a majority of the servers runs on one side.")
+                tr!("No new write gets through until one side has a majority of the servers running.")
             }
             Situation::TwoLeaders(old, new, term) => {
                 tr!("{old} hasn't heard that {new} now leads term {term}.")
             }
             Situation::Election(candidates) if candidates.len() == 1 => {
-                tr!("With the votes of a majority, a candidate becomes the leader.")
+                tr!("A candidate needs votes from a majority to become the leader.")
             }
             Situation::Election(_) => tr!("If the votes split, they try again."),
             Situation::PausedLeader(_) | Situation::Unheard(_) => timers(),
             Situation::Unanswered(_) => tr!(
-                "Followers that hear the leader don't replace it. But without their answers, it can't commit."
+                "The followers still hear the leader, so they don't replace it. But it can't commit without their replies."
             ),
             Situation::Outnumbered(_) => tr!("The larger side will elect its own leader."),
             Situation::NoLeader(crashed) => have_crashed(crashed) + &timers(),
             Situation::Led(leader, _, Remark::Conflict(follower, index)) => {
-                tr!("Entry {index} of {follower} differs from that of {leader}, so it gets overwritten.")
+                tr!("{follower}'s entry {index} differs from {leader}'s, so it gets overwritten.")
             }
             Situation::Led(leader, _, Remark::Behind(follower)) => {
-                tr!("{follower} is behind, and {leader} brings its log up to date.")
+                tr!("{follower} is behind, so {leader} is updating its log.")
             }
             Situation::Led(_, _, Remark::Unaware(follower)) => {
-                tr!("{follower} doesn't know yet what is committed. It must learn that from the leader.")
+                tr!("{follower} doesn't know what is committed until the leader tells it.")
             }
             Situation::Led(leader, _, Remark::Forgetful(follower)) => tr!(
-                "{follower} has lost entries that it had confirmed. {leader} never sends those again, but a new leader would."
+                "{follower} lost entries that it had confirmed. {leader} won't resend them, but a new leader would."
             ),
             Situation::Led(_, _, Remark::Crashed(crashed)) => {
                 have_crashed(crashed) + &tr!("The others are still a majority.")
             }
-            Situation::Led(_, _, Remark::Cut) => tr!("Not all links work, but its side has a majority."),
+            Situation::Led(_, _, Remark::Cut) => tr!("Some links are cut, but its side has a majority."),
             Situation::Led(_, _, Remark::Alone) => tr!("A single server is its own majority."),
             Situation::Led(_, _, Remark::None) => {
                 tr!("The gray dots are its heartbeats. What if it crashes?")
@@ -261,21 +261,21 @@ mod tests {
             ("partition S1 S2 | S3 S4 S5", "S1 leads, but can't reach a majority."),
             (
                 "partition S1 S2 | S3 S4 S5; elect S3",
-                "S1 and S3 both think that they lead. S1 hasn't heard that S3 now leads term 2.",
+                "S1 and S3 both think they lead. S1 hasn't heard that S3 now leads term 2.",
             ),
             ("partition S1 S2 | S3 S4 | S5", "No side of the split has a majority."),
-            ("partition S1 S2 S3 | S4 S5; timeout S5", "S1 leads term 1. Not all links work"),
-            (&format!("{write}; wait 100ms; crash S2; restart S2"), "S1 leads term 1. S2 doesn't know yet"),
+            ("partition S1 S2 S3 | S4 S5; timeout S5", "S1 leads term 1. Some links are cut"),
+            (&format!("{write}; wait 100ms; crash S2; restart S2"), "S1 leads term 1. S2 doesn't know what is committed"),
             (
                 &format!("{write}; wait 100ms; crash S2; wipe S2; restart S2"),
-                "S1 leads term 1. S2 has lost entries",
+                "S1 leads term 1. S2 lost entries",
             ),
             ("cut S2 S3 S4 -> S1", "S1 leads, but can't hear a majority."),
             ("cut S1 -> S2 S3 S4", "S1 leads, but no majority can hear it."),
             (
                 "partition S1 | S2 S3 S4 S5; request C2 S1 set y 1; elect S3; request C1 S3 set x 1; until C1 answered; \
                  crash S1; heal; restart S1",
-                "S3 leads term 2. Entry 1 of S1 differs from that of S3, so it gets overwritten.",
+                "S3 leads term 2. S1's entry 1 differs from S3's, so it gets overwritten.",
             ),
             (&format!("crash S2; {write}; {write}; restart S2"), "S1 leads term 1. S2 is behind"),
         ] {

@@ -24,10 +24,9 @@ pub struct HostRequest {
 const MAX_STATEMENTS: usize = 200;
 const NOTHING: &str = "there is nothing to run: write a statement, such as crash leader";
 const IN_A_SCENARIO: &str =
-    translatable("This statement only works in a scenario. Add it to the text and run that");
+    translatable("This statement only works in a scenario. Add it to the scenario's text and run that");
 const IN_THE_SETUP: &str = translatable(
-    "This line sets up a new cluster, and this one is already running. Add it to the text of a scenario and \
-     run that",
+    "This line sets up a new cluster, but one is already running. Add it to a scenario's text and run that",
 );
 
 impl HostRequest {
@@ -145,12 +144,12 @@ mod tests {
         check("# nothing\n\n", NOTHING);
         check(
             "servers 3",
-            "line 1: This line sets up a new cluster, and this one is already running. Add it to the text of a \
-         scenario and run that",
+            "line 1: This line sets up a new cluster, but one is already running. \
+             Add it to a scenario's text and run that",
         );
         check(
             "say A\ngoal S1 leads",
-            "line 2: This statement only works in a scenario. Add it to the text and run that",
+            "line 2: This statement only works in a scenario. Add it to the scenario's text and run that",
         );
         let many = "say A\n".repeat(MAX_STATEMENTS + 1);
         check(&many, "201 statements are too many: send at most 200 at once");

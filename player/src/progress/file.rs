@@ -114,7 +114,7 @@ fn check(file: &str) -> Result<(), String> {
     let unended = file.rsplit('\n').next().filter(|line| !line.trim().is_empty());
     if lines < 2 {
         Err(tr!(
-            "Nothing was loaded: the file has no progress in it, or is cut off. Save it again on the other device."
+            "Nothing was loaded: the file is empty or incomplete. Save it again on the other device."
         ))
     } else if lines < promised.unwrap_or(0) || unended.is_some_and(|line| !has_meaning(line)) {
         Err(damaged(lines + usize::from(unended.is_none())))
@@ -135,7 +135,7 @@ fn has_meaning(line: &str) -> bool {
 
 fn damaged(line: usize) -> String {
     tr!(
-        "Nothing was loaded: the file is damaged or cut off at line {line}. Save it again on the other device."
+        "Nothing was loaded: the file is damaged or incomplete at line {line}. Save it again on the other device."
     )
 }
 
@@ -170,7 +170,7 @@ fn news(before: &str, after: &str, versions: usize) -> String {
         tr!("The file was loaded. This browser already had all of its lessons, tests and code.")
     } else if 0 < versions {
         tr!(
-            "Added from the file: {}. If both devices had code for an exercise, the editor shows the newer one, and the button “Earlier version” the other.",
+            "Added from the file: {}. If both devices had code for an exercise, the editor shows the newer code. Choose “Earlier version” to see the other.",
             language::list(&added)
         )
     } else {

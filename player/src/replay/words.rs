@@ -78,7 +78,7 @@ fn instead_of(flaw: Flaw, s: ServerId) -> Option<(String, String)> {
         ),
         Flaw::LeaderDropsUncommitted => (
             tr!("{s} keeps all its entries"),
-            tr!("An earlier leader may have committed them, without time to tell the others."),
+            tr!("An earlier leader may have committed them without telling the others."),
         ),
         Flaw::CommitPastLastNewEntry => (
             tr!("{s} commits only what this message confirms"),
@@ -90,7 +90,7 @@ fn instead_of(flaw: Flaw, s: ServerId) -> Option<(String, String)> {
         ),
         Flaw::AcknowledgeBeforeDurable => (
             tr!("{s} waits for its disk before it answers"),
-            tr!("An answer is a promise, and a crash would erase what is only in memory."),
+            tr!("Others rely on the answer, and a crash would erase anything that is only in memory."),
         ),
         Flaw::LeaderCountsUnsyncedSelf => (
             tr!("{s} does not count its own copy yet"),
@@ -102,7 +102,7 @@ fn instead_of(flaw: Flaw, s: ServerId) -> Option<(String, String)> {
         ),
         Flaw::ReuseSessionId => (
             tr!("{s} gives the session a new id"),
-            tr!("So a late request from an earlier session can't pass for a new one."),
+            tr!("This way, a late request from an old session can't be mistaken for a new one."),
         ),
         _ => return None,
     })
@@ -202,9 +202,9 @@ fn spoken(host: &Host, reason: Reason, flaws: Flaws) -> Option<(String, String)>
             ),
         ),
         Reason::ChangedMembership { index, membership, .. } if membership.is_joint() => (
-            tr!("{s} writes both lists, the old and the new, into entry {index}"),
+            tr!("{s} writes both the old and the new member list into entry {index}"),
             tr!(
-                "Now {s} needs a majority of each list, so it can't decide anything with the newcomers alone."
+                "Now {s} needs a majority of each list, so the new servers alone can't decide anything."
             ),
         ),
         _ => return None,

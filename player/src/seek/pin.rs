@@ -47,7 +47,7 @@ impl Pin {
         let (format, rest) = text.split_once('-').unwrap_or((text, ""));
         if format != FORMAT && !format.is_empty() && format.bytes().all(|byte| byte.is_ascii_digit()) {
             return Err(format!(
-                "it has format {format}, and this version of Raft Playground only knows {FORMAT}"
+                "it uses format {format}, but this version of Raft Playground only supports {FORMAT}"
             ));
         }
         let pin = if format == FORMAT { read(rest) } else { None };
@@ -62,7 +62,7 @@ impl Pin {
         let mut differences = Vec::new();
         let mut compare = |name: &str, then: String, now: String| {
             if then != now {
-                differences.push(format!("the {name} was {then} then and is {now} now"));
+                differences.push(format!("the {name} was {then} and is now {now}"));
             }
         };
         compare("leader", text::server(self.leader), text::server(now.leader));
@@ -127,7 +127,7 @@ mod tests {
             let error = Pin::parse(text).expect_err(text);
             assert!(error.starts_with(expected), "{text}: {error}");
         };
-        check("2-anything", "it has format 2, and this version of Raft Playground only knows 1");
+        check("2-anything", "it uses format 2, but this version of Raft Playground only supports 1");
         for text in [
             "",
             "x",
@@ -159,11 +159,11 @@ mod tests {
             None,
             "nothing that the page could have written about"
         );
-        check(Pin { leader: None, ..other }, "the leader was S3 then and is none now");
+        check(Pin { leader: None, ..other }, "the leader was S3 and is now none");
         check(
             Pin { leader: Some(ServerId::new(1)), term: Term(4), commit: 0, ..other },
-            "the leader was S3 then and is S1 now; the term was 2 then and is 4 now; \
-             the commit index was 5 then and is 0 now",
+            "the leader was S3 and is now S1; the term was 2 and is now 4; \
+             the commit index was 5 and is now 0",
         );
     }
 }

@@ -23,7 +23,7 @@ commands! {
         LineUpTimers = button("line-up", "Align", "Align the election timers")
             .help("Make all election timers expire at once, which usually splits the vote (§5.2)");
         /// End the replay of a trace, so that the servers follow Raft.
-        FollowRaft = button("follow-raft", "Continue with Raft", "Continue the log with a correct Raft")
+        FollowRaft = button("follow-raft", "Continue with Raft", "Continue the log with correct Raft")
             .help("See what would have happened: from here on, the servers follow Raft, with the same terms, votes, \
                    logs and messages");
         /// Add a voter. The server is created first if it does not exist.
@@ -37,7 +37,7 @@ commands! {
             .help("Give it a vote from now on (thesis 4.2.1)");
         /// Make a voter a learner.
         Demote(ServerId) = button("demote", "Demote", "Make it a learner")
-            .help("Take its vote away, but keep sending it the log");
+            .help("Remove its vote, but keep sending it the log");
         /// Remove a server.
         Remove(ServerId) = button("remove", "Remove", "Remove from the cluster")
             .help("Remove it from the cluster (thesis 4.1)");
@@ -45,7 +45,7 @@ commands! {
         HandOver(ServerId) = button("lead", "Make leader", "Make it the leader")
             .help("Transfer leadership to it (thesis 3.10)");
         /// Make a client give up its request.
-        GiveUp(ClientId) = button("give-up", "Give up", "Give up the request")
+        GiveUp(ClientId) = button("give-up", "Give up", "Give up on the request")
             .help("Stop waiting for an answer. The request may still take effect");
         /// Remove a rule for future messages.
         EndRule(MessagePattern) = button("end-rule", "Remove", "Remove this rule")

@@ -15,10 +15,10 @@ commands! {
         /// Show how the latest broken guarantee was broken.
         ExplainLatest = button("look-into", "Why?", "Explain the broken guarantee").keys(&["X"]);
         /// Show the evidence of the violation at this index of the list.
-        Broken(usize) = button("broken", "", "Show the evidence").help("Go to where it broke and show the evidence");
+        Broken(usize) = button("broken", "", "Show the evidence").help("Go to the violation and show the evidence");
         /// Show the evidence of the violation at this later moment.
         BrokenLater(Moment) = button("broken", "", "Show the evidence")
-            .help("Go to where it broke and show the evidence");
+            .help("Go to the violation and show the evidence");
         /// Go to a moment that is part of the evidence.
         Witness(Moment) = button("witness", "", "Go to this moment");
         /// Go to the moment when the guarantee was broken.

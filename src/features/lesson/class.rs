@@ -8,7 +8,7 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::field;
 
 /// What the first press says at a question.
-const ASK_CLASS: &str = translatable("What do you think? Press again for the answer");
+const ASK_CLASS: &str = translatable("What do you think? Press again to see the answer");
 
 impl State {
     /// Advances while presenting: at a question, the first press asks for an answer, and the second one shows it. After the

@@ -27,7 +27,7 @@ commands! {
         Back = button("previous-sentence", "Back", "Previous step").icon(crate::control::icon::BACK).keys(&["PageUp"]);
         /// Start auto-play.
         StartAutoPlay = button("on-its-own", "Auto-play", "Auto-play")
-            .help("Play from step to step, with time to read each one");
+            .help("Play all steps, with time to read each one");
         /// Stop auto-play.
         StopAutoPlay = button("on-its-own", "Auto-play", "Auto-play").help("Stop at each step again");
         /// Answer a question.
@@ -39,7 +39,7 @@ commands! {
         /// Type a number as the answer.
         TypeAnswer(String);
         /// Open the field for the votes of the class, with what is typed so far.
-        CountHands(String) = button("count-hands", "Count hands", "Enter the votes of the class").always();
+        CountHands(String) = button("count-hands", "Count hands", "Enter the class's votes").always();
         /// Type the votes of the class.
         Vote(String);
         /// See the answer to a question.
@@ -48,7 +48,7 @@ commands! {
         TryIt = button("try-it", "Try it", "Go back to the question")
             .help("Go back to the question and change the cluster");
         /// Let questions come back, or not.
-        RemindMe(bool) = button("remind-me", "", "Turn questions from last time on or off").always();
+        RemindMe(bool) = button("remind-me", "", "Turn review questions on or off").always();
         /// Show the next hint for the task.
         Hint = button("task-hint", "Hint", "Show the next hint").always();
         /// Take back the last move of the task.
@@ -176,7 +176,7 @@ impl CommandHandler<State> for Command {
                 screen.save_progress();
                 if !is_on {
                     player.inform(translated(
-                        "Questions won't come back. You can turn them on again under Learn",
+                        "Review questions are off. You can turn them back on under Learn",
                     ));
                 }
             }

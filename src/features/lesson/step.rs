@@ -12,7 +12,7 @@ use crate::words::{Explained, marked_in, unmarked};
 
 /// What to do if the lesson can't go on.
 pub(crate) const OFF_COURSE: &str = translatable(
-    "You have changed the cluster, so the lesson can't go on. Next continues without your changes.",
+    "You changed the cluster, so the lesson can't continue. Choose Next to go on without your changes.",
 );
 
 /// A result, with its symbol: ✓ for success, ✕ for failure, ⚠ for a warning. The number is the line that it is about, or 0.
@@ -119,14 +119,14 @@ fn conclusions(player: &Player) -> Vec<Conclusion> {
     let is_missed = director.goals().iter().any(|goal| !goal.reached);
     if conclusions.is_empty() && !is_missed && (player.has_expectations() || !violations.is_empty()) {
         conclusions.push(match player.prediction_score() {
-            (right, all) if right < all => ('·', tr!("You predicted {right} of {all} answers."), 0),
+            (right, all) if right < all => ('·', tr!("You got {right} of {all} predictions right."), 0),
             _ => ('✓', success(violations), 0),
         });
     }
     conclusions.extend(director.warnings().map(|warning| ('⚠', warning.message.clone(), line(warning.line))));
     conclusions.extend(director.goals().iter().map(|goal| {
         let (symbol, words) = match goal.reached {
-            true if player.shows_solution() => ('·', translated("The solution has reached the goal")),
+            true if player.shows_solution() => ('·', translated("The solution reached the goal")),
             true => ('✓', translated("Goal reached")),
             false => ('·', translated("Goal not reached yet")),
         };
@@ -192,7 +192,7 @@ pub(crate) fn position(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -
     let note = if is_crowded && names_flaws(cx) { flaws_in_words(cx) } else { None };
     let label = match phase {
         Phase::Detour | Phase::Refuted => tr!("What happens next"),
-        Phase::Replaying => tr!("Your moves again"),
+        Phase::Replaying => tr!("Replaying your moves"),
         Phase::Finished => tr!("The end"),
         Phase::Reading
         | Phase::Asked
@@ -306,8 +306,8 @@ mod tests {
         let text = "servers 3\nask Will S1 lead?\nelect S1\ndecide S1 leads\nexpect S1 leads\nsay It leads.";
         for (answer, conclusion) in [
             (lesson::Command::Answer(QuizAnswer::Yes), "Everything went as predicted."),
-            (lesson::Command::Answer(QuizAnswer::No), "You predicted 0 of 1 answers."),
-            (lesson::Command::ShowMe, "You predicted 0 of 1 answers."),
+            (lesson::Command::Answer(QuizAnswer::No), "You got 0 of 1 predictions right."),
+            (lesson::Command::ShowMe, "You got 0 of 1 predictions right."),
         ] {
             let mut page = Page::new(&Options::default(), 1, Vec::new());
             act(&mut page, lesson::Command::OpenText(text.to_owned()));

@@ -15,7 +15,7 @@ pub(crate) fn broken_rule(player: &Player) -> String {
     }
     match player.task_lines().into_iter().find(|line| line.state == TaskState::Broken) {
         Some(line) if player.is_for_beginners() => {
-            tr!("Try again, and this time make sure of one thing: {}.", line.words)
+            tr!("Try again, and keep to this rule: {}.", line.words)
         }
         Some(line) => tr!("That breaks the rule “{}”. Try another way.", line.words),
         None => tr!("That breaks a rule of the task. Try another way."),

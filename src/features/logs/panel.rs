@@ -78,8 +78,8 @@ pub(crate) fn Logs(LogsProps { table, on }: &LogsProps) -> Html {
         .or_else(|| table.copies.as_ref().map(Copies::draw));
     let foot = table.count.as_ref().map(draw_count).or(foot);
     let known = table.known();
-    let title = known.map_or_else(|| tr!("Logs"), |known| tr!("Logs, as {} knows them", known.seen_by));
-    let key = known.filter(|known| known.has_indexes).map(|_| html! { <p class="index-key"><span>{ translated("clear up to matchIndex") }</span>{ "▲ nextIndex" }</p> });
+    let title = known.map_or_else(|| tr!("Logs"), |known| tr!("Logs, as {} sees them", known.seen_by));
+    let key = known.filter(|known| known.has_indexes).map(|_| html! { <p class="index-key"><span>{ translated("known up to matchIndex") }</span>{ "▲ nextIndex" }</p> });
     let size = format!(
         "--pointer-lines:{};--pointer-height:{}",
         pointers::lines(&table.pointers),

@@ -243,7 +243,7 @@ impl StillLogs {
                     <li>{ words::entry_symbol(is_done) }</li>
                 }
                 if has_logs && steps[shown.clone()].windows(2).any(|pair| pair[1].has_forgotten(pair[0])) {
-                    <li>{ translated("A restarted server must learn again what is committed.") }</li>
+                    <li>{ translated("A restarted server must relearn what is committed.") }</li>
                 }
                 if has_bare_terms {
                     <li>{ translated("A number in a cell is the entry's term.") }</li>
@@ -257,7 +257,7 @@ impl StillLogs {
                     <li><i class="tick match" />{ translated("matching") }</li>
                 }
                 if steps[shown.clone()].iter().any(|step| step.sight.is_some()) {
-                    <li><i class="swatch unknown" />{ translated("unknown to the server that decides") }</li>
+                    <li><i class="swatch unknown" />{ translated("unknown to the deciding server") }</li>
                 }
                 for status in signed {
                     <li><b>{ text::sign(status) }</b>{ translated(status.name()) }</li>

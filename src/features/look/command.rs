@@ -25,7 +25,7 @@ commands! {
         Open(Tab) => Tab::CONTROLS;
         /// Show only what an audience needs.
         Present = button("present", "Present", "Present on a projector")
-            .help("Show only the sentence, the cluster and the logs, in large letters").keys(&["P"]);
+            .help("Show only the text, the cluster and the logs, in large type").keys(&["P"]);
         /// Show everything again.
         EndPresenting = button("present", "", "End the presentation").icon(icon::CLOSE).keys(&["P"]);
         /// Cancel a long jump through time, or else close what is open: the help, or else the card.
@@ -37,7 +37,7 @@ commands! {
         /// Show a cluster without a lesson.
         Play = button("let-me-play", "Let me play", "Play with the cluster").always();
         /// Show a cluster without a lesson, and a panel.
-        PlayWith(Tab) = button("play-with", "", "Play with the cluster and a tool").always();
+        PlayWith(Tab) = button("play-with", "", "Open free play with a tool").always();
         /// Open the drawer with the tools.
         ShowTools = button("all-tools", "Details", "Show the tools")
             .help("Show the events, the timeline, the settings and all other tools").always();
@@ -88,15 +88,15 @@ const SCENES: &[(Scene, Control)] = &[
     ),
     (
         Scene::For(Audience::Operators),
-        button("for-operators", "I run a cluster", "Try what could happen to your cluster").always(),
+        button("for-operators", "I run a cluster", "Test what could happen to your cluster").always(),
     ),
     (
         Scene::For(Audience::Lecturers),
-        button("for-lecturers", "I teach", "See what there is for lectures and homework").always(),
+        button("for-lecturers", "I teach", "See material for lectures and homework").always(),
     ),
     (
         Scene::Incident,
-        button("incident", "Your logs", "See an incident in the logs of your cluster").always(),
+        button("incident", "Your logs", "Find an incident in your cluster's logs").always(),
     ),
     (Scene::Plan, button("plan", "Your plan", "Plan a cluster").always()),
     (Scene::Exam, button("exam", "Your logs", "Draw your own logs").always()),
@@ -192,7 +192,7 @@ impl CommandHandler<State> for Command {
                         screen.focus(Focus::On(Selected::Message(id)));
                         player.select(Selected::Message(id), has_card);
                     }
-                    None => player.notify(tr!("No message is in flight at the moment")),
+                    None => player.notify(tr!("No messages are in flight")),
                 }
             }
             Command::Deselect => {

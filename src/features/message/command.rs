@@ -17,11 +17,11 @@ const MESSAGE_ACTIONS: &[(MessageAction, Control)] = &[
     (MessageAction::Deliver, button("deliver", "Deliver", "Deliver now").help("Deliver it now").keys(&["i"])),
     (
         MessageAction::Hold,
-        button("hold", "Hold", "Hold").help("Hold it where it is until you release it").keys(&["f"]),
+        button("hold", "Hold", "Hold").help("Hold it until you release it").keys(&["f"]),
     ),
     (
         MessageAction::Release,
-        button("release", "Release", "Release").help("Let it continue from where it was held").keys(&["f"]),
+        button("release", "Release", "Release").help("Let the held message continue").keys(&["f"]),
     ),
     (
         MessageAction::Drop,

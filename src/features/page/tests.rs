@@ -565,7 +565,7 @@ fn a_branch_can_be_renamed_and_deleted_or_the_reason_is_reported() {
     update(&mut page, branch(branches::Command::Delete(first)));
     assert_eq!(
         page.player.notices.list().last().unwrap().text,
-        "“without S1” splits off from “the first run”. Delete that branch first"
+        "“without S1” branches off from “the first run”. Delete that branch first"
     );
     update(&mut page, branch(branches::Command::GoTo(first, None)));
     update(&mut page, branch(branches::Command::Delete(second)));

@@ -25,7 +25,7 @@ commands! {
             .help("Heal all links between it and the other servers").keys(&["x"]);
         /// Send the request to the selected server.
         Request = button("request", "Request", "Send the request")
-            .help("Send the request to this server. In free play, it is sent only once, and arrives at once if the run is paused").keys(&["r"]);
+            .help("Send the request to this server. In free play, it is sent only once, and arrives immediately if the run is paused").keys(&["r"]);
         /// Read the value of the request's key from the selected server.
         Read = button("read", "Read", "Read the value")
             .help("Read the value of the request's key. A read adds no entry to the log (§8)").keys(&["g"]);
@@ -55,7 +55,7 @@ pub(super) const SERVER_ACTIONS: &[(ServerAction, Control)] = &[
     (ServerAction::TimeOut, button("time-out", "Time out", "Trigger an election timeout").icon(icon::TIMEOUT)
         .help("Make its election timer expire now").keys(&["t"])),
     (ServerAction::Crash, button("crash", "Crash", "Crash").icon(icon::CRASH)
-        .help("Crash it. It loses everything that isn't on its disk. In free play, a leader that is still saving an entry finishes that first, and doesn't send the copies that haven't left yet").keys(&["c"])),
+        .help("Crash it. It loses everything that isn't on disk. In free play, a leader first finishes saving its entry, but sends no more copies").keys(&["c"])),
     (ServerAction::Restart, button("restart", "Restart", "Restart").icon(icon::RESTART)
         .help("Restart it with the data on its disk").keys(&["c"])),
     (ServerAction::Pause, button("pause-server", "Pause", "Pause")
@@ -73,35 +73,35 @@ pub(super) const SERVER_ACTIONS: &[(ServerAction, Control)] = &[
     (ServerAction::WipeDisk, button("wipe", "Wipe disk", "Wipe the disk")
         .help("Erase its disk. Raft does not protect against this")),
     (ServerAction::FillDisk, button("fill-disk", "Fill disk", "Fill the disk")
-        .help("Leave no room on its disk. Its next write fails, and it stops")),
+        .help("Fill its disk, so that its next write fails and it stops")),
     (ServerAction::FreeDisk, button("free-disk", "Free disk", "Make room on the disk")
-        .help("Make room on its full disk, so that it can write again")),
+        .help("Free up disk space so that it can write again")),
     (ServerAction::ForceNewCluster, button("force-new-cluster", "Force new cluster", "Start a new cluster from it")
-        .help("Make it the only voter, with the data on its disk. Writes that only other servers have are lost")),
+        .help("Make it the only voter, using the data on its disk. Writes stored only on other servers are lost")),
     (ServerAction::BackUp, button("back-up", "Back up", "Back up its data")
-        .help("Keep a copy of what it has applied, outside the cluster")),
+        .help("Save a copy of its applied data outside the cluster")),
     (ServerAction::Restore, button("restore-backup", "Restore backup", "Start a new cluster from the backup")
-        .help("Make it the only voter, with the data of the backup. All later writes are lost. For several voters, type restore all in the console")),
+        .help("Make it the only voter, using the backup's data. All later writes are lost. For several voters, type restore all in the console")),
     (ServerAction::Resign, button("resign", "Resign", "Resign as leader")
-        .help("Make it step down without a successor. The cluster has no leader for an election timeout (thesis 3.10)")),
+        .help("Make it step down without a successor. The cluster has no leader until a server times out (thesis 3.10)")),
     (ServerAction::Prefer, button("prefer", "Prefer as leader", "Prefer it as the leader")
-        .help("Let other leaders hand over to it once it has caught up. Clients wait during each handover (thesis 3.10)")),
+        .help("Make other leaders hand over to it once it has caught up. Clients wait during each handover (thesis 3.10)")),
     (ServerAction::StopPreferring, button("stop-preferring", "Stop preferring", "Stop preferring it")
-        .help("Let other leaders keep the lead")),
+        .help("Stop other leaders from handing over to it")),
     (ServerAction::MakeWitness, button("witness", "Make witness", "Make it a witness")
         .help("Delete its data. It still votes and confirms entries, but never leads")),
     (ServerAction::ClockForward(CLOCK_JUMP), button("clock-forward", "Clock +0.5 s", "Set the clock forward")
-        .help("Let its clock jump forward by 500 ms. Its timers run out early")),
+        .help("Move its clock forward by 500 ms. Its timers run out early")),
     (ServerAction::ClockBack(CLOCK_JUMP), button("clock-back", "Clock -0.5 s", "Set the clock back")
-        .help("Let its clock jump back by 500 ms. Its timers run out late, and so does its lease")),
+        .help("Move its clock back by 500 ms. Its timers and its lease run out late")),
     (ServerAction::Corrupt(None), button("corrupt", "Corrupt entry", "Corrupt its last entry")
-        .help("Make the last entry on its disk unreadable. It stops if it has to send it, and can't start again")),
+        .help("Make the last entry on its disk unreadable. The server stops if it has to send that entry, and can't restart")),
     (ServerAction::CorruptSnapshot, button("corrupt-snapshot", "Corrupt snapshot", "Corrupt its snapshot")
-        .help("Make its snapshot unreadable. It stops if it has to send it, and can't start again")),
-    (ServerAction::Repair, button("repair", "Repair disk", "Repair what is corrupt")
+        .help("Make its snapshot unreadable. The server stops if it has to send it, and can't restart")),
+    (ServerAction::Repair, button("repair", "Repair disk", "Repair the corrupt data")
         .help("Make the corrupt entry or snapshot readable again")),
-    (ServerAction::Truncate, button("truncate", "Truncate log", "Cut the log off at the corrupt entry")
-        .help("Delete the corrupt entry and all after it. Raft does not protect against this")),
+    (ServerAction::Truncate, button("truncate", "Truncate log", "Truncate the log at the corrupt entry")
+        .help("Delete the corrupt entry and all later ones. Raft does not protect against this")),
 ];
 
 /// A setting of a server itself, which *World* has for all of them.

@@ -11,14 +11,14 @@ pub(super) fn table(leader: &Leader, local: Time) -> Html {
             <thead>
                 <tr>
                     <th scope="col"><span class="unseen">{ translated("Follower") }</span></th>
-                    <th scope="col" title={translated("How the leader sends to it: a probe to find where the logs differ, a stream of \
-                         entries, or a snapshot")}>
+                    <th scope="col" title={translated("What the leader is sending: a probe to find where \
+                         the logs differ, a stream of entries, or a snapshot")}>
                         { translated("its log") }
                     </th>
                     <th scope="col" title={translated("nextIndex: the next entry to send")}>{ translated("next") }</th>
                     <th scope="col" title={translated("matchIndex: the highest entry that is known to match")}>{ translated("match") }</th>
-                    <th scope="col" title={translated("Messages with entries and without a reply")}>{ translated("in flight") }</th>
-                    <th scope="col" title={translated("The time since its latest reply")}>{ translated("heard") }</th>
+                    <th scope="col" title={translated("Messages with entries that await a reply")}>{ translated("in flight") }</th>
+                    <th scope="col" title={translated("Time since its last reply")}>{ translated("heard") }</th>
                 </tr>
             </thead>
             <tbody>

@@ -37,7 +37,7 @@ pub(super) fn check(statements: &[Statement], player: &Player) -> Result<Vec<Act
 }
 
 const NO_LEADER: &str = translatable("There is no leader yet");
-const DONE: &str = translatable("That is done already");
+const DONE: &str = translatable("That is already done");
 
 /// Why an action that the world would accept is a slip, such as a second tap, or one that comes too early.
 fn slip(action: &Action, player: &Player) -> Option<&'static str> {

@@ -11,10 +11,10 @@ commands! {
     "stage", "Network" {
         /// Send the request to the selected server, or to the one that the client believes to be the leader.
         Send = button("send", "Send", "Send a request").icon(icon::REQUEST)
-            .help("Send the request to the server that the client takes for the leader. In free play, it is sent only once, and arrives at once if the run is paused");
+            .help("Send the request to the server that the client thinks is the leader. In free play, it is sent only once, and arrives immediately if the run is paused");
         /// Start choosing the servers of one side of a partition.
         Choose = button("choose", "Partition", "Partition the network").icon(icon::PARTITION)
-            .help("Select the servers of one side by click or number, then press it again").keys(&["z"]);
+            .help("Click the servers of one side or press their numbers, then press this again").keys(&["z"]);
         /// Separate the selected servers from the others.
         Part = button("part", "Partition", "Separate the selected servers").icon(icon::PARTITION)
             .help("Cut all links between the selected servers and the others").keys(&["z", "Enter"]);

@@ -17,22 +17,22 @@ type Symbol = (&'static str, fn(&Player) -> Option<Html>);
 
 const SYMBOLS: [Symbol; 7] = [
     (translatable("Leader. The color stands for its term."), |player| draw_host(player, Status::Leader)),
-    (translatable("Follower. The ring is its timer: how long it will still wait for a leader."), |player| {
+    (translatable("Follower. The ring shows how much longer it will wait for a leader."), |player| {
         player.world().leader().and_then(|_| draw_host(player, Status::Follower))
     }),
     (translatable("Candidate. It asks the others for their votes."), |player| {
         draw_host(player, Status::Candidate)
     }),
     (translatable("Crashed server."), |player| draw_host(player, Status::Crashed)),
-    (translatable("An entry travels as the cell that it will become."), |player| {
+    (translatable("A log entry on its way to a follower."), |player| {
         draw_flight(player, Kind::Entry)
     }),
-    (translatable("Labels mark the messages that the text above the picture describes."), |player| {
+    (translatable("Messages described in the text above the picture have labels."), |player| {
         draw_flight(player, Kind::Request)
     }),
     (
         translatable(
-            "Other messages are dots. Click one to see its fields and what the Raft paper calls it.",
+            "Other messages are dots. Click one to see its fields and its name in the Raft paper.",
         ),
         |player| draw_flight(player, Kind::Yes),
     ),

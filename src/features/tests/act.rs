@@ -24,13 +24,13 @@ fn the_advice_can_be_followed() {
     assert_eq!(why(&[crash(1)], false), "There is no leader: elect one first");
     assert_eq!(
         why(&[crash(1), crash(2)], false),
-        "There is no leader, and too few voters run to elect one. Restart or resume a server first"
+        "There is no leader, and too few voters are running to elect one. Restart or resume a server first"
     );
     let cut = Action::Links(Links::ALL, LinkAction::Cut);
     let cut = [cut];
     assert_eq!(
         why(&cut, false),
-        "There is no leader, and no majority of the voters can reach each other. Heal the links first"
+        "There is no leader, and no majority of voters is connected. Heal the links first"
     );
     assert_eq!(
         why(&cut, true),
@@ -49,6 +49,6 @@ fn no_advice_names_another_server_if_there_is_none() {
     assert_eq!(why(Action::Cluster(transfer)), "It is the only voter, so no other server can lead");
     assert_eq!(
         why(Action::Server(S1, ServerAction::TimeOut)),
-        "It leads already, and leaders have no election timer"
+        "It is already the leader, and leaders have no election timer"
     );
 }

@@ -74,7 +74,7 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
         (
             "stale-candidate",
             "Request 284799-366518, Election 466518-941177, Repair 941177-",
-            "S2 won term 4, after 475 ms without a working leader. S1 asked for votes, too, but couldn't win: its log lacked entry 1.",
+            "S2 won term 4, after 475 ms without a working leader. S1 also asked for votes, but couldn't win: its log lacked entry 1.",
         ),
         (
             "nobody-can-win",
@@ -85,13 +85,13 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
         (
             "check-quorum",
             "Election 304799-492782, StepDown 584799-584799",
-            "S3 stepped down, because it couldn't hear a majority. The option check-quorum makes a leader do that. S5 leads term 2.",
+            "S3 stepped down, because it couldn't hear a majority. The check-quorum option makes a leader do that. S5 leads term 2.",
         ),
         (
             "overwritten",
             "Election 284799-530913, Request 284799-726237, Request 616733-675046, Repair 675046-726237, StepDown 700485-700485",
             "Your write x←1 was overwritten. It was stored only on S3, so it was never committed. \
-             The log of the leader S2 has replaced it.",
+             The leader S2 overwrote it.",
         ),
         (
             "repair",
@@ -102,12 +102,12 @@ fn each_scene_has_its_episodes_and_ends_on_its_outcome_with_the_deciding_reason(
         (
             "late-message",
             "Request 284799-366518, Message 309269-503861, Request 366518-419023, Request 419023-470214",
-            "The AppendEntries from S3 to S1 changed no log. S1 already had entry 1. Nothing conflicted, so it kept entries 2–3.",
+            "The AppendEntries from S3 to S1 didn't change any log. S1 already had entry 1. Nothing conflicted, so it kept entries 2–3.",
         ),
         (
             "stale-read",
             "Request 284799-357472, Election 400739-588464, Request 668961-726938, Request 746938-766938, Violation 766938-766938",
-            "S3 answered “x = 1”, although x←2 was already done. \
+            "S3 answered “x = 1”, but the write x←2 had already completed. \
              With the rule off, a leader answers reads without checking that it is still the leader.",
         ),
         (
@@ -216,7 +216,7 @@ fn the_facts_explain_a_late_copy_and_never_give_a_later_win_as_a_cause() {
         .collect::<Vec<_>>()
         .join(" ");
     assert!(
-        facts.contains("The leader appended the entry and first sent it")
+        facts.contains("after appending it. By default")
             && facts.contains("Cause: another server began an election."),
         "{facts}"
     );

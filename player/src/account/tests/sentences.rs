@@ -18,30 +18,30 @@ const SOURCES: [&str; 6] = [
 
 /// Statements after the first election of five servers, which S3 wins, and words that the headline then has.
 const CASES: &[(&str, &str)] = &[
-    ("crash S2; wipe S2; restart S2; wait 2s", "S2 has lost entries that it had confirmed."),
+    ("crash S2; wipe S2; restart S2; wait 2s", "S2 lost entries that it had confirmed."),
     ("crash S2; remove S2; wait 300ms", "A majority is now 3 of 4."),
     (
         "partition S3 S1 | S2 S4 S5; request C12 S3 set x 2; until S1 log 2; crash S3; partition S1 | S2 S3 S4 S5; elect S5; \
          cut S5 -> all; request C13 S5 set x 3; until S5 log 2; wait 10ms; crash S5; heal; restart S3; elect S3 term 7; until S1 S2 S4 log 2; wait 10ms; \
          crash S3; cut S1 S2 <-> S4; cut S1 <-> S2; restart S5; until S1 S2 S4 said deleted-conflict",
-        "Your write x←2 was on a majority, yet a leader replaced it.",
+        "Your write x←2 reached a majority, but a leader replaced it.",
     ),
     ("flaw vote-twice on; flaw vote-twice off", "The rule is on again."),
-    ("request C12 S3 cas x 5 6; until C12 answered", "It has changed nothing"),
+    ("request C12 S3 cas x 5 6; until C12 answered", "It changed nothing"),
     ("request C12 S3 get y; until C12 answered", "y has no value"),
     (
         "crash S1; transfer S1; request C12 S3 set x 2; until S3 said refused-in-transfer; wait 20ms",
-        "A leader takes no requests while it hands over",
+        "A leader refuses requests while it hands over",
     ),
-    ("cut S1 -> S3; wait 1s", "The leader S3 can't hear S1. The heartbeats still arrive"),
-    ("cut S1 S2 S4 S5 -> S3; request C12 S3 set x 8; wait 1s", "it can't hear the replies of a majority."),
+    ("cut S1 -> S3; wait 1s", "The leader S3 can't hear S1. Heartbeats still arrive"),
+    ("cut S1 S2 S4 S5 -> S3; request C12 S3 set x 8; wait 1s", "it doesn't get replies from a majority."),
     (
         "option check-quorum on; cut S1 S2 S4 S5 -> S3; until S3 is follower",
-        "The option check-quorum makes a leader do that.",
+        "The check-quorum option makes a leader do that.",
     ),
     (
         "cut S3 -> S1; until S3 is follower; until a leader",
-        "S1 couldn't hear the leader S3, so it began a higher term.",
+        "S1 couldn't hear the leader S3, so it started a new term.",
     ),
     ("crash S1; crash S2; crash S4; crash S5; crash S3", "No server is running."),
     (

@@ -93,7 +93,7 @@ fn new_tie(round: &Round, world: &World) -> Words {
     Words::new(
         tr!("Term {} is a tie, so it will have no winner.", round.term),
         tr!(
-            "Each server votes only once, and the votes so far have split ({}), so too few are left for a majority.",
+            "Each server votes only once. The votes are split ({}), and too few are left for a majority.",
             election::shares(round)
         ),
     )
@@ -104,7 +104,7 @@ fn how_it_stands(world: &World) -> Words {
     let situation = Situation::of(world);
     let detail = match situation {
         Situation::Led(.., Remark::Crashed(_)) => {
-            tr!("The cluster goes on as long as its leader reaches a majority.")
+            tr!("The cluster works as long as its leader can reach a majority.")
         }
         Situation::TwoLeaders(..) | Situation::Led(.., Remark::Cut | Remark::Forgetful(_)) => {
             situation.detail()
@@ -120,10 +120,10 @@ pub fn rules_off(world: &World) -> Vec<String> {
         let having = world.servers_where(&|host| world.setup().of(host.id()).config.flaws.has(flaw));
         let does = translated(flaw_does(flaw));
         if having == all_servers(world) {
-            Some(tr!("This run switches a rule of Raft off: {}.", does))
+            Some(tr!("This run switches off a Raft rule: {}.", does))
         } else {
             (!having.is_empty())
-                .then(|| tr!("This run switches a rule of Raft off on {}: {}.", servers(having), does))
+                .then(|| tr!("This run switches off a Raft rule on {}: {}.", servers(having), does))
         }
     };
     world.setup().flaws().iter().filter_map(sentence).collect()

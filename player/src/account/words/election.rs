@@ -77,7 +77,7 @@ impl Speaker<'_> {
             && let Some(Obstacle::LogBehind { index, .. }) = campaign.obstacle
         {
             tr!(
-                "{} asked for votes, too, but couldn't win: its log lacked entry {index}.",
+                "{} also asked for votes, but couldn't win: its log lacked entry {index}.",
                 campaign.candidate
             )
         } else if let Some(round) = tie
@@ -88,7 +88,7 @@ impl Speaker<'_> {
             tr!("Term {} was a tie. After that, {leader} got a majority in a new term.", round.term)
         } else if let (Some(deposed), Some(candidate)) = (election.deposed, election.deaf_candidate) {
             tr!(
-                "{candidate} couldn't hear the leader {deposed}, so it began a higher term. That made {deposed} step down."
+                "{candidate} couldn't hear the leader {deposed}, so it started a new term. That made {deposed} step down."
             )
         } else if let Some(deposed) = election.deposed {
             tr!("The leader {deposed} stepped down when it saw a higher term.")
@@ -153,7 +153,7 @@ impl Speaker<'_> {
 
     fn in_vain(&self, candidates: ServerSet) -> String {
         if candidates.iter().all(|candidate| self.is_pre_vote(candidate)) {
-            tr!("The pre-vote of {} can't succeed.", servers(candidates))
+            tr!("{} can't win the pre-vote.", servers(candidates))
         } else {
             in_vain(candidates)
         }
@@ -181,7 +181,7 @@ impl Speaker<'_> {
         } else {
             let ahead =
                 self.world.servers_where(&|host| host.server().is_some() && host.term() > leader.term());
-            Words::new(tr!("A higher term has begun on {}.", servers(ahead)), still_leads)
+            Words::new(tr!("{} moved to a higher term.", servers(ahead)), still_leads)
         }
     }
 
@@ -197,7 +197,7 @@ impl Speaker<'_> {
                 return Words::new(tr!("{}.", situation.headline()), detail);
             }
             (_, Some(Remedy::Heal)) => tr!("Nobody can win an election until a link heals."),
-            _ => tr!("Nobody can win until a link heals or a server is back."),
+            _ => tr!("Nobody can win until a link heals or a server returns."),
         };
         Words::new(headline, self.hindrances_of(ServerSet::first(sim::Setup::MAX_SERVERS)))
     }
@@ -210,7 +210,7 @@ impl Speaker<'_> {
             self.outlook.hindrances.iter().filter(is_behind).map(|hindrance| hindrance.server).collect();
         let only = || tr!("Only {} can win.", servers(self.outlook.able));
         if !candidates.is_empty() {
-            let rule = || tr!("With the votes of a majority, a candidate becomes the leader.");
+            let rule = || tr!("A candidate needs votes from a majority to become the leader.");
             let detail = if behind.is_empty() { rule() } else { self.hindrances_of(behind) };
             Words::new(self.ask_for_votes(candidates, term), detail)
         } else if !hopeless.is_empty() {
@@ -238,9 +238,9 @@ impl Speaker<'_> {
     pub(super) fn no_leader(&self) -> String {
         match self.world.leader().and_then(|leader| self.world.host(leader)) {
             Some(leader) if leader.is_paused() => tr!("{}.", Situation::PausedLeader(leader.id()).headline()),
-            Some(leader) => tr!("No majority follows the leader {} any more.", leader.id()),
+            Some(leader) => tr!("The leader {} has lost its majority.", leader.id()),
             None if self.world.highest_term() == Term::ZERO => {
-                tr!("The servers have just started, without a leader.")
+                tr!("The servers just started and have no leader yet.")
             }
             None => tr!("There is no leader."),
         }
@@ -293,7 +293,7 @@ pub(super) fn tie(round: &Round) -> Words {
     Words::new(
         tr!("Term {} is a tie, so it has no winner.", round.term),
         tr!(
-            "Each server votes only once, and the votes have split: {}. A new term can break the tie.",
+            "Each server votes only once, and the votes are split: {}. A new term can break the tie.",
             shares(round)
         ),
     )

@@ -63,7 +63,7 @@ impl Episode {
         let stored = (commit.is_none() && !stored_by.is_empty())
             .then(|| tr!("Servers that have stored it: {}.", servers(stored_by)));
         let sent_again = (resends > 0)
-            .then(|| tr!("A follower's confirmation hadn't come back, so the leader resent the entry. Resends: {resends}."));
+            .then(|| tr!("A follower hadn't confirmed the entry, so the leader resent it. Resends: {resends}."));
         [self.delay_of_copies(), committed, stored, sent_again].into_iter().flatten()
     }
 
@@ -78,7 +78,7 @@ impl Episode {
         };
         let appended = time_of(|reason| matches!(reason, Reason::AppendedCommand { .. }))?;
         let delay = time_of(|reason| matches!(reason, Reason::SentEntries { .. }))?.since(appended);
-        (delay.as_millis() > 0).then(|| tr!("The leader appended the entry and first sent it {} later. By default, a leader waits for a follower to reply before it sends that follower more.", duration(delay)))
+        (delay.as_millis() > 0).then(|| tr!("The leader sent the entry {} after appending it. By default, a leader waits for a follower's reply before sending it more.", duration(delay)))
     }
 
     /// One sentence about one of its key moments.
@@ -97,7 +97,7 @@ impl Episode {
                 let of_request = self.request().and_then(|request| about_request(request, server, reason));
                 of_request.unwrap_or_else(|| tr!("{}.", text::reason(server, reason).headline))
             }
-            Milestone::Tie { term } => tr!("The votes of term {term} split, so nobody can win it."),
+            Milestone::Tie { term } => tr!("The vote in term {term} is split, so nobody can win."),
             Milestone::Outcome => self.words(run, voice).headline,
         }
     }
@@ -110,7 +110,7 @@ fn about_request(request: &Request, server: ServerId, reason: Reason) -> Option<
         Reason::AppendedCommand { index, .. } => {
             tr!("{server} appends {write} to its log, as entry {index}.")
         }
-        Reason::SentEntries { .. } => tr!("{server} begins to send copies of {write} to its followers."),
+        Reason::SentEntries { .. } => tr!("{server} starts copying {write} to its followers."),
         Reason::AppendedEntries { .. } => tr!("{server} is the first follower to store {write}."),
         Reason::Committed { .. } => tr!("{server} commits {write}."),
         Reason::DeletedConflict { .. } => {
@@ -120,7 +120,7 @@ fn about_request(request: &Request, server: ServerId, reason: Reason) -> Option<
             tr!("{server} refuses the request.")
         }
         Reason::DelayedRead { .. } | Reason::BeganRead { .. } => {
-            tr!("{server} gets the read, and doesn't answer it yet.")
+            tr!("{server} receives the read, but doesn't answer yet.")
         }
         Reason::ServedRead { .. } => tr!("{server} answers the read."),
         _ => return None,
@@ -162,7 +162,7 @@ fn of_campaign(campaign: &Campaign) -> [String; 5] {
         |set: raft::ServerSet, words: String| if set.is_empty() { String::new() } else { words };
     [
         timeout
-            .map(|timeout| tr!("The timer of {candidate} ran out after {}.", duration(timeout)))
+            .map(|timeout| tr!("{candidate}'s timer ran out after {}.", duration(timeout)))
             .unwrap_or_default(),
         match granted.len() {
             1 => tr!("{candidate} got only its own vote."),

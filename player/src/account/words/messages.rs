@@ -19,8 +19,8 @@ impl MessageCounts {
     pub fn rows(&self, servers: ServerSet) -> Vec<(String, String)> {
         let kinds = MessageKind::ALL.map(|kind| (kind.plural(), self.of(kind)));
         let losses = [
-            (translated("Lost on the way"), self.lost),
-            (translated("Lost because they were dropped manually"), self.dropped),
+            (translated("Lost in transit"), self.lost),
+            (translated("Dropped manually"), self.dropped),
         ];
         let counts = kinds.into_iter().chain(losses).filter(|(_, count)| *count > 0);
         let of_server = |server| {

@@ -26,12 +26,12 @@ impl Speaker<'_> {
         let is_before_messages =
             self.episode.start == self.run.moment() && refusals == 0 && repair.deleted.is_none();
         if self.episode.is_open() && self.voice == Voice::Reader && is_before_messages {
-            let headline = tr!("{follower} lacks entries that the leader {leader} has.");
+            let headline = tr!("{follower} is missing some of the leader {leader}'s entries.");
             return Words::new(headline, tr!("{leader} can reach it now, and will send them."));
         }
         if self.episode.is_open() {
             let rule =
-                tr!("{leader} looks for the last entry that they share, and sends all entries after it.");
+                tr!("{leader} finds the last entry they share and sends everything after it.");
             return Words::new(tr!("{follower} is catching up with the leader {leader}."), rule);
         }
         if !repair.is_complete {
@@ -71,7 +71,7 @@ impl Speaker<'_> {
                     tr!("For now, each decision needs a majority of both the old and the new members (§6).")
                 }
                 false => {
-                    tr!("A change of members is an entry in the log. It counts as soon as it is stored (§6).")
+                    tr!("A membership change is a log entry. It takes effect as soon as it is stored (§6).")
                 }
             };
             let detail = if self.outlook.is_blocked() { self.obstacle() } else { rule };
@@ -82,7 +82,7 @@ impl Speaker<'_> {
             let committed = tr!("The change was committed after {}.", self.duration());
             Words::new(tr!("The members have changed to {members}."), joined([committed, majority]))
         } else {
-            Words::new(tr!("The change of members was overwritten."), tr!("It was never committed."))
+            Words::new(tr!("The membership change was overwritten."), tr!("It was never committed."))
         }
     }
 
@@ -91,7 +91,7 @@ impl Speaker<'_> {
         match (action, effect) {
             (_, Effect::AllCrashed) => Words::new(
                 tr!("The last server has crashed."),
-                tr!("A crash by itself clears only the memory, not the disk."),
+                tr!("A crash alone erases memory, but not the disk."),
             ),
             (_, Effect::LostVote { server, candidate }) if self.voice != Voice::Beginner => Words::new(
                 tr!("{server} has crashed."),
@@ -112,25 +112,25 @@ impl Speaker<'_> {
             ) => only(tr!("{server} was forced to time out.")),
             (&Action::Server(server, ServerAction::Pause), _) => Words::new(
                 tr!("{server} is paused."),
-                tr!("Unlike a crash, a pause keeps its memory, and its messages wait for it."),
+                tr!("Unlike a crashed server, it keeps its memory. Messages wait until it resumes."),
             ),
             (&Action::Set(Setting::Flaw(flaw, true)), _) if self.voice == Voice::Reader => {
-                Words::new(tr!("A rule of Raft is off."), with_rule_off(flaw))
+                Words::new(tr!("A Raft rule is off."), with_rule_off(flaw))
             }
             (&Action::Set(Setting::Flaw(flaw, true)), _) => {
-                Words::new(tr!("A rule of Raft is off. Can you make that do harm?"), with_rule_off(flaw))
+                Words::new(tr!("A Raft rule is off. Can you break the cluster?"), with_rule_off(flaw))
             }
             (Action::Set(Setting::Flaw(_, false)), _) => {
-                Words::new(tr!("The rule is on again."), tr!("That doesn't undo any harm that is done."))
+                Words::new(tr!("The rule is on again."), tr!("That doesn't undo any damage."))
             }
             (Action::Set(setting), _) if let Some(words) = switch(*setting) => words,
             (_, Effect::CannotHear { followers, leader }) => Words::new(
                 tr!("{} can't hear the leader {leader}.", servers(followers)),
-                tr!("When a follower hears no heartbeats, its timer runs out, and it asks for votes."),
+                tr!("Without heartbeats, a follower times out and asks for votes."),
             ),
             (_, Effect::CannotReply { followers, leader }) => Words::new(
                 tr!("The leader {leader} can't hear {}.", servers(followers)),
-                tr!("The heartbeats still arrive, so no timer runs out. Only the answers are lost."),
+                tr!("Heartbeats still arrive, so nobody times out. Only the replies are lost."),
             ),
             (_, Effect::BetweenFollowers) => Words::new(
                 tr!("A link is cut, but the leader doesn't need it."),
@@ -155,7 +155,7 @@ impl Speaker<'_> {
                 Words::new(tr!("{name} is held."), tr!("It arrives only when it is released."))
             }
             None if message.action == MessageAction::Duplicate => {
-                Words::new(tr!("{name} is on its way twice."), self.obstacle())
+                Words::new(tr!("{name} was duplicated."), self.obstacle())
             }
             None => Words::new(tr!("{name} is on its way."), self.obstacle()),
             Some(Delivery::Lost { cause: LossCause::ReceiverCrashed }) => {
@@ -163,7 +163,7 @@ impl Speaker<'_> {
             }
             Some(Delivery::Lost { .. }) => Words::new(
                 tr!("{name} was lost."),
-                tr!("Raft expects that: servers send again, or time out."),
+                tr!("Raft expects this: servers retry or time out."),
             ),
             Some(Delivery::Decided { server, reason }) => {
                 let decision = Words::of_sentence(text::reason(server, reason));
@@ -174,15 +174,15 @@ impl Speaker<'_> {
             }
             Some(Delivery::NothingNew { server, matched, last }) => {
                 let had = match matched {
-                    LogIndex::ZERO => tr!("It brought {server} no entry."),
+                    LogIndex::ZERO => tr!("It had no entries for {server}."),
                     _ => tr!("{server} already had entry {matched}."),
                 };
                 let kept = (matched < last)
                     .then(|| tr!("Nothing conflicted, so it kept {}.", entry_range(matched.next(), last)));
-                Words::new(tr!("{name} changed no log."), joined([had, kept.unwrap_or_default()]))
+                Words::new(tr!("{name} didn't change any log."), joined([had, kept.unwrap_or_default()]))
             }
             Some(Delivery::Arrived) => {
-                Words::new(tr!("{name} has arrived."), tr!("No server had anything to decide."))
+                Words::new(tr!("{name} has arrived."), tr!("No server had to make a decision."))
             }
         }
     }
@@ -199,7 +199,7 @@ pub(super) fn step_down(leader: ServerId, term: Term, reason: Reason, message: O
         ),
         Reason::LostQuorum { .. } => Words::new(
             tr!("{leader} stepped down, because it couldn't hear a majority."),
-            tr!("The option check-quorum makes a leader do that."),
+            tr!("The check-quorum option makes a leader do that."),
         ),
         _ => Words::of_sentence(text::reason(leader, reason)),
     }
@@ -211,10 +211,10 @@ fn switch(setting: Setting) -> Option<Words> {
     let option = Some(kind.description()).filter(|option| option.unit == SettingUnit::Switch)?;
     Some(match value {
         Some(_) => Words::new(
-            tr!("The option {} is on.", option.name),
+            tr!("The {} option is on.", option.name),
             tr!("With {}, {}.", option.name, translated(option.sentence)),
         ),
-        None => Words::new(tr!("The option {} is off.", option.name), String::new()),
+        None => Words::new(tr!("The {} option is off.", option.name), String::new()),
     })
 }
 

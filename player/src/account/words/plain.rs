@@ -25,11 +25,11 @@ impl Speaker<'_> {
                 only(tr!("{} has no answer yet.", self.name(request.receipt.operation)))
             }
             Kind::Repair(repair) if self.episode.is_open() && !self.outlook.is_blocked() => {
-                only(tr!("The leader sends {} what it has missed.", repair.follower))
+                only(tr!("The leader sends {} what it missed.", repair.follower))
             }
             Kind::Repair(repair) if repair.is_complete => only(tr!("{} has caught up.", repair.follower)),
             Kind::StepDown { leader, reason: Reason::HigherTerm { .. }, .. } => {
-                only(tr!("{leader} has heard of a later election, and stepped down."))
+                only(tr!("{leader} heard about a newer election and stepped down."))
             }
             Kind::Action { .. } => self.words(),
             _ => only(self.words().headline),
@@ -41,7 +41,7 @@ impl Speaker<'_> {
         let ((candidates, _), hopeless) = self.candidates();
         match election.outcome {
             Some(ElectionOutcome::Won { leader, .. }) => {
-                Words::new(tr!("{leader} has won the election."), self.has_all(leader))
+                Words::new(tr!("{leader} won the election."), self.has_all(leader))
             }
             Some(ElectionOutcome::Prevailed { leader, .. }) => only(tr!("{} is the leader.", leader)),
             None if election.is_leaderless() && self.outlook.is_blocked() => {
@@ -51,7 +51,7 @@ impl Speaker<'_> {
                 }
             }
             None if self.tie(election).is_some() => Words::new(
-                tr!("The vote has split, so there is no winner."),
+                tr!("The vote is split, so there is no winner."),
                 tr!("The servers will try again."),
             ),
             // Only votes that were sent before a crash can still make a majority.
@@ -60,7 +60,7 @@ impl Speaker<'_> {
             }
             None if !candidates.is_empty() => Words::new(
                 tr!("{}.", Situation::Election(candidates).headline()),
-                tr!("With the votes of a majority, a candidate becomes the leader."),
+                tr!("A candidate needs votes from a majority to become the leader."),
             ),
             None if !hopeless.is_empty() => only(in_vain(hopeless)),
             None if !election.is_leaderless() => only(crate::roles(self.world)),

@@ -49,7 +49,7 @@ fn how_it_stands(situation: Situation, voice: Voice) -> String {
 fn after_action(situation: Situation, voice: Voice) -> String {
     match situation {
         Situation::Led(.., Remark::Crashed(_)) => {
-            tr!("The cluster goes on as long as its leader reaches a majority.")
+            tr!("The cluster works as long as its leader can reach a majority.")
         }
         Situation::Led(leader, .., Remark::None | Remark::Cut) => tr!("{} is the leader.", leader),
         Situation::Led(leader, ..) if voice == Voice::Beginner => tr!("{} is the leader.", leader),
@@ -80,15 +80,15 @@ fn unfinished_request(episode: &Episode, account: &Account, run: &Experiment) ->
         speaker.outlook.hindrances.first().map(|hindrance| (hindrance.server, hindrance.obstacle));
     match (receipt.fate, hindrance) {
         (Fate::Untold, _) if account.last_action() <= episode.end => {
-            Some(tr!("{} is committed, too, but you weren't told. What if you ask again?", name()))
+            Some(tr!("{} was also committed, but you got no answer. What if you ask again?", name()))
         }
-        (Fate::Waiting, Some(_)) => Some(tr!("{} still waits at {}.", name(), receipt.server)),
+        (Fate::Waiting, Some(_)) => Some(tr!("{} is still waiting at {}.", name(), receipt.server)),
         (_, Some((leader, Obstacle::EarlierTerm))) => Some(tr!(
-            "{} is from an earlier term. {leader} commits it only with a new write: send one.",
+            "{} is from an earlier term. Send a new write so that {leader} can commit it.",
             name()
         )),
         (_, Some((leader, Obstacle::LacksEntry))) => {
-            Some(tr!("{} isn't in the log of {leader}. A new write will take its place: send one.", name()))
+            Some(tr!("{} isn't in {leader}'s log. Send a new write to replace it.", name()))
         }
         _ => None,
     }
@@ -105,7 +105,7 @@ fn about_leaders(subject: &Episode, run: &Experiment) -> Option<String> {
         !world.hosts().iter().any(has_values) && run.chronicle().committed().1 > leader.last_commit_index();
     match subject.kind {
         Kind::Election(_) if has_won && has_no_values && leader.log().last_term() < leader.term() => Some(
-            tr!("The entries are still on the disks. The values return with the next commit: send a write."),
+            tr!("The entries are still on disk. Send a write, and its commit will bring the values back."),
         ),
         Kind::Election(_) => old_leader(world),
         Kind::StepDown { .. } => Some(tr!("{} leads term {}.", leader.id(), leader.term())),
@@ -120,5 +120,5 @@ pub(super) fn old_leader(world: &World) -> Option<String> {
         host.status() == Status::Leader && Some(host.term()) < world.host(latest).map(Host::term)
     };
     let old = world.hosts().iter().find(is_old)?;
-    Some(tr!("{} hasn't heard of the new term, and still leads term {}.", old.id(), old.term()))
+    Some(tr!("{} hasn't heard about the new term and still leads term {}.", old.id(), old.term()))
 }

@@ -34,14 +34,14 @@ impl Speaker<'_> {
         let server = receipt.server;
         if receipt.runs() > 1 {
             return Words::new(
-                tr!("{name} has run {} times.", receipt.runs()),
-                tr!("To a leader, a repeated request looks new. It takes sessions to prevent that (§8)."),
+                tr!("{name} ran {} times.", receipt.runs()),
+                tr!("To a leader, a retry looks like a new request. Sessions prevent this (§8)."),
             );
         }
         if request.was_replaced_after_majority() {
             return Words::new(
-                tr!("{name} was on a majority, yet a leader replaced it."),
-                tr!("That is why a leader counts only the copies of its own term's entries (Figure 8)."),
+                tr!("{name} reached a majority, but a leader replaced it."),
+                tr!("That's why a leader only counts copies of entries from its own term (Figure 8)."),
             );
         }
         let successor = heard_leader(self.world).filter(|leader| leader.id() != server);
@@ -51,13 +51,13 @@ impl Speaker<'_> {
             Fate::Waiting if self.outlook.is_blocked() || is_at_old_leader => {
                 let meanwhile = successor.map(|leader| tr!("{} leads term {}.", leader.id(), leader.term()));
                 Words::new(
-                    tr!("{name} waits at {server}."),
+                    tr!("{name} is waiting at {server}."),
                     joined([self.obstacle(), meanwhile.unwrap_or_default()]),
                 )
             }
             Fate::Waiting => self.request_under_way(request, &name),
             Fate::Done if receipt.operation.is_read() => Words::new(
-                tr!("{name} has its answer: {}.", state(receipt.operation.key(), receipt.value())),
+                tr!("{name} returned “{}”.", state(receipt.operation.key(), receipt.value())),
                 joined([
                     tr!("{server} answered after {}, without adding an entry.", self.duration()),
                     how_confirmed(request),
@@ -72,12 +72,12 @@ impl Speaker<'_> {
             ),
             Fate::Overwritten => Words::new(tr!("{name} was overwritten."), why_overwritten(request)),
             Fate::Lost => Words::new(
-                tr!("{name} was confirmed, and now it is lost."),
+                tr!("{name} was confirmed, but is now lost."),
                 why_broken(Flaw::CommitWithoutQuorum, self.world),
             ),
             Fate::Stale => Words::new(
                 tr!(
-                    "{server} answered “{}”, although {} was already done.",
+                    "{server} answered “{}”, but the write {} had already completed.",
                     state(receipt.operation.key(), receipt.value()),
                     operation(receipt.missed.unwrap_or(receipt.operation))
                 ),
@@ -88,7 +88,7 @@ impl Speaker<'_> {
                     let crash = self.world.server(server).is_none().then(|| tr!("{server} has crashed."));
                     joined([
                         crash.unwrap_or_default(),
-                        tr!("Without an answer, a client can't know what has become of its request."),
+                        tr!("Without an answer, a client can't know what happened to its request."),
                     ])
                 };
                 let obstacle = self.obstacle();
@@ -121,7 +121,7 @@ impl Speaker<'_> {
                 self.world.peers(server).intersection(members).without(server).difference(request.sent_to);
             let progress = (!waiting.is_empty()).then(|| {
                 tr!(
-                    "The leader sends the entry to {} once its previous message is answered.",
+                    "The leader will send the entry to {} once its previous message is answered.",
                     servers(waiting)
                 )
             });
@@ -138,7 +138,7 @@ impl Speaker<'_> {
             Words::new(tr!("{name} has no answer yet."), String::new())
         };
         if self.episode.is_by_page() && self.voice != Voice::Reader {
-            words.detail = tr!("The playground has sent it, so that the cluster has a value to keep.");
+            words.detail = tr!("The playground sent it to give the cluster a value to store.");
         }
         words
     }
@@ -148,7 +148,7 @@ impl Speaker<'_> {
         let has_changed_nothing =
             receipt.answer.is_some_and(|(_, answer)| is_refused(receipt.operation, answer));
         let outcome = match has_changed_nothing {
-            true => tr!("It has changed nothing, because the value wasn't the expected one."),
+            true => tr!("It changed nothing, because the expected value didn't match."),
             false => self.majority_had_it(request),
         };
         joined([outcome, tr!("The answer came after {}.", self.duration()), redirect(receipt)])
@@ -179,13 +179,13 @@ impl Speaker<'_> {
         if let Some((_, Answer::NoSession)) = receipt.answer {
             tr!("A write has no effect once its session has expired.")
         } else if self.episode.key_moments.iter().any(|key| is_handover(&key.milestone)) {
-            tr!("A leader takes no requests while it hands over to another server.")
+            tr!("A leader refuses requests while it hands over to another server.")
         } else if self.episode.key_moments.iter().any(|key| was_taken(&key.milestone)) {
             tr!("{} stepped down before it could answer.", receipt.server)
         } else if self.world.host(receipt.server).is_some_and(|host| host.leading().is_some()) {
             tr!("{} wasn't the leader yet when the request arrived.", receipt.server)
         } else {
-            tr!("Only a leader can take a request.")
+            tr!("Only a leader can accept requests.")
         }
     }
 }
@@ -206,7 +206,7 @@ fn how_confirmed(request: &Request) -> String {
 fn why_overwritten(request: &Request) -> String {
     let never_committed =
         tr!("It was stored only on {}, so it was never committed.", servers(request.stored_by));
-    let replaced = request.replaced_by.map(|leader| tr!("The log of the leader {leader} has replaced it."));
+    let replaced = request.replaced_by.map(|leader| tr!("The leader {leader} overwrote it."));
     joined([never_committed, replaced.unwrap_or_default()])
 }
 

@@ -18,7 +18,7 @@ impl Episode {
             Kind::Request(request) if request.receipt.operation.is_read() => tr!("Read"),
             Kind::Request(request) => operation(request.receipt.operation),
             Kind::Repair(repair) => tr!("Repair of {}'s log", repair.follower),
-            Kind::Membership(_) => tr!("Change of members"),
+            Kind::Membership(_) => tr!("Membership change"),
             Kind::Violation { .. } => tr!("Broken guarantee"),
             Kind::Message(_) => capitalize(&tr!("message")),
             Kind::StepDown { .. } | Kind::Action { .. } | Kind::Failure { .. } => String::new(),

@@ -126,11 +126,11 @@ impl Comparison {
     pub fn question(&self) -> String {
         match self {
             Comparison::Terms { .. } => tr!("Whose term is later?"),
-            Comparison::Vote { .. } => tr!("Is my vote free?"),
+            Comparison::Vote { .. } => tr!("Can I still vote?"),
             Comparison::LastEntries { .. } => tr!("Is its log up-to-date?"),
             Comparison::Lengths { .. } => tr!("Is its log as long?"),
             Comparison::Entries { index, .. } => tr!("Is entry {index} the same?"),
-            Comparison::Commits { .. } => tr!("Is more committed?"),
+            Comparison::Commits { .. } => tr!("Any new commits?"),
             Comparison::Votes { .. } => tr!("Votes from a majority?"),
             Comparison::Copies { index, .. } => tr!("Entry {index} on a majority?"),
             Comparison::EntryTerm { .. } => tr!("From my own term?"),

@@ -69,7 +69,7 @@ impl Decision {
                 };
                 match self.rulings[0].reason {
                     Reason::HigherTerm { new, .. } => {
-                        log + language::gap() + &tr!("{s} adopts term {new} all the same.")
+                        log + language::gap() + &tr!("{s} still adopts term {new}.")
                     }
                     _ => log,
                 }
@@ -83,7 +83,7 @@ impl Decision {
                 )
             }
             Reason::DoubtedMismatch { follower, match_index } => {
-                tr!("{follower} has confirmed entry {match_index} before, and matchIndex never goes back.")
+                tr!("{follower} already confirmed entry {match_index}, and matchIndex never decreases.")
             }
             Reason::WithheldCommit { entry_term, term, .. } => {
                 tr!(

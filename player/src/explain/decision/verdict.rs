@@ -24,7 +24,7 @@ impl Ruling {
     pub fn verdict(&self) -> (Verdict, String) {
         use Verdict::{Acts, No, NotYet, Yes};
         match self.reason {
-            Reason::Started { .. } => (Acts, tr!("Start from my disk")),
+            Reason::Started { .. } => (Acts, tr!("Recover from disk")),
             Reason::HigherTerm { new, .. } => (Acts, tr!("Be a follower in term {new}")),
             Reason::Applied { index, .. } => (Acts, tr!("Apply entry {index}")),
             Reason::IgnoredStaleReply { .. } | Reason::IgnoredOldSnapshot { .. } => {
@@ -34,7 +34,7 @@ impl Ruling {
             Reason::StartedElection { term, .. } => (Acts, tr!("Ask for votes in term {term}")),
             Reason::StartedPreVote { .. } => (Acts, tr!("Ask whether I would win")),
             Reason::MayNotCampaign { .. } => (No, tr!("No: I may not lead")),
-            Reason::BoundByLease { .. } => (No, tr!("No: a lease may hold")),
+            Reason::BoundByLease { .. } => (No, tr!("No: a lease may be valid")),
             Reason::GrantedVote { pre_vote: true, .. } => (Yes, tr!("Yes: I would vote for you")),
             Reason::GrantedVote { .. } => (Yes, tr!("Yes: you get my vote")),
             Reason::IgnoredCandidate { leader: Some(leader), .. } => (No, tr!("Ignored: {leader} leads")),
@@ -62,7 +62,7 @@ impl Ruling {
             | Reason::AppendedNoop { index, .. }
             | Reason::ChangedMembership { index, .. } => (Acts, tr!("Append entry {index}")),
             Reason::RefusedRequest { leader } | Reason::RefusedCommand { leader, .. } => {
-                (No, leader.map_or_else(|| tr!("No: I know no leader"), |leader| tr!("No: ask {leader}")))
+                (No, leader.map_or_else(|| tr!("No: leader unknown"), |leader| tr!("No: ask {leader}")))
             }
             Reason::RefusedInTransfer { to, .. } => (No, tr!("No: {to} is taking over")),
             Reason::RefusedMismatch { .. } => (No, tr!("No: I lack that entry")),
@@ -105,7 +105,7 @@ impl Ruling {
             Reason::StartedTransfer { to, .. }
             | Reason::ToldToTakeOver { to }
             | Reason::PrefersLeader { to } => (Acts, tr!("Hand over to {to}")),
-            Reason::AbortedTransfer { .. } => (Acts, tr!("Keep the lead")),
+            Reason::AbortedTransfer { .. } => (Acts, tr!("Stay leader")),
         }
     }
 }

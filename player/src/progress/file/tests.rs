@@ -70,8 +70,8 @@ fn a_wrong_file_or_a_full_storage_changes_nothing() {
     let before = loaded("raft-progress 1\ndone election-first", Stored::new());
     for (room, file, why) in [
         (usize::MAX, "servers 3", "isn't a progress file"),
-        (usize::MAX, &NEW_FILE[..NEW_FILE.find("crash S1").unwrap()], "cut off at line 7"),
-        (usize::MAX, &NEW_FILE.replace("\"task\":\"1\"", "task"), "cut off at line 9"),
+        (usize::MAX, &NEW_FILE[..NEW_FILE.find("crash S1").unwrap()], "incomplete at line 7"),
+        (usize::MAX, &NEW_FILE.replace("\"task\":\"1\"", "task"), "incomplete at line 9"),
         (400, NEW_FILE, "full or blocked"),
     ] {
         let mut stored = before.clone();

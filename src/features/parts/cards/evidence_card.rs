@@ -92,7 +92,7 @@ fn card(cx: &ViewContext, on: &Callback<AnyCommand>) -> Option<Html> {
                 }
             </ol>
             if found.gave_up {
-                <p>{ translated("The other events are too far back. Use v and V to go there.") }</p>
+                <p>{ translated("The other events are too far back. Press v or V to go there.") }</p>
             }
             { majorities(found) }
             <div class="acts">

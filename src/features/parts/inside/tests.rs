@@ -142,7 +142,7 @@ fn step_says_so_if_no_decision_comes_and_stays_where_it_is() {
     update(&mut page, PreviousDecision);
     let before = (page.player.run.moment(), page.player.run.end(), card(&page));
     (0..5).for_each(|_| _ = update(&mut page, NextDecision));
-    assert!(page.player.notices.list()[0].text.starts_with("No server has anything"));
+    assert!(page.player.notices.list()[0].text.starts_with("No decisions are pending"));
     assert_eq!((page.player.run.moment(), page.player.run.end(), card(&page)), before);
 }
 

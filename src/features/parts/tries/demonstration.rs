@@ -38,9 +38,9 @@ impl Demonstration {
     /// What stands above the pressed button.
     pub(super) fn caption(&self) -> &'static str {
         translated(if self.pressed.is_empty() {
-            "This is another cluster. Yours waits."
+            "This is a demo. Your run is unchanged."
         } else if self.is_over() {
-            "The last button:"
+            "Last button pressed:"
         } else {
             "Just pressed:"
         })

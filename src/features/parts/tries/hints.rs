@@ -11,22 +11,22 @@ pub(super) fn hint(feat: Feat) -> &'static str {
         Feat::Commit => "Press Send.",
         Feat::NewLeader => "Crash the leader, and wait.",
         Feat::TwoLeaders => "Split the network, and wait.",
-        Feat::Overwritten => "Split, and send. When there is a second leader, send again. Then heal.",
-        Feat::SplitVote => "Pause, crash the leader, and time out three servers. Then play.",
+        Feat::Overwritten => "Split the network and send a write. When there is a second leader, send another. Then heal.",
+        Feat::SplitVote => "Pause, crash the leader and time out three servers. Then press play.",
         Feat::CannotWin => {
-            "Crash a follower, and send a write. Then pause, restart it, time it out, and play."
+            "Crash a follower and send a write. Then pause, restart the follower, time it out and press play."
         }
         Feat::CrashAll => "Commit a write. Crash all servers, and restart them.",
-        Feat::Deposed => "Tap a follower, and cut it off. When it asks for votes, heal.",
+        Feat::Deposed => "Tap a follower and cut it off. When it asks for votes, heal its links.",
         Feat::RunsTwice => {
-            "Send, and crash the leader while the copies fly. Send to the next leader. Then ask again for the first write."
+            "Send a write and crash the leader while the copies are in flight. Send a write to the next leader. Then ask again for the first write."
         }
         Feat::FigureEight => {
-            "First split, and send. Then cut off the new leader, send, crash it, and heal. When a majority has the first write, pause, and crash the leader. Restart the other server, and time it out until its term is the highest."
+            "Split the network and send a write. Cut off the new leader, send another write, crash that leader and heal. When a majority has the first write, pause and crash the current leader. Restart the other server and time it out until its term is the highest."
         }
-        Feat::LostWrite => "Switch the rule off. Split, send, and wait for the second leader.",
+        Feat::LostWrite => "Switch the rule off. Split the network, send a write and wait for a second leader.",
         _ => {
-            "Switch the rule off, and split. Tap the new leader to send there, and then the old one to read."
+            "Switch the rule off and split the network. Tap the new leader and send a write. Then tap the old leader and read."
         }
     })
 }

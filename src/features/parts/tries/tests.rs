@@ -92,7 +92,7 @@ fn a_crashed_leader_is_replaced() {
 
 #[test]
 fn a_split_gives_two_leaders() {
-    check(Feat::TwoLeaders, "hasn't heard of the new term, and still leads");
+    check(Feat::TwoLeaders, "hasn't heard about the new term and still leads");
 }
 
 #[test]
@@ -117,28 +117,28 @@ fn a_crash_of_all_servers_loses_nothing() {
 
 #[test]
 fn a_returning_server_deposes_the_leader() {
-    check(Feat::Deposed, "so it began a higher term");
+    check(Feat::Deposed, "so it started a new term");
 }
 
 #[test]
 fn a_repeated_request_runs_twice() {
-    check(Feat::RunsTwice, "Your write x←8 has run 2 times");
+    check(Feat::RunsTwice, "Your write x←8 ran 2 times");
 }
 
 #[test]
 #[ignore = "slow"]
 fn an_entry_that_a_majority_has_is_replaced() {
-    check(Feat::FigureEight, "Your write x←8 was on a majority");
+    check(Feat::FigureEight, "Your write x←8 reached a majority");
 }
 
 #[test]
 fn without_the_majority_rule_a_confirmed_write_is_lost() {
-    check(Feat::LostWrite, "now it is lost");
+    check(Feat::LostWrite, "is now lost");
 }
 
 #[test]
 fn without_the_check_a_read_is_stale() {
-    check(Feat::StaleRead, "answered “x = 7”, although x←8 was already done");
+    check(Feat::StaleRead, "answered “x = 7”, but the write x←8 had already completed");
 }
 
 #[test]
@@ -157,7 +157,7 @@ fn start_again_shows_why_an_election_starts() {
         update(&mut page, cluster::Command::StartAgain);
         assert_eq!(
             said(&page),
-            "The servers have just started, without a leader. The first server whose timer runs out asks for votes."
+            "The servers just started and have no leader yet. The first server whose timer runs out asks for votes."
         );
         says(&mut page, "won the first election");
     }
@@ -208,7 +208,7 @@ fn a_follower_catches_up() {
 fn writes_wait_for_a_majority() {
     for mut page in seeds() {
         press(&mut page, &[Crash(First(1)), Crash(First(2)), Crash(First(3)), Send, Send, Send, Send]);
-        says(&mut page, "reaches only 2 of 5 servers");
+        says(&mut page, "can reach only 2 of 5 servers");
         press(&mut page, &[Restart(First(1))]);
         says(&mut page, "Your write x←11 is committed");
         until(&mut page, |page| fates(page) == [Fate::Done; 4]);
@@ -242,7 +242,7 @@ fn terms_climb_without_a_majority() {
 fn a_write_on_each_side_gives_the_classic_scene() {
     for mut page in seeds() {
         press(&mut page, &[Split, Send, NEW_LEADER, Send, DONE]);
-        says(&mut page, "Your write x←8 still waits at");
+        says(&mut page, "Your write x←8 is still waiting at");
         assert_eq!(logs(&page).iter().filter(|log| **log == ["x←7", "x←8"]).count(), 2);
         press(&mut page, &[Heal]);
         until(&mut page, |page| fates(page) == [Fate::Overwritten, Fate::Done]);
@@ -258,7 +258,7 @@ fn a_slow_first_write_after_a_split_still_goes_to_the_old_leader() {
     press(&mut page, &[Split]);
     says(&mut page, "and still leads term 1");
     press(&mut page, &[Send, Send]);
-    says(&mut page, "Your write x←1 still waits at");
+    says(&mut page, "Your write x←1 is still waiting at");
     assert!(said(&page).starts_with("Your write x←2 is committed."));
 }
 
@@ -301,7 +301,7 @@ fn a_stale_read_is_found_after_more_stranded_writes_than_there_are_clients() {
     press(&mut page, &[NEW_LEADER, Send, DONE, ReadHere(First(0))]);
     until(&mut page, |page| page.player.is_at_harm());
     assert!(page.player.run.judges().violations().is_empty(), "the checker keeps its limits");
-    assert!(said(&page).starts_with("S3 answered “x = 7”, although x←43 was already done"));
+    assert!(said(&page).starts_with("S3 answered “x = 7”, but the write x←43 had already completed"));
 }
 
 #[test]
@@ -389,7 +389,7 @@ fn exactly_once_has_no_tick_without_sessions() {
     let mut page = free_play(7);
     assert!(shown(&page).contains("– Exactly Once"));
     press(&mut page, recipe(Feat::RunsTwice));
-    says(&mut page, "has run 2 times");
+    says(&mut page, "ran 2 times");
     assert!(shown(&page).contains("✕ Exactly Once") && shown(&page).contains("– Linearizability"));
 }
 
@@ -425,16 +425,16 @@ fn the_figure_of_each_thing_to_try_has_its_point_in_a_step() {
             Feat::Overwritten => &["appends x←8", "commits x←9", "so it was never committed"],
             Feat::SplitVote => &["is a tie"],
             Feat::CannotWin => &["but is shorter", "its log lacked entry"],
-            Feat::CrashAll => &["clears only the memory, not the disk", "won term"],
-            Feat::Deposed => &["so it began a higher term"],
-            Feat::RunsTwice => &["sends x←8 again", "has run 2 times"],
+            Feat::CrashAll => &["erases memory, but not the disk", "won term"],
+            Feat::Deposed => &["so it started a new term"],
+            Feat::RunsTwice => &["sends x←8 again", "ran 2 times"],
             Feat::FigureEight => &[
                 "appends x←9",
-                "counts only the copies of its own term's entries",
-                "x←8 was on a majority, yet a leader replaced it",
+                "only counts copies of entries from its own term",
+                "x←8 reached a majority, but a leader replaced it",
             ],
-            Feat::LostWrite => &["switches a rule of Raft off", "now it is lost"],
-            _ => &["switches a rule of Raft off", "although x←8 was already done"],
+            Feat::LostWrite => &["switches off a Raft rule", "is now lost"],
+            _ => &["switches off a Raft rule", "but the write x←8 had already completed"],
         }
     };
     for &feat in Feat::ALL {

@@ -80,7 +80,7 @@ fn last(named: &Named, inputs: StageInputs<'_>) -> Vec<(Shown, Label)> {
                 marks.has_restarted(host).then(|| tag(host, Tone::Neutral, &tr!("restarted"))),
             );
             let redirect =
-                marks.has_redirected(host).then(|| tag(host, Tone::Neutral, &tr!("sent the client on")));
+                marks.has_redirected(host).then(|| tag(host, Tone::Neutral, &tr!("redirected client")));
             add(OnlyIf(Mention::Redirect), redirect);
             add(OnlyIf(Mention::Heartbeat), replies::heartbeat(host, world));
         }

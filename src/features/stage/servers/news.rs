@@ -46,7 +46,7 @@ fn remark(host: &Host, inputs: StageInputs<'_>) -> Option<String> {
     } else if marks.has_restarted(host) {
         Some(tr!("restarted"))
     } else {
-        marks.has_redirected(host).then(|| tr!("sent the client on"))
+        marks.has_redirected(host).then(|| tr!("redirected client"))
     }
 }
 

@@ -26,7 +26,7 @@ pub(super) fn list(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 }
                 { list.draw() }
                 <details class="totals">
-                    <summary>{ tr!("The whole run has lasted {}.", text::duration(run.end().at.since(Time::ZERO))) }</summary>
+                    <summary>{ tr!("The run has lasted {}.", text::duration(run.end().at.since(Time::ZERO))) }</summary>
                     <p>{ tr!("Elections won: {}.", text::thousands(account.wins())) }</p>
                     { counts(account.messages(), run) }
                 </details>
