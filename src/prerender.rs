@@ -54,7 +54,7 @@ pub fn contents(catalogs: Vec<String>) -> BTreeMap<&'static str, Content> {
     let draw = |catalog| {
         language::install(catalog);
         let about = translated(
-            "The words of the Raft consensus algorithm in plain language, each with the lesson that shows it.",
+            "The vocabulary of the Raft consensus algorithm in plain language, with links to the lessons.",
         );
         let note = render(translation("../"));
         let glossary = format!("# {}\n\n{about}\n\n{note}\n\n{}", translated("Glossary"), glossary());

@@ -50,8 +50,8 @@ macro_rules! events {
 
 events! {
     Change = "change",
-        "playback starts or stops, or another moment, branch, scenario, speed, server or panel is selected; not while \
-         time passes",
+        "playback starts or stops, or a different moment, branch, scenario, speed, server or panel is selected; \
+         not on every frame",
         "seed: number, playing: boolean, speed: string, now_us: number, events: number, branch: number, \
          is_at_end: boolean, scenario: string | null, selected: string | null, panel: string";
     Leader = "leader", "there is a new leader, no leader, or a new term",
@@ -65,15 +65,15 @@ events! {
     Line = "line", "another line of the scenario starts to run",
         "line: number, statement: string, says: string | null, now_us: number";
     Answer = "answer",
-        "a question is answered for the first time, if the setting `for` is used; keep `answers` for the setting with \
-         this name",
+        "a question is answered for the first time, if `for` is set; save `answers` to restore it with the `answers` setting",
         "answers: string";
     Complete = "complete",
-        "a lesson is over, if the setting `for` is used; `right` counts first answers, and a `task` is `solved` or `shown`",
+        "a lesson ends, if `for` is set; `right` counts correct first answers, and `task` is `solved` or `shown`",
         "code: string, right: number, questions: number, task: string | null";
-    Result = "result", "the learner's code was run, if the setting `write` is used; `result` is `passed`, `wrong`, `error` or `stopped`",
+    Result = "result", "the learner's code was run, if `write` is set; `result` is `passed`, `wrong`, `error` or `stopped`",
         "exercise: string, result: string, message: string, code: string";
-    Next = "next", "a presenter goes on after the last step of a lesson (see `present`), or a student does while `play-lesson` and `copy-code` are locked",
+    Next = "next", "a presenter continues past the last step of a lesson (see `present`), or a student does so \
+        while `play-lesson` and `copy-code` are locked",
         "scenario: string | null";
     Error = "error", "something fails, such as a setting, a statement or a file",
         "message: string";

@@ -73,11 +73,11 @@ pub const WHOLE: &[Named<Page>] = &[
     named("scenario", "the title of the scenario, or `none`", |page| {
         page.player.scenario_title().unwrap_or(NONE).to_owned()
     }),
-    named("line", "the line number of the current statement of the scenario, or `none`", |page| {
+    named("line", "the line number of the scenario's current statement, or `none`", |page| {
         let line = page.player.run.director().line();
         line.map_or(NONE.to_owned(), |line| page.player.line_for_hosts(line.number).to_string())
     }),
-    named("goals", "the number of reached goals of the scenario: `1 of 2`", |page| {
+    named("goals", "the number of scenario goals reached: `1 of 2`", |page| {
         let goals = page.player.run.director().goals();
         format!("{} of {}", goals.iter().filter(|goal| goal.reached).count(), goals.len())
     }),
@@ -90,7 +90,7 @@ pub const SERVER: &[Named<Host>] = &[
     named("commit", "its commit index", |host| index(host, raft::State::commit_index)),
     named("applied", "the index of the last applied entry", |host| index(host, raft::State::last_applied)),
     named("log", "the index of the last entry in its log", |host| host.log().last_index().to_string()),
-    named("vote", "the server that it has voted for in its term, or `none`", |host| {
+    named("vote", "the server it voted for in its current term, or `none`", |host| {
         text::server(host.vote())
     }),
 ];

@@ -60,7 +60,7 @@ pub(super) fn narrator(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html)
     let waits_long =
         player.speed() == Speed::SLOW && matches!(Situation::of(player.world()), Situation::NoLeader(_));
     if waits_long && cx.screen.plays_by_hand(player) && !cx.is_locked(time::Command::NextDecision) {
-        detail = joined([detail, tr!("Step skips the wait.")]);
+        detail = joined([detail, tr!("Press Step to skip the wait.")]);
     }
     if cx.screen.plays_by_hand(player) && !player.is_playing() {
         detail.insert_str(
@@ -102,7 +102,7 @@ fn of_replay(player: &Player) -> Option<(String, String)> {
             Some((tr!("With the rule, {}.", point.sentence.headline), point.sentence.detail.clone()))
         }
         None if player.is_playing() => {
-            Some((tr!("Your moves again, now with the rule."), player.latest_moves()?))
+            Some((tr!("Replaying your moves with the rule."), player.latest_moves()?))
         }
         None => None,
     }

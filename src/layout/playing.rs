@@ -58,7 +58,7 @@ fn options(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
         [name] => name.to_owned(),
         _ => tr!("{} options", names.len()),
     };
-    let label = tr!("Options that are on: {}", language::list(&names));
+    let label = tr!("Enabled options: {}", language::list(&names));
     let open = look::Command::Open(Tab::FigureTwo);
     let onclick = (cx.availability(open.clone()) == Availability::Enabled).then(|| click(open, on));
     Some(html! {

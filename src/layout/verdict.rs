@@ -58,7 +58,7 @@ pub(super) fn verdict(cx: &ViewContext, on: &Callback<Command>) -> Html {
         && broken.is_empty()
     {
         let (headline, control) =
-            (tr!("A read has missed a confirmed write"), evidence::Command::GoToBreak(moment).into());
+            (tr!("A read missed a confirmed write"), evidence::Command::GoToBreak(moment).into());
         broken.push(Alert {
             short: tr!("stale read"),
             headline,
@@ -115,7 +115,7 @@ fn doubt(player: &Player) -> Option<(&'static str, &'static str)> {
     let world = player.world();
     if player.run.director().warnings().next().is_some() {
         let why =
-            translated("No run of Raft leads to the state that was set, so its guarantees don't apply.");
+            translated("Raft can never reach this starting state, so its guarantees don't apply.");
         return Some((translated("? impossible start"), why));
     }
     let trace = world.setup().trace.as_ref().filter(|_| world.is_replaying())?;
@@ -129,7 +129,7 @@ fn doubt(player: &Player) -> Option<(&'static str, &'static str)> {
     }
     (!trace.has_decisions()).then_some((
         translated("? nothing checked"),
-        translated("The events of this log have no decision, so there is nothing to check."),
+        translated("This log contains no decisions, so there is nothing to check."),
     ))
 }
 
@@ -141,7 +141,7 @@ fn holds(property: Property, run: &Experiment) -> String {
         Property::ExactlyOnce
             if let Some(repeated) = run.chronicle().receipts().rfind(|receipt| 1 < receipt.runs()) =>
         {
-            tr!("✕ {name}, {section}, needs sessions: {} has run twice", text::operation(repeated.operation))
+            tr!("✕ {name}, {section}, needs sessions: {} ran twice", text::operation(repeated.operation))
         }
         Property::ExactlyOnce if !run.world().setup().config.sessions => {
             tr!("– {name}, {section}, not checked without sessions")

@@ -13,7 +13,7 @@ use crate::features::{server, time};
 use crate::words::Looks;
 
 const RAFT: &str = translatable(
-    "Raft is a way to keep the same data on several servers, so that it survives when some of them crash.",
+    "Raft keeps the same data on several servers, so the data survives when some of them crash.",
 );
 
 pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
@@ -50,7 +50,7 @@ fn choices(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <>
             { choice(next, learn, &about) }
-            { choice(Route::Playground, translated("Let me play"), translated("go on with this cluster")) }
+            { choice(Route::Playground, translated("Let me play"), translated("experiment with this cluster")) }
             <p class="audiences">{ for Audience::ALL.map(audience) }</p>
             { cx.translation() }
         </>

@@ -16,7 +16,8 @@ use crate::words::{WORDS, name_of};
 /// The description and the text of the map.
 pub(super) fn map(site: &Site) -> (String, Html) {
     let description = tr!(
-        "Learn the Raft consensus algorithm in 10, 30 or 90 minutes: break a ticket shop, predict what a cluster does, and watch it decide."
+        "Learn the Raft consensus algorithm in 10, 30 or 90 minutes: break a ticket shop, predict what a \
+         cluster will do, and see if you were right."
     );
     let text = html! {
         <>

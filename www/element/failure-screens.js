@@ -10,7 +10,7 @@ export function loadFailureScreen(language, { message, isWriteRaft, isNetworkErr
   const tr = translatorFor(language);
   const title = isWriteRaft ? tr("Write Raft could not be loaded") : tr("The playground could not be loaded");
   const offline = tr(
-    "It isn't stored on this device, and there is no connection. When you have one, reload the page. The page “Offline” in the menu can store the whole course.",
+    "It isn't stored on this device, and there is no connection. Reload the page when you're back online. To download the whole course, choose “Offline” in the menu.",
   );
   const failed = tr(
     "The download failed, or this browser is too old. Check your connection and try again. If that doesn't help, reload the page.",
@@ -32,7 +32,7 @@ export function panicScreen(language, { message, seed, session, goBack, startAga
   const tr = translatorFor(language);
   const aboutSeed = seed === undefined ? "" : tr(" The seed of this run is #.").replace("#", seed);
   const advice = goBack
-    ? tr("You can go back to before your last action, or save your work as a file.")
+    ? tr("You can undo your last action or save your work as a file.")
     : tr("You can save your work as a file.");
   return screen(language, tr("The playground has stopped"), [
     paragraph(tr("This is a bug in Raft Playground, not your mistake.") + aboutSeed),
@@ -50,7 +50,7 @@ export function panicScreen(language, { message, seed, session, goBack, startAga
 export function withoutWriteRaftScreen(language) {
   const tr = translatorFor(language);
   return screen(language, tr("Write Raft isn't part of this copy"), [
-    paragraph(tr("This copy plays lessons, figures and free play. The exercises need the whole site of Raft Playground.")),
+    paragraph(tr("This copy includes lessons, figures and free play. The exercises need the full Raft Playground site.")),
   ]);
 }
 

@@ -227,7 +227,7 @@ export class PlaygroundRun extends Run {
     const { host, settings } = this.context;
     const script = settings.scenarioText === undefined && !settings.get("scenario") && !settings.get("link") && strayScenarioOf(host);
     if (!script) return;
-    const message = `This playground's scenario is ignored, because its text/raft script is outside the element. Markdown moves it there: put <div> and </div> around <${host.localName}>, without empty lines.`;
+    const message = `This playground's scenario is ignored, because its text/raft script is outside the element. Markdown can cause this. To fix it, put <div> and </div> around <${host.localName}>, without empty lines.`;
     console.error(message, script);
     this.container.before(element("p", { className: "mistake", lang: "en" }, [message]));
     this.emit("error", { message });

@@ -124,7 +124,7 @@ function waiting(lang, title, below) {
   mark.append(...MARK.map((path) => svgElement("path", path)));
   // Our languages are written from left to right, whatever the direction of the host page is.
   const box = element("div", { className: "waiting", dir: "ltr", lang }, [mark, element("strong", {}, [title]), below]);
-  box.dataset.printed = tr("This playground was still loading. Print again to get its picture.");
+  box.dataset.printed = tr("This playground was still loading. Print again to include it.");
   return box;
 }
 

@@ -105,7 +105,7 @@ document.querySelector("form")?.addEventListener("submit", (event) => {
   const text = byId("codes").value;
   if (text.trim()) check({ bytes: new TextEncoder().encode(text) });
   else if (latestTable?.file) check(latestTable);
-  else showError("Paste a table, or choose its file.");
+  else showError("Paste a table or choose a file.");
 });
 
 byId("link").addEventListener("change", () => latestTable && check({ ...latestTable }));

@@ -92,7 +92,7 @@ async function showLinks(names, ownScenarios, sampleNumber) {
   const settings = [...names, ...packed].map((lesson) => ["do", lesson]);
   if (settings.length === 0) return showError("made", "Choose at least one lesson.");
   if (sampleNumber && !isStudentNumber(sampleNumber)) {
-    return showError("made", `No student can have the number “${sampleNumber}”. ${NUMBER_RULE}.`);
+    return showError("made", `“${sampleNumber}” isn't a valid student number. ${NUMBER_RULE}.`);
   }
   /** @param {string} text @param {string[][]} settings */
   const anchor = (text, settings) => element("a", { href: linkWith(settings), target: "_blank" }, [text]);
@@ -116,14 +116,14 @@ function renderReview({ file, text, mistakes, doubts }) {
       {},
       lines.map((line) => element("li", {}, [line])),
     );
-  if (mistakes.length) return [element("p", { className: "error" }, [element("b", {}, [`Students couldn't do ${file}:`])]), list(mistakes)];
+  if (mistakes.length) return [element("p", { className: "error" }, [element("b", {}, [`Students won't be able to complete ${file}:`])]), list(mistakes)];
   const buttons = SAMPLE_NUMBERS.map((number) =>
     element("button", { type: "button", onclick: () => preview(number, { text }) }, [`Student ${number}`]),
   );
-  const warning = doubts.length ? [element("p", {}, [element("b", {}, [`${file} may not be true for every student:`])]), list(doubts)] : [];
+  const warning = doubts.length ? [element("p", {}, [element("b", {}, [`${file} may not be correct for every student's variant:`])]), list(doubts)] : [];
   return [
     ...warning,
-    element("p", {}, [doubts.length ? "See it as" : `${file} works. See it as`]),
+    element("p", {}, [doubts.length ? "Preview as" : `${file} works. Preview as`]),
     element("p", { className: "row" }, buttons),
   ];
 }

@@ -26,7 +26,7 @@ export async function startHomework(homework, packedCode) {
   try {
     if (packedCode && homework.number) storeOf(homework.number).import(await unpack(packedCode, MAX_TEXT_LENGTH));
   } catch {
-    notice = ". Your unfinished code didn't come along, because the link is damaged. Copy it again on the other computer";
+    notice = ". Your unfinished code wasn't transferred, because the link is damaged. Copy the link again on the other computer";
   }
   formIn("who").addEventListener("submit", (event) => {
     event.preventDefault();
@@ -35,7 +35,7 @@ export async function startHomework(homework, packedCode) {
   byId("next").addEventListener("click", () => goOn(homework));
   byId("early").addEventListener("click", () => {
     closeMenu();
-    handInEarly(homework).catch(({ message }) => showError("state", `Can't make the code: ${message}. Reload the page.`));
+    handInEarly(homework).catch(({ message }) => showError("state", `Can't create the code: ${message}. Reload the page.`));
   });
   byId("copy").addEventListener("click", () => copy(byId("code").value, byId("copy")));
   byId("back").addEventListener("click", () => byId("done").close());
@@ -71,8 +71,8 @@ function askForNumber({ sampleNumber }) {
   show("work", false);
   show("who");
   byId("number").value = "";
-  const format = sampleNumber ? `It looks like ${sampleNumber}` : NUMBER_RULE;
-  byId("takes").textContent = `${format}. Check it: your questions and your code depend on it.`;
+  const format = sampleNumber ? `It should look like ${sampleNumber}` : NUMBER_RULE;
+  byId("takes").textContent = `${format}. Check it carefully: your questions and your code depend on it.`;
   byId("number").focus();
 }
 
@@ -102,7 +102,7 @@ async function readLesson(setting) {
     return { text: await unpackScenario(setting) };
   } catch (error) {
     const isTooLong = error instanceof RangeError;
-    return { problem: isTooLong ? "a scenario in it has more than 1 MB" : "a part is missing" };
+    return { problem: isTooLong ? "one of its scenarios is larger than 1 MB" : "a part is missing" };
   }
 }
 
@@ -132,7 +132,7 @@ async function showWork(homework, notice = "") {
   }
   const lesson = await readLesson(lessons[codes.length]);
   if (currentLesson !== thisLesson) return;
-  if (lesson.problem) return showError("state", `This link is damaged: ${lesson.problem}. Ask for it again.`);
+  if (lesson.problem) return showError("state", `This link is damaged: ${lesson.problem}. Ask for a new link.`);
   const playground = playgroundFor(number, lesson, answers);
   playground.addEventListener("answer", ({ detail }) => {
     if (currentLesson !== thisLesson) return;
@@ -209,6 +209,6 @@ async function describePoints({ lessons }, codes, link = "") {
     const ownScenarios = (await Promise.all(lessons.map(readLesson))).flatMap(({ text }) => text ?? []);
     return `You got ${await pointsOf(codes, ownScenarios, link)}.`;
   } catch {
-    return "Can't count your points now. Your code has them all the same.";
+    return "Can't show your points right now, but they are still recorded in your code.";
   }
 }

@@ -35,7 +35,7 @@ export async function arrive(luggage, { top, version, orderCopy }) {
 
   const fail = (/** @type {unknown} */ error) => {
     by("move-failure").textContent =
-      typeof error === "string" ? error : tr("That didn't work. Your work is still stored for the old address: open that again.");
+      typeof error === "string" ? error : tr("That didn't work. Your work is still saved at the old URL. Open that URL again.");
   };
   const bring = async () => {
     for (const key of PREFERENCES) if (data?.[key] && !own[key]) localStorage.setItem(key, data[key]);

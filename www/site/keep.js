@@ -15,7 +15,7 @@ export const missed = [new URLSearchParams(location.search).get("missed")].find(
 
 const REPORTED = "raft-playground cache reported";
 const CHANGED = tr(
-  "The new version can't be stored, because its files arrive changed, so you see the earlier one. If that goes on, tell the site's owner.",
+  "You're seeing an older version because the update's files were altered during download. If this keeps happening, tell the site's owner.",
 );
 
 /** It rejects if the browser has no service workers, or the first download fails. A stored worker needs no network. */
@@ -81,7 +81,7 @@ function follow({ host, isWanted = false }) {
   const isKept = isWanted && !missed && (host === "elsewhere" || link.ariaCurrent);
   if (!isKept) return go();
   return notify(
-    tr("This address now leads to another one. If the site has moved, you can take your work along."),
+    tr("This URL now redirects to another one. If the site has moved, you can take your work with you."),
     button(tr("Go there"), go),
   );
 }
@@ -90,11 +90,11 @@ function follow({ host, isWanted = false }) {
 export function failureText(name, isOfUpdate = false) {
   if (isOfUpdate)
     return tr(
-      "This device can't store the new version beside your offline copy, so you see the earlier one. Free some room, or remove the copy.",
+      "You're seeing an older version because this device can't store the update. Free up some space or remove the offline copy.",
     );
   return name === "QuotaExceededError"
-    ? tr("This device has no room to store all of Raft Playground. What isn't stored needs a network until you free some.")
-    : tr("This browser can't store Raft Playground, so it works only with a network.");
+    ? tr("This device doesn't have enough space for all of Raft Playground. Until you free some up, parts of it won't work offline.")
+    : tr("This browser can't store Raft Playground, so it won't work offline.");
 }
 
 /** Says it once in a tab. @param {string} text */

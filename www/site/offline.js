@@ -55,7 +55,7 @@ function show({ files = 0, missing = files, size, download, isWanted, failure, i
   else if (isWhole) say(tr(`The course is available offline. Its files take up ${megabytes(size)} MB.`));
   else if (failure && isChanged) say(CHANGED);
   else if (failure && failure !== "NetworkError") say(failureText(failure));
-  else if (isWanted) say(tr(`The download has failed, and ${done} of ${files} files are stored. Check your connection, and try again.`));
+  else if (isWanted) say(tr(`The download failed after ${done} of ${files} files. Check your connection and try again.`));
   else if (action === "remove") say(tr("The offline copy was removed."));
   else say(tr(`This downloads about ${megabytes(download)} MB, and needs at least ${megabytes(size)} MB of space.`));
   said.classList.toggle("whole", Boolean(isWhole));
@@ -76,9 +76,9 @@ function say(text) {
 }
 
 const CHANGED = tr(
-  "The download has failed, because a file arrived changed. Sign in if your network asks for it, and reload this page. If that doesn't help, tell the site's owner.",
+  "The download failed because a file was altered in transit. If your network requires it, sign in, then reload this page. If that doesn't help, tell the site's owner.",
 );
-const UNREACHABLE = tr("Nothing is stored yet, and the site doesn't answer. Check your connection, and reload this page.");
+const UNREACHABLE = tr("Nothing is stored yet, and the site isn't responding. Check your connection and reload this page.");
 
 function sayOff() {
   say(tr("The host of this site has turned off offline use."));
@@ -88,7 +88,7 @@ function sayOff() {
 
 /** Says why there is no worker. */
 async function explain() {
-  if (!isSecureContext) return say(tr("Browsers store a site only if its address begins with https."));
+  if (!isSecureContext) return say(tr("Offline use requires a URL that starts with https."));
   const answer = await fetch(script, { cache: "no-store", signal: AbortSignal.timeout(PATIENCE_MS) }).catch(() => undefined);
   const text = (await answer?.text().catch(() => "")) ?? "";
   const isStartPage = text.trim().startsWith("<") && text.includes(version);

@@ -17,12 +17,12 @@ export async function addNotFound(dist, site) {
     root,
     isMissing: true,
     title: "Page not found · Raft Playground",
-    description: "Raft Playground has no page with this address.",
+    description: "Raft Playground has no page at this URL.",
     styles: [style],
     head: `<meta name="robots" content="noindex">${scripts.map((script) => `<script type="module">${script}</script>`).join("")}`,
     content: `<article id="text">
 <h1>Page not found</h1>
-<p>There is no page with this address. Check it for a typo, or go on from here:</p>
+<p>There is no page at this URL. Check it for typos, or try one of these:</p>
 <ul>
 <li><a href="${root}learn/">All lessons</a></li>
 <li><a href="${root}search/">Search the lessons and the manual</a></li>

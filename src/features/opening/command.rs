@@ -9,7 +9,7 @@ use crate::link::SessionLink;
 commands! {
     "share", "Sharing" {
         /// Let the visitor choose a file to open.
-        PickFile = button("pick-file", "Open file", "Open a session, a scenario, or the logs of a cluster or of your own Raft");
+        PickFile = button("pick-file", "Open file", "Open a session, a scenario, or logs from a cluster or your own Raft");
         /// A file is dragged over the page, or has left it.
         Drag(bool) = IDLE;
         /// Open the fragment of an address, if it is a link. Its content is checked after it is unpacked.

@@ -217,9 +217,9 @@ fn note(manual: Option<String>) -> Html {
     html! {
         if language::tag() != "en" {
             <p class="translation">
-                { translated("This translation is model-made, and no native reader has checked it.") }{ language::gap() }
+                { translated("This is an AI translation. No native speaker has checked it.") }{ language::gap() }
                 if let Some(href) = manual {
-                    <a {href}>{ translated("Help to correct it") }</a>
+                    <a {href}>{ translated("Help improve it") }</a>
                 }
             </p>
         }

@@ -7,7 +7,7 @@ pub(crate) fn local_only_warning(what_works: &str, address: &str) -> Html {
     if !is_local(address) {
         return html! {};
     }
-    html! { <p>{ format!("{what_works} only on this computer, because the playground runs on it.") }</p> }
+    html! { <p>{ format!("{what_works} only on this computer, because the playground is running locally.") }</p> }
 }
 
 /// Whether an address only works on this computer.

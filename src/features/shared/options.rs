@@ -141,12 +141,12 @@ type ValueError = Option<String>;
 pub const ATTRIBUTES: [Attribute; 21] = [
     attribute("scenario", "name", "free play")
         .allowed("the name of a lesson")
-        .describe("The lesson to open. It begins at its first step, without the tools, unless you name panels. \
-             The attribute also takes the text of a scenario.")
+        .describe("The lesson to open. It starts at the first step, with the tools hidden unless you set \
+            `panels`. The attribute also accepts the text of a scenario.")
         .read(|options, value| set(&mut options.scenario, read_scenario(value).map(Some))),
     attribute("at", "path", "none")
-        .allowed("the address of a place of the site, such as learn/ or tools/world/")
-        .describe("The place to open. It is for a copy of the page that has no folders, such as the single file.")
+        .allowed("the path of a page on the site, such as learn/ or tools/world/")
+        .describe("The page to open. Use it in builds that have no folders, such as the single file.")
         .read(|options, value| {
             options.route = Some(Route::parse(value).ok_or(None)?);
             if let Some(Route::Lesson(lesson)) = options.route {
@@ -161,19 +161,19 @@ pub const ATTRIBUTES: [Attribute; 21] = [
         .read(|options, value| set(&mut options.student, Number::typed(value).map(Some).ok_or(None))),
     attribute("answers", "text", "none")
         .allowed("the answers from an `answer` event")
-        .describe("With `for`: the student's first answers before the lesson was interrupted. They can't be changed any more.")
+        .describe("With `for`: restores the first answers from an interrupted lesson. The student can't change them.")
         .read(|options, value| set(&mut options.answers, Ok(Some(value.to_owned())))),
     attribute("write", "text", "none")
-        .allowed("the number of an exercise, all, all-python, store, or nothing for the next one")
+        .allowed("the number of an exercise, all, all-python, store, or empty for the next one")
         .describe("Shows Write Raft instead of a playground. Only `for` and `theme` apply to it.")
         // www/element/controller.js reads it to choose the kind of run.
         .read(|_, _| Ok(())),
     attribute("plan", "text", "none")
-        .allowed("a plan from Copy link, or nothing for the example")
+        .allowed("a plan from Copy link, or empty for the example")
         .describe("Shows Plan a cluster.")
         .read(|options, value| set(&mut options.plan, Ok(Some(value.to_owned())))),
     attribute("logs", "text", "none")
-        .allowed("logs from Copy link, or nothing for the example")
+        .allowed("logs from Copy link, or empty for the example")
         .describe("Shows Draw your own logs.")
         .read(|options, value| set(&mut options.logs, Ok(Some(value.to_owned())))),
     attribute("link", "text", "none")
@@ -182,9 +182,9 @@ pub const ATTRIBUTES: [Attribute; 21] = [
         .read(|options, value| set(&mut options.link, read_link(value).map(Some))),
     attribute("start", "moment", "start")
         .allowed("a moment such as 2.4s or 2400ms, a line of the scenario such as “line 12”, start, first-step or end")
-        .describe("The starting moment. The playground starts paused there. `end` is the last step of the scenario, with a task \
-             still unsolved, or the latest moment of the run if that is later. Free play has no end, so without `link` it stays at \
-             its start.")
+        .describe("The starting moment. The playground starts paused there. `end` is the scenario's last step \
+            (a task stays unsolved) or the run's latest moment, whichever is later. In free play, `end` has no \
+            effect without `link`.")
         .read(|options, value| set(&mut options.start, Place::parse(value).map(Some).map_err(|_| None))),
     attribute("pin", "text", "none")
         .allowed("a value from the Share dialog")
@@ -205,8 +205,8 @@ pub const ATTRIBUTES: [Attribute; 21] = [
         }),
     attribute("present", "boolean", "false")
         .allowed(SWITCH)
-        .describe("Whether it starts as a presentation for a projector. After the last step of a lesson, it opens the next one. If \
-             `play-lesson` is locked, your page opens another one at the event `next`.")
+        .describe("Whether to start as a presentation for a projector. After a lesson's last step, the next \
+            lesson opens. If `play-lesson` is locked, the host page must open one when the `next` event fires.")
         .read(|options, value| set(&mut options.present, read_switch(value, "present"))),
     attribute("speed", "ratio", "auto")
         .allowed("one of auto, 10, 5, 2, 1, 1/2, 1/5, 1/10, 1/20, 1/50, 1/100, 1/200, 1/500, 1/1000")
@@ -228,8 +228,8 @@ pub const ATTRIBUTES: [Attribute; 21] = [
         .describe("The interval between automatic requests in free play.")
         .read(|options, value| set(&mut options.load, read_load(value).ok_or(None))),
     attribute("panels", "names", "default")
-        .allowed("default, all, none, or names of panels, each with a - before it to hide it")
-        .describe("The visible panels, which are then there from the start. The first one in the list is open, unless it is `compare`. \
+        .allowed("default, all, none, or panel names, with a - prefix to hide a panel")
+        .describe("The panels to show from the start. The first one in the list is open, unless it is `compare`. \
              If the list begins with `default`, the tools stay behind Details: `default -tape` only removes the timeline.")
         .read(|options, value| {
             let changes = value.strip_prefix("default");
@@ -240,7 +240,7 @@ pub const ATTRIBUTES: [Attribute; 21] = [
             result
         }),
     attribute("controls", "names", "all")
-        .allowed("all, none, or ids and groups of controls, each with a - before it to lock it")
+        .allowed("all, none, or control ids and groups, with a - prefix to lock one")
         .describe("The controls that visitors may use. Locked controls are not shown and cannot be used in any \
              other way.")
         .read(|options, value| set_list(&mut options.controls, Allowed::read(value))),
@@ -250,7 +250,7 @@ pub const ATTRIBUTES: [Attribute; 21] = [
         .read(|options, value| set(&mut options.theme, Theme::named(value).ok_or(None))),
     attribute("lang", "language", "en")
         .allowed("en or zh")
-        .describe("The language of all that a learner meets: English or Simplified Chinese. The tools for operators stay English.")
+        .describe("The interface language: English or Simplified Chinese. The tools for operators are always in English.")
         .read(|_, value| {
             // The element chooses the instance of the program by it (www/language/languages.js).
             let language = value.split('-').next().unwrap_or_default().to_ascii_lowercase();

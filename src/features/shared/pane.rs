@@ -16,7 +16,7 @@ use crate::ui::Drawn;
 
 /// Why a student can't have something yet.
 pub(crate) const HOMEWORK_FIRST: &str =
-    translatable("This could give an answer away. Finish this lesson of your homework first");
+    translatable("This could give away an answer. Finish this homework lesson first");
 
 /// A region of the page that is too expensive to draw in every frame.
 #[derive(Clone, Copy)]

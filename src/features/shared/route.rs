@@ -59,8 +59,8 @@ const NAMED: [(Route, &str, &str); 18] = [
 /// The pages that are only text (`xtask/site/manual.mjs`), with their addresses, titles and descriptions. The single file and
 /// the npm package don't have them.
 pub(crate) const PAGES: [(&str, &str, &str); 3] = [
-    ("glossary/", translatable("Glossary"), translatable("Raft's words in plain language.")),
-    ("paxos/", translatable("Raft and Paxos"), translatable("What is the same, and what differs.")),
+    ("glossary/", translatable("Glossary"), translatable("Raft's vocabulary in plain language.")),
+    ("paxos/", translatable("Raft and Paxos"), translatable("Similarities and differences.")),
     ("manual/", translatable("Manual"), translatable("How to teach, embed, implement and operate.")),
 ];
 

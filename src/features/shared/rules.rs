@@ -88,7 +88,7 @@ pub(crate) const LEFT: &[FigureBox] = &[FigureBox {
         ),
         line(
             Rule::AppendEntries4,
-            translatable("Append the entries that I lack."),
+            translatable("Append any entries I don’t have."),
             "Append any new entries not already in the log",
         ),
         line(
@@ -114,7 +114,7 @@ pub(crate) const RIGHT: &[FigureBox] = &[
             line(
                 Rule::RequestVote2,
                 translatable(
-                    "Vote for it if my vote is free or already its own, and its log is at least as up-to-date as mine.",
+                    "Vote for it if I haven’t voted for another server and its log is at least as up-to-date as mine.",
                 ),
                 "If votedFor is null or candidateId, and candidate's log is at least as up-to-date as \
                  receiver's log, grant vote",
@@ -303,7 +303,7 @@ pub(crate) const MORE: &[FigureBox] = &[
             heading(translatable("Clients")),
             line(
                 Rule::ClientRedirect,
-                translatable("If I’m not the leader, send clients there."),
+                translatable("If I’m not the leader, redirect clients to it."),
                 "That server will reject the client's request and supply information about the most \
                  recent leader it has heard from. (§8)",
             ),
@@ -342,7 +342,7 @@ pub(crate) const MORE: &[FigureBox] = &[
             ),
             line(
                 Rule::Lease,
-                translatable("Don’t ask while no other leader can be elected."),
+                translatable("Skip asking while no other leader can be elected."),
                 "While the leader held its lease, it would service read-only queries without \
                  communication. (thesis 6.4.1)",
             ),
@@ -355,7 +355,7 @@ pub(crate) const MORE: &[FigureBox] = &[
             ),
             line(
                 Rule::SendSnapshot,
-                translatable("Send it to a follower that needs deleted entries."),
+                translatable("Send the snapshot if a follower needs deleted entries."),
                 "The leader must occasionally send snapshots to followers that lag behind. (§7)",
             ),
             heading(translatable("Members")),

@@ -47,7 +47,7 @@ fn replay(player: &Player) -> Option<Words> {
     if let Some(point) = player.turning_point() {
         return Some(Words::Sentence(tr!("Here the rule makes a difference. {}.", point.sentence.headline)));
     }
-    Some(Words::Event(tr!("The same moves, now with the rule: {}", player.latest_moves()?)))
+    Some(Words::Event(tr!("Replaying your moves with the rule: {}", player.latest_moves()?)))
 }
 
 /// A sentence stays while the cluster plays to the next one. Only a reader who has changed the cluster reads what follows from that.

@@ -10,7 +10,7 @@ use crate::ui::memo;
 use crate::words::Explained;
 
 const SOLVED: &str = translatable("✓ You did it. ");
-const SHOWN: &str = translatable("That is one way. The task stays open until you solve it yourself. ");
+const SHOWN: &str = translatable("That's one solution. The task stays open until you solve it yourself. ");
 
 /// Who has solved the task.
 pub(super) fn credit(player: &Player) -> &'static str {

@@ -12,8 +12,8 @@ use crate::features::stage::{plain, timers};
 use crate::features::{server, stage};
 use crate::words::unmarked;
 
-const CLICK: &str = translatable("Click or tap a server for its actions.");
-const CUT: &str = translatable("Click or tap a link to cut it, or a server for its actions.");
+const CLICK: &str = translatable("Click or tap a server to see its actions.");
+const CUT: &str = translatable("Click or tap a link to cut it, or a server to see its actions.");
 
 /// The turn in one phase.
 pub(super) fn turn(cx: &ViewContext, phase: Phase, on: &Callback<Command>) -> Html {
@@ -143,7 +143,7 @@ fn state(cx: &ViewContext) -> String {
     } else if player.caption.shown().is_some() && player.has_changed_run() && !player.is_at_step() {
         caption::event(cx)
     } else if is_guided(player) {
-        tr!("Choose the dark button to begin.")
+        tr!("Press the dark button to begin.")
     } else {
         let advice = if cx.is_task_with(stage::Command::Cut) { CUT } else { CLICK };
         if timers_wait { with_timers(advice) } else { translated(advice).to_owned() }
@@ -157,7 +157,7 @@ fn about_timers(player: &Player) -> String {
     let is_button =
         |line: &Statement| matches!(line, Statement::Button(_, actions) if actions.iter().any(times_out));
     if player.run.scenario().statements().any(is_button) {
-        tr!("Here, timers wait for you: you choose who asks for votes.")
+        tr!("In this task, you choose which server asks for votes.")
     } else if player.world().hosts().iter().all(|host| timers::is_long(player.world(), host)) {
         tr!("Here, no server asks for votes by itself.")
     } else {

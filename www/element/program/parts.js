@@ -122,5 +122,5 @@ async function checked(coming) {
   const response = await coming.catch(() => undefined);
   if (response?.ok) return response;
   downloads.isOutdated = response?.status === 404 || response?.status === 410;
-  throw new Error("The download has failed.");
+  throw new Error("The download failed.");
 }

@@ -151,7 +151,8 @@ pub(crate) fn fields(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
                 <h2 id="fields-title">{ "What do these fields mean?" }</h2>
                 { button(files::Command::CloseFields, None, on) }
             </div>
-            <p>{ format!("{} has fields with other names than the playground knows. Say at least which one is the server.", file_names(&unmapped.files)) }</p>
+            <p>{ format!("{} uses field names that the playground doesn't recognize. At a minimum, choose the \
+                field that identifies the server.", file_names(&unmapped.files)) }</p>
             <div class="found">
                 <table>
                     <thead><tr><th scope="col">{ "field" }</th><th scope="col">{ "example" }</th><th scope="col">{ "means" }</th></tr></thead>
@@ -160,7 +161,7 @@ pub(crate) fn fields(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
             </div>
             <p class="error" role="alert">{ &unmapped.problem }</p>
             <p class="row">{ cx.view.button(files::Command::OpenWithNames, on) }</p>
-            <p>{ "The playground remembers this. For others, put this line at the top of the log:" }</p>
+            <p>{ "The playground remembers your choices. To share the log with other people, add this line at the top:" }</p>
             <p class="row"><code>{ cx.state.names_line() }</code>{ cx.view.button(files::Command::CopyNames, on) }</p>
         </dialog>
     }

@@ -104,7 +104,7 @@ fn open_scenario(name: &str, text: &str, player: &mut Player, screen: &mut Scree
         }
         Err(_) if !Scenario::is_meant(text) => Err(match trace::read(text.as_bytes()) {
             Err(problem) if text.trim_start().starts_with(['{', '[']) => problem.to_string(),
-            _ => format!("the playground doesn't know what it is. {OPENABLE}"),
+            _ => format!("the playground doesn't recognize its format. {OPENABLE}"),
         }),
         Err(errors) if screen.can_edit() && text.len() <= Scenario::MAX_BYTES => {
             screen.then(scenarios::Command::Correct(text.to_owned()));
@@ -118,4 +118,4 @@ fn open_scenario(name: &str, text: &str, player: &mut Player, screen: &mut Scree
 
 /// What visitors can open.
 pub(in crate::features) const OPENABLE: &str =
-    "You can open a scenario, a saved session, saved progress, or the logs of a cluster or of your own Raft";
+    "You can open a scenario, a saved session, saved progress, or logs from a cluster or your own Raft";

@@ -65,62 +65,81 @@ fn panel(tab: Tab) -> Target {
 #[rustfmt::skip]
 fn content(audience: Audience) -> (&'static str, Vec<(&'static str, Vec<AudienceEntry>)>) {
     match audience {
-        Audience::Implementers => ("Find out whether your Raft is right.", vec![
+        Audience::Implementers => ("Find out whether your Raft implementation is correct.", vec![
             ("Test your code", vec![
-                ("Open logs", "Open the log of your implementation to see the first decision that Raft doesn't allow, and the rule that it breaks. The file never leaves this computer.",
+                ("Open logs", "Open a log from your implementation to see the first decision that Raft doesn't \
+                    allow, and the rule that it breaks. The file never leaves this computer.",
                     Runs(opening::Command::PickFile.into())),
-                ("Run it under faults", "In a terminal, raft-lab runs your program with crashes, partitions and slow disks, and shortens the run that fails. It has adapters for Go, Python, JavaScript, Java and Rust. To get it, run this in a clone of the project:",
+                ("Run it under faults", "In a terminal, raft-lab runs your program with crashes, partitions and \
+                    slow disks, and shrinks a failing run to a short example. It has adapters for Go, Python, \
+                    JavaScript, Java and Rust. To get it, run this in a clone of the project:",
                     Terminal("cargo install --path lab")),
             ]),
             ("Test yourself", vec![
-                ("Write Raft", "Write Figure 2 here, beside your own five servers, and see their first wrong decision at once.", WriteRaft),
-                ("Catch the bug", "Write a test that correct Raft passes, and a broken one fails.", Place(Route::Catch)),
-                ("What goes wrong", "Lessons that each break one rule. Start by making two leaders in one term.", lesson("bug-your-turn")),
+                ("Write Raft", "Implement the paper's Figure 2 in your browser. Five servers run your code, and \
+                    you see their first wrong decision right away.", WriteRaft),
+                ("Catch the bug", "Write a test that passes on correct Raft and fails on a broken version.", Place(Route::Catch)),
+                ("What goes wrong", "Lessons that each break one rule. Start by electing two leaders in the \
+                    same term.", lesson("bug-your-turn")),
                 ("Watch Figure 2", "Each rule of the paper lights up when a server follows it.", panel(Tab::FigureTwo)),
             ]),
         ]),
-        Audience::Operators => ("See what has happened to your cluster, and what can.", vec![
+        Audience::Operators => ("Find out what went wrong in your cluster, and what could go wrong next.", vec![
             ("With your own cluster", vec![
-                ("Open logs", "Why did it lose its leader? Find out from the ordinary logs of etcd, Consul, Nomad, Vault or TiKV. They never leave this computer.",
+                ("Open logs", "Why did your cluster lose its leader? Find out from the standard logs of etcd, \
+                    Consul, Nomad, Vault or TiKV. The files never leave this computer.",
                     Place(Route::Scene(Scene::Incident))),
                 ("See an incident", "An example from a real etcd cluster: 13.6 s without a leader.", Runs(incidents::Command::Example.into())),
-                ("Plan a cluster", "Choose regions and a disk, and get a report: how slow a write is, how long a crashed leader is missing, and which settings fit.",
+                ("Plan a cluster", "Choose regions and a disk type to get a report on write latency, failover \
+                    time and recommended settings.",
                     Place(Route::Scene(Scene::Plan))),
-                ("Break it by hand", "In the playground: enter your latencies and timeouts, and crash one server after another.", panel(Tab::World)),
-                ("Compare two settings", "Charts from many runs, such as elections with and without Pre-Vote.", panel(Tab::Experiments)),
+                ("Break it by hand", "Enter your latencies and timeouts in the playground, then crash one \
+                    server after another.", panel(Tab::World)),
+                ("Compare two settings", "Chart the results of many runs, such as elections with and without \
+                    Pre-Vote.", panel(Tab::Experiments)),
             ]),
             ("Two minutes each", vec![
                 ("How long without a leader?", "What the election timeout means for your clients.", lesson("clock-without-leader")),
                 ("Servers around the world", "Which timeouts must change when messages take longer.", lesson("timing-far-apart")),
                 ("One broken link", "How one server can unseat a healthy leader again and again.", lesson("bug-one-broken-link")),
-                ("Adding a server", "Why it should catch up before it votes.", lesson("membership-empty-voter")),
-                ("The majority is gone", "Start a new cluster from the last survivor, and see what that loses.", lesson("ops-last-survivor")),
+                ("Adding a server", "Why a new server should catch up before it votes.", lesson("membership-empty-voter")),
+                ("The majority is gone", "Start a new cluster from the last survivor, and see what you \
+                    lose.", lesson("ops-last-survivor")),
                 ("Two sites and a witness", "What a server that only votes can do, and what it can't.", lesson("ops-witness")),
                 ("Before maintenance", "How a leader hands over to another server.", lesson("election-transfer")),
             ]),
         ]),
-        Audience::Lecturers => ("Let your class predict, and the cluster decide.", vec![
+        Audience::Lecturers => ("Let your class predict what happens, then run the cluster to find out.", vec![
             ("In a lecture", vec![
-                ("A plan for 90 minutes", "Present a lecture that leads from one server to Figure 8. A presentation remote is all you need.", Link(LECTURE)),
+                ("A plan for 90 minutes", "Present a lecture that goes from a single server to Figure 8 of the \
+                    paper. A presentation remote is all you need.", Link(LECTURE)),
                 ("A plan for 30 minutes", "The 10-minute path and one election, for a class that has never heard of consensus.", Link(SHORT_LECTURE)),
-                ("Any lesson", "Open it and choose Present. At a question, you can type in the votes of the class.", Place(Route::Library(LibraryPage::Map))),
+                ("Any lesson", "Open a lesson and choose Present. For each question, you can enter how the \
+                    class voted.", Place(Route::Library(LibraryPage::Map))),
             ]),
             ("For slides and notes", vec![
-                ("Make a figure", "Play a run, and choose Make a figure under More. You get its steps with captions, as pictures, as a tag for your page, or as one HTML file.", Figures),
-                ("A worksheet to print", "Eight exercises for free play, with answers for you.", Link("course/worksheet.html")),
-                ("Draw your own logs", "For an exam: see whether your logs can occur and who can win, and save them as a picture.", Place(Route::Scene(Scene::Exam))),
+                ("Make a figure", "Run a cluster, then choose Make a figure under More. Export the captioned \
+                    steps as pictures, an HTML tag for your page, or a single HTML file.", Figures),
+                ("A worksheet to print", "Eight exercises for free play, with an answer key.", Link("course/worksheet.html")),
+                ("Draw your own logs", "Prepare an exam question: check whether your logs are possible and who \
+                    could win an election, then save them as a picture.", Place(Route::Scene(Scene::Exam))),
             ]),
             ("As homework", vec![
-                ("Set homework", "One click sets the path of 10, 30 or 90 minutes. Each student gets a variant of their own, and needs no account.", Link("homework.html")),
+                ("Set homework", "Assign the 10-, 30- or 90-minute path with one click. Each student gets their \
+                    own variant and doesn't need an account.", Link("homework.html")),
                 ("Check homework", "Paste the students' codes, see their answers, and download their points.", Link("check.html")),
-                ("Write Raft", "Twenty exercises in the page, with nothing to install. You can set them as homework.", WriteRaft),
+                ("Write Raft", "Twenty coding exercises in the browser, with nothing to install. You can assign \
+                    them as homework.", WriteRaft),
             ]),
             ("On your own site", vec![
-                ("Download the kit", "A small folder for your site, with an example page. It plays free play, all lessons and your figures.", Runs(embed::Command::SaveKit.into())),
-                ("Download the single file", "The playground and all lessons in one HTML file. It works from a disk, without a network.", Runs(embed::Command::SaveSingleFile.into())),
+                ("Download the kit", "A small folder for your site, with an example page. It includes free play \
+                    and all the lessons, and can display your own figures.", Runs(embed::Command::SaveKit.into())),
+                ("Download the single file", "The playground and all lessons in one HTML file. It works \
+                    offline, without a web server.", Runs(embed::Command::SaveSingleFile.into())),
                 ("Embed it in your own pages", "Recipes for MkDocs, Moodle, Canvas, slides, notebooks and more.", Link("course/recipes.html")),
-                ("A course page on elections", "Text with playgrounds in it, to link to or to copy.", Link("course/elections.html")),
-                ("A course page on replication", "The same for the log.", Link("course/replication.html")),
+                ("A course page on elections", "An article with embedded playgrounds that you can link to or \
+                    copy.", Link("course/elections.html")),
+                ("A course page on replication", "A similar article about log replication.", Link("course/replication.html")),
             ]),
         ]),
     }
@@ -159,7 +178,8 @@ fn screenshot(audience: Audience) -> Screenshot {
             name: "teach",
             has_dark: false,
             size: (574, 371),
-            alt: "Five servers in a split network. The leader and one follower have stored a write that the other three lack, so the client waits.",
+            alt: "Five servers in a split network. The leader and one follower have stored a write that the \
+                other three don't have, so the client waits.",
             caption: "One step of a figure for your slides, made from a run in the playground.",
         },
     }
@@ -196,7 +216,7 @@ fn page(audience: Audience, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html
                     <h3>{ "Read more" }</h3>
                     <ul><li>
                         <a href={page_href("manual/", root, &cx.screen.location.address)}>{ "The manual" }</a>
-                        <p>{ "All of this in detail." }{ handouts }</p>
+                        <p>{ "Detailed documentation for everything on this page." }{ handouts }</p>
                     </li></ul>
                 </section>
             }
@@ -219,13 +239,13 @@ fn picture(audience: Audience, cx: &ViewContext) -> Html {
 /// Many lecturers have taught with RaftScope, the picture on Raft's own site.
 fn from_raftscope() -> Html {
     const HABITS: [(&str, &str); 7] = [
-        ("Click a server for its state", "Tap it. You also see the cluster as it knows it"),
+        ("Click a server for its state", "Tap it. You also see what it knows about the cluster"),
         ("Stop, resume, time out, request", "Crash, Restart, Time out and Send here, on its card"),
         ("Drop a message", "Tap it, and choose Drop"),
         ("C: a request to the leader", "Send"),
         ("A and T: align or spread the timers", "Align and Stagger, under Details"),
         ("Space, and the slider for time", "Space, and the timeline. Step goes to the next decision"),
-        ("F: fork, and discard the future", "Act in the past. The old future stays, as a branch"),
+        ("F: fork, and discard the future", "Go back and do something else. The original run is kept as a branch"),
     ];
     html! {
         <section>
@@ -265,7 +285,7 @@ fn way_to(
         // The playground in a single file has no other pages.
         Link(_) if folder.starts_with("file:") => (
             html! { <b>{ name }</b> },
-            Some(html! { <p>{ "This needs the playground on a web server." }</p> }),
+            Some(html! { <p>{ "This is only available when the playground is hosted on a web server." }</p> }),
         ),
         Link(page) => (html! { <a href={format!("{folder}{page}")}>{ name }</a> }, None),
         WriteRaft => (html! { <a href={format!("{address}?write")}>{ name }</a> }, None),

@@ -16,10 +16,10 @@ use crate::words::name_of;
 
 /// The touch gestures and their effects.
 const GESTURES: [[&str; 2]; 5] = translatable([
-    ["Tap a server or a message", "See what is in it, and act on it"],
+    ["Tap a server or a message", "See its details and actions"],
     ["Tap a line between two servers", "Cut or heal their connection"],
-    ["Tap an event", "Go to its moment"],
-    ["Tap a dotted word", "Read what it means"],
+    ["Tap an event", "Jump to when it happened"],
+    ["Tap a word with a dotted underline", "Read what it means"],
     ["Drag along the timeline", "Go back and forward in time"],
 ]);
 
@@ -47,8 +47,9 @@ pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
             <h3>{ translated("Symbols") }</h3>
             <ul class="symbols">
                 { cx.slot(Slot::Symbols, on) }
-                <li><i class="swatch done" /><span>{ translated("Committed entry in a log. The color is its term.") }</span></li>
-                <li><i class="swatch open" /><span>{ translated("Entry that this server doesn't know to be committed.") }</span></li>
+                <li><i class="swatch done" /><span>{ translated("A committed log entry. The color shows its term.") }</span></li>
+                <li><i class="swatch open" /><span>{ translated("An entry that isn't committed, as far as this \
+                    server knows.") }</span></li>
             </ul>
             <h3>{ translated("Words") }</h3>
             <dl class="glossary">

@@ -11,7 +11,7 @@ commands! {
     "share", "Sharing" {
         /// Open the dialog.
         Open = button("embed", "Embed", translatable("Embed this playground"))
-            .help("Create a tag, a frame or a link for your own page, with a preview").keys(&["<"]);
+            .help("Create an HTML tag, an iframe or a link for your own page, with a preview").keys(&["<"]);
         /// Open the dialog for the text of a scenario, instead of the visitor's run.
         OpenFigure(String);
         /// Save the text of a scenario as one HTML file.
@@ -51,7 +51,7 @@ impl CommandHandler<State> for Command {
             return Availability::Disabled("The code is not ready".into());
         };
         let is_long = form.is_address() && MAX_URL_LENGTH < snippet.write(Form::Link).len();
-        Availability::disabled_if(is_long, "The address is too long for web servers. Use the tag instead")
+        Availability::disabled_if(is_long, "The URL is too long for web servers. Use the tag instead")
     }
 
     fn needs(&self, _: &FeatureContext<State>) -> Vec<Need> {

@@ -261,12 +261,12 @@ fn with_kit(snippet: &Snippet, cx: &ViewContext, on: &Callback<Command>) -> Html
     html! {
         <>
             { download(embed::Command::SaveKit, "For your own site, download the kit once. ",
-                "It plays all your figures. Unzip it, and follow one of these two lists.") }
+                "One kit can display all your figures. Unzip it, then follow the steps for HTML or MkDocs.") }
             <div class="recipes">
                 <section>
                     <h3>{ "In an HTML page" }</h3>
                     <ol>
-                        <li>{ "Put its folder raft-playground beside your page." }</li>
+                        <li>{ "Put the raft-playground folder next to your page." }</li>
                         <li>{ code(Form::Tag, "Paste this into the page:") }</li>
                         <li>{ "Upload both to your web server." }</li>
                     </ol>
@@ -277,14 +277,14 @@ fn with_kit(snippet: &Snippet, cx: &ViewContext, on: &Callback<Command>) -> Html
                 <section>
                     <h3>{ "In MkDocs" }</h3>
                     <ol>
-                        <li>{ "Put its folder raft-playground into docs." }</li>
+                        <li>{ "Put the raft-playground folder in your docs folder." }</li>
                         <li>{ code(Form::MkDocsSetting, "Add this to mkdocs.yml:") }</li>
                         <li>{ code(Form::Element, "Paste this into any Markdown page:") }</li>
                     </ol>
                 </section>
             </div>
-            { download(embed::Command::SavePage, "Without a site, save one HTML file. ",
-                "It works from a disk, or as an upload to a learning platform, without a network.") }
+            { download(embed::Command::SavePage, "If you don't have a site, save a single HTML file. ",
+                "You can open it offline or upload it to a learning platform.") }
         </>
     }
 }
@@ -292,7 +292,7 @@ fn with_kit(snippet: &Snippet, cx: &ViewContext, on: &Callback<Command>) -> Html
 /// The snippets that lead to this site.
 fn addresses(snippet: &Snippet, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let forms = [
-        (Form::Frame, "A frame, for pages that allow no scripts:"),
+        (Form::Frame, "An iframe, for pages that don't allow scripts:"),
         (Form::Link, "A link:"),
         (Form::Markdown, "A link in Markdown:"),
     ];

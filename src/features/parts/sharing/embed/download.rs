@@ -9,11 +9,11 @@ use super::snippet::Snippet;
 use crate::effect::Download;
 use crate::features::prelude::*;
 
-const STARTS: &str = translatable("Making the file can take a moment");
+const STARTS: &str = translatable("Creating the file may take a moment");
 const FAILED: &str =
-    translatable("Can't make the file. Check your connection and try again, or reload the page");
-const MISSING: &str = "This copy of Raft Playground doesn't have that download. Run “cargo xtask dist” in a clone of the project, \
-    which writes it into dist/. “Save HTML file” in Embed works without it";
+    translatable("Can't create the file. Check your connection and try again, or reload the page");
+const MISSING: &str = "This copy of Raft Playground doesn't include that download. To build it into dist/, run \
+    “cargo xtask dist” in a clone of the project. You can still use “Save HTML file” in Embed";
 
 /// Downloads a file from the top folder of the site.
 pub(super) fn save_from_site(name: &str, kind: &'static str, player: &mut Player, screen: &mut Screen) {

@@ -12,7 +12,7 @@ pub(super) const MAX_URL_LENGTH: usize = 7_500;
 const SCRIPT: &str = "raft-playground/raft-playground.js";
 
 const NEEDS_KIT: &str =
-    translatable("This figure needs JavaScript, and its folder raft-playground on a web server.");
+    translatable("This figure needs JavaScript, and the raft-playground folder must be on a web server.");
 const NEEDS_SCRIPTS: &str = translatable(
     "This figure needs JavaScript. If it doesn't start, download this file and open it in a browser.",
 );

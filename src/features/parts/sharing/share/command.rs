@@ -23,7 +23,7 @@ commands! {
         CopyLink = button("copy-link", "Copy link", "Copy the link");
         /// Put the link into the address bar.
         ReplaceAddress = button("put-address", "Update address", "Update the address bar")
-            .help("Put the link into the address bar, so that you can bookmark this moment");
+            .help("Put the link in the address bar so you can bookmark this moment");
         /// Save the session as a file.
         SaveFile = button("save-session", "Save file", "Save this session as a file");
         /// Save this moment as SVG.

@@ -10,8 +10,8 @@ use crate::features::shared::local::local_only_warning;
 use crate::features::{embed, figure, opening, share};
 use crate::ui::input_value;
 
-const NO_PAGE: &str = "This page has no link, because its author has not set page, the address of a playground. Save a file \
-     instead.";
+const NO_PAGE: &str = "Links aren't available because the author of this page hasn't set the “page” attribute \
+    to a playground's URL. Save a file instead.";
 
 /// The dialog, while it is open.
 pub(crate) fn share(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
@@ -34,7 +34,7 @@ pub(crate) fn share(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
             { link(session, cx.state) }
             if session.is_ok() && is_moment {
                 <label>
-                    <span>{ "A line for the reader " }<small>{ "(optional)" }</small></span>
+                    <span>{ "A note for the reader " }<small>{ "(optional)" }</small></span>
                     <input class="words-for-reader" value={cx.state.note.clone()} maxlength={MAX_NOTE_LENGTH.to_string()} autocomplete="off" {oninput} />
                 </label>
             }
@@ -43,10 +43,12 @@ pub(crate) fn share(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
                 <summary>{ "Files and pictures" }</summary>
                 <div>
                     <p class="row">{ cx.view.visible_buttons([Command::from(SaveFile), opening::Command::PickFile.into(), ReplaceAddress.into()], on) }</p>
-                    <p>{ "A file has room for any session. You can also open the logs of a cluster or of your own Raft, which never leave this computer." }</p>
+                    <p>{ "Use a file if the link gets too long. You can also open logs from a cluster or your \
+                        own Raft. The logs never leave this computer." }</p>
                     if has_cluster {
                         <p class="row">{ cx.view.visible_buttons([SaveSvg, SavePng], on) }</p>
-                        <p>{ "Save a picture of this moment." }{ figure.map(|_| " For all steps, or for a PDF, choose Make a figure.") }</p>
+                        <p>{ "Save a picture of this moment." }{ figure.map(|_| " To export all steps or a PDF, \
+                            choose Make a figure.") }</p>
                     }
                 </div>
             </details>
@@ -63,7 +65,7 @@ fn link(session: &Result<String, SessionError>, state: &State) -> Html {
     let problem = match session {
         Err(error) => format!("Can't share this: {error}"),
         Ok(_) if MAX_LINK_LENGTH < link.len() => format!(
-            "This link has {length}. Many programs cut links of more than {}, so save a file instead.",
+            "This link has {length}. Many apps truncate links longer than {}, so save a file instead.",
             characters(MAX_LINK_LENGTH)
         ),
         Ok(_) if link.starts_with('#') => NO_PAGE.to_owned(),
@@ -74,7 +76,7 @@ fn link(session: &Result<String, SessionError>, state: &State) -> Html {
     }
     let select = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     let summary = match state.place {
-        Some(_) => Some("The link opens this page from its beginning.".to_owned()),
+        Some(_) => Some("The link opens this page at the start.".to_owned()),
         None if state.is_figure => {
             Some("The link opens your figure at its first step. Keep it to edit the figure later.".to_owned())
         }
